@@ -151,6 +151,7 @@ catalogue! {
     // deprecated
     deprecated_block + messages
     deprecated_attribute + messages
+    changed_default
     legacy_index
     legacy_file_name
     legacy_lookup

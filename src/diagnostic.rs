@@ -6,7 +6,7 @@ use crate::id::{FileId, Id};
 use crate::span::{Span, merged};
 use crate::suggest::{did_you_mean, is_plural_of};
 use crate::text::on_one_line;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
 /// Placeholder that is shown instead of a sensitive value.
@@ -133,6 +133,10 @@ impl Assumptions {
     pub(crate) const SUPERSEDES: Self = Self(1024);
     /// The code is from an early version of Rootform, so `rf migrate` applies the fix.
     pub(crate) const OLD_SYNTAX: Self = Self(2048);
+    /// It is about the version of a provider that `--provider-version` names.
+    pub(crate) const UPGRADE: Self = Self(4096);
+    /// Its fix is that of a migration. `rf migrate` applies it for an [upgrade](Self::UPGRADE).
+    pub(crate) const MIGRATION: Self = Self(8192);
 
     /// Returns the union of both sets.
     #[must_use]
@@ -183,12 +187,18 @@ pub struct RelatedFile {
     /// The spans of sensitive values, in order. They are set later, because diagnostics may refer
     /// to a file before all of it was read.
     hidden: OnceLock<Vec<Span>>,
+    /// The part of the fix of the diagnostic that is in this file.
+    pub(crate) edits: Vec<Edit>,
 }
 
 impl RelatedFile {
     /// Creates a file without sensitive values.
     pub fn new(path: impl Into<PathBuf>, text: impl Into<String>) -> Self {
-        Self { path: path.into(), text: text.into(), hidden: OnceLock::new() }
+        Self { path: path.into(), text: text.into(), hidden: OnceLock::new(), edits: Vec::new() }
+    }
+
+    pub(crate) fn with_edits(self, edits: Vec<Edit>) -> Self {
+        Self { edits, ..self }
     }
 
     /// Sets the spans of sensitive values, unless they were set before.
@@ -354,6 +364,45 @@ impl Diagnostic {
     pub(crate) fn set_fix(&mut self, fix: Fix) {
         self.help = None;
         self.fix = Some(Fix { message: on_one_line(fix.message), ..fix });
+    }
+
+    /// Sets an unsafe fix with the edits in `files`. The diagnostic is in the one at `own_path`.
+    pub(crate) fn set_fix_in_files(
+        &mut self,
+        title: &str,
+        own_path: &Path,
+        files: &[Arc<RelatedFile>],
+    ) {
+        let mut own_edits = Vec::new();
+        for file in files {
+            if file.path == own_path {
+                own_edits.clone_from(&file.edits);
+            } else {
+                let message = "this has to change with it".to_owned();
+                self.related.push(Related {
+                    file: Some(Arc::clone(file)),
+                    span: file.edits[0].span,
+                    message,
+                });
+            }
+        }
+        self.set_fix(Fix::risky(title, own_edits));
+    }
+
+    /// Returns the other files in which its fix has edits. They must be applied in all files, or in none.
+    pub(crate) fn other_fixed_files(&self) -> impl Iterator<Item = &Arc<RelatedFile>> {
+        let files = self.related.iter().filter_map(|related| related.file.as_ref());
+        files.filter(|file| self.fix.is_some() && !file.edits.is_empty())
+    }
+
+    pub(crate) fn fixes_other_files(&self) -> bool {
+        self.other_fixed_files().next().is_some()
+    }
+
+    /// Records that its fix is that of a migration, and no longer a guess.
+    pub(crate) fn mark_migration(&mut self) {
+        self.assumptions.0 &= !Assumptions::TYPO.0;
+        self.assumptions = self.assumptions.and(Assumptions::MIGRATION);
     }
 
     /// Like [`Self::fix`]. Without a fix, the help stays.

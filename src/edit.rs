@@ -106,6 +106,13 @@ pub fn apply(text: &str, edits: &[Edit]) -> Option<String> {
     Some(out)
 }
 
+/// Checks whether edits can be [applied](apply) together.
+pub(crate) fn are_disjoint(edits: &[Edit]) -> bool {
+    let mut spans: Vec<Span> = edits.iter().map(|edit| edit.span).collect();
+    spans.sort_unstable();
+    spans.windows(2).all(|pair| pair[0].end <= pair[1].start)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -33,21 +33,6 @@ pub(crate) fn advice(replacement: Option<&str>) -> String {
     replacement.map(|name| format!("use `{name}` instead")).unwrap_or_default()
 }
 
-/// Reports an attribute that a provider deprecates in favor of `successor`. If renaming the attribute is
-/// enough, `new_name` is the name that the fix writes.
-pub(crate) fn of_provider(
-    span: Span,
-    name: &str,
-    successor: Option<&str>,
-    new_name: Option<&str>,
-) -> Diagnostic {
-    let diagnostic = attribute(span, name, &advice(successor));
-    match new_name {
-        Some(name) => diagnostic.fix(replacement(name, Edit::replace(span, name))),
-        None => diagnostic,
-    }
-}
-
 /// Reports an output that exports a whole resource, including the deprecated attributes `names`.
 pub(crate) fn in_output(span: Span, names: &[&str]) -> Diagnostic {
     let names = crate::text::listed(names, "and");

@@ -10,8 +10,7 @@ pub(crate) fn block(span: Span, block_type: &str, text: &str) -> Diagnostic {
     Diagnostic { message: deprecated("block", block_type, text), ..Diagnostic::new(NAME, span, "") }
 }
 
-/// Reports a `noun`, such as "resource type", that a provider deprecates. It has no fix, since a
-/// resource with another type is created anew.
+/// Reports a `noun`, such as "resource type", that a provider deprecates.
 pub(crate) fn of_provider(
     span: Span,
     noun: &str,

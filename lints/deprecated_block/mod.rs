@@ -1,10 +1,9 @@
 //! The declaration of `deprecated-block`. The engine reports it with the functions in `messages.rs`.
 
 pub(crate) mod messages;
-pub(super) mod migration;
 
-use crate::lint::declare_lint;
-use crate::terraform::pass::ModulePass;
+use crate::lint::{declare_lint, migration};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
     name: "deprecated-block",
@@ -13,5 +12,12 @@ declare_lint! {
     languages: [Terraform, Nomad, WithSchema],
     fix: Unsafe,
     reported_for: File,
-    passes: [ModulePass(migration::offer_fixes)],
+    passes: [ModulePass(check)],
+}
+
+fn check(context: &ModuleContext<'_>) {
+    migration::offer_fixes(context);
+    for found in migration::own_diagnostics(context, NAME) {
+        context.report(found.file, found.diagnostic);
+    }
 }

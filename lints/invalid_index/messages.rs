@@ -1,7 +1,7 @@
 //! Messages of `invalid-index`.
 
 pub(crate) use super::NAME;
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
@@ -58,4 +58,11 @@ fn describe_key(key: Option<&str>) -> String {
         Some(key) => format!("key `{}`", spelled(key)),
         None => "key".to_owned(),
     }
+}
+
+/// Reports the index after an attribute that a provider has changed from a list to an object.
+pub(crate) fn of_former_list(span: Span, name: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("`{name}` is an object, and no longer a list"))
+        .fix(Fix::risky("remove the index", [Edit::delete(span)]))
+        .given(Assumptions::MIGRATION)
 }

@@ -103,13 +103,16 @@ pub(crate) fn read_only(span: Span, name: &str) -> Diagnostic {
         .help("remove it: the provider computes its value")
 }
 
-/// Rewrites the diagnostic of an `unknown` name to say that version `major` of the provider removed the name.
-pub(crate) fn removed(unknown: Diagnostic, major: u64, replacement: Option<&str>) -> Diagnostic {
-    let message = format!("{}: removed in version {major}", unknown.message);
-    Diagnostic { message, fix: None, ..unknown }.help(match replacement {
-        Some(name) => format!("use `{name}` instead"),
-        None => "see the upgrade guide of the provider".to_owned(),
-    })
+/// Changes the diagnostic for an `unknown` name that a provider has removed in a `major` version.
+pub(crate) fn removed(
+    unknown: Diagnostic,
+    major: Option<u64>,
+    replacement: Option<&str>,
+) -> Diagnostic {
+    let version = major.map_or("an earlier version".to_owned(), |major| format!("version {major}"));
+    let advice = replacement.map(|name| format!("; use `{name}` instead")).unwrap_or_default();
+    let message = format!("{}: removed in {version}{advice}", unknown.message);
+    Diagnostic { message, fix: None, ..unknown }.help("see the upgrade guide of the provider")
 }
 
 /// Reports an access to an attribute of a value that is not an object. `noun` describes the value, such as

@@ -2,8 +2,7 @@
 
 pub(crate) mod messages;
 
-use super::deprecated_block::migration;
-use crate::lint::declare_lint;
+use crate::lint::{declare_lint, migration};
 use crate::terraform::pass::ModulePass;
 
 declare_lint! {

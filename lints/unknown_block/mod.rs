@@ -2,7 +2,8 @@
 
 pub(crate) mod messages;
 
-use crate::lint::declare_lint;
+use crate::lint::{declare_lint, migration};
+use crate::terraform::pass::ModulePass;
 
 declare_lint! {
     name: "unknown-block",
@@ -12,4 +13,5 @@ declare_lint! {
     codes: ["UNKNOWN_BLOCK"],
     fix: Unsafe,
     reported_for: File,
+    passes: [ModulePass(migration::offer_fixes)],
 }

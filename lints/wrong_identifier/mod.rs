@@ -1,5 +1,7 @@
 //! `wrong-identifier`: the name of a resource where its ID or ARN is needed, or the ID of another type.
 
+mod changed;
+
 use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
 use crate::lint::declare_lint;
@@ -76,6 +78,8 @@ static BY_ARGUMENT: LazyLock<HashMap<&str, &Identifier>> = LazyLock::new(|| {
 });
 
 fn check(context: &ModuleContext<'_>) {
+    changed::check(context);
+
     for declaration in context.module.declarations.iter().filter(|found| found.resource().is_some())
     {
         let type_name = declaration.symbol.type_name().unwrap_or_default();

@@ -2,12 +2,15 @@
 
 pub(crate) mod messages;
 
-use crate::lint::declare_lint;
+use crate::lint::{declare_lint, migration};
+use crate::terraform::pass::ModulePass;
 
 declare_lint! {
     name: "wrong-type",
     group: Schema,
     summary: "value that does not have the expected type",
     languages: [Terraform, Nomad, Packer, Bake, Terragrunt, WithSchema],
+    fix: Unsafe,
     reported_for: File,
+    passes: [ModulePass(migration::offer_fixes)],
 }

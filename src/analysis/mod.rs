@@ -6,6 +6,7 @@
 pub(crate) mod custom;
 pub(crate) mod cycles;
 pub(crate) mod editor;
+pub(crate) mod migration;
 mod options;
 mod pass;
 mod report;

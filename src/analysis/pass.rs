@@ -1,6 +1,7 @@
 //! Passes: the check functions of lints. A pass only runs if its lint is enabled.
 
 use super::custom::CustomLint;
+use super::migration::Migration;
 use super::{LintOptions, Options};
 use crate::config::OptionEntry;
 use crate::db::{Derived, Files};
@@ -49,6 +50,8 @@ pub(crate) struct Passes {
     pub(crate) has_mixed_options: bool,
     /// The custom lints that may be enabled for any file with the same configuration.
     pub(crate) custom: Vec<Arc<CustomLint>>,
+    /// The migrations that the configuration defines.
+    pub(crate) migrations: Vec<Arc<Migration>>,
     /// The names of all custom lints of the configuration.
     pub(crate) custom_names: Vec<&'static str>,
     /// The languages of each enabled lint that is reported by the built-in checks of analyzers, such as

@@ -398,7 +398,7 @@ pub(super) enum TableFormat {
     Json,
 }
 
-fn glob(pattern: &str) -> Result<Globs, String> {
+pub(super) fn glob(pattern: &str) -> Result<Globs, String> {
     let located = Located { value: pattern.to_owned(), span: Span::default() };
     Globs::for_exclusion(vec![located]).map_err(|mut faults| {
         faults.swap_remove(0).value.replace("the directory of this file", "the current directory")

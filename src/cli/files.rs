@@ -7,9 +7,12 @@ use super::status::Status;
 use crate::analysis::custom::CustomLint;
 use crate::config::{ConfigChoice, ConfigError, Globs};
 use crate::lint::Level;
-use crate::project::{OpenError, Overrides, Problem, Project, RunOptions, SkippedFile, Stdin};
+use crate::project::{
+    Fixes, OpenError, Overrides, Problem, Project, RunOptions, SkippedFile, Stdin,
+};
 use crate::report::unchecked::Unchecked;
 use crate::report::{self, LabeledSpan};
+use crate::text::quoted;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -177,5 +180,16 @@ fn report_config_errors(errors: &[ConfigError], output: &mut Output) {
     }
     if let Some(more) = errors.len().checked_sub(MAX_CONFIG_ERRORS).filter(|more| *more > 0) {
         output.note(&format!("{more} more configuration errors"));
+    }
+}
+
+/// Warns about the fixes that were left out because they caused errors.
+pub(super) fn report_undone(fixes: &Fixes, output: &mut Output) {
+    for (path, lints) in &fixes.undone {
+        output.warning(&format!(
+            "fixes for {} in `{}` were reverted because they caused new errors",
+            quoted(&Vec::from_iter(lints)),
+            path.display(),
+        ));
     }
 }

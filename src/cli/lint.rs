@@ -18,7 +18,7 @@ use crate::report::unchecked::Unchecked;
 use crate::report::{FileReport, OutputFormat, Reporter, Root};
 use crate::source::raw_bytes::encode;
 use crate::suggest::{did_you_mean, similar_name};
-use crate::text::{counted, grouped, quoted};
+use crate::text::{counted, grouped};
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::slice;
@@ -308,13 +308,7 @@ impl Report {
     }
 
     fn fixes(&mut self, fixes: &Fixes, output: &mut Output) -> Status {
-        for (path, lints) in &fixes.undone {
-            output.warning(&format!(
-                "fixes for {} in `{}` were reverted because they caused new errors",
-                quoted(&Vec::from_iter(lints)),
-                path.display(),
-            ));
-        }
+        files::report_undone(fixes, output);
         self.summary.fixed = fixes.changes.iter().map(|change| change.fixes).sum();
         if self.mode != Mode::Diff || fixes.changes.is_empty() {
             return Status::Success;

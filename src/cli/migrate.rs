@@ -1,21 +1,26 @@
-//! `rf migrate`: updates Rootform sources from before language 0.1.0.
+//! `rf migrate`: updates Rootform sources from before language 0.1.0, or upgrades a provider.
 
-use super::args::Color;
+use super::args::{Color, glob};
 use super::diff::{listed_name, renamed, unified};
 use super::files::{report_open_error, report_problems, with_progress};
 use super::output::Output;
 use super::status::Status;
+use super::upgrade;
+use crate::config::Globs;
+use crate::diagnostic::Diagnostic;
 use crate::lint::Level;
 use crate::project::{Conflict, Migrated, OpenError, Overrides, Project};
-use crate::report::{FileReport, Format, Reporter};
+use crate::providers::Upgrade;
+use crate::report::{Counts, FileReport, Format, Reporter};
 use crate::text::counted;
 use clap::Args;
 use std::path::PathBuf;
 
 pub(super) const EXAMPLES: &str = "\
 Examples:
-  rf migrate --diff dialects/    show what would change
-  rf migrate dialects/           update the files";
+  rf migrate --diff dialects/            show what would change
+  rf migrate dialects/                   update Rootform sources
+  rf migrate --provider-version aws=6    update Terraform for a new provider";
 
 #[derive(Args, Debug)]
 pub(super) struct MigrateArgs {
@@ -26,6 +31,28 @@ pub(super) struct MigrateArgs {
     /// are reported.
     #[arg(value_name = "PATH")]
     pub(super) paths: Vec<PathBuf>,
+
+    /// Update Terraform modules for this version of a provider instead, as in `aws=6`
+    ///
+    /// Files are selected as by `rf lint`. Constraints and lock files are not changed.
+    #[arg(long, value_name = "NAME=VERSION", value_delimiter = ',', value_parser = Upgrade::parse)]
+    pub(super) provider_version: Vec<Upgrade>,
+
+    /// Skip these files and directories, besides those of `exclude`; can be repeated
+    #[arg(long, value_name = "GLOB", value_parser = glob, requires = "provider_version")]
+    pub(super) exclude: Vec<Globs>,
+
+    /// Include files that are ignored by `.gitignore`, `.ignore` or git's excludes
+    #[arg(long, requires = "provider_version")]
+    pub(super) no_ignore: bool,
+
+    /// Use this configuration for all files, instead of the nearest `rf-lint.toml`
+    #[arg(long, value_name = "FILE", requires = "provider_version", conflicts_with = "no_config")]
+    pub(super) config: Option<PathBuf>,
+
+    /// Use no configuration
+    #[arg(long, requires = "provider_version")]
+    pub(super) no_config: bool,
 
     /// Write nothing; print a unified diff, and exit with status 1 if there are changes
     #[arg(long)]
@@ -39,6 +66,11 @@ pub(super) struct MigrateArgs {
 /// Runs the command.
 pub(super) fn run(args: &MigrateArgs) -> Status {
     let mut output = Output::new(args.color);
+    if !args.provider_version.is_empty() {
+        let status = upgrade::run(args, &mut output);
+        return output.finish(status);
+    }
+
     // Rootform also reads files that git ignores.
     let overrides = Overrides { no_ignore: true, ..Overrides::default() };
     let status = match Project::open(&args.paths, overrides) {
@@ -83,7 +115,7 @@ fn migrate(project: &mut Project, args: &MigrateArgs, output: &mut Output) -> St
         output.error(&format!("cannot rename `{}`: {reason}", from.display()));
         status = status.max(Status::Diagnostics);
     }
-    let errors = report_errors(project, output);
+    let errors = report_remaining(project, output, |level, _| level == Level::Deny).errors;
     let files = match migration.files.len() {
         0 => "no files to migrate".to_owned(),
         count if args.diff => format!("{} would change", counted(count, "file")),
@@ -98,17 +130,22 @@ fn migrate(project: &mut Project, args: &MigrateArgs, output: &mut Output) -> St
     status.max(Status::Diagnostics)
 }
 
-/// Reports the errors that remain, and returns their number.
-fn report_errors(project: &mut Project, output: &mut Output) -> usize {
+/// Reports the wanted ones of the diagnostics that remain, and counts them.
+pub(super) fn report_remaining(
+    project: &mut Project,
+    output: &mut Output,
+    is_wanted: fn(Level, &Diagnostic) -> bool,
+) -> Counts {
     project.check();
+
     let mut reporter = Reporter::new(Format::Text, output.error_style());
-    let mut count = 0;
+    let mut counts = Counts::default();
     for mut file in project.diagnostics() {
-        file.diagnostics.retain(|(level, _)| *level == Level::Deny);
-        count += file.diagnostics.len();
+        file.diagnostics.retain(|(level, found)| is_wanted(*level, found));
         let path = file.path.display().to_string();
         let report = FileReport::new(&path, file.text, file.diagnostics).hiding(file.sensitive);
+        counts += report.counts();
         output.print_error(&reporter.file(&report));
     }
-    count
+    counts
 }

@@ -26,6 +26,7 @@ mod summary;
 mod table;
 mod terraform_flags;
 mod tflint;
+mod upgrade;
 
 pub use status::Status;
 

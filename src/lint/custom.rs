@@ -1,20 +1,17 @@
 //! Reading custom lints, which users define in `*.lint.hcl` files, and reporting errors in them.
 
 use super::{Declaration, Level, known_names};
-use crate::analysis::custom::{BlockPattern, Condition, CustomLint};
+use crate::analysis::custom::{CustomLint, Reader, normalize};
+use crate::analysis::migration::Migration;
 use crate::config::{ConfigError, FILE_NAME, LintFile, LoadedConfig};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
-use crate::eval::{Constant, Value, evaluate};
-use crate::languages::{self, FileType};
-use crate::messages::{invalid_label, invalid_value};
+use crate::languages::FileType;
+use crate::messages::invalid_label;
 use crate::schema::built_in::BuiltIn;
 use crate::schema::{BodyId, Schema};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Document, Node};
-use crate::text::listed;
-use crate::types::STANDARD_FUNCTIONS;
-use crate::types::{Type, infer_constant};
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -32,10 +29,11 @@ pub(crate) fn grammar_of(path: &Path) -> Option<(&'static Schema, BodyId)> {
     path.as_os_str().as_encoded_bytes().ends_with(EXTENSION.as_bytes()).then(|| GRAMMAR.root())
 }
 
-/// The custom lints of a configuration.
+/// The custom lints and migrations of a configuration.
 #[derive(Default)]
 pub(crate) struct CustomLints {
     pub(crate) all: Vec<Arc<CustomLint>>,
+    pub(crate) migrations: Vec<Arc<Migration>>,
     pub(super) errors: Vec<ConfigError>,
 }
 
@@ -103,13 +101,13 @@ impl CustomLints {
             }
             self.all.push(Arc::new(lint));
         }
+
+        for block in document.top_level().blocks("migration", 1) {
+            self.migrations
+                .extend(reader.read_own_migration(block, &self.migrations).map(Arc::new));
+        }
         reader.errors
     }
-}
-
-/// The reader of the `lint` blocks of a file, with the errors found so far.
-struct Reader {
-    errors: Vec<Diagnostic>,
 }
 
 impl Reader {
@@ -120,8 +118,7 @@ impl Reader {
 
         // All attributes are read before a missing one ends the function, to report all errors.
         let level = self.read_text(block, "level").and_then(|name| Level::from_name(&name));
-        let blocks =
-            self.read_list(block, "blocks", "paths such as `resource.aws_*`", BlockPattern::parse);
+        let blocks = self.read_blocks(block);
         let languages = self.read_languages(block);
         let message = self.read_text(block, "message");
         let help = self.read_text(block, "help");
@@ -158,63 +155,6 @@ impl Reader {
 
         self.errors.push(invalid_label::invalid_name(name, "lint", reason));
     }
-
-    fn read_languages(&mut self, block: Node<'_>) -> Option<Vec<String>> {
-        let known = languages::names();
-        let parse = |name: &str| known.contains(&name).then(|| name.to_owned());
-        self.read_list(block, "languages", &listed(&known, "or"), parse)
-    }
-
-    fn read_condition(&mut self, attribute: Node<'_>) -> Option<Condition> {
-        let Some(tree) = attribute.tree() else {
-            self.reject(attribute, "a simpler expression");
-            return None;
-        };
-        Some(Condition::new(&tree, &STANDARD_FUNCTIONS, &mut self.errors))
-    }
-
-    /// Returns the value of the attribute `name`, if it is set to a constant string.
-    fn read_text(&mut self, block: Node<'_>, name: &str) -> Option<String> {
-        let attribute = block.attribute(name)?;
-        let value = attribute.tree().map(|tree| evaluate(tree.expression(), tree.source()));
-        let Some(Constant::Known(Value::String(text))) = value else {
-            self.reject(attribute, "a constant string");
-            return None;
-        };
-        Some(normalize(&text))
-    }
-
-    /// Returns the elements of a constant list of strings, if `parse` accepts all of them.
-    fn read_list<T>(
-        &mut self,
-        block: Node<'_>,
-        name: &str,
-        expected: &str,
-        parse: impl Fn(&str) -> Option<T>,
-    ) -> Option<Vec<T>> {
-        let attribute = block.attribute(name)?;
-        let value = infer_constant(attribute).of;
-        let parse_all = |items: &[Type]| items.iter().map(|item| parse(item.as_str()?)).collect();
-        let parsed: Option<Vec<T>> = value.items().and_then(parse_all);
-
-        if parsed.is_none() {
-            self.reject(attribute, &format!("a list of {expected}"));
-        }
-        parsed
-    }
-
-    /// Reports the value of `attribute` as invalid, unless there already is an error in it.
-    fn reject(&mut self, attribute: Node<'_>, expected: &str) {
-        let span = attribute.value_span();
-        if self.errors.iter().all(|error| !span.covers(error.span)) {
-            self.errors.push(invalid_value::expected(span, &attribute.name(), expected));
-        }
-    }
-}
-
-/// Returns `text` without carriage returns and trailing whitespace.
-fn normalize(text: &str) -> String {
-    text.replace('\r', "").trim_end().to_owned()
 }
 
 /// Returns `name` as a `&'static str`, which diagnostics need. Each name is leaked only once.

@@ -1,4 +1,4 @@
-# Custom lints of rf.
+# Custom lints and migrations of rf.
 
 body {
   block_header "lint" {
@@ -34,6 +34,39 @@ body {
       attribute "help" {
         description = "Advice below the message, and the page of `rf explain`."
         type        = string
+      }
+    }
+  }
+
+  block_header "migration" {
+    description = "Replacement of an attribute or a nested block."
+    label_names = ["name"]
+    body {
+      attribute "blocks" {
+        description = "Paths of the blocks that contain it, such as `module.*`."
+        type        = list(string)
+        required    = true
+        min         = 1
+      }
+      attribute "languages" {
+        description = "Languages whose files are checked. The default is all."
+        type        = list(string)
+        min         = 1
+      }
+      attribute "where" {
+        description = "Expression with `self` and `labels` that must be known to be true."
+      }
+      attribute "from" {
+        description = "Name of the old attribute or nested block."
+        type        = string
+        required    = true
+      }
+      attribute "to" {
+        description = "Its new name, a path such as `cpu.count`, or `null` to remove it."
+        required    = true
+      }
+      attribute "value" {
+        description = "New expression, in which `old` stands for the written one."
       }
     }
   }

@@ -17,7 +17,8 @@ pub struct Fixed {
 /// Applies the fixes of `diagnostics` that do not overlap, the enclosing ones first. Others have to
 /// wait until the new text has been checked. Returns `None` if there is nothing to apply.
 ///
-/// Only safe fixes are applied, unless `allowed` is [`Safety::Unsafe`].
+/// Only safe fixes are applied, unless `allowed` is [`Safety::Unsafe`]. A fix that also changes other files is
+/// left out.
 pub fn apply_fixes<'d>(
     text: &str,
     diagnostics: impl IntoIterator<Item = &'d Diagnostic>,
@@ -28,6 +29,7 @@ pub fn apply_fixes<'d>(
         if let Some(fix) = &diagnostic.fix
             && fix.safety <= allowed
             && !fix.edits.is_empty()
+            && !diagnostic.fixes_other_files()
         {
             let extent = Extent::of_fix(&fix.edits, text);
             candidates.push(Candidate { lint: diagnostic.lint, fix, extent });

@@ -11,6 +11,7 @@ mod filter;
 pub mod fix;
 mod group;
 mod level;
+pub(crate) mod migration;
 mod options;
 mod selection;
 mod set;

@@ -66,6 +66,7 @@ impl LintSet {
             options,
             has_mixed_options: false,
             custom: Vec::new(),
+            migrations: Vec::new(),
             custom_names: Vec::new(),
             built_in: Vec::new(),
             is_for_all_languages: |name| {

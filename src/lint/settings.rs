@@ -48,7 +48,8 @@ impl LintOverrides {
     }
 
     /// Returns the settings of the file at `path`, whose configuration is `config`.
-    fn settings(&self, config: &Config, custom: &[Arc<CustomLint>], path: &Path) -> Settings {
+    fn settings(&self, config: &Config, own: &CustomLints, path: &Path) -> Settings {
+        let custom = &own.all;
         let path = in_current_directory(path);
         let levels = self.levels_for(config, custom, &path);
 
@@ -57,6 +58,7 @@ impl LintOverrides {
             self.selection.lints().has(lint.name) && is_enabled(lint.name)
         });
         let mut passes = reported.passes(Options::of(config, &path));
+        passes.migrations.clone_from(&own.migrations);
 
         // With `[[overrides]]`, a custom lint runs even if it is off for this file, because it may be on for
         // a different file of the same unit.
@@ -117,7 +119,7 @@ impl Derived for Settings {
 
         let default = LintOverrides::default();
         let overrides = files.option().unwrap_or(&default);
-        overrides.settings(&config, &custom.all, path)
+        overrides.settings(&config, &custom, path)
     }
 }
 

@@ -81,10 +81,11 @@ impl Engine for Services {
 
         // A lint runs if any of the files enables it.
         let passes = reported.passes(first.passes.options.clone());
-        let Passes { custom, custom_names, .. } = &*first.passes;
+        let Passes { custom, migrations, custom_names, .. } = &*first.passes;
         Arc::new(Passes {
             has_mixed_options,
             custom: custom.clone(),
+            migrations: migrations.clone(),
             custom_names: custom_names.clone(),
             ..passes
         })

@@ -13,7 +13,7 @@ use crate::db::{Derived, Files, ParsedFile, Text};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::Semantics;
 use crate::lint::settings::Settings;
-use crate::lint::{Directives, check_file, is_error};
+use crate::lint::{Directives, check_file, is_error, migration};
 use crate::messages::syntax_error;
 use crate::omission::Omissions;
 use crate::schema::find::Subject;
@@ -21,6 +21,7 @@ use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::types::StepBudget;
+use foldhash::HashSet;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -104,6 +105,23 @@ impl SingleCheck {
             let grammar = analyzer.and_then(|analyzer| analyzer.grammar(path, files));
             report.diagnostics.extend(run_custom_lints(&custom, document, &subject, grammar));
             custom.add_omission(&mut omissions);
+        }
+
+        // In Terraform, a migration needs the whole module.
+        let migrations = &settings.passes.migrations;
+        if !migrations.is_empty()
+            && !is_attachment
+            && parsed.file_type.semantics() != Semantics::Terraform
+            && let Some(document) = parsed.valid_document()
+        {
+            let schema =
+                BlockSchema::of(analyzer.and_then(|analyzer| analyzer.grammar(path, files)));
+            let found = migration::check_file(migrations, language, document, schema);
+
+            // A schema may deprecate the same name.
+            let places: HashSet<_> = found.iter().map(|found| (found.lint, found.span)).collect();
+            report.diagnostics.retain(|other| !places.contains(&(other.lint, other.span)));
+            report.diagnostics.extend(found);
         }
 
         let checks_format = files.option::<RunOptions>().is_some_and(|run| run.checks_format);

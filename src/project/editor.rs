@@ -4,7 +4,7 @@
 use super::analyzers::main_file;
 use super::discover::FileEntry;
 use super::file::{FileDiagnostics, Purpose};
-use super::fix::{FixSelection, format_fixed};
+use super::fix::{FixSelection, FixSource, format_fixed};
 use super::{Project, analyzers};
 use crate::analysis::Analyzer;
 use crate::analysis::editor::{Basic, Cursor, Editor, Header};
@@ -65,7 +65,18 @@ impl Project {
     /// Returns the diagnostics of the last check of the file at `path`, if there are any.
     pub fn file_diagnostics(&self, path: &Path) -> Option<FileDiagnostics<'_>> {
         let file = &self.files[self.position(path)?];
-        self.reported_diagnostics(file)
+        let mut found = self.reported_diagnostics(file)?;
+
+        // The fixes of an editor only change the file that is open.
+        for (_, diagnostic) in &mut found.diagnostics {
+            if diagnostic.fixes_other_files()
+                && let Some(fix) = diagnostic.fix.take()
+            {
+                diagnostic.help =
+                    Some(format!("{}, with `rf lint --fix --unsafe-fixes`", fix.message));
+            }
+        }
+        Some(found)
     }
 
     /// Returns the formatted `text`, which is all or a part of the text of the file at `path`.
@@ -119,8 +130,11 @@ impl Project {
         let before = self.workspace.documents.get(&path);
         let rejected = self.files[at].rejected_fixes.clone();
 
-        let fixes =
-            self.fix_selected(FixSelection { allowed, file: Some(at), lint, is_migration: false });
+        let fixes = self.fix_selected(FixSelection {
+            allowed,
+            file: Some(at),
+            source: lint.map_or(FixSource::All, FixSource::Lint),
+        });
         let after = fixes.changes.into_iter().next().map(|change| change.after.text);
 
         // Fixing has changed the text and the rejected fixes of the file, so both are restored.

@@ -151,6 +151,9 @@ impl File {
 
         for (_, diagnostic) in &mut diagnostics {
             self.limit_fix(diagnostic, checked);
+            if diagnostic.other_fixed_files().any(|other| project.writable(other).is_none()) {
+                diagnostic.fix_in_words();
+            }
         }
         Some(FileDiagnostics {
             path: &self.entry.path,

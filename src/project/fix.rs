@@ -2,15 +2,17 @@
 
 use super::bisection::{Batch, Bisection, FixId};
 use super::file::File;
+use super::linked_fixes::LinkedEdits;
 use super::regressions::{ErrorCounts, Regressions};
 use super::{Problem, Project};
 use crate::analysis::CountsErrors;
 use crate::config::{BlankLines, Style};
 use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::edit::Safety;
+use crate::edit::{Safety, apply};
 use crate::fmt::{Formatted, Formatter};
 use crate::languages::Form;
 use crate::lint::fix::apply_fixes;
+use crate::messages::legacy_syntax;
 use crate::source::text::strip_bom;
 use crate::span::Span;
 use std::collections::{BTreeMap, BTreeSet};
@@ -56,23 +58,38 @@ pub(super) struct FixSelection<'a> {
     pub(super) allowed: Safety,
     /// The index of the only file to fix.
     pub(super) file: Option<usize>,
-    /// The only lint whose fixes are applied.
-    pub(super) lint: Option<&'a str>,
-    /// Whether this is a migration of legacy syntax. Changed files are then always formatted, and fixes are
-    /// kept even if errors increase: legacy syntax can hide errors, which only appear once it is fixed.
-    pub(super) is_migration: bool,
+    pub(super) source: FixSource<'a>,
+}
+
+/// The diagnostics whose fixes are applied.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum FixSource<'a> {
+    All,
+    Lint(&'a str),
+    /// Those of legacy syntax. Changed files are then always formatted, and fixes are kept even if errors
+    /// increase: legacy syntax can hide errors, which only appear once it is fixed.
+    LegacySyntax,
+    /// Those with a migration to the version of a provider that `--provider-version` names.
+    Upgrade,
 }
 
 impl FixSelection<'_> {
     fn includes(self, diagnostic: &Diagnostic) -> bool {
-        diagnostic.fix.as_ref().is_some_and(|fix| fix.safety <= self.allowed)
-            && (self.lint.is_none_or(|lint| lint == diagnostic.lint)
-                || (self.is_migration && diagnostic.assumptions.meet(Assumptions::OLD_SYNTAX)))
+        let assumes = |assumption| diagnostic.assumptions.meet(assumption);
+        let is_selected = match self.source {
+            FixSource::All => true,
+            FixSource::Lint(lint) => diagnostic.lint == lint,
+            FixSource::LegacySyntax => {
+                diagnostic.lint == legacy_syntax::NAME || assumes(Assumptions::OLD_SYNTAX)
+            }
+            FixSource::Upgrade => assumes(Assumptions::UPGRADE) && assumes(Assumptions::MIGRATION),
+        };
+        is_selected && diagnostic.fix.as_ref().is_some_and(|fix| fix.safety <= self.allowed)
     }
 }
 
 /// The numbers of applied fixes, by lint and safety.
-type FixCounts = BTreeMap<(&'static str, Safety), usize>;
+pub(super) type FixCounts = BTreeMap<(&'static str, Safety), usize>;
 
 /// The fixes of one round in a file.
 struct PendingFix {
@@ -83,6 +100,8 @@ struct PendingFix {
     counts: FixCounts,
     /// The fixes that were applied, unless they overlap others.
     tried: Batch,
+    /// If the fixes change several files, the [origin](LinkedEdits::origin) of these.
+    origin: Option<usize>,
 }
 
 /// A file with fixes that were kept.
@@ -98,7 +117,7 @@ impl Project {
     /// After each round, the files and their source roots are checked again. If a file or its root
     /// has more errors than before, the fixes that cause them are found and left out.
     pub fn fix(&mut self, allowed: Safety) -> Fixes {
-        self.fix_selected(FixSelection { allowed, file: None, lint: None, is_migration: false })
+        self.fix_selected(FixSelection { allowed, file: None, source: FixSource::All })
     }
 
     /// Like [`Project::fix`], for only some fixes.
@@ -122,13 +141,11 @@ impl Project {
             }
 
             let causes_errors = self.apply_round(&round);
-            if !fixed.is_empty() {
-                self.mark_interdependent(&round);
-            }
+            self.mark_interdependent(&round, fixed.is_empty());
 
             let mut failed = Vec::new();
             for (fix, causes_errors) in round.into_iter().zip(causes_errors) {
-                if causes_errors && !selection.is_migration {
+                if causes_errors && selection.source != FixSource::LegacySyntax {
                     failed.push(fix);
                 } else {
                     let unfixed = FixedFile { original: fix.before, fix_count: 0 };
@@ -168,14 +185,30 @@ impl Project {
             regressions.has_new_errors(fix.file, file)
                 || (has_unsafe_fix && regressions.has_new_type_warnings(file))
         };
-        round.iter().map(causes_errors).collect()
+
+        // Fixes in several files fail together.
+        let unit_of_origin = |fix: &PendingFix| self.files[fix.origin?].unit();
+        let failed: BTreeSet<_> =
+            round.iter().filter(|fix| causes_errors(fix)).filter_map(unit_of_origin).collect();
+        let fails = |fix| {
+            causes_errors(fix) || unit_of_origin(fix).is_some_and(|unit| failed.contains(unit))
+        };
+        round.iter().map(fails).collect()
     }
 
-    /// Records that the files of each unit in `round` have to be written together. After the first round, a
-    /// fix may rely on earlier fixes in other files.
-    fn mark_interdependent(&mut self, round: &[PendingFix]) {
-        let units = round.iter().filter_map(|fix| self.files[fix.file].unit());
-        self.interdependent.extend(units.map(Path::to_owned));
+    /// Records the units whose files have to be written together. After the first round, any fix may rely on
+    /// earlier fixes in other files.
+    fn mark_interdependent(&mut self, round: &[PendingFix], is_first: bool) {
+        for fix in round.iter().filter(|fix| !is_first || fix.origin.is_some()) {
+            let units = [fix.file, fix.origin.unwrap_or(fix.file)]
+                .map(|at| self.files[at].unit().map(Path::to_owned));
+            let marked = if units[0] == units[1] {
+                &mut self.interdependent
+            } else {
+                &mut self.linked_units
+            };
+            marked.extend(units.into_iter().flatten());
+        }
     }
 
     /// Restores the texts from before the `failed` fixes. Returns these fixes by their units.
@@ -235,45 +268,82 @@ impl Project {
             (None, None) => (0..self.files.len()).collect(),
         };
 
+        let selected = self.map(&indexes, |&at| (at, self.selected_fixes(at, selection, trial)));
+
+        // The fixes in several files come first. The others in these files wait for the next round.
+        let mut linked = BTreeMap::new();
+        for (at, diagnostics) in selected.iter().filter(|_| selection.file.is_none()) {
+            for diagnostic in diagnostics.iter().filter(|found| found.fixes_other_files()) {
+                self.add_linked_fix(&mut linked, *at, diagnostic);
+            }
+        }
+
         // After a panic, the file stays as it is and its diagnostics are reported.
-        let fixes = self.map(&indexes, |&at| {
-            Problem::catch(&self.files[at].key, || self.fix_file(at, selection, trial)).ok()?
+        let others: Vec<_> = selected
+            .iter()
+            .filter(|(at, found)| !found.is_empty() && !linked.contains_key(at))
+            .collect();
+        let mut round = self.map(&others, |(at, diagnostics)| {
+            Problem::catch(&self.files[*at].key, || self.fix_file(*at, diagnostics, selection))
+                .ok()?
         });
-        fixes.into_iter().flatten().collect()
+        round.extend(linked.into_iter().map(|(at, edits)| self.fix_linked_file(at, edits)));
+        round.into_iter().flatten().collect()
+    }
+
+    /// Returns the diagnostics of the file with the index `at` whose fixes are to be applied.
+    fn selected_fixes(
+        &self,
+        at: usize,
+        selection: FixSelection<'_>,
+        trial: Option<&Batch>,
+    ) -> Vec<Diagnostic> {
+        let file = &self.files[at];
+        let Ok(Some(found)) = Problem::catch(&file.key, || file.diagnostics(self)) else {
+            return Vec::new();
+        };
+
+        let all = found.diagnostics.into_iter().map(|(_, diagnostic)| diagnostic);
+        all.filter(|diagnostic| selection.includes(diagnostic))
+            .filter(|diagnostic| {
+                trial.is_none_or(|trial| trial.contains(&(FixId::of(diagnostic, found.text), at)))
+            })
+            .collect()
     }
 
     /// Computes one round of fixes for the file with the index `at`. Returns `None` if nothing changes.
     fn fix_file(
         &self,
         at: usize,
+        diagnostics: &[Diagnostic],
         selection: FixSelection<'_>,
-        trial: Option<&Batch>,
     ) -> Option<PendingFix> {
         let file = &self.files[at];
-        let found = file.diagnostics(self)?;
         let text = file.text()?;
+        let fixed = apply_fixes(text, diagnostics, selection.allowed)?;
 
-        let mut selected = Vec::new();
-        let mut tried = Batch::new();
-        for (_, diagnostic) in
-            found.diagnostics.iter().filter(|(_, found)| selection.includes(found))
-        {
-            let id = (FixId::of(diagnostic, text), at);
-            if trial.is_none_or(|trial| trial.contains(&id)) {
-                selected.push(diagnostic);
-                tried.insert(id);
-            }
-        }
-        let fixed = apply_fixes(text, selected, selection.allowed)?;
-
-        let before = Text { text: text.to_owned(), sensitive: self.secrets(file) };
         // Without the original text, the result is always formatted.
-        let original = if selection.is_migration { None } else { Some(text) };
+        let original = if selection.source == FixSource::LegacySyntax { None } else { Some(text) };
         let after = format_fixed(file, original, fixed.text);
         if after == text {
             return None;
         }
-        Some(PendingFix { file: at, before, after, counts: fixed.lints, tried })
+
+        let before = Text { text: text.to_owned(), sensitive: self.secrets(file) };
+        let tried =
+            diagnostics.iter().map(|diagnostic| (FixId::of(diagnostic, text), at)).collect();
+        Some(PendingFix { file: at, before, after, counts: fixed.lints, tried, origin: None })
+    }
+
+    /// Like [`Self::fix_file`], for the parts of fixes that change several files.
+    fn fix_linked_file(&self, at: usize, linked: LinkedEdits) -> Option<PendingFix> {
+        let file = &self.files[at];
+        let text = &*self.workspace.files().text(&file.key)?;
+        let after = format_fixed(file, Some(text), apply(text, &linked.edits)?);
+        let before = Text { text: text.to_owned(), sensitive: self.secrets(file) };
+
+        let LinkedEdits { origin, counts, fixes: tried, .. } = linked;
+        Some(PendingFix { file: at, before, after, counts, tried, origin: Some(origin) })
     }
 }
 

@@ -2,11 +2,10 @@
 //! `legacy-syntax`.
 
 use super::file::File;
-use super::fix::FixSelection;
+use super::fix::{FixSelection, FixSource};
 use super::{Change, Fixes, Project, Text};
 use crate::edit::Safety;
 use crate::languages::{FileType, Semantics};
-use crate::messages::legacy_syntax;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use std::collections::{BTreeMap, HashSet};
@@ -52,8 +51,7 @@ impl Project {
         let Fixes { changes, .. } = self.fix_selected(FixSelection {
             allowed: Safety::Unsafe,
             file: None,
-            lint: Some(legacy_syntax::NAME),
-            is_migration: true,
+            source: FixSource::LegacySyntax,
         });
         let mut changes: BTreeMap<PathBuf, Change> =
             changes.into_iter().map(|change| (change.path.clone(), change)).collect();

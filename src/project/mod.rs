@@ -22,7 +22,11 @@ mod file_list;
 mod fix;
 mod format;
 mod ignore_files;
+mod linked_fixes;
 mod migrate;
+#[cfg(test)]
+#[path = "../../tests/migrations/rows.rs"]
+mod migration_tests;
 mod not_hcl;
 mod omissions;
 mod open;
@@ -105,6 +109,8 @@ pub struct Project {
     /// The units in which a fix may depend on earlier fixes in other files. Their fixed files are written
     /// together or not at all.
     interdependent: BTreeSet<PathBuf>,
+    /// The units that share a fix with another unit. All of them are written together.
+    linked_units: BTreeSet<PathBuf>,
     /// The requested files and directories that could not be read.
     problems: Vec<Problem>,
     /// The files that were not requested, but are needed by a unit and could not be read.

@@ -184,6 +184,7 @@ impl Project {
             searched: Vec::new(),
             changed: None,
             interdependent: BTreeSet::new(),
+            linked_units: BTreeSet::new(),
             problems: Vec::new(),
             baselines: super::baseline::Baselines::default(),
             root_problems: Vec::new(),

@@ -1,6 +1,8 @@
 //! The schemas of providers for a run, and the providers that the requested files use.
 
-use super::{Project, analyzers};
+use super::fix::{FixSelection, FixSource};
+use super::{Fixes, Project, analyzers};
+use crate::edit::Safety;
 use crate::providers::{Catalog, Options, Use};
 use foldhash::HashSet;
 use std::path::PathBuf;
@@ -25,6 +27,15 @@ impl Project {
             }
         }
         Ok(())
+    }
+
+    /// Applies the migrations to the versions in [`Options::upgrades`] in memory, and no other fixes.
+    pub(crate) fn upgrade_providers(&mut self) -> Fixes {
+        self.fix_selected(FixSelection {
+            allowed: Safety::Unsafe,
+            file: None,
+            source: FixSource::Upgrade,
+        })
     }
 
     /// Returns the providers of the units of the requested files, each with the path of its unit.

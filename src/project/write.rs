@@ -34,10 +34,14 @@ impl Project {
     /// Returns the key of the group that a change is written with: the path of its unit if the fixes in
     /// that unit depend on each other, or else the path of the changed file.
     fn group_of<'a>(&'a self, change: &'a Change) -> &'a Path {
+        let unit = self.position(&change.path).and_then(|at| self.files[at].unit());
+        if unit.is_some_and(|unit| self.linked_units.contains(unit)) {
+            return Path::new("");
+        }
+
         // A file that was only formatted does not depend on the fixes in other files.
         if change.fixes > 0
-            && let Some(at) = self.position(&change.path)
-            && let Some(unit) = self.files[at].unit()
+            && let Some(unit) = unit
             && self.interdependent.contains(unit)
         {
             return unit;

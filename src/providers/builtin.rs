@@ -78,7 +78,7 @@ impl Major {
 }
 
 /// Returns the provider whose schemas are used for one.
-fn original(address: &str) -> &str {
+pub(crate) fn original(address: &str) -> &str {
     VARIANTS
         .iter()
         .find(|(variant, _)| *variant == address)

@@ -23,8 +23,9 @@ pub(crate) struct Options {
 /// A built-in version of a provider that applies whatever version is in use.
 #[derive(Clone, Debug)]
 pub(crate) struct Upgrade {
-    address: String,
-    version: Constraint,
+    pub(crate) address: String,
+    pub(crate) version: Arc<Version>,
+    exact: Constraint,
 }
 
 impl Upgrade {
@@ -40,10 +41,14 @@ impl Upgrade {
             version =
                 newest.find(|newest| newest.major == version.major).cloned().unwrap_or(version);
         }
-        let version = Constraint::parse(&version.to_string()).map_err(|_| expected)?;
-        builtin::choose(&address, std::slice::from_ref(&version))
+        let exact = Constraint::parse(&version.to_string()).map_err(|_| expected)?;
+        builtin::choose(&address, std::slice::from_ref(&exact))
             .map_err(|reason| reason.to_string())?;
-        Ok(Self { address, version })
+        Ok(Self { address, version: version.into(), exact })
+    }
+
+    pub(crate) fn schema(&self) -> Result<Arc<Provider>, NoSchema> {
+        builtin::choose(&self.address, std::slice::from_ref(&self.exact))
     }
 }
 
@@ -110,6 +115,7 @@ impl Derived for Export {
 pub(crate) struct Catalog {
     /// Providers that apply to all versions. The last one with an address takes precedence.
     fixed: Vec<Arc<Provider>>,
+    upgrades: Vec<Upgrade>,
     has_builtin: bool,
     /// Why an export cannot be read. Nothing is checked then.
     pub(crate) error: Option<String>,
@@ -137,10 +143,12 @@ impl Derived for Catalog {
                 }
             }
         }
-        for Upgrade { address, version } in &options.upgrades {
-            fixed.extend(builtin::choose(address, std::slice::from_ref(version)));
+        Self {
+            fixed,
+            upgrades: options.upgrades.clone(),
+            has_builtin: settings.builtin_providers && !options.no_builtin,
+            error,
         }
-        Self { fixed, has_builtin: settings.builtin_providers && !options.no_builtin, error }
     }
 }
 
@@ -150,6 +158,11 @@ impl Catalog {
         files.get(&files.config(path).directory)
     }
 
+    /// Returns the version of a provider that applies whatever version is in use.
+    pub(crate) fn upgrade(&self, address: &str) -> Option<&Upgrade> {
+        self.upgrades.iter().rfind(|upgrade| upgrade.address == address)
+    }
+
     /// Returns the schema for an [`address`]. `uses` returns one constraint for each way in which the
     /// code is run, and is only called if the result depends on it.
     pub(crate) fn choose(
@@ -157,6 +170,9 @@ impl Catalog {
         address: &str,
         uses: impl FnOnce() -> Vec<Constraint>,
     ) -> Result<Arc<Provider>, NoSchema> {
+        if let Some(upgrade) = self.upgrade(address) {
+            return upgrade.schema();
+        }
         match self.fixed.iter().rfind(|provider| provider.address() == address) {
             _ if self.error.is_some() => Err(NoSchema::BrokenExport),
             Some(provider) => Ok(Arc::clone(provider)),

@@ -100,8 +100,6 @@ pub(crate) mod flag {
     pub(crate) const SENSITIVE: u32 = 1 << 5;
     pub(crate) const WRITE_ONLY: u32 = 1 << 6;
     pub(crate) const DEPRECATED: u32 = 1 << 7;
-    /// Its replacement is an attribute of the same body that takes the same values.
-    pub(crate) const RENAMED: u32 = 1 << 8;
     /// It is required in an object, but not in a block that stands for the object.
     pub(crate) const FIELD: u32 = 1 << 9;
     /// It is a parameter that can be repeated or left out.

@@ -63,15 +63,6 @@ impl Member {
         self.rules.as_deref().map(LazyRules::get)
     }
 
-    pub(crate) fn clear(&mut self, flags: u32) {
-        self.flags &= !flags;
-    }
-
-    /// Returns the replacement of a deprecated attribute, if only the name has to change.
-    pub(crate) fn new_name(&self) -> Option<&str> {
-        self.replacement.as_deref().filter(|_| self.is(flag::RENAMED))
-    }
-
     pub(crate) fn body(&self) -> Option<&Body> {
         if let Leaf::Object(body) = &self.leaf { Some(body) } else { None }
     }

@@ -32,7 +32,7 @@ impl Merge {
             _ => None,
         };
         let rules = old.rules.as_ref().zip(new.rules.as_ref()).map(|(old, new)| new.or_older(old));
-        let kept = flag::RENAMED | if self.is_same_major { flag::DEPRECATED } else { 0 };
+        let kept = if self.is_same_major { flag::DEPRECATED } else { 0 };
         Arc::new(Member {
             name: Arc::clone(&new.name),
             flags: (new.flags & (old.flags | kept)) | ((old.flags | new.flags) & PERMISSIONS),
@@ -58,11 +58,8 @@ impl Merge {
         let mut members: Vec<_> = removed.map(optional).collect();
         for member in &new.members {
             let former = old.get(&member.name);
-            let mut merged =
+            let merged =
                 former.map_or_else(|| optional(member), |former| self.member(former, member));
-            if member.replacement.as_ref().is_some_and(|name| old.get(name).is_none()) {
-                Arc::make_mut(&mut merged).clear(flag::RENAMED);
-            }
             members.push(merged);
         }
         members.sort_by(|a, b| a.name.cmp(&b.name));

@@ -11,12 +11,11 @@ mod format;
 mod formats;
 mod member;
 mod merge;
-pub(crate) mod migrations;
 mod replacements;
 mod rules;
 mod store;
 
-pub(crate) use builtin::stand_in;
+pub(crate) use builtin::{original, stand_in};
 pub(crate) use catalog::{Catalog, NoSchema, Options, Upgrade};
 pub(crate) use format::{address, flag};
 pub(crate) use member::{Body, Leaf, Member};
@@ -161,7 +160,7 @@ impl Provider {
             return Some(Arc::clone(found));
         }
         let successor = || self.next.as_ref()?.get(kind, name);
-        let found = replacements::completed(self.merged(kind, name)?, kind, successor);
+        let found = replacements::completed(self.merged(kind, name)?, successor);
         let mut known = known.write().unwrap_or_else(PoisonError::into_inner);
         Some(Arc::clone(known.entry(Arc::clone(&found.name)).or_insert(found)))
     }
@@ -220,14 +219,9 @@ impl Provider {
         })
     }
 
-    /// Checks whether the name at `path` is known to exist from the version `oldest` on. That is
-    /// assumed if no release of the provider is built in.
-    pub(crate) fn exists_since(&self, oldest: &Version, kind: Kind, path: &[&str]) -> bool {
-        let majors = builtin::majors(self.address());
-        let mut releases = majors.iter().flat_map(|major| [major.early, major.newest]);
-        // Releases add names and only a new major version removes them, so an earlier one is proof.
-        let earlier = releases.rfind(|release| release.version <= *oldest);
-        majors.is_empty() || earlier.is_some_and(|release| release.member_at(kind, path).is_some())
+    /// Returns the oldest version that it describes, unless it is an export.
+    pub(crate) fn oldest_release(&self) -> Option<&Version> {
+        (!self.is_export()).then_some(&self.releases[0].version)
     }
 
     /// Returns the URL of the documentation of a definition, if the provider is a public one.

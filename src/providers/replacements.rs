@@ -1,20 +1,18 @@
 //! Replacements for deprecations that have none in their own schema. Older releases of providers only
 //! say that something is deprecated.
 
+use super::flag;
 use super::member::{Body, Leaf, Member};
-use super::migrations::Migration;
-use super::{Kind, flag};
 use std::sync::Arc;
 
 fn lacks_replacement(member: &Member) -> bool {
     member.is(flag::DEPRECATED) && member.replacement.is_none()
 }
 
-/// Returns a definition with replacements for itself and its members. They come from a migration, or
-/// from the `successor` of the definition in the next major version.
+/// Returns a definition with replacements for itself and its members. They come from the
+/// `successor` of the definition in the next major version.
 pub(super) fn completed(
     mut definition: Arc<Member>,
-    kind: Kind,
     successor: impl FnOnce() -> Option<Arc<Member>>,
 ) -> Arc<Member> {
     let members_lack_one = definition.members().iter().any(|member| lacks_replacement(member));
@@ -23,13 +21,10 @@ pub(super) fn completed(
     }
     let successor = successor();
     let complete = |member: &Arc<Member>| {
-        let migration =
-            Migration::find(&definition.name, &member.name).filter(|_| kind == Kind::Resource);
         let later = || successor.as_ref()?.get(&member.name)?.replacement.clone();
         let mut member = Arc::clone(member);
         if lacks_replacement(&member) {
-            let replacement = migration.map(|migration| migration.replacement().into());
-            Arc::make_mut(&mut member).replacement = replacement.or_else(later);
+            Arc::make_mut(&mut member).replacement = later();
         }
         member
     };

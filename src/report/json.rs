@@ -3,7 +3,7 @@
 use super::related::RelatedLines;
 use super::{Counts, FileReport};
 use crate::diagnostic::{Diagnostic, Related};
-use crate::edit::{Fix, Safety};
+use crate::edit::{Edit, Safety};
 use crate::lint::Level;
 use crate::omission::Omission;
 use crate::source::text::LineIndex;
@@ -82,7 +82,7 @@ struct Repair<'a> {
 
 #[derive(Serialize)]
 struct Change<'a> {
-    path: &'a str,
+    path: Cow<'a, str>,
     start: u32,
     end: u32,
     text: &'a str,
@@ -109,7 +109,7 @@ fn json_diagnostic<'a>(
             .map(|related| other(path, index, lines, related))
             .collect(),
         help: diagnostic.help.as_deref(),
-        fix: diagnostic.fix.as_ref().map(|fix| repair(path, index, fix)),
+        fix: repair(path, index, lines, diagnostic),
     }
 }
 
@@ -134,16 +134,28 @@ fn other<'a>(
     Other { message: &related.message, path, span }
 }
 
-fn repair<'a>(path: &'a str, index: &LineIndex, fix: &'a Fix) -> Repair<'a> {
+fn repair<'a>(
+    path: &'a str,
+    index: &LineIndex,
+    lines: &RelatedLines<'_>,
+    diagnostic: &'a Diagnostic,
+) -> Option<Repair<'a>> {
+    let fix = diagnostic.fix.as_ref()?;
     let safety = match fix.safety {
         Safety::Safe => "safe",
         Safety::Unsafe => "unsafe",
     };
-    let edits = fix.edits.iter().map(|edit| Change {
-        path,
-        start: index.file_offset(edit.span.start),
-        end: index.file_offset(edit.span.end),
-        text: &edit.text,
-    });
-    Repair { message: &fix.message, safety, edits: edits.collect() }
+
+    let mut edits: Vec<_> = fix.edits.iter().map(|edit| change(path.into(), index, edit)).collect();
+    for file in diagnostic.other_fixed_files() {
+        edits.extend(
+            file.edits.iter().map(|edit| change(file.path.to_string_lossy(), lines.of(file), edit)),
+        );
+    }
+    Some(Repair { message: &fix.message, safety, edits })
+}
+
+fn change<'a>(path: Cow<'a, str>, index: &LineIndex, edit: &'a Edit) -> Change<'a> {
+    let [start, end] = [edit.span.start, edit.span.end].map(|offset| index.file_offset(offset));
+    Change { path, start, end, text: &edit.text }
 }

@@ -305,7 +305,12 @@ fn result<'a>(
             .map(|(at, related)| related_location(file, root, related, at + 1))
             .collect(),
         partial_fingerprints: fingerprint,
-        fixes: diagnostic.fix.iter().map(|fix| repair(file, fix)).collect(),
+        fixes: diagnostic
+            .fix
+            .iter()
+            .filter(|_| !diagnostic.fixes_other_files())
+            .map(|fix| repair(file, fix))
+            .collect(),
         properties: diagnostic.code.map(|code| ResultProperties { code }),
     }
 }

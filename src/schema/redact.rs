@@ -64,7 +64,7 @@ fn secret_at(span: Span, secrets: &[Span]) -> Option<Span> {
 }
 
 /// Returns the secret that an edit may show. An edit that deletes a whole secret does not show it.
-fn secret_in_edit(edit: &Edit, secrets: &[Span]) -> Option<Span> {
+pub(crate) fn secret_in_edit(edit: &Edit, secrets: &[Span]) -> Option<Span> {
     touched(edit.span, secrets).find(|secret| !edit.text.is_empty() || !edit.span.covers(*secret))
 }
 

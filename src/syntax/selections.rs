@@ -75,19 +75,35 @@ impl Selections {
 
 /// Returns the selections in a value.
 pub(crate) fn selections(tree: &ValueTree<'_>) -> Vec<Selection> {
-    let mut finder = Finder { tree, loop_variables: Vec::new(), found: Vec::new() };
-    finder.visit_expr(tree.expression());
-    finder.found
+    Finder::search(tree).found
+}
+
+/// Returns the variables of all loops in a value.
+pub(crate) fn loop_variables(tree: &ValueTree<'_>) -> Vec<String> {
+    Finder::search(tree).former_variables
 }
 
 struct Finder<'a> {
     tree: &'a ValueTree<'a>,
     /// The variables of the loops around the current expression.
     loop_variables: Vec<String>,
+    /// The variables of the loops that have ended.
+    former_variables: Vec<String>,
     found: Vec<Selection>,
 }
 
-impl Finder<'_> {
+impl<'a> Finder<'a> {
+    fn search(tree: &'a ValueTree<'a>) -> Self {
+        let mut finder = Self {
+            tree,
+            loop_variables: Vec::new(),
+            former_variables: Vec::new(),
+            found: Vec::new(),
+        };
+        finder.visit_expr(tree.expression());
+        finder
+    }
+
     /// Returns `expression` as a selection, and adds those inside of it.
     fn read(&mut self, expression: &Expression) -> Selection {
         match unwrapped(expression) {
@@ -149,7 +165,7 @@ impl Finder<'_> {
         let outer_count = self.loop_variables.len();
         self.loop_variables.extend(variables.map(str::to_owned));
         visit_body(self);
-        self.loop_variables.truncate(outer_count);
+        self.former_variables.extend(self.loop_variables.drain(outer_count..));
     }
 }
 

@@ -69,14 +69,14 @@ pub(crate) struct KnownBlock<'a> {
 }
 
 impl<'a> KnownBlock<'a> {
-    fn new(node: Node<'a>, schema: BlockSchema<'a>) -> Self {
+    pub(crate) fn new(node: Node<'a>, schema: BlockSchema<'a>) -> Self {
         Self { node, items: node.items().iter().collect(), schema }
     }
 }
 
 /// Returns the blocks among the items of a body that have a wanted type. The `content` of a
 /// `dynamic` block counts as a block of the generated type.
-pub(super) fn nested<'a>(
+pub(crate) fn nested<'a>(
     items: impl Iterator<Item = Node<'a>>,
     schema: BlockSchema<'a>,
     is_wanted: &dyn Fn(&str) -> bool,

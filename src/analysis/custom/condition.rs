@@ -71,10 +71,7 @@ impl Condition {
         values: &mut dyn Values<'a>,
         budget: &Rc<StepBudget>,
     ) -> Option<Violation> {
-        let objects = Objects { values, names: &self.attributes };
-        let mut scope = OneBlock { functions: self.functions, block, labels, objects, budget };
-        let Inferred { of: result, problems } =
-            infer(&mut scope, &self.expression, &self.source, &|span| span);
+        let Inferred { of: result, problems } = self.evaluate(block, labels, values, budget);
 
         // A problem that only some inputs would cause is not a violation.
         let failure = problems.into_iter().find(|problem| problem.certainty > Certainty::Possible);
@@ -89,6 +86,24 @@ impl Condition {
             },
             _ => Some(Violation::Fails("its result is neither `true` nor `false`".to_owned())),
         }
+    }
+
+    /// Checks whether the condition is known to be true for a block.
+    pub(crate) fn is_true<'a>(&self, block: &KnownBlock<'a>, values: &mut dyn Values<'a>) -> bool {
+        let budget = StepBudget::for_size(block.node.extent().len()).into();
+        self.evaluate(block, &block.node.labels(), values, &budget).of.as_bool() == Some(true)
+    }
+
+    fn evaluate<'a>(
+        &self,
+        block: &KnownBlock<'a>,
+        labels: &[Name<'_>],
+        values: &mut dyn Values<'a>,
+        budget: &Rc<StepBudget>,
+    ) -> Inferred {
+        let objects = Objects { values, names: &self.attributes };
+        let mut scope = OneBlock { functions: self.functions, block, labels, objects, budget };
+        infer(&mut scope, &self.expression, &self.source, &|span| span)
     }
 }
 

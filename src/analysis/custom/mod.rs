@@ -5,15 +5,16 @@
 mod block;
 mod condition;
 mod pattern;
+mod reader;
 
-pub(crate) use block::{BlockSchema, KnownBlock};
+pub(crate) use block::{BlockSchema, KnownBlock, nested};
 pub(crate) use condition::Condition;
-pub(crate) use pattern::BlockPattern;
+pub(crate) use pattern::{BlockPattern, Header};
+pub(crate) use reader::{Reader, normalize};
 
 use crate::diagnostic::{Diagnostic, Level, UnitDiagnostic};
 use crate::omission::{OmissionKind, Omissions};
 use crate::schema::{BodyId, Schema};
-use crate::span::Name;
 use crate::syntax::document::{Items, Node};
 use crate::types::{NoScope, StepBudget, Type, infer_attribute};
 use condition::Violation;
@@ -107,17 +108,8 @@ impl Candidate<'_> {
 
     /// Matches the type and the labels of a block, and returns the candidate without these parts. If no part
     /// is left, the lint applies to that block.
-    fn enter(self, block_type: &str, labels: &[Name<'_>]) -> Option<Self> {
-        let after_type = &self.parts[1..];
-        let mut pairs = after_type.iter().zip(labels);
-        let is_match = self.matches_type(block_type)
-            && pairs.all(|(part, label)| part_matches(part, &label.text));
-        if !is_match {
-            return None;
-        }
-
-        let parts = after_type.get(labels.len()..).unwrap_or_default();
-        Some(Self { parts, ..self })
+    fn enter(self, header: &Header<'_>) -> Option<Self> {
+        Some(Self { parts: header.strip_from(self.parts)?, ..self })
     }
 }
 
@@ -163,7 +155,7 @@ impl<'l> CustomCheck<'l> {
     ) -> Vec<KnownBlock<'a>> {
         let is_wanted =
             |name: &str| self.candidates.iter().any(|candidate| candidate.matches_type(name));
-        block::nested(top_level.iter(), schema, &is_wanted)
+        nested(top_level.iter(), schema, &is_wanted)
     }
 
     /// Checks a block at the top level, and those inside of it.
@@ -203,9 +195,8 @@ fn check_block<'a>(
         return;
     }
 
-    let block_type = block.node.name();
-    let labels = block.node.labels();
-    let matching = candidates.iter().filter_map(|candidate| candidate.enter(&block_type, &labels));
+    let header = Header::of(block.node);
+    let matching = candidates.iter().filter_map(|candidate| candidate.enter(&header));
     let (mut here, deeper): (Vec<_>, Vec<_>) =
         matching.partition(|candidate| candidate.parts.is_empty());
     // Several patterns of one lint can match the same block.
@@ -214,7 +205,7 @@ fn check_block<'a>(
     for Candidate { lint, .. } in here {
         let mut read_items = block.items.iter().copied().filter(|item| lint.condition.reads(*item));
         if values.may_have_new_values(&mut read_items)
-            && let Some(violation) = lint.condition.violation(block, &labels, values, budget)
+            && let Some(violation) = lint.condition.violation(block, &header.labels, values, budget)
         {
             report(violation_diagnostic(lint, block.node, violation));
         }
@@ -222,8 +213,8 @@ fn check_block<'a>(
 
     if !deeper.is_empty() {
         let is_wanted = |name: &str| deeper.iter().any(|candidate| candidate.matches_type(name));
-        for nested in block::nested(block.items.iter().copied(), block.schema, &is_wanted) {
-            check_block(&nested, &deeper, values, budget, report);
+        for inner in nested(block.items.iter().copied(), block.schema, &is_wanted) {
+            check_block(&inner, &deeper, values, budget, report);
         }
     }
 }

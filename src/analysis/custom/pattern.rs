@@ -1,12 +1,16 @@
 //! The patterns that select the blocks which a custom lint checks.
 
 use crate::schema::{BodyId, Item, Labels, Schema};
+use crate::span::{Name, Span};
+use crate::syntax::document::Node;
 use crate::types::may_equal;
+use std::borrow::Cow;
 
 /// The marker that [`may_equal`] matches with any text.
 const WILDCARD: &str = "\0";
 
 /// A path of block types and labels, such as `job.*.group`.
+#[derive(PartialEq, Eq)]
 pub(crate) struct BlockPattern {
     /// The texts between the dots, with a [`WILDCARD`] for each `*`.
     pub(super) parts: Vec<String>,
@@ -17,6 +21,44 @@ impl BlockPattern {
     pub(crate) fn parse(text: &str) -> Option<Self> {
         let parts: Vec<String> = text.split('.').map(|part| part.replace('*', WILDCARD)).collect();
         parts.iter().all(|part| !part.is_empty()).then_some(Self { parts })
+    }
+
+    /// Checks whether it selects the last of some nested blocks, of which the first is at the top level.
+    pub(crate) fn matches(&self, headers: &[Header<'_>]) -> bool {
+        let rest =
+            headers.iter().try_fold(&self.parts[..], |parts, header| header.strip_from(parts));
+        rest.is_some_and(<[String]>::is_empty)
+    }
+
+    /// Like [`Self::matches`], but it may also select blocks inside of the last one.
+    pub(crate) fn leads_through(&self, headers: &[Header<'_>]) -> bool {
+        headers.iter().try_fold(&self.parts[..], |parts, header| header.strip_from(parts)).is_some()
+    }
+}
+
+/// The type and the labels of a block.
+pub(crate) struct Header<'a> {
+    block_type: Cow<'a, str>,
+    pub(super) labels: Vec<Name<'a>>,
+}
+
+impl<'a> Header<'a> {
+    pub(crate) fn of(block: Node<'a>) -> Self {
+        Self { block_type: block.name(), labels: block.labels() }
+    }
+
+    pub(crate) fn new(block_type: &'a str, labels: &[&'a str]) -> Self {
+        let labels = labels.iter().map(|&label| Name { text: label.into(), span: Span::default() });
+        Self { block_type: block_type.into(), labels: labels.collect() }
+    }
+
+    /// Returns the `parts` of a pattern that are left for nested blocks, if the first ones match.
+    pub(super) fn strip_from<'p>(&self, parts: &'p [String]) -> Option<&'p [String]> {
+        let (block_type, after_type) = parts.split_first()?;
+        let mut pairs = after_type.iter().zip(&self.labels);
+        let is_match = part_matches(block_type, &self.block_type)
+            && pairs.all(|(part, label)| part_matches(part, &label.text));
+        is_match.then(|| after_type.get(self.labels.len()..).unwrap_or_default())
     }
 }
 

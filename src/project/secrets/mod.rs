@@ -90,7 +90,7 @@ pub(super) fn hide_outside_files(diagnostic: &mut Diagnostic, root: &Path) {
 
 /// Returns a copy of `file` in which `spans` are hidden.
 fn with_hidden(file: &RelatedFile, spans: Vec<Span>) -> Arc<RelatedFile> {
-    let copy = RelatedFile::new(&file.path, &file.text);
+    let copy = RelatedFile::new(&file.path, &file.text).with_edits(file.edits.clone());
     copy.hide(spans);
     Arc::new(copy)
 }

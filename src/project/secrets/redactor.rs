@@ -4,7 +4,7 @@ use super::{spans_to_hide, whole_text_spans, with_hidden};
 use crate::db::Files;
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::messages::{unknown_attribute, unknown_function, unknown_symbol};
-use crate::schema::redact::{hide_quotations, without_quotations, without_source};
+use crate::schema::redact::{hide_quotations, secret_in_edit, without_quotations, without_source};
 use crate::span::{Span, merged};
 use crate::types::STANDARD_FUNCTIONS;
 use foldhash::HashMap;
@@ -58,6 +58,13 @@ impl<'a> Redactor<'a> {
             if file.hidden() == whole_text_spans(&file.text) {
                 related.message = without_source(&related.message);
             }
+        }
+
+        let edits_secret = |file: &Arc<RelatedFile>| {
+            file.edits.iter().any(|edit| secret_in_edit(edit, file.hidden()).is_some())
+        };
+        if diagnostic.other_fixed_files().any(edits_secret) {
+            diagnostic.fix_in_words();
         }
     }
 

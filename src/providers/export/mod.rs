@@ -183,7 +183,7 @@ impl Writer {
             shape,
             max_blocks: max_blocks.into(),
             min_blocks: blocks.min_items.into(),
-            replacement: self.text(replacement::find(name, &blocks.block, parent, all).path),
+            replacement: self.text(replacement::find(name, &blocks.block, parent, all)),
             ..MemberRecord::default()
         };
         self.member(name, record)
@@ -201,9 +201,8 @@ impl Writer {
             | when(item.computed && !item.optional && !item.required, flag::READ_ONLY)
             | when(item.sensitive, flag::SENSITIVE)
             | when(item.write_only, flag::WRITE_ONLY)
-            | when(item.deprecated, flag::DEPRECATED)
-            | when(replacement.is_renaming, flag::RENAMED);
-        let replacement = self.text(replacement.path);
+            | when(item.deprecated, flag::DEPRECATED);
+        let replacement = self.text(replacement);
         self.member(name, MemberRecord { flags, shape, replacement, ..MemberRecord::default() })
     }
 

@@ -1,4 +1,325 @@
-# The migrations of the provider `hashicorp/aws`.
+release "4.0.0" {
+  source = "https://registry.terraform.io/providers/hashicorp/aws/latest/docs/guides/version-4-upgrade"
+
+  # New buckets refuse all ACLs.
+  migration "bucket-acl" {
+    blocks = ["resource.aws_s3_bucket"]
+    from   = "acl"
+    only   = ["private"]
+    to     = null
+
+    resource {
+      type = "aws_s3_bucket_acl"
+      link = "bucket"
+    }
+  }
+
+  # Replication can only be set up after versioning, also on the side of its destination.
+  migration "bucket-versioning" {
+    blocks = ["resource.aws_s3_bucket"]
+    from   = "versioning"
+    to     = "versioning_configuration"
+
+    # `false` means disabled or suspended, depending on the history of the bucket.
+    item "enabled" {
+      only     = [true]
+      to       = "status"
+      value    = "Enabled"
+      required = true
+    }
+
+    item "mfa_delete" {
+      only  = [false]
+      value = "Disabled"
+    }
+
+    resource {
+      type       = "aws_s3_bucket_versioning"
+      link       = "bucket"
+      not_beside = ["replication_configuration"]
+      not_with   = ["aws_s3_bucket_replication_configuration"]
+      needed_by = [
+        "aws_s3_bucket_object", "aws_s3_bucket_object_lock_configuration", "aws_s3_bucket_replication_configuration",
+        "aws_s3_object", "aws_s3_object_copy", "replication_configuration",
+      ]
+    }
+  }
+
+  migration "bucket-website" {
+    blocks  = ["resource.aws_s3_bucket"]
+    from    = "website"
+    to      = ""
+    derived = ["website_endpoint", "website_domain"]
+
+    variant {
+      item "index_document" {
+        to       = "index_document.suffix"
+        needs    = "not-empty"
+        required = true
+      }
+      item "error_document" {
+        to    = "error_document.key"
+        needs = "not-empty"
+      }
+      item "routing_rules" {
+        needs = "document"
+      }
+    }
+
+    variant {
+      item "redirect_all_requests_to" {
+        to           = "redirect_all_requests_to.host_name"
+        strip_prefix = "https://"
+        adds         = ["redirect_all_requests_to.protocol = \"https\""]
+        required     = true
+      }
+    }
+
+    variant {
+      item "redirect_all_requests_to" {
+        to           = "redirect_all_requests_to.host_name"
+        strip_prefix = "http://"
+        adds         = ["redirect_all_requests_to.protocol = \"http\""]
+        required     = true
+      }
+    }
+
+    variant {
+      where = !strcontains(self.redirect_all_requests_to, ":")
+      item "redirect_all_requests_to" {
+        to       = "redirect_all_requests_to.host_name"
+        needs    = "not-empty"
+        required = true
+      }
+    }
+
+    resource {
+      type = "aws_s3_bucket_website_configuration"
+      link = "bucket"
+    }
+  }
+
+  migration "bucket-encryption" {
+    blocks = ["resource.aws_s3_bucket"]
+    from   = "server_side_encryption_configuration"
+    to     = ""
+
+    item "rule" {
+      keep     = ["bucket_key_enabled"]
+      required = true
+      item "apply_server_side_encryption_by_default" {
+        keep     = ["sse_algorithm", "kms_master_key_id"]
+        required = true
+      }
+    }
+
+    resource {
+      type      = "aws_s3_bucket_server_side_encryption_configuration"
+      link      = "bucket"
+      needed_by = ["aws_s3_bucket_object", "aws_s3_object", "aws_s3_object_copy"]
+    }
+  }
+
+  migration "bucket-logging" {
+    blocks   = ["resource.aws_s3_bucket"]
+    from     = "logging"
+    to       = ""
+    keep     = ["target_bucket"]
+    defaults = ["target_prefix = \"\""]
+
+    item "target_prefix" {
+      needs = "not-null"
+    }
+
+    resource {
+      type = "aws_s3_bucket_logging"
+      link = "bucket"
+    }
+  }
+
+  migration "bucket-cors" {
+    blocks = ["resource.aws_s3_bucket"]
+    from   = "cors_rule"
+    keep   = ["allowed_headers", "allowed_methods", "allowed_origins", "expose_headers", "max_age_seconds"]
+
+    resource {
+      type = "aws_s3_bucket_cors_configuration"
+      link = "bucket"
+    }
+  }
+
+  migration "bucket-lifecycle" {
+    blocks   = ["resource.aws_s3_bucket"]
+    from     = "lifecycle_rule"
+    to       = "rule"
+    defaults = ["filter {}"]
+    needs_any = [
+      "abort_incomplete_multipart_upload_days", "expiration", "transition",
+      "noncurrent_version_expiration", "noncurrent_version_transition",
+    ]
+
+    # Without it, the provider has made one up.
+    item "id" {
+      needs    = "not-empty"
+      required = true
+    }
+
+    item "enabled" {
+      to       = "status"
+      value    = old ? "Enabled" : "Disabled"
+      required = true
+    }
+
+    item "abort_incomplete_multipart_upload_days" {
+      to    = "abort_incomplete_multipart_upload.days_after_initiation"
+      needs = "not-empty"
+    }
+
+    # Of several arguments, the old block only uses one.
+    item "expiration" {
+      variant {
+        item "days" {
+          needs    = "not-empty"
+          required = true
+        }
+        item "expired_object_delete_marker" {
+          only = [false]
+          to   = null
+        }
+      }
+      variant {
+        where = length(self.date) == length("2030-01-31")
+        item "date" {
+          value    = "${old}T00:00:00Z"
+          required = true
+        }
+        item "days" {
+          only = [0]
+          to   = null
+        }
+        item "expired_object_delete_marker" {
+          only = [false]
+          to   = null
+        }
+      }
+      variant {
+        item "expired_object_delete_marker" {
+          needs    = "not-null"
+          required = true
+        }
+        item "days" {
+          only = [0]
+          to   = null
+        }
+      }
+    }
+
+    item "transition" {
+      keep = ["storage_class"]
+      variant {
+        item "days" {
+          needs    = "not-null"
+          required = true
+        }
+      }
+      variant {
+        where = length(self.date) == length("2030-01-31")
+        item "date" {
+          value    = "${old}T00:00:00Z"
+          required = true
+        }
+      }
+    }
+
+    item "noncurrent_version_expiration" {
+      item "days" {
+        to       = "noncurrent_days"
+        needs    = "not-empty"
+        required = true
+      }
+    }
+
+    item "noncurrent_version_transition" {
+      keep = ["storage_class"]
+      item "days" {
+        to       = "noncurrent_days"
+        needs    = "not-null"
+        required = true
+      }
+    }
+
+    variant {
+      item "prefix" {
+        to = "filter.prefix"
+      }
+    }
+
+    # `and` needs at least two conditions.
+    variant {
+      where = length(self.tags) >= 2
+      item "prefix" {
+        to = "filter.and.prefix"
+      }
+      item "tags" {
+        to = "filter.and.tags"
+      }
+    }
+
+    variant {
+      where = length(self.tags) >= 1
+      item "prefix" {
+        to       = "filter.and.prefix"
+        needs    = "not-empty"
+        required = true
+      }
+      item "tags" {
+        to = "filter.and.tags"
+      }
+    }
+
+    resource {
+      type = "aws_s3_bucket_lifecycle_configuration"
+      link = "bucket"
+    }
+  }
+
+  # Services such as CloudTrail test whether they may write to a bucket.
+  migration "bucket-policy" {
+    blocks = ["resource.aws_s3_bucket"]
+    from   = "policy"
+    needs  = "document"
+
+    resource {
+      type      = "aws_s3_bucket_policy"
+      link      = "bucket"
+      needed_by = ["*"]
+    }
+  }
+
+  migration "bucket-acceleration" {
+    blocks = ["resource.aws_s3_bucket"]
+    from   = "acceleration_status"
+    to     = "status"
+    needs  = "not-empty"
+
+    resource {
+      type = "aws_s3_bucket_accelerate_configuration"
+      link = "bucket"
+    }
+  }
+
+  migration "bucket-payer" {
+    blocks = ["resource.aws_s3_bucket"]
+    from   = "request_payer"
+    to     = "payer"
+    needs  = "not-empty"
+
+    resource {
+      type = "aws_s3_bucket_request_payment_configuration"
+      link = "bucket"
+    }
+  }
+}
 
 release "4.0.0" {
   source = "https://registry.terraform.io/providers/hashicorp/aws/latest/docs/guides/version-5-upgrade"

@@ -70,7 +70,7 @@ release "2.46.0" {
     from = "application_object_id"
     to   = "application_id"
     reference {
-      types = ["azuread_application", "azuread_application_registration"]
+      types = ["azuread_application", "azuread_application_registration", "data.azuread_application"]
       from  = "object_id"
       to    = "id"
     }
@@ -84,7 +84,7 @@ release "2.46.0" {
     from = "application_object_id"
     to   = "application_id"
     reference {
-      types = ["azuread_application", "azuread_application_registration"]
+      types = ["azuread_application", "azuread_application_registration", "data.azuread_application"]
       from  = "id"
       to    = "id"
     }
@@ -105,7 +105,7 @@ release "2.46.0" {
     blocks = ["resource.azuread_application_*"]
     from   = "application_id"
     reference {
-      types = ["azuread_application", "azuread_application_registration"]
+      types = ["azuread_application", "azuread_application_registration", "data.azuread_application"]
       from  = "object_id"
       to    = "id"
     }
@@ -115,7 +115,7 @@ release "2.46.0" {
     blocks = ["data.azuread_application", "data.azuread_directory_object"]
     from   = "object_id"
     reference {
-      types = ["azuread_application", "azuread_application_registration"]
+      types = ["azuread_application", "azuread_application_registration", "data.azuread_application"]
       from  = "id"
       to    = "object_id"
     }
@@ -151,8 +151,8 @@ release "3.0.0" {
     ]
     reference {
       types = [
-        "azuread_directory_object", "azuread_group", "azuread_group_without_members", "azuread_service_principal",
-        "azuread_user",
+        "azuread_group", "azuread_group_without_members", "azuread_service_principal", "azuread_user",
+        "data.azuread_directory_object", "data.azuread_group", "data.azuread_service_principal", "data.azuread_user",
       ]
       from = "id"
       to   = "object_id"
@@ -170,8 +170,8 @@ release "3.0.0" {
     ]
     reference {
       types = [
-        "azuread_directory_object", "azuread_group", "azuread_group_without_members", "azuread_service_principal",
-        "azuread_user",
+        "azuread_group", "azuread_group_without_members", "azuread_service_principal", "azuread_user",
+        "data.azuread_directory_object", "data.azuread_group", "data.azuread_service_principal", "data.azuread_user",
       ]
       from = "id"
       to   = "object_id"
@@ -196,8 +196,8 @@ release "3.0.0" {
     ]
     reference {
       types = [
-        "azuread_directory_object", "azuread_group", "azuread_group_without_members", "azuread_service_principal",
-        "azuread_user",
+        "azuread_group", "azuread_group_without_members", "azuread_service_principal", "azuread_user",
+        "data.azuread_directory_object", "data.azuread_group", "data.azuread_service_principal", "data.azuread_user",
       ]
       from = "id"
       to   = "object_id"
@@ -228,8 +228,8 @@ release "3.0.0" {
     ]
     reference {
       types = [
-        "azuread_directory_object", "azuread_group", "azuread_group_without_members", "azuread_service_principal",
-        "azuread_user",
+        "azuread_group", "azuread_group_without_members", "azuread_service_principal", "azuread_user",
+        "data.azuread_directory_object", "data.azuread_group", "data.azuread_service_principal", "data.azuread_user",
       ]
       from = "id"
       to   = "object_id"
@@ -244,7 +244,7 @@ release "3.0.1" {
     blocks = ["resource.azuread_service_principal_*", "resource.azuread_synchronization_*"]
     from   = "service_principal_id"
     reference {
-      types = ["azuread_service_principal"]
+      types = ["azuread_service_principal", "data.azuread_service_principal"]
       from  = "object_id"
       to    = "id"
     }
@@ -268,7 +268,7 @@ release "3.6.0" {
     blocks = ["resource.azuread_conditional_access_policy.*.conditions.locations"]
     from   = ["excluded_locations", "included_locations"]
     reference {
-      types = ["azuread_named_location"]
+      types = ["azuread_named_location", "data.azuread_named_location"]
       from  = "id"
       to    = "object_id"
     }

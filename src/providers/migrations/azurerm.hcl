@@ -1128,12 +1128,13 @@ release "4.20.0" {
   source = "https://github.com/hashicorp/terraform-provider-azurerm/blob/main/CHANGELOG-v4.md"
 
   migration "container-account" {
-    blocks = ["resource.azurerm_storage_container"]
-    from   = "storage_account_name"
-    to     = "storage_account_id"
-    help   = "use the `id` of the account, which changes the `id` of this object from a URL to a resource ID"
+    blocks  = ["resource.azurerm_storage_container"]
+    from    = "storage_account_name"
+    derived = ["id"]
+    to      = "storage_account_id"
+    help    = "use the `id` of the account, which changes the `id` of this object from a URL to a resource ID"
     reference {
-      types = ["azurerm_storage_account"]
+      types = ["azurerm_storage_account", "data.azurerm_storage_account"]
       from  = "name"
       to    = "id"
     }
@@ -1335,12 +1336,13 @@ release "4.49.0" {
   source = "https://github.com/hashicorp/terraform-provider-azurerm/blob/main/CHANGELOG-v4.md"
 
   migration "queue-account" {
-    blocks = ["resource.azurerm_storage_queue", "data.azurerm_storage_queue"]
-    from   = "storage_account_name"
-    to     = "storage_account_id"
-    help   = "use the `id` of the account, which changes the `id` of this object from a URL to a resource ID"
+    blocks  = ["resource.azurerm_storage_queue", "data.azurerm_storage_queue"]
+    from    = "storage_account_name"
+    derived = ["id"]
+    to      = "storage_account_id"
+    help    = "use the `id` of the account, which changes the `id` of this object from a URL to a resource ID"
     reference {
-      types = ["azurerm_storage_account"]
+      types = ["azurerm_storage_account", "data.azurerm_storage_account"]
       from  = "name"
       to    = "id"
     }
@@ -1364,12 +1366,13 @@ release "4.55.0" {
 
   # Safe from 4.20, but files and directories must change from `id` to `url` at the same time.
   migration "share-account" {
-    blocks = ["resource.azurerm_storage_share"]
-    from   = "storage_account_name"
-    to     = "storage_account_id"
-    help   = "use the `id` of the account, which changes the `id` of this object from a URL to a resource ID"
+    blocks  = ["resource.azurerm_storage_share"]
+    from    = "storage_account_name"
+    derived = ["id"]
+    to      = "storage_account_id"
+    help    = "use the `id` of the account, which changes the `id` of this object from a URL to a resource ID"
     reference {
-      types = ["azurerm_storage_account"]
+      types = ["azurerm_storage_account", "data.azurerm_storage_account"]
       from  = "name"
       to    = "id"
     }

@@ -133,7 +133,7 @@ release "6.0.0" {
     blocks = ["resource.google_compute_subnetwork"]
     from   = "secondary_ip_range"
     to     = null
-    only   = [[]]
+    where  = length(self.secondary_ip_range) == 0
     adds   = ["send_secondary_ip_range_if_empty = true"]
     help   = "write a block for each range; to remove all ranges, set `send_secondary_ip_range_if_empty = true`"
   }
@@ -316,6 +316,14 @@ release "6.0.1" {
     only   = [false]
     value  = "ALLOW_UNENCRYPTED_AND_ENCRYPTED"
     help   = "`true` becomes `TRUSTED_CLIENT_CERTIFICATE_REQUIRED`, or `ENCRYPTED_ONLY` for SQL Server"
+  }
+
+  migration "client-certificates" {
+    blocks         = ["resource.google_sql_database_instance.*.settings.ip_configuration"]
+    resource_where = startswith(self.database_version, "MYSQL") || startswith(self.database_version, "POSTGRES")
+    from           = "require_ssl"
+    to             = "ssl_mode"
+    value          = old ? "TRUSTED_CLIENT_CERTIFICATE_REQUIRED" : "ALLOW_UNENCRYPTED_AND_ENCRYPTED"
   }
 
   migration "require-ssl-with-mode" {

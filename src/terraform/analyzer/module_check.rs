@@ -71,8 +71,9 @@ impl<'a> ModuleCheck<'a> {
         found.retain(|found| analysis.module.files[found.file].is_own());
         found.sort_by_key(|found| found.diagnostic.span);
         for (enabled, fixer) in check.fixers {
-            let context =
+            let mut context =
                 ModuleContext::new(analysis.module, &check.queries, passes.options_of(enabled));
+            context.migrations = &passes.migrations;
             context.add_fixes(enabled.lint, fixer, &mut found);
         }
         found
@@ -155,7 +156,8 @@ impl<'a> ModuleCheck<'a> {
         module: &Module,
         settings: &Passes,
     ) -> Vec<UnitDiagnostic> {
-        let context = ModuleContext::new(module, &self.queries, settings.options_of(enabled));
+        let mut context = ModuleContext::new(module, &self.queries, settings.options_of(enabled));
+        context.migrations = &settings.migrations;
         check(&context);
         self.fixers.extend(context.fixer().map(|fixer| (enabled, fixer)));
         context.into_diagnostics()

@@ -33,6 +33,8 @@ pub(crate) struct FileDefinitions {
     pub(crate) definitions: Vec<Arc<Definition>>,
     /// The variables that a `*.tfvars` file sets.
     pub(crate) values: Vec<Argument>,
+    /// The texts in `deprecated` of variables and outputs, each after the header of its block.
+    pub(crate) deprecations: Vec<(Span, Box<str>)>,
     pub(crate) required_providers: Vec<RequiredProvider>,
     pub(crate) required_versions: Vec<VersionText>,
     /// The headers of the `terraform` blocks.
@@ -127,6 +129,13 @@ impl FileDefinitions {
     }
 
     fn add_block(&mut self, block_type: &str, block: Node<'_>) {
+        if matches!(block_type, "variable" | "output")
+            && let Some(deprecated) = block.attribute("deprecated")
+            && let Some(text) = infer_constant(deprecated).of.as_str()
+        {
+            self.deprecations.push((block.header(), text.into()));
+        }
+
         match block_type {
             "variable" => self.add_variable(block),
             "output" => {

@@ -6,6 +6,7 @@ use crate::id::FileId;
 use crate::syntax::document::Document;
 use crate::syntax::literal::is_trivia;
 use crate::terraform::deployment::orchestrator;
+use crate::terraform::model::Role;
 
 /// Words in the first comments of a file that a program writes, in lower case.
 const GENERATED_MARKS: [&str; 10] = [
@@ -42,16 +43,18 @@ impl ModuleContext<'_> {
         }
     }
 
-    /// Checks whether fixes may edit a file: it is configuration in native syntax, and no program generates
-    /// it. It also must not be shared through a symlink or read as a template, since a fix is only known to
+    /// Checks whether fixes may edit a file: it is configuration or a test in native syntax, and no program
+    /// generates it.
+    ///
+    /// It also must not be shared through a symlink or read as a template, since a fix is only known to
     /// be right for this module.
-    fn can_rewrite(&self, index: FileId) -> bool {
+    pub(crate) fn can_rewrite(&self, index: FileId) -> bool {
         let files = self.files();
         let file = &self.module.files[index];
         let mut words_of_name = file.stem.split(['.', '_', '-']);
 
         file.is_own()
-            && file.is_primary()
+            && (file.is_primary() || file.role == Role::Test)
             && !words_of_name.any(|word| matches!(word, "gen" | "generated"))
             && self.sources().valid_document(index).is_some_and(is_written_by_hand)
             && files.aliases(&file.path).len() == 1
@@ -60,7 +63,7 @@ impl ModuleContext<'_> {
 }
 
 /// Checks whether a document is in native syntax, and its first comments do not mark it as generated.
-fn is_written_by_hand(document: Document<'_>) -> bool {
+pub(crate) fn is_written_by_hand(document: Document<'_>) -> bool {
     let Document::Native { text, tokens, .. } = document else { return false };
     let Some(first_code) = tokens.iter().find(|token| !is_trivia(token.kind)) else { return true };
 

@@ -10,11 +10,13 @@ mod values;
 pub(crate) use super::typing::InstanceId;
 pub(crate) use analysis::Analysis;
 pub(crate) use equal_blocks::{ArgumentKey, EqualPair, may_be_random};
+pub(crate) use fixes::is_written_by_hand;
 pub(crate) use values::{Instance, Value};
 
 use super::model::{Declaration, Module, References, Sources, SymbolKind};
 use super::policies::Policies;
 use super::typing::{Interface, ScenarioResults, Typing};
+use crate::analysis::migration::Migration;
 use crate::analysis::{LintOptions, Pass};
 use crate::db::Files;
 use crate::diagnostic::{Diagnostic, Location, RelatedFile, Severity, UnitDiagnostic};
@@ -75,6 +77,8 @@ pub(crate) struct ModuleContext<'a> {
     pub(crate) module: &'a Module,
     /// The options of the lint.
     pub(crate) options: LintOptions<'a>,
+    /// The migrations that the configuration defines.
+    pub(crate) migrations: &'a [Arc<Migration>],
     queries: &'a dyn ModuleQueries,
     reporter: RefCell<Reporter>,
     fixer: Cell<Option<Fixer>>,
@@ -94,7 +98,14 @@ impl<'a> ModuleContext<'a> {
         queries: &'a dyn ModuleQueries,
         options: LintOptions<'a>,
     ) -> Self {
-        Self { module, options, queries, reporter: RefCell::default(), fixer: Cell::new(None) }
+        Self {
+            module,
+            options,
+            migrations: &[],
+            queries,
+            reporter: RefCell::default(),
+            fixer: Cell::new(None),
+        }
     }
 
     /// Returns the syntax of the module.

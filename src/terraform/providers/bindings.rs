@@ -73,6 +73,8 @@ pub(super) struct Suggestion {
 pub(crate) struct Matches {
     pub(super) names: HashMap<NamePosition, Binding>,
     schema_fits: Vec<SchemaFit>,
+    /// The schemas that lack the type of a resource, by the name of that.
+    unknown_types: HashMap<NamePosition, SchemaFit>,
 }
 
 impl Matches {
@@ -84,8 +86,21 @@ impl Matches {
         })
     }
 
+    /// Returns the definition of a resource or a `provider` block.
+    pub(crate) fn of_declaration(&self, declaration: &Declaration) -> Option<Bound<'_>> {
+        self.get(declaration.file, declaration.name)
+    }
+
+    /// Returns the schema that a declaration was checked against, even if it lacks the type.
+    pub(crate) fn schema_fit(&self, declaration: &Declaration) -> Option<&SchemaFit> {
+        match self.of_declaration(declaration) {
+            Some(bound) => Some(bound.schema_fit),
+            None => self.unknown_types.get(&NamePosition::new(declaration.file, declaration.name)),
+        }
+    }
+
     pub(crate) fn of_resource(&self, resource: &Declaration) -> Option<Bound<'_>> {
-        let bound = self.get(resource.file, resource.name)?;
+        let bound = self.of_declaration(resource)?;
         resource.resource().is_some().then_some(bound)
     }
 
@@ -98,8 +113,8 @@ impl Matches {
 pub(crate) struct Bindings<'m> {
     pub(crate) providers: Providers<'m>,
     pub(crate) found: Vec<UnitDiagnostic>,
-    /// For each file, the values of unknown arguments whose names are similar to those of sensitive ones.
-    pub(crate) misspelled_secrets: Vec<Vec<Span>>,
+    /// For each file, the values of arguments that are not bound, but are meant to be sensitive ones.
+    pub(crate) unbound_secrets: Vec<Vec<Span>>,
     pub(crate) omissions: Omissions,
     pub(crate) matches: Matches,
     pub(super) suggestions: Vec<Suggestion>,
@@ -116,7 +131,7 @@ impl<'m> Bindings<'m> {
         let mut bindings = Self {
             providers: Providers::new(module, files),
             found: Vec::new(),
-            misspelled_secrets: vec![Vec::new(); module.files.len()],
+            unbound_secrets: vec![Vec::new(); module.files.len()],
 
             omissions: Omissions::default(),
             matches: Matches::default(),
@@ -185,13 +200,16 @@ impl<'m> Bindings<'m> {
         let Some(local_name) = local_name else { return };
 
         let Some(schema_fit) = self.find_schema_fit(block, definition, local_name) else { return };
-        let Some(member) = self.resolve_type(block, definition, &schema_fit) else { return };
+        let position = NamePosition::new(block.file, definition.name);
+        let Some(member) = self.resolve_type(block, definition, &schema_fit) else {
+            self.matches.unknown_types.insert(position, schema_fit);
+            return;
+        };
 
         let schema_fit_index = self.add_schema_fit(&schema_fit);
-        self.matches.names.insert(
-            NamePosition::new(block.file, definition.name),
-            Binding { member: Arc::clone(&member), schema_fit_index },
-        );
+        self.matches
+            .names
+            .insert(position, Binding { member: Arc::clone(&member), schema_fit_index });
 
         let merging = if module.files[block.file].role == Role::Override {
             Merging::Overrides
@@ -234,8 +252,7 @@ impl<'m> Bindings<'m> {
             None => label.text.split('_').next(),
         };
         let Some(local_name) = local_name else { return };
-        let Some(provider) = self.providers.get(local_name) else { return };
-        let schema_fit = SchemaFit { provider, kind, oldest: self.providers.oldest(local_name) };
+        let Ok(schema_fit) = self.providers.schema_fit(local_name, kind) else { return };
 
         let Some(member) = schema_fit.provider.get(kind, &label.text) else {
             // Schemas that older versions of Terraform export have no action or list types at all. If the
@@ -283,8 +300,9 @@ impl<'m> Bindings<'m> {
         name: &str,
     ) -> Option<SchemaFit> {
         let kind = Kind::of_block(&block.name())?;
-        match self.providers.schema(name) {
-            Ok(provider) => {
+        match self.providers.schema_fit(name, kind) {
+            Ok(schema_fit) => {
+                let provider = &schema_fit.provider;
                 if provider.lacks_rules() {
                     let reason = format!(
                         "{}: unlike the built-in schema, an export has no rules for values",
@@ -292,7 +310,7 @@ impl<'m> Bindings<'m> {
                     );
                     self.omissions.add(OmissionKind::Values, &reason, None);
                 }
-                Some(SchemaFit { provider, kind, oldest: self.providers.oldest(name) })
+                Some(schema_fit)
             }
             Err(reason) => {
                 let address = self.module.requirements.address(name);

@@ -139,7 +139,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
 
         for (declared, attribute) in &matched.contents.attributes {
             if let Some(argument) = self.provider_member(member, &declared.name) {
-                self.bind_attribute(attribute, argument, &matched);
+                self.bind_attribute(attribute, argument);
             }
         }
 
@@ -159,23 +159,17 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     }
 
     /// Records that `member` defines an argument.
-    fn bind_attribute(
-        &mut self,
-        attribute: &Attribute<'m>,
-        member: &Arc<Member>,
-        matched: &MatchedBody<'_, 'm>,
-    ) {
+    fn bind_attribute(&mut self, attribute: &Attribute<'m>, member: &Arc<Member>) {
         // In JSON, a member that can be a block looks the same when it is written as an attribute. The two
         // forms have different rules, so it is left unbound.
         if self.document.is_json() && member.is(flag::BLOCK) {
             return;
         }
 
-        // The flag `RENAMED` causes a fix that renames the argument. If that fix would be wrong here, bind a
-        // copy without the flag.
+        // The deprecation is reported with the value, where the path of the argument is not known any more.
         let mut member = Arc::clone(member);
-        if member.new_name().is_some_and(|new_name| !self.can_rename_to(new_name, matched)) {
-            Arc::make_mut(&mut member).clear(flag::RENAMED);
+        if member.is(flag::DEPRECATED) {
+            Arc::make_mut(&mut member).replacement = self.replacement(&member);
         }
 
         let position = self.name_position(&attribute.name);
@@ -183,20 +177,9 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         self.bindings.matches.names.insert(position, binding);
     }
 
-    /// Checks whether a deprecated argument of a body can be given its new name.
-    fn can_rename_to(&self, new_name: &str, matched: &MatchedBody<'_, 'm>) -> bool {
-        let MatchedBody { contents, member: parent, .. } = matched;
-
-        // No two arguments may end up with the new name.
-        let written =
-            contents.attributes.iter().filter_map(|(declared, _)| parent.get(&declared.name));
-        let with_new_name =
-            written.filter(|member| member.new_name().unwrap_or(&member.name) == new_name);
-
-        self.merging == Merging::None
-            && self.schema_fit.is_in_all_versions(&self.path, new_name)
-            && parent.get(new_name).is_some_and(|member| !member.is(flag::READ_ONLY))
-            && with_new_name.count() <= 1
+    /// Returns what to use in place of a deprecated member of the current body.
+    fn replacement(&self, member: &Member) -> Option<Arc<str>> {
+        self.schema_fit.replacement(&[&self.path[..], &[&member.name]].concat(), Some(member))
     }
 
     /// Reports a block whose type is deprecated, or is read-only. The latter has at most `read_only_severity`.
@@ -210,9 +193,13 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             let diagnostic = unknown_attribute::read_only(block_type.span, &member.name);
             self.report(self.schema_fit.adjust_error(diagnostic).at_most(read_only_severity));
         } else if member.is(flag::DEPRECATED) {
-            let replacement = member.replacement.as_deref();
-            let diagnostic =
-                deprecated_block::of_provider(block_type.span, "block", &member.name, replacement);
+            let replacement = self.replacement(member);
+            let diagnostic = deprecated_block::of_provider(
+                block_type.span,
+                "block",
+                &member.name,
+                replacement.as_deref(),
+            );
             self.report(self.schema_fit.with_newest_schema(diagnostic));
         }
     }

@@ -1,12 +1,33 @@
 //! Diagnostics for the resource types and attributes that a provider deprecates.
 
 use super::SchemaFit;
+use crate::analysis::migration::{Migration, of_member};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::providers::{Kind, Member, flag};
 use crate::span::Span;
+use std::sync::Arc;
 
 impl SchemaFit {
+    /// Returns the built-in migrations of a name. `path` is that of its definition, followed by those of members.
+    pub(crate) fn migrations(&self, path: &[&str]) -> Vec<&'static Migration> {
+        of_member(self.provider.address(), self.kind, path)
+    }
+
+    /// Returns what to use in place of the `old` member at `path`: by a migration, or else by its provider.
+    pub(super) fn replacement(&self, path: &[&str], old: Option<&Member>) -> Option<Arc<str>> {
+        let name = path.last()?;
+        match self.migrations(path).iter().find_map(|migration| migration.replacement(name)) {
+            Some(replacement) => Some(replacement.into()),
+            None => old?.replacement.clone(),
+        }
+    }
+
+    /// Returns the member at `path` in the major version before this one.
+    pub(crate) fn former(&self, path: &[&str]) -> Option<Arc<Member>> {
+        Some(self.provider.removed(self.kind, path)?.1)
+    }
+
     /// Returns the diagnostic for a resource type, if it is deprecated.
     pub(super) fn deprecated_type(
         &self,
@@ -18,12 +39,12 @@ impl SchemaFit {
         }
 
         let noun = self.kind.noun();
-        let replacement = definition.replacement.as_deref();
+        let replacement = self.replacement(&[&definition.name], Some(definition));
         Some(self.with_newest_schema(deprecated_block::of_provider(
             span(),
             noun,
             &definition.name,
-            replacement,
+            replacement.as_deref(),
         )))
     }
 
@@ -39,15 +60,14 @@ impl SchemaFit {
         Some(self.with_newest_schema(deprecated_attribute::in_output(span, &names)))
     }
 
-    /// Returns the diagnostic for a deprecated attribute. It only offers to rename it if `can_rename`.
-    pub(crate) fn deprecated(&self, span: Span, member: &Member, can_rename: bool) -> Diagnostic {
-        let replacement = member.replacement.as_deref();
-        let new_name = if can_rename { member.new_name() } else { None };
-        self.with_newest_schema(deprecated_attribute::of_provider(
-            span,
-            &member.name,
-            replacement,
-            new_name,
-        ))
+    /// Returns the diagnostic for a deprecated attribute.
+    pub(crate) fn deprecated(
+        &self,
+        span: Span,
+        name: &str,
+        replacement: Option<&str>,
+    ) -> Diagnostic {
+        let advice = deprecated_attribute::advice(replacement);
+        self.with_newest_schema(deprecated_attribute::attribute(span, name, &advice))
     }
 }

@@ -10,9 +10,10 @@ use crate::messages::{too_few_blocks, too_many_blocks};
 use crate::omission::OmissionKind;
 use crate::providers::{Kind, Member, flag, is_misspelled};
 use crate::schema::match_body::{self, Fault, FaultContext};
-use crate::span::Name;
+use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::syntax::document::{Attribute, Node};
+use crate::terraform::nested_blocks::blocks_of_type;
 use crate::text::listed;
 use std::sync::Arc;
 
@@ -120,6 +121,8 @@ impl<'m> BodyChecker<'_, 'm> {
             return;
         }
 
+        self.record_former_secrets(matched);
+
         let taken_names = matched.contents.full();
         for fault in &matched.contents.faults {
             let mut diagnostic = self.diagnose_fault(fault, matched, &taken_names);
@@ -168,7 +171,16 @@ impl<'m> BodyChecker<'_, 'm> {
     fn record_misspelled_secret(&mut self, attribute: &Attribute<'m>, parent: &Member) {
         let mut secrets = parent.members().iter().filter(|member| member.is(flag::SENSITIVE));
         if secrets.any(|secret| is_misspelled(&attribute.name.text, &secret.name)) {
-            self.bindings.misspelled_secrets[self.file].push(attribute.value.span());
+            self.bindings.unbound_secrets[self.file].push(attribute.value.span());
+        }
+    }
+
+    /// Records the secrets in the items that the provider has removed, or no longer takes as blocks.
+    fn record_former_secrets(&mut self, matched: &MatchedBody<'_, 'm>) {
+        let items: Vec<_> = self.document.items_of(self.file, matched.block.body).iter().collect();
+        let former = self.schema_fit.former(&self.path);
+        for parent in former.as_deref().into_iter().chain([matched.member]) {
+            add_secrets(&items, parent, &mut self.bindings.unbound_secrets[self.file]);
         }
     }
 
@@ -316,5 +328,18 @@ impl<'m> BodyChecker<'_, 'm> {
             return diagnostic;
         }
         diagnostic.help(format!("did you mean {}?", listed(&longer_names, "or")))
+    }
+}
+
+/// Adds the values of the sensitive members of `parent` among its items, at any depth.
+fn add_secrets(items: &[Node<'_>], parent: &Member, secrets: &mut Vec<Span>) {
+    for member in parent.members().iter().filter(|member| member.contains(flag::SENSITIVE)) {
+        let attributes = items.iter().filter(|item| item.is(&member.name) && !item.is_block());
+        secrets.extend(attributes.map(|attribute| attribute.value_span()));
+
+        for block in blocks_of_type(items, &member.name) {
+            let inner: Vec<_> = block.node.items().iter().collect();
+            add_secrets(&inner, member, secrets);
+        }
     }
 }

@@ -23,8 +23,7 @@ pub(crate) fn check_call(
         return None;
     }
 
-    let schema_fit =
-        SchemaFit { provider: providers.get(local_name)?, kind: Kind::Function, oldest: None };
+    let schema_fit = providers.schema_fit(local_name, Kind::Function).ok()?;
     let name = call.name.name.as_str();
     let Some(function) = schema_fit.provider.get(Kind::Function, name) else {
         problems.extend(unknown(&schema_fit, name, span).map(static_problem));

@@ -14,10 +14,12 @@ mod schema_fit;
 mod usage;
 mod versions;
 
-pub(super) use bindings::{Bindings, Bound, Matches};
+pub(crate) use bindings::Bound;
+pub(super) use bindings::{Bindings, Matches};
 pub(crate) use bodies::meta_arguments;
 pub(super) use functions::check_call;
 pub(crate) use lock_file::{LOCK_FILE, Locks};
-pub(super) use schema_fit::SchemaFit;
+pub(crate) use schema_fit::SchemaFit;
 pub(super) use usage::is_used;
-pub(super) use versions::{Providers, usage};
+pub(super) use versions::Providers;
+pub(crate) use versions::usage;

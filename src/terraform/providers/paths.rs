@@ -116,6 +116,17 @@ impl<'a> SchemaCursor<'a> {
         self.path.len() == 1
     }
 
+    /// Checks whether the member is an object that was in a list of one in the major version before.
+    fn was_list(&self) -> bool {
+        !self.is_at_resource()
+            && self.member.layers.is_empty()
+            && self.member.body().is_some()
+            && self
+                .schema_fit
+                .former(&self.path)
+                .is_some_and(|former| *former.layers == [Collection::List])
+    }
+
     fn follow_step(&mut self, Step { access, span }: Step<'a>) -> StepOutcome {
         match access {
             // After `.*`, an index or a splat applies to the resulting list, and not to its elements.
@@ -135,6 +146,9 @@ impl<'a> SchemaCursor<'a> {
                 self.enter_collection()
             }
             Access::Attribute(name) => self.follow_attribute(name, span),
+            Access::Index(Expression::Number(_)) | Access::LegacyIndex(_) if self.was_list() => {
+                self.reject(invalid_index::of_former_list(span, &self.member.name))
+            }
             Access::Index(Expression::Number(_) | Expression::String(_))
             | Access::LegacyIndex(_) => self.follow_index(span, KeyKind::Literal),
             Access::Index(_) => self.follow_index(span, KeyKind::Computed),
@@ -180,14 +194,13 @@ impl<'a> SchemaCursor<'a> {
             );
         };
 
+        self.path.push(name);
         if member.is(flag::DEPRECATED) && self.result.deprecation.is_none() {
-            let can_rename = member
-                .new_name()
-                .is_some_and(|new| self.schema_fit.is_in_all_versions(&self.path, new));
-            self.result.deprecation = Some(self.schema_fit.deprecated(span, member, can_rename));
+            let replacement = self.schema_fit.replacement(&self.path, Some(member));
+            self.result.deprecation =
+                Some(self.schema_fit.deprecated(span, name, replacement.as_deref()));
         }
 
-        self.path.push(name);
         self.member = member;
         self.layers = &member.layers;
         self.marks = self.marks | Marks::SENSITIVE.when(member.is(flag::SENSITIVE));

@@ -3,6 +3,7 @@
 //! A diagnostic gets the name of the schema, such as `(hashicorp/aws 6.46.0)`. It becomes a warning, or
 //! is dropped, if the version in use may accept what the schema rejects.
 
+use crate::analysis::migration::Migration;
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::messages::unknown_attribute;
 use crate::providers::{CORE, Fit, Kind, Provider, is_misspelled};
@@ -17,8 +18,8 @@ const NEWER_IN_CORE: [&[&str]; 1] = [&["terraform_data", "store"]];
 pub(crate) struct SchemaFit {
     pub(crate) provider: Arc<Provider>,
     pub(super) kind: Kind,
-    /// The oldest version that the constraints of the module itself allow, if they have a lower bound.
-    pub(super) oldest: Option<Version>,
+    /// The version that `--provider-version` names for the provider.
+    pub(crate) upgrade: Option<Arc<Version>>,
 }
 
 impl SchemaFit {
@@ -26,14 +27,6 @@ impl SchemaFit {
     /// own provider, since Terraform promises to only add names to it.
     pub(crate) fn is_uncertain(&self) -> bool {
         self.provider.fit == Fit::Uncertain && self.provider.address() != CORE
-    }
-
-    /// Checks whether every version that the module allows has the member `name` below `parents`.
-    pub(super) fn is_in_all_versions(&self, parents: &[&str], name: &str) -> bool {
-        let path = [parents, &[name]].concat();
-        self.oldest
-            .as_ref()
-            .is_none_or(|oldest| self.provider.exists_since(oldest, self.kind, &path))
     }
 
     /// Returns the reason that is shown when an unknown name is left unchecked.
@@ -44,12 +37,12 @@ impl SchemaFit {
 
     /// Appends the name of the newest schema to a diagnostic that may not apply to older versions.
     pub(super) fn with_newest_schema(&self, diagnostic: Diagnostic) -> Diagnostic {
-        with_schema(diagnostic, &self.provider.newest_label())
+        self.with_schema(diagnostic, &self.provider.newest_label())
     }
 
     /// Appends the name of the schema to a diagnostic. Makes it a warning if the version is uncertain.
     pub(crate) fn adjust_error(&self, diagnostic: Diagnostic) -> Diagnostic {
-        with_schema(diagnostic, &self.provider.label)
+        self.with_schema(diagnostic, &self.provider.label)
             .at_most(Severity::warning_if(self.is_uncertain()))
     }
 
@@ -57,7 +50,7 @@ impl SchemaFit {
     /// like. Providers only change these with a major version, so it stays an error even if the version is
     /// uncertain. It is a warning if the provider in use is only a variant of the one in the schema.
     pub(crate) fn adjust_shape_error(&self, diagnostic: Diagnostic) -> Diagnostic {
-        with_schema(diagnostic, &self.provider.label)
+        self.with_schema(diagnostic, &self.provider.label)
             .at_most(Severity::warning_if(self.provider.is_of_variant))
     }
 
@@ -69,7 +62,7 @@ impl SchemaFit {
 
     /// Like [`Self::adjust_error`], for a violated rule. It is a warning unless the rules are certain.
     pub(crate) fn adjust_rule_violation(&self, diagnostic: Diagnostic) -> Diagnostic {
-        with_schema(diagnostic, &self.provider.label)
+        self.with_schema(diagnostic, &self.provider.label)
             .at_most(Severity::warning_if(!self.has_certain_rules()))
     }
 
@@ -94,8 +87,22 @@ impl SchemaFit {
         }
 
         if let Some((major, former)) = self.provider.removed(self.kind, path) {
+            let replacement = self.replacement(path, Some(&former));
             let removed =
-                unknown_attribute::removed(diagnostic, major, former.replacement.as_deref());
+                unknown_attribute::removed(diagnostic, Some(major), replacement.as_deref());
+            return Some(self.adjust_error(removed));
+        }
+
+        // Only the migrations know the names of earlier versions.
+        let is_past = |migration: &&Migration| {
+            self.provider.oldest_release().is_none_or(|oldest| migration.since <= *oldest)
+        };
+        if !self.is_uncertain() && self.migrations(path).iter().any(is_past) {
+            let removed = unknown_attribute::removed(
+                diagnostic,
+                None,
+                self.replacement(path, None).as_deref(),
+            );
             return Some(self.adjust_error(removed));
         }
 
@@ -107,11 +114,17 @@ impl SchemaFit {
         // The name is not a typo, so it may be new. Only Terraform's own provider gets a warning for that.
         if is_core { Some(self.with_newest_schema(diagnostic).warning()) } else { None }
     }
-}
 
-/// Appends the `label` of a schema to the message, in parentheses. Removes the error code, since the shared
-/// messages have the codes of Rootform.
-fn with_schema(diagnostic: Diagnostic, label: &str) -> Diagnostic {
-    let label = crate::text::on_one_line(label.replace(CORE, "Terraform"));
-    Diagnostic { message: format!("{} ({label})", diagnostic.message), code: None, ..diagnostic }
+    /// Appends the `label` of a schema to the message, in parentheses. Removes the error code, since the shared
+    /// messages have the codes of Rootform.
+    fn with_schema(&self, diagnostic: Diagnostic, label: &str) -> Diagnostic {
+        let label = crate::text::on_one_line(label.replace(CORE, "Terraform"));
+        let message = format!("{} ({label})", diagnostic.message);
+        self.for_upgrade(Diagnostic { message, code: None, ..diagnostic })
+    }
+
+    /// Marks a diagnostic as one that `rf migrate` is about, if the provider is being upgraded.
+    pub(crate) fn for_upgrade(&self, diagnostic: Diagnostic) -> Diagnostic {
+        if self.upgrade.is_some() { diagnostic.given(Assumptions::UPGRADE) } else { diagnostic }
+    }
 }

@@ -3,10 +3,10 @@
 //! Terraform selects one version for a root module and everything that it calls. A module therefore
 //! has a version for each root module and Terragrunt unit that reaches it.
 
-use super::Locks;
+use super::{Locks, SchemaFit};
 use crate::config::FILE_NAME;
 use crate::db::{Derived, Files};
-use crate::providers::{CORE, Catalog, NoSchema, Provider, Use};
+use crate::providers::{CORE, Catalog, Kind, NoSchema, Provider, Use};
 use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::model::{Module, ModuleFile, Requirements, callers, local_calls, reachable};
 use crate::version::{Constraint, Operator, Version};
@@ -112,11 +112,11 @@ pub(crate) struct Providers<'m> {
     resolutions: HashMap<String, Resolution>,
 }
 
-/// The schema and the oldest version that are selected for a local name.
+/// The schema that is selected for a local name.
 struct Resolution {
     schema: Result<Arc<Provider>, NoSchema>,
-    /// The lower bound of the constraints of the module itself.
-    oldest: Option<Version>,
+    /// The version that `--provider-version` names.
+    upgrade: Option<Arc<Version>>,
 }
 
 impl<'m> Providers<'m> {
@@ -134,9 +134,10 @@ impl<'m> Providers<'m> {
         self.resolve(name).schema.clone()
     }
 
-    /// Returns the lower bound of the constraints that the module itself has for a provider.
-    pub(super) fn oldest(&mut self, name: &str) -> Option<Version> {
-        self.resolve(name).oldest.clone()
+    /// Like [`Self::schema`], for the definitions of a kind.
+    pub(super) fn schema_fit(&mut self, name: &str, kind: Kind) -> Result<SchemaFit, NoSchema> {
+        let Resolution { schema, upgrade } = self.resolve(name);
+        Ok(SchemaFit { provider: schema.clone()?, kind, upgrade: upgrade.clone() })
     }
 
     /// Selects the schema for a local name, or returns the cached result.
@@ -144,8 +145,9 @@ impl<'m> Providers<'m> {
         if !self.resolutions.contains_key(name) {
             let address = self.module.requirements.address(name);
             let schema = self.catalog.choose(&address, || self.find_constraints(name));
-            let oldest = self.module.requirements.oldest(&address);
-            self.resolutions.insert(name.to_owned(), Resolution { schema, oldest });
+            let upgrade =
+                self.catalog.upgrade(&address).map(|upgrade| Arc::clone(&upgrade.version));
+            self.resolutions.insert(name.to_owned(), Resolution { schema, upgrade });
         }
         &self.resolutions[name]
     }

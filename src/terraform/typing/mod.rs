@@ -47,6 +47,7 @@ pub(crate) use scenarios::{
     CauseSearch, Evaluation, KnownInputs, Plans, Purpose, ScenarioResults, evaluated_callers,
     failures_with_defaults, known_inputs, values_in_scenarios,
 };
+pub(crate) use value_rules::broken_rules;
 
 use super::model::{Declaration, Module, ModuleFile, Sources};
 use super::providers::Matches;
@@ -58,6 +59,7 @@ use crate::omission::Omissions;
 use crate::providers::Member;
 use crate::span::{Areas, Span};
 use crate::syntax::document::Node;
+use crate::terraform::providers::{Bound, SchemaFit};
 use crate::types::{Functions, STANDARD_TABLE, Type, TypeTable, infer_constant};
 use facts::Facts;
 use foldhash::HashSet;
@@ -165,6 +167,15 @@ impl Typing {
     /// Returns the schema of a resource, if its provider is known.
     pub(crate) fn schema(&self, resource: &Declaration) -> Option<&Member> {
         Some(self.matches.of_resource(resource)?.member)
+    }
+
+    /// Returns the definition of a resource or a `provider` block, with its schema.
+    pub(crate) fn definition(&self, declaration: &Declaration) -> Option<Bound<'_>> {
+        self.matches.of_declaration(declaration)
+    }
+
+    pub(crate) fn schema_fit(&self, declaration: &Declaration) -> Option<&SchemaFit> {
+        self.matches.schema_fit(declaration)
     }
 
     /// Returns the identity of the type of a resource, if its provider defines one.

@@ -96,9 +96,11 @@ fn check_argument_value(
         problems = broken_rules(argument, value, member, schema_fit);
     }
     let deprecation = if member.is(flag::DEPRECATED) && !value.is_null() {
-        // Where a rename would be wrong, the argument is bound to a member without a new name.
-        let can_rename = true;
-        Some(schema_fit.deprecated(argument.name_span(), member, can_rename))
+        Some(schema_fit.deprecated(
+            argument.name_span(),
+            &member.name,
+            member.replacement.as_deref(),
+        ))
     } else {
         None
     };

@@ -147,7 +147,7 @@ pub(super) fn infer_module(module: &Arc<Module>, files: Files<'_>) -> Typing {
     }
     omissions.extend(&bindings.omissions);
 
-    let mut secrets = bindings.misspelled_secrets;
+    let mut secrets = bindings.unbound_secrets;
     for (file, span) in records.secrets.spans {
         secrets[file].push(span);
     }

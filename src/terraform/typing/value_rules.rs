@@ -26,7 +26,7 @@ use std::sync::Arc;
 const MAX_LISTED: usize = 12;
 
 /// Returns a problem for each part of `value` that breaks a rule. The value must have the right type.
-pub(super) fn broken_rules(
+pub(crate) fn broken_rules(
     argument: Node<'_>,
     value: &Type,
     member: &Member,

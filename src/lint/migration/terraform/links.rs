@@ -2,18 +2,35 @@
 //!
 //! The link of a companion is the argument that names that resource: `bucket = aws_s3_bucket.logs.id`.
 
-use super::Setting;
-use crate::providers::migrations::Companion;
+use super::split::Split;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::terraform::model::{Declaration, Module, SymbolKind};
 use crate::terraform::pass::ModuleContext;
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::{Expression, TraversalOperator};
+use std::cell::RefCell;
+
+/// The links of each type of resources that was asked for.
+#[derive(Default)]
+pub(super) struct LinksByType(RefCell<HashMap<String, Links>>);
+
+impl LinksByType {
+    /// Checks whether a resource of a type may belong to the old resource of a split.
+    pub(super) fn may_include(
+        &self,
+        resource_type: &str,
+        split: Split<'_>,
+        context: &ModuleContext<'_>,
+    ) -> bool {
+        let find = || Links::of(resource_type, &split.companion.link, context);
+        self.0.borrow_mut().entry(resource_type.to_owned()).or_insert_with(find).may_include(split)
+    }
+}
 
 /// The values of the link argument, such as `bucket`, in all resources of one type in a module.
 #[derive(Default)]
-pub(super) struct Links {
+struct Links {
     /// The addresses in values such as `aws_s3_bucket.logs.id`.
     addresses: HashSet<String>,
     /// The literal values, such as `"logs"`.
@@ -23,15 +40,15 @@ pub(super) struct Links {
 }
 
 impl Links {
-    pub(super) fn of(companion: Companion, context: &ModuleContext<'_>) -> Self {
+    fn of(resource_type: &str, link: &str, context: &ModuleContext<'_>) -> Self {
         let mut links = Self::default();
 
         for resource in context.module.symbols(SymbolKind::Resource) {
-            if resource.symbol.type_name() != Some(companion.resource_type) {
+            if resource.symbol.type_name() != Some(resource_type) {
                 continue;
             }
 
-            match link_value(resource, companion.link, context) {
+            match link_value(resource, link, context) {
                 Some(tree) => links.add(unwrapped(tree.expression()), context.module),
                 None => links.has_unknown = true,
             }
@@ -49,15 +66,15 @@ impl Links {
         }
     }
 
-    /// Returns whether a link may point to the resource of `setting`, which has its own name in an argument
-    /// that is called `link` too: `bucket = "logs"`.
-    pub(super) fn may_include(&self, setting: &Setting<'_>, link: &str) -> bool {
-        let has_name = match setting.block.attribute(link).and_then(Node::literal) {
+    /// Returns whether a link may point to the old resource, which may have its own name in an argument
+    /// that is called like the link: `bucket = "logs"`.
+    fn may_include(&self, split: Split<'_>) -> bool {
+        let has_name = match split.block.attribute(&split.companion.link).and_then(Node::literal) {
             Some(name) => self.names.contains(&*name.text),
             // A name that is not a literal could equal any of them.
             None => !self.names.is_empty(),
         };
-        self.has_unknown || has_name || self.addresses.contains(&*setting.resource.symbol.address)
+        self.has_unknown || has_name || self.addresses.contains(&*split.resource.symbol.address)
     }
 }
 

@@ -1,0 +1,79 @@
+//! Reads the arguments that `lint` and `migration` blocks have in common.
+
+use super::{BlockPattern, Condition};
+use crate::diagnostic::Diagnostic;
+use crate::eval::{Constant, Value, evaluate};
+use crate::languages;
+use crate::messages::invalid_value;
+use crate::syntax::document::Node;
+use crate::text::listed;
+use crate::types::{STANDARD_FUNCTIONS, Type, infer_constant};
+
+/// The reader of the blocks of a file, with the errors found so far.
+pub(crate) struct Reader {
+    pub(crate) errors: Vec<Diagnostic>,
+}
+
+impl Reader {
+    pub(crate) fn read_blocks(&mut self, block: Node<'_>) -> Option<Vec<BlockPattern>> {
+        self.read_list(block, "blocks", "paths such as `resource.aws_*`", BlockPattern::parse)
+    }
+
+    pub(crate) fn read_languages(&mut self, block: Node<'_>) -> Option<Vec<String>> {
+        block.attribute("languages")?;
+        let known = languages::names();
+        let parse = |name: &str| known.contains(&name).then(|| name.to_owned());
+        self.read_list(block, "languages", &listed(&known, "or"), parse)
+    }
+
+    pub(crate) fn read_condition(&mut self, attribute: Node<'_>) -> Option<Condition> {
+        let Some(tree) = attribute.tree() else {
+            self.reject(attribute, "a simpler expression");
+            return None;
+        };
+        Some(Condition::new(&tree, &STANDARD_FUNCTIONS, &mut self.errors))
+    }
+
+    /// Returns the value of the attribute `name`, if it is set to a constant string.
+    pub(crate) fn read_text(&mut self, block: Node<'_>, name: &str) -> Option<String> {
+        let attribute = block.attribute(name)?;
+        let value = attribute.tree().map(|tree| evaluate(tree.expression(), tree.source()));
+        let Some(Constant::Known(Value::String(text))) = value else {
+            self.reject(attribute, "a constant string");
+            return None;
+        };
+        Some(normalize(&text))
+    }
+
+    /// Returns the elements of a constant list of strings, if `parse` accepts all of them.
+    fn read_list<T>(
+        &mut self,
+        block: Node<'_>,
+        name: &str,
+        expected: &str,
+        parse: impl Fn(&str) -> Option<T>,
+    ) -> Option<Vec<T>> {
+        let attribute = block.attribute(name)?;
+        let value = infer_constant(attribute).of;
+        let parse_all = |items: &[Type]| items.iter().map(|item| parse(item.as_str()?)).collect();
+        let parsed: Option<Vec<T>> = value.items().and_then(parse_all);
+
+        if parsed.is_none() {
+            self.reject(attribute, &format!("a list of {expected}"));
+        }
+        parsed
+    }
+
+    /// Reports the value of `attribute` as invalid, unless there already is an error in it.
+    pub(crate) fn reject(&mut self, attribute: Node<'_>, expected: &str) {
+        let span = attribute.value_span();
+        if self.errors.iter().all(|error| !span.covers(error.span)) {
+            self.errors.push(invalid_value::expected(span, &attribute.name(), expected));
+        }
+    }
+}
+
+/// Returns `text` without carriage returns and trailing whitespace.
+pub(crate) fn normalize(text: &str) -> String {
+    text.replace('\r', "").trim_end().to_owned()
+}

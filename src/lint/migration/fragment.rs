@@ -1,0 +1,100 @@
+//! Pieces of a new body. They are not indented until the whole text is formatted.
+
+use crate::edit::{Edit, apply};
+use crate::fmt::canonical::Options;
+use crate::fmt::{Formatted, Formatter};
+use crate::languages::FileType;
+use crate::syntax::lexer::lex;
+use crate::syntax::token::TokenKind;
+
+/// The text of an attribute, a block or comments.
+#[derive(Clone, Default)]
+pub(super) struct Fragment {
+    pub(super) text: String,
+    /// The name of the item, after those of the blocks to nest it in. It is empty for comments.
+    pub(super) path: Vec<String>,
+    pub(super) is_block: bool,
+    pub(super) follows_blank_line: bool,
+}
+
+impl Fragment {
+    pub(super) fn comments(text: String) -> Self {
+        Self { text, ..Self::default() }
+    }
+
+    /// Returns the item at a path such as `filter.prefix`. `rest` is the text after its name.
+    pub(super) fn item(path: &str, rest: &str) -> Self {
+        let path: Vec<String> = path.split('.').map(str::to_owned).collect();
+        Self { text: format!("{}{rest}", path[path.len() - 1]), path, ..Self::default() }
+    }
+
+    /// Reads an item in a built-in migration, such as `filter {}` or `targets.key = "a"`.
+    pub(super) fn parse(source: &str) -> Self {
+        let (path, rest) = source.split_at(source.find(' ').unwrap_or_default());
+        Self { is_block: rest.starts_with(" {"), ..Self::item(path, rest) }
+    }
+
+    /// Returns the block at a path that contains `fragments`.
+    pub(super) fn block(path: &str, fragments: Vec<Self>, line_break: &str) -> Self {
+        let body = match Self::join(fragments, line_break) {
+            empty if empty.is_empty() => empty,
+            items => format!("{line_break}{items}{line_break}"),
+        };
+        Self { is_block: true, ..Self::item(path, &format!(" {{{body}}}")) }
+    }
+
+    /// Returns the outermost block to nest it in.
+    pub(super) fn parent(&self) -> Option<&str> {
+        if let [parent, _, ..] = &self.path[..] { Some(parent) } else { None }
+    }
+
+    /// Removes the fragments with a parent, and returns them as they are inside of it.
+    pub(super) fn take_children(fragments: &mut Vec<Self>, parent: &str) -> Vec<Self> {
+        let children = fragments.extract_if(.., |fragment| fragment.parent() == Some(parent));
+        children.map(|child| Self { path: child.path[1..].to_vec(), ..child }).collect()
+    }
+
+    /// Returns the text of a body. Fragments with the same parent share one nested block.
+    pub(super) fn join(mut fragments: Vec<Self>, line_break: &str) -> String {
+        let mut text = String::new();
+        let mut is_after_block = false;
+
+        while let Some(first) = fragments.first() {
+            let fragment = match first.parent().map(str::to_owned) {
+                Some(parent) => {
+                    Self::block(&parent, Self::take_children(&mut fragments, &parent), line_break)
+                }
+                None => fragments.remove(0),
+            };
+
+            if !text.is_empty() {
+                let wants_blank_line =
+                    is_after_block || fragment.is_block || fragment.follows_blank_line;
+                text += &line_break.repeat(1 + usize::from(wants_blank_line));
+            }
+            text += fragment.text.trim();
+            is_after_block = fragment.is_block;
+        }
+        text
+    }
+}
+
+/// Formats the items of a body, and indents all lines but the first. Returns `None` if they are not valid.
+pub(super) fn indented(code: &str, indent: &str) -> Option<String> {
+    // A heredoc at the end needs a line break.
+    let code = format!("{code}\n");
+    let formatted = match Formatter::default().format(&code, FileType::HCL, Options::default()) {
+        Formatted::Changed(formatted) => formatted,
+        Formatted::Unchanged => code,
+        Formatted::Invalid(_) | Formatted::Rejected(_) => return None,
+    };
+
+    // The lines of a heredoc are a part of its value, and have no tokens that end them.
+    let mut edits = Vec::new();
+    for pair in lex(&formatted).windows(2) {
+        if pair[0].kind.ends_line() && pair[1].kind != TokenKind::Newline {
+            edits.push(Edit::insert(pair[0].span.end as usize, indent));
+        }
+    }
+    Some(apply(&formatted, &edits)?.trim_end().to_owned())
+}

@@ -1,0 +1,184 @@
+//! Finds the blocks that migrations are for, and reports the settings that those of a team replace.
+
+use super::in_place::title;
+use super::rewriter::{Rewriter, Rule};
+use super::setting::{Setting, name_span};
+use super::terraform::MAX_COPIES;
+use crate::analysis::custom::{BlockSchema, Condition, Header, KnownBlock, Recorded, nested};
+use crate::analysis::migration::Migration;
+use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::edit::{Fix, are_disjoint};
+use crate::id::{FileId, Id};
+use crate::languages::FileType;
+use crate::messages::{deprecated_attribute, deprecated_block};
+use crate::providers::Member;
+use crate::schema::built_in::BuiltIn;
+use crate::syntax::document::{Document, Items, Node};
+use crate::terraform::grammar;
+use crate::terraform::pass::{ModuleContext, is_written_by_hand};
+use foldhash::HashSet;
+use std::sync::Arc;
+
+/// A setting in a block that a migration applies to. The setting need not be written.
+pub(crate) struct Match<'a> {
+    pub(crate) migration: &'a Migration,
+    pub(crate) setting: Setting<'a>,
+    pub(crate) block: Node<'a>,
+}
+
+/// Checks whether a condition is known to be true for a block, which a provider may define as `member`.
+pub(super) fn holds(
+    condition: Option<&Condition>,
+    block: Node<'_>,
+    member: Option<&Member>,
+    module: Option<&ModuleContext<'_>>,
+) -> bool {
+    let Some(condition) = condition else { return true };
+    let block = KnownBlock::new(block, BlockSchema { grammar: None, member });
+    condition.is_true(&block, &mut Recorded(|attribute| Some(module?.value_of(attribute))))
+}
+
+/// The search for the blocks that some migrations apply to.
+struct Search<'s, 'a> {
+    migrations: &'s [&'a Migration],
+    module: Option<&'s ModuleContext<'a>>,
+    /// The blocks around the current one.
+    headers: Vec<Header<'a>>,
+    found: Vec<Match<'a>>,
+}
+
+impl<'a> Search<'_, 'a> {
+    fn visit(&mut self, items: Items<'a>, schema: BlockSchema<'a>) {
+        for KnownBlock { node: block, mut schema, .. } in nested(items.iter(), schema, &|_| true) {
+            if self.headers.is_empty()
+                && let Some(module) = self.module
+                && let Some(declaration) = module.declaration_at(block.file, block.header())
+            {
+                schema.member = module.schema(declaration);
+            }
+
+            self.headers.push(Header::of(block));
+            for &migration in self.migrations {
+                if migration.is_for(&self.headers)
+                    && holds(migration.condition.as_ref(), block, schema.member, self.module)
+                {
+                    let settings = migration.from.iter().map(|name| Setting::of(block, name));
+                    self.found.extend(settings.map(|setting| Match { migration, setting, block }));
+                }
+            }
+
+            let mut patterns = self.migrations.iter().flat_map(|migration| &migration.blocks);
+            if patterns.any(|pattern| pattern.leads_through(&self.headers)) {
+                self.visit(block.items(), schema);
+            }
+            self.headers.pop();
+        }
+    }
+}
+
+/// Returns the matches of migrations in the own files of a Terraform module.
+pub(crate) fn matches_in<'a>(
+    context: &ModuleContext<'a>,
+    migrations: &[&'a Migration],
+) -> Vec<Match<'a>> {
+    if migrations.is_empty() {
+        return Vec::new();
+    }
+
+    let mut search =
+        Search { migrations, module: Some(context), headers: Vec::new(), found: Vec::new() };
+    for (id, file) in FileId::enumerate(&context.module.files).filter(|(_, file)| file.is_own()) {
+        if let Some(document) = context.sources().valid_document(id) {
+            let schema = BlockSchema::of(grammar::of_file(&file.path).map(BuiltIn::root));
+            search.visit(document.top_level_of_file(id), schema);
+        }
+    }
+    search.found
+}
+
+/// Returns the settings of a Terraform module that the migrations of its team replace.
+pub(super) fn own_matches<'a>(context: &ModuleContext<'a>) -> Vec<Match<'a>> {
+    let migrations = for_language(context.migrations, FileType::TERRAFORM.language.name);
+    first_for_each_setting(matches_in(context, &migrations))
+}
+
+/// Returns the diagnostics of one lint for [`own_matches`]. Their fixes are added later, with those of providers.
+pub(crate) fn own_diagnostics(context: &ModuleContext<'_>, lint: &str) -> Vec<UnitDiagnostic> {
+    let mut all = Vec::new();
+    for found in own_matches(context) {
+        let file = found.block.file;
+        let diagnostics = found.diagnostics().filter(|diagnostic| {
+            diagnostic.lint == lint && !context.typing().has_mistake_at(file, diagnostic.span)
+        });
+        all.extend(diagnostics.map(|diagnostic| UnitDiagnostic { file, diagnostic }));
+    }
+    all
+}
+
+/// Returns the diagnostics for a file of any other language, with their fixes.
+pub(crate) fn check_file(
+    migrations: &[Arc<Migration>],
+    language: &str,
+    document: Document<'_>,
+    schema: BlockSchema<'_>,
+) -> Vec<Diagnostic> {
+    let migrations = &for_language(migrations, language);
+    let mut search = Search { migrations, module: None, headers: Vec::new(), found: Vec::new() };
+    search.visit(document.top_level(), schema);
+
+    let can_rewrite = is_written_by_hand(document);
+    let mut all = Vec::new();
+    for found in first_for_each_setting(search.found) {
+        let fix = if can_rewrite { found.fix() } else { None };
+        let mut copies = std::iter::repeat_n(fix, MAX_COPIES).flatten();
+        all.extend(found.diagnostics().map(|diagnostic| diagnostic.fix_if_any(copies.next())));
+    }
+    all
+}
+
+fn for_language<'a>(migrations: &'a [Arc<Migration>], language: &str) -> Vec<&'a Migration> {
+    migrations
+        .iter()
+        .map(Arc::as_ref)
+        .filter(|migration| migration.is_for_language(language))
+        .collect()
+}
+
+fn first_for_each_setting(mut matches: Vec<Match<'_>>) -> Vec<Match<'_>> {
+    let mut seen = HashSet::default();
+    matches.retain(|found| {
+        found.setting.items.first().is_some_and(|item| seen.insert((item.file, item.extent())))
+    });
+    matches
+}
+
+impl Match<'_> {
+    fn diagnostics(&self) -> impl Iterator<Item = Diagnostic> {
+        let name = &self.setting.name;
+        let advice = match self.migration.replacement(name) {
+            Some(replacement) => deprecated_attribute::advice(Some(&replacement)),
+            None => "remove it".to_owned(),
+        };
+        let label = format!("by the migration `{}`", self.migration.name);
+
+        self.setting.items.iter().map(move |item| {
+            let message = if item.is_block() {
+                deprecated_block::block
+            } else {
+                deprecated_attribute::attribute
+            };
+            message(name_span(*item), name, &advice).label(&label)
+        })
+    }
+
+    fn fix(&self) -> Option<Fix> {
+        if self.setting.is_suppressed(deprecated_block::NAME) {
+            return None;
+        }
+
+        let change = &self.migration.change;
+        let rule = Rule { change, is_required: false };
+        let edits = Rewriter::new(self.block, None).in_place(&self.setting, rule)?;
+        are_disjoint(&edits).then(|| Fix::risky(title(&self.setting.name, change), edits))
+    }
+}

@@ -1,0 +1,179 @@
+//! Chooses the migrations for a setting: the first ones whose results the provider accepts.
+
+use super::{Fixer, Subject};
+use crate::analysis::migration::{Change, Migration};
+use crate::edit::Edit;
+use crate::lint::migration::own::holds;
+use crate::lint::migration::rewriter::{Rewriter, Rule};
+use crate::lint::migration::setting::Setting;
+use crate::lint::migration::to_attribute::takes_objects;
+use crate::messages::wrong_type;
+use crate::providers::{Member, flag};
+use crate::syntax::document::Node;
+use crate::terraform::typing::broken_rules;
+use crate::types::convert;
+use foldhash::HashSet;
+use std::sync::Arc;
+
+/// The edits that a migration makes in the items of a setting.
+pub(super) struct Rewrite<'a> {
+    pub(super) migration: &'a Migration,
+    pub(super) edits: Vec<Edit>,
+}
+
+impl<'a> Fixer<'a> {
+    /// Returns the migrations that may fix a setting, starting with that of the team.
+    pub(super) fn migrations(
+        &self,
+        subject: &Subject<'a>,
+        setting: &Setting<'a>,
+    ) -> Vec<&'a Migration> {
+        let is_same = |other: &Setting<'_>| {
+            other.name == setting.name
+                && other.parent.file == setting.parent.file
+                && other.parent.extent() == setting.parent.extent()
+        };
+        let own =
+            self.own.iter().filter(|found| is_same(&found.setting)).map(|found| found.migration);
+
+        let built_in = subject.built_in.iter().copied().filter(|migration| {
+            let definition = subject.schema.map(|schema| &**schema.member);
+            self.is_available(subject, migration)
+                && holds(
+                    migration.resource_condition.as_ref(),
+                    subject.block,
+                    definition,
+                    Some(self.context),
+                )
+                && holds(
+                    migration.condition.as_ref(),
+                    setting.parent,
+                    subject.parent_member(),
+                    Some(self.context),
+                )
+        });
+
+        // A conversion under the same name is for values of the old type. It must not be applied twice.
+        let is_for_lint = |migration: &&Migration| {
+            let converts_only = migration.change.value.is_some()
+                && migration.change.paths(&setting.name) == [&setting.name];
+            (converts_only && migration.companion.is_none()) == (subject.lint == wrong_type::NAME)
+        };
+        own.chain(built_in).filter(is_for_lint).collect()
+    }
+
+    /// Rewrites all items of a setting, each with the first of the `migrations` that covers it. For example, one
+    /// renames the blocks that are enabled, and another removes the others.
+    pub(super) fn rewrite_with_any(
+        &self,
+        subject: &Subject<'a>,
+        setting: &Setting<'a>,
+        migrations: &[&'a Migration],
+    ) -> Option<Vec<Rewrite<'a>>> {
+        let rewrite =
+            |items, migration| self.rewrite(subject, &setting.with_items(items), migration);
+
+        let mut rewrites = Vec::new();
+        let mut rest = setting.items.clone();
+        for &migration in migrations {
+            let is_covered = |item: &Node<'a>| {
+                migration.change.body.is_none() || rewrite(vec![*item], migration).is_some()
+            };
+            let (covered, others): (Vec<_>, Vec<_>) = rest.iter().copied().partition(is_covered);
+            if !covered.is_empty()
+                && let Some(edits) = rewrite(covered, migration)
+            {
+                rewrites.push(Rewrite { migration, edits });
+                rest = others;
+            }
+        }
+        rest.is_empty().then_some(rewrites)
+    }
+
+    /// Returns the edits of one setting, if the provider accepts the result.
+    fn rewrite(
+        &self,
+        subject: &Subject<'a>,
+        setting: &Setting<'a>,
+        migration: &Migration,
+    ) -> Option<Vec<Edit>> {
+        let change = &migration.change;
+        let rewriter = Rewriter::new(setting.parent, Some(self.context));
+        let (Some(schema), Some(parent)) = (subject.schema, subject.parent_member()) else {
+            return rewriter.in_place(setting, Rule { change, is_required: false });
+        };
+
+        if migration.unique.as_ref().is_some_and(|key| self.has_equal_keys(setting, key)) {
+            return None;
+        }
+        for path in change.paths(&setting.name) {
+            let member = path
+                .split('.')
+                .try_fold(parent, |member, name| member.get(name).map(Arc::as_ref))?;
+            if setting.items[0].is_block() && takes_objects(member) {
+                return rewriter.to_attribute(setting, member);
+            }
+            if !self.accepts(subject, member, setting, change) {
+                return None;
+            }
+        }
+
+        let is_required = schema
+            .schema_fit
+            .former(&subject.schema_path())
+            .is_some_and(|former| former.is(flag::REQUIRED));
+        rewriter.in_place(setting, Rule { change, is_required })
+    }
+
+    /// Checks whether the new `member` takes all values that a setting can have after a change.
+    fn accepts(
+        &self,
+        subject: &Subject<'a>,
+        member: &Member,
+        setting: &Setting<'a>,
+        change: &Change,
+    ) -> bool {
+        let (item, Some(schema)) = (setting.items[0], subject.schema) else { return false };
+        if member.is(flag::READ_ONLY) {
+            return false;
+        }
+        if item.is_block() {
+            return member.is(flag::BLOCK);
+        }
+        if change.reference.is_some() {
+            return true;
+        }
+
+        let values = Rewriter::new(item, Some(self.context)).possible_values(item);
+        values.into_iter().filter(|old| !old.is_null()).all(|old| {
+            let new = match &change.value {
+                Some(value) => value.evaluate(&old),
+                None => Some(old),
+            };
+            new.is_some_and(|new| {
+                convert(&new, &member.constraint()).is_ok()
+                    && broken_rules(item, &new, member, schema.schema_fit).is_empty()
+            })
+        })
+    }
+
+    /// Checks whether two of the blocks that a setting has for all inputs have the same value for `key`.
+    fn has_equal_keys(&self, setting: &Setting<'a>, key: &str) -> bool {
+        let mut seen = HashSet::default();
+        for body in setting.bodies() {
+            let Some(attribute) = body.attribute(key) else { continue };
+            let is_dynamic = !setting.items.iter().any(|item| item.extent() == body.extent());
+
+            let values = self.context.values_of(attribute);
+            let mut keys: HashSet<_> =
+                values.iter().filter_map(|value| value.as_str().map(str::to_owned)).collect();
+            if keys.is_empty() && !is_dynamic {
+                keys.insert(attribute.text(attribute.value_span()).to_owned());
+            }
+            if keys.into_iter().any(|key| !seen.insert(key)) {
+                return true;
+            }
+        }
+        false
+    }
+}

@@ -1,0 +1,170 @@
+//! Moves settings of a resource to a new resource, its *companion*. For example, the `versioning` block of
+//! `aws_s3_bucket` moves to an `aws_s3_bucket_versioning`.
+
+use super::plan::{Edits, Plan};
+use super::{Fixer, Subject};
+use crate::analysis::migration::{self, Companion, Destination, Migration};
+use crate::edit::Edit;
+use crate::id::Id;
+use crate::lint::migration::fragment::{Fragment, indented};
+use crate::lint::migration::rewriter::{Rewriter, Rule};
+use crate::lint::migration::setting::{Setting, extent_with_comments, name_of, removals};
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::terraform::ignore_changes::may_cover;
+use crate::terraform::model::{Declaration, Repetition, SymbolKind};
+
+/// The meta-arguments that a companion copies from the old resource.
+const META_ARGUMENTS: [&str; 3] = ["count", "for_each", "provider"];
+
+/// An old resource with the companion that it is to get.
+#[derive(Clone, Copy)]
+pub(super) struct Split<'a> {
+    pub(super) resource: &'a Declaration,
+    pub(super) block: Node<'a>,
+    pub(super) companion: &'a Companion,
+}
+
+impl<'a> Fixer<'a> {
+    pub(super) fn split(&self, subject: &Subject<'a>, migration: &'a Migration) -> Option<Plan> {
+        let split = Split {
+            resource: subject.resource()?,
+            block: subject.block,
+            companion: migration.companion.as_ref()?,
+        };
+        let rewriter = Rewriter::new(split.block, Some(self.context));
+
+        // All settings of one companion move together, since it would reset those that it lacks.
+        let mut items = Vec::new();
+        let mut fragments = Vec::new();
+        let provider = migration::of_provider(subject.schema?.schema_fit.provider.address());
+        let siblings: Vec<_> = provider
+            .iter()
+            .filter(|other| split.is_goal_of(other) && other.blocks == migration.blocks)
+            .collect();
+        for item in split.block.items().iter() {
+            let name = name_of(item).into_owned();
+            let Some(sibling) = siblings.iter().find(|sibling| sibling.from.contains(&name)) else {
+                continue;
+            };
+            fragments
+                .extend(rewriter.item(item, Rule { change: &sibling.change, is_required: false })?);
+            items.push(item);
+
+            // A `dynamic` block may generate nothing, and most companions cannot be empty.
+            if item.is("dynamic") || self.is_used(split, name, sibling) {
+                return None;
+            }
+        }
+        if self.has_obstacle(split) {
+            return None;
+        }
+
+        let mut all = Edits::new();
+        // Only other values than the default would need the companion.
+        if migration.change.to == Destination::Nowhere {
+            let rule = Rule { change: &migration.change, is_required: false };
+            self.add_edits(
+                &mut all,
+                split.block.file,
+                rewriter.in_place(&Setting::of(split.block, subject.name()), rule)?,
+            )?;
+            return self.together("remove it, since this is the default".to_owned(), all);
+        }
+
+        let new_resource = indented(&split.new_resource(fragments, rewriter.line_break), "")?;
+        let mut edits = removals(&items);
+        edits.push(Edit::insert(
+            self.end_of_companions(split)?,
+            rewriter.line_break.repeat(2) + &new_resource,
+        ));
+        self.add_edits(&mut all, split.block.file, edits)?;
+        self.together(format!("move it to the new resource `{}`", split.address()), all)
+    }
+
+    /// Checks whether an expression or `ignore_changes` may rely on the setting `name` in the old resource.
+    fn is_used(&self, split: Split<'a>, name: String, migration: &Migration) -> bool {
+        self.context
+            .lifecycle(split.resource, "ignore_changes")
+            .is_some_and(|list| may_cover(list, &name))
+            || self.reads_any(split.resource, &[name])
+            || self.reads_any(split.resource, &migration.derived)
+    }
+
+    /// Checks whether the companion could conflict with other code, or be created too late for it.
+    fn has_obstacle(&self, split: Split<'a>) -> bool {
+        let Companion { resource_type, not_beside, not_with, needed_by, .. } = split.companion;
+        let address = split.address();
+
+        // Unlike dependencies, links include those by name, such as `bucket = "logs"`.
+        let mut linked_types = [resource_type].into_iter().chain(not_with).chain(needed_by);
+        not_beside.iter().any(|name| Setting::of(split.block, name).is_written())
+            || self.context.module.symbol(&address).is_some()
+            || self.context.references().all().any(|(_, found)| *found.symbol.address == address)
+            || linked_types.any(|linked| self.links.may_include(linked, split, self.context))
+            || self.dependents().may_need(split)
+    }
+
+    /// Returns the offset after the old resource and the companions that follow it.
+    fn end_of_companions(&self, split: Split<'a>) -> Option<usize> {
+        let resource = split.resource;
+        let type_name = resource.symbol.type_name()?;
+        let is_same_or_companion = |other: &&Declaration| {
+            other.file == resource.file
+                && other.symbol.kind == SymbolKind::Resource
+                && other.symbol.name() == resource.symbol.name()
+                && other.symbol.address.starts_with(type_name)
+        };
+
+        let following = self.context.module.declarations[resource.id.index()..].iter();
+        let last = following.take_while(is_same_or_companion).last()?;
+        Some(extent_with_comments(self.context.sources().nodes(last).next()?).end as usize)
+    }
+}
+
+impl Split<'_> {
+    fn is_goal_of(self, migration: &Migration) -> bool {
+        migration
+            .companion
+            .as_ref()
+            .is_some_and(|other| other.resource_type == self.companion.resource_type)
+    }
+
+    /// Returns the address of the new resource, which has the name of the old one.
+    fn address(self) -> String {
+        format!("{}.{}", self.companion.resource_type, self.resource.symbol.name())
+    }
+
+    /// Returns the unformatted text of the new resource that contains `fragments`. It has one instance for
+    /// each instance of the old resource.
+    fn new_resource(self, fragments: Vec<Fragment>, line_break: &str) -> String {
+        let Companion { resource_type, link, link_to, .. } = self.companion;
+        let key = match self.resource.repetition {
+            Some(Repetition::Count) => "[count.index]",
+            Some(Repetition::ForEach) => "[each.key]",
+            None => "",
+        };
+        let link =
+            Fragment::item(link, &format!(" = {}{key}.{link_to}", self.resource.symbol.address));
+
+        let mut body: Vec<_> = META_ARGUMENTS.iter().filter_map(|name| self.copy(name)).collect();
+        body.push(Fragment { follows_blank_line: true, ..link });
+        body.extend(self.copy("region"));
+        body.extend(fragments);
+        body.extend(self.copy("lifecycle.enabled"));
+
+        let body = Fragment::join(body, line_break);
+        format!(
+            "resource \"{resource_type}\" \"{}\" {{{line_break}{body}{line_break}}}",
+            self.resource.symbol.name()
+        )
+    }
+
+    /// Returns the attribute at a path in the old resource, if it is set.
+    fn copy(self, path: &str) -> Option<Fragment> {
+        let attribute =
+            path.split('.').try_fold(self.block, |block, name| block.items().find(name))?;
+        let after_name = Span { start: attribute.name_span().end, end: attribute.extent().end };
+        Some(Fragment::item(path, attribute.text(after_name)))
+    }
+}

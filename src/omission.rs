@@ -7,6 +7,12 @@ use std::sync::Arc;
 /// The reason for a call of a remote module that is missing.
 pub(crate) const NOT_INSTALLED: &str = "the module is not installed; run `terraform get`";
 
+// The reasons, or their ends, about which `rf environments` says more.
+pub(crate) const NO_ENVIRONMENT: &str = "the module has none of its declared environments";
+pub(crate) const NO_MODULE: &str =
+    "there is no module in this directory whose variables they could be compared with";
+pub(crate) const MAY_SET_ANY: &str = "so it may set any variable";
+
 /// Kind of code that was not checked.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum OmissionKind {
@@ -72,6 +78,10 @@ pub(crate) struct Omission {
 }
 
 impl Omission {
+    pub(crate) fn is_about_environments(&self) -> bool {
+        [NO_ENVIRONMENT, NO_MODULE, MAY_SET_ANY].iter().any(|end| self.reason.ends_with(end))
+    }
+
     /// Returns the number that it adds to the summary.
     pub(crate) fn count(&self) -> usize {
         match self.kind {

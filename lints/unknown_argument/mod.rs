@@ -2,6 +2,7 @@
 
 pub(crate) mod messages;
 
+use crate::terraform::declared::users_of;
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::lint::declare_lint;
@@ -59,7 +60,15 @@ fn check_value_files(context: &ModuleContext<'_>, budget: &mut Budget) {
         let is_whole =
             |other: &&Module| other.declarations.iter().any(|found| found.variable().is_none());
         let module = other.as_deref().filter(is_whole).unwrap_or(module);
+
+        // A shared file may set variables that only some of its modules have.
+        let files = context.files();
+        let users: Vec<_> = users_of(&file.path, files).iter().map(|user| files.get::<Module>(user)).collect();
         for value in &file.values {
+            if users.iter().any(|user| may_have_variable(user, &value.name.name)) {
+                continue;
+            }
+
             let message = || format!("unknown variable `{}`", value.name.name);
             if let Some(diagnostic) = check_argument(module, &value.name, message, budget) {
                 // Terraform only warns about an unknown variable in a `*.tfvars` file.
@@ -67,6 +76,10 @@ fn check_value_files(context: &ModuleContext<'_>, budget: &mut Budget) {
             }
         }
     }
+}
+
+fn may_have_variable(module: &Module, name: &str) -> bool {
+    module.named(SymbolKind::Variable, &[name]).is_some() || module.may_hide(&[name])
 }
 
 /// Returns a diagnostic with this message if `module` has no variable for `argument`.

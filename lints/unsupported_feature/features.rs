@@ -1,65 +1,88 @@
-//! The releases of Terraform that first accepted each feature.
+//! The releases of Terraform and OpenTofu that first accepted each feature.
 
-use crate::version::Release;
+use crate::config::terraform::Tool;
+use crate::version::{Release, Version};
+use std::sync::LazyLock;
 
-/// The latest release in this file.
-pub(super) const NEWEST: Release = Release::new(1, 15);
+/// The latest releases that the table describes.
+pub(super) const NEWEST: Since = Since::both(Release::new(1, 16), Release::new(1, 13));
 
-pub(super) const TERRAFORM_DATA: Release = Release::new(1, 4);
-pub(super) const PROVIDER_FUNCTIONS: Release = Release::new(1, 8);
+pub(super) const TERRAFORM_DATA: Since = Since::both(Release::new(1, 4), Release::new(1, 6));
+pub(super) const PROVIDER_FUNCTIONS: Since = Since::both(Release::new(1, 8), Release::new(1, 7));
 /// Validations that refer to more than their own variable.
-pub(super) const OPEN_VALIDATIONS: Release = Release::new(1, 9);
+pub(super) const OPEN_VALIDATIONS: Since = Since::both(Release::new(1, 9), Release::new(1, 9));
 /// `&&` and `||` ignore a failure in one operand if the other decides the result.
-pub(super) const SHORT_CIRCUIT: Release = Release::new(1, 12);
+pub(super) const SHORT_CIRCUIT: Since = Since::both(Release::new(1, 12), Release::new(1, 10));
 
-/// Functions, and `optional` in types.
-pub(super) const FUNCTIONS: [(Release, &str); 16] = [
-    (Release::new(0, 13), "sum"),
-    (Release::new(0, 14), "alltrue"),
-    (Release::new(0, 14), "anytrue"),
-    (Release::new(0, 14), "textdecodebase64"),
-    (Release::new(0, 14), "textencodebase64"),
-    (Release::new(0, 15), "one"),
-    (Release::new(1, 3), "endswith"),
-    (Release::new(1, 3), "optional"),
-    (Release::new(1, 3), "startswith"),
-    (Release::new(1, 3), "timecmp"),
-    (Release::new(1, 5), "plantimestamp"),
-    (Release::new(1, 5), "strcontains"),
-    (Release::new(1, 8), "issensitive"),
-    (Release::new(1, 9), "templatestring"),
-    (Release::new(1, 10), "ephemeralasnull"),
-    (Release::new(1, 15), "convert"),
-];
+pub(super) static TABLE: LazyLock<Vec<Row>> =
+    LazyLock::new(|| include_str!("features.txt").lines().filter_map(Row::parse).collect());
 
-/// Blocks and arguments, each after the types of the blocks around it.
-pub(super) const ITEMS: [(Release, &[&str]); 28] = [
-    (Release::new(0, 13), &["module", "count"]),
-    (Release::new(0, 13), &["module", "depends_on"]),
-    (Release::new(0, 13), &["module", "for_each"]),
-    (Release::new(0, 14), &["variable", "sensitive"]),
-    (Release::new(1, 1), &["moved"]),
-    (Release::new(1, 1), &["terraform", "cloud"]),
-    (Release::new(1, 1), &["variable", "nullable"]),
-    (Release::new(1, 2), &["data", "lifecycle", "postcondition"]),
-    (Release::new(1, 2), &["data", "lifecycle", "precondition"]),
-    (Release::new(1, 2), &["output", "precondition"]),
-    (Release::new(1, 2), &["resource", "lifecycle", "postcondition"]),
-    (Release::new(1, 2), &["resource", "lifecycle", "precondition"]),
-    (Release::new(1, 2), &["resource", "lifecycle", "replace_triggered_by"]),
-    (Release::new(1, 5), &["check"]),
-    (Release::new(1, 5), &["import"]),
-    (Release::new(1, 7), &["import", "for_each"]),
-    (Release::new(1, 7), &["removed"]),
-    (Release::new(1, 9), &["removed", "provisioner"]),
-    (Release::new(1, 10), &["ephemeral"]),
-    (Release::new(1, 10), &["output", "ephemeral"]),
-    (Release::new(1, 10), &["variable", "ephemeral"]),
-    (Release::new(1, 12), &["import", "identity"]),
-    (Release::new(1, 14), &["action"]),
-    (Release::new(1, 14), &["resource", "lifecycle", "action_trigger"]),
-    (Release::new(1, 15), &["output", "deprecated"]),
-    (Release::new(1, 15), &["output", "type"]),
-    (Release::new(1, 15), &["variable", "const"]),
-    (Release::new(1, 15), &["variable", "deprecated"]),
-];
+/// The first release of each tool with a feature, if there is one.
+#[derive(Clone, Copy)]
+pub(super) struct Since {
+    terraform: Option<Release>,
+    opentofu: Option<Release>,
+    /// Whether the release of OpenTofu is enough if the tool is not known.
+    pub(super) suggests_opentofu: bool,
+}
+
+impl Since {
+    const fn both(terraform: Release, opentofu: Release) -> Self {
+        Self { terraform: Some(terraform), opentofu: Some(opentofu), suggests_opentofu: false }
+    }
+
+    pub(super) const fn of(self, tool: Tool) -> Option<Release> {
+        match tool {
+            Tool::Terraform => self.terraform,
+            Tool::OpenTofu => self.opentofu,
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Kind {
+    /// A function, or `optional` in a type.
+    Function,
+    /// A block or an argument, after the types of the blocks around it.
+    Item,
+    /// An argument with a value that is not constant.
+    Computed,
+    /// An item of a test.
+    Test,
+    /// A backend, or one of its arguments.
+    Backend,
+}
+
+/// Features that came together.
+pub(super) struct Row {
+    pub(super) kind: Kind,
+    pub(super) since: Since,
+    pub(super) names: Vec<&'static str>,
+}
+
+impl Row {
+    /// Returns `None` for a comment or an empty line.
+    fn parse(line: &'static str) -> Option<Self> {
+        let mut words = line.split_ascii_whitespace();
+        let kind = match words.next()? {
+            "function" => Kind::Function,
+            "item" => Kind::Item,
+            "computed" => Kind::Computed,
+            "test" => Kind::Test,
+            "backend" => Kind::Backend,
+            _ => return None,
+        };
+
+        let (terraform, opentofu) = (words.next()?, words.next()?);
+        let since = Since { terraform: release(terraform), opentofu: release(opentofu), suggests_opentofu: opentofu.ends_with('*') };
+        Some(Self { kind, since, names: words.collect() })
+    }
+}
+
+fn release(word: &str) -> Option<Release> {
+    match word.trim_end_matches('*') {
+        "never" => None,
+        "any" => Some(Release::new(0, 0)),
+        number => Some(Release::of(&Version::parse(number).expect("the table has valid releases"))),
+    }
+}

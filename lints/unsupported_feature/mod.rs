@@ -1,17 +1,19 @@
-//! `unsupported-feature`: a feature that no allowed version of Terraform has.
+//! `unsupported-feature`: a feature that no allowed version of Terraform or OpenTofu has.
 
 mod features;
 mod null_guards;
 
-use crate::diagnostic::{Assumptions, Diagnostic, Location};
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::span::Span;
-use crate::syntax::document::Document;
-use crate::terraform::model::{ModuleFile, SymbolKind};
+use crate::syntax::document::{Document, Node};
+use crate::terraform::model::{ModuleFile, Role, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::provider_functions::provider_calls;
-use crate::version::Release;
+use crate::config::terraform::{Pin, Tool};
+use crate::terraform::grammar::non_constant;
+use features::{Kind, Row, Since};
 use hcl_edit::expr::FuncCall;
 use hcl_edit::visit::{Visit, visit_func_call};
 
@@ -23,68 +25,140 @@ declare_lint! {
     passes: [ModulePass(check)],
 }
 
+/// The features that an experiment provided before their release.
+const EXPERIMENTS: [&str; 2] = ["optional", "variable.validation"];
+
 fn check(context: &ModuleContext<'_>) {
-    // OpenTofu gains features in other releases.
-    let module = context.module;
-    if module.may_be_overridden()
-        || !context.toolchain().is_before(features::NEWEST)
-        || context.toolchain().is_opentofu()
-    {
+    // If there are only signs of OpenTofu, it is not known which tool the versions are about.
+    let (module, toolchain) = (context.module, context.toolchain());
+    let is_known = toolchain.selected().is_some() || (lacks(features::NEWEST, context) && !toolchain.is_opentofu());
+    if !is_known || module.may_be_overridden() {
         return;
     }
 
-    check_items(context);
+    let mut functions = Vec::new();
+    for row in features::TABLE.iter().filter(|row| lacks(row.since, context)) {
+        for &name in &row.names {
+            match row.kind {
+                _ if EXPERIMENTS.contains(&name) && context.sources().has_experiments() => {}
+                Kind::Function => functions.push((row.since, name)),
+                _ => check_item(row, name, context),
+            }
+        }
+    }
+
     check_declarations(context);
     for (file, _) in module.configuration().filter(|(_, file)| file.is_own()) {
         let Some(document) = context.sources().valid_document(file) else { continue };
 
-        check_calls(context, file, document);
-        if context.toolchain().is_before(features::SHORT_CIRCUIT) {
+        check_calls(context, &functions, file, document);
+        if lacks(features::SHORT_CIRCUIT, context) {
             null_guards::check(context, file, document);
         }
     }
 }
 
-/// Reports a feature that came with the release `since`, unless that release or a later one is allowed.
-fn require(since: Release, feature: &str, file: FileId, span: Span, context: &ModuleContext<'_>) {
-    if context.toolchain().is_before(since) {
-        report(too_new(since, feature, span), since, file, context);
+/// Checks whether no release that can run the module has a feature.
+fn lacks(since: Since, context: &ModuleContext<'_>) -> bool {
+    let toolchain = context.toolchain();
+    let Some(Pin { tool, .. }) = toolchain.selected() else {
+        let assumed = if since.suggests_opentofu { Tool::OpenTofu } else { Tool::Terraform };
+        return since.of(assumed).is_some_and(|release| toolchain.is_before(release));
+    };
+
+    match since.of(*tool) {
+        Some(release) => toolchain.is_before(release),
+        // A release that the table does not describe may have it.
+        None => features::NEWEST.of(*tool).is_some_and(|newest| !toolchain.is_at_least(newest.next())),
     }
 }
 
-fn too_new(since: Release, feature: &str, span: Span) -> Diagnostic {
-    Diagnostic::new(NAME, span, format!("{feature} needs Terraform {since}"))
-        .help(format!("allow {since} in `required_version` and in `.terraform-version`"))
+/// Reports a feature, unless a release that has it is allowed.
+fn require(since: Since, feature: &str, file: FileId, span: Span, context: &ModuleContext<'_>) {
+    if lacks(since, context) {
+        report(unsupported(since, feature, span, context), since, file, context);
+    }
 }
 
-/// Reports a diagnostic with the place that rules out the release `since`.
-fn report(mut diagnostic: Diagnostic, since: Release, file: FileId, context: &ModuleContext<'_>) {
-    if let Some((path, span)) = context.toolchain().limit(since) {
-        let other_file =
-            (path != context.module.files[file].path).then(|| context.files().get(&path));
-        let limit = Location { file: other_file, span };
-        diagnostic = diagnostic.related_at(limit, &format!("this rules out {since}"));
+fn unsupported(since: Since, feature: &str, span: Span, context: &ModuleContext<'_>) -> Diagnostic {
+    let tool = context.toolchain().tool();
+    let (other, version_file) = match tool {
+        Tool::Terraform => (Tool::OpenTofu, ".terraform-version"),
+        Tool::OpenTofu => (Tool::Terraform, ".opentofu-version"),
+    };
+    let Some(release) = since.of(tool) else {
+        return Diagnostic::new(NAME, span, format!("{feature} needs {other}"))
+            .help(format!("if {other} runs the module, set `tool` in `[terraform]` of `rf-lint.toml`"));
+    };
+
+    let help = match context.toolchain().configured_version(&context.module.directory) {
+        Some(_) => format!("upgrade to {release}, and raise `version` in the configuration"),
+        None => format!("allow {release} in `required_version` and in `{version_file}`"),
+    };
+    Diagnostic::new(NAME, span, format!("{feature} needs {tool} {release}")).help(help)
+}
+
+/// Reports a diagnostic with the place that rules out the feature.
+fn report(mut diagnostic: Diagnostic, since: Since, file: FileId, context: &ModuleContext<'_>) {
+    let (toolchain, source) = (context.toolchain(), &context.module.files[file]);
+    let tool = toolchain.tool();
+    if !is_read_by(tool, source) {
+        return;
+    }
+
+    let (place, label) = match since.of(tool) {
+        Some(release) => (toolchain.limit(release), format!("this rules out {release}")),
+        None => (toolchain.selected().map(|pin| pin.location.clone()), format!("this selects {tool}")),
+    };
+    if let Some(mut place) = place {
+        place.file.take_if(|other| other.path == context.files().shown(&source.path));
+        diagnostic = diagnostic.related_at(place, &label);
     }
     context.report(file, diagnostic);
 }
 
-/// Reports the blocks and arguments that are too new.
-fn check_items(context: &ModuleContext<'_>) {
-    for (since, path) in features::ITEMS {
-        let [block_type, inner_names @ ..] = path else { continue };
-        let feature = match inner_names.last() {
-            Some(name) => format!("`{name}` in `{block_type}`"),
-            None => format!("a block `{block_type}`"),
+fn is_read_by(tool: Tool, file: &ModuleFile) -> bool {
+    match tool {
+        Tool::Terraform => !file.name().contains(".tofu"),
+        Tool::OpenTofu => !file.is_replaced,
+    }
+}
+
+/// Reports the blocks or arguments at a path such as `resource.lifecycle.enabled`.
+fn check_item(row: &Row, path: &'static str, context: &ModuleContext<'_>) {
+    let [outermost, ref inner_names @ ..] = path.split('.').collect::<Vec<_>>()[..] else { return };
+
+    for block in outermost_blocks(row.kind, outermost, context) {
+        let Some(item) = inner_names.iter().try_fold(block, |outer, name| outer.items().find(name)) else { continue };
+        let feature = match (row.kind, inner_names.last()) {
+            (Kind::Computed, _) if !is_computed(item) => continue,
+            (Kind::Computed, Some(name)) => format!("a computed `{name}` in `{outermost}`"),
+            (Kind::Backend, Some(name)) => format!("`{name}` in the backend `{outermost}`"),
+            (Kind::Backend, None) => format!("the backend `{outermost}`"),
+            (_, Some(name)) => format!("`{name}` in `{outermost}`"),
+            (_, None) => format!("a block `{outermost}`"),
         };
 
-        for block in context.sources().blocks(block_type, ModuleFile::is_primary) {
-            let item = inner_names.iter().try_fold(block, |outer, name| outer.items().find(name));
-            if let Some(item) = item {
-                let span = if inner_names.is_empty() { block.header() } else { item.name_span() };
-                require(since, &feature, block.file, span, context);
-            }
-        }
+        let span = if inner_names.is_empty() { block.header() } else { item.name_span() };
+        require(row.since, &feature, block.file, span, context);
     }
+}
+
+fn outermost_blocks<'a>(kind: Kind, name: &'static str, context: &'a ModuleContext<'_>) -> Vec<Node<'a>> {
+    let sources = context.sources();
+    match kind {
+        Kind::Test => sources.blocks(name, |file| file.role == Role::Test && !file.is_json()),
+        Kind::Backend => {
+            let settings = sources.blocks("terraform", |file| file.is_primary() && file.backend.is_some());
+            let backends = settings.into_iter().flat_map(|block| block.items().blocks("backend", 1));
+            backends.filter(|block| block.label().is_some_and(|label| label.text == name)).collect()
+        }
+        _ => sources.blocks(name, ModuleFile::is_primary),
+    }
+}
+
+fn is_computed(item: Node<'_>) -> bool {
+    item.value().is_some_and(|value| non_constant(item.document(), &item.name(), value).is_some())
 }
 
 /// Reports `terraform_data`, and validations that refer to more than their own variable.
@@ -96,33 +170,25 @@ fn check_declarations(context: &ModuleContext<'_>) {
     let since = features::OPEN_VALIDATIONS;
     for variable in context.module.symbols(SymbolKind::Variable) {
         if let Some((other, file, span)) = context.interface().references_in(variable).next()
-            && context.toolchain().is_before(since)
+&& lacks(since, context)
         {
             let feature = format!("a validation that refers to `{}`", other.symbol.address);
-            let at_variable = too_new(since, &feature, variable.header);
+            let at_variable = unsupported(since, &feature, variable.header, context);
             context.report(variable.file, at_variable.given(Assumptions::SUPERSEDED));
 
             let header = context.location(variable.file, variable.header, file);
-            let diagnostic = too_new(since, &feature, span).related_at(header, "in this variable");
+            let diagnostic = unsupported(since, &feature, span, context).related_at(header, "in this variable");
             report(diagnostic.given(Assumptions::SUPERSEDES), since, file, context);
         }
     }
 }
 
 /// Reports the calls of functions that are too new.
-fn check_calls(context: &ModuleContext<'_>, file: FileId, document: Document<'_>) {
+fn check_calls(context: &ModuleContext<'_>, missing: &[(Since, &str)], file: FileId, document: Document<'_>) {
     for call in provider_calls(document) {
         let feature = "a function of a provider";
         require(features::PROVIDER_FUNCTIONS, feature, file, call.namespace, context);
     }
-
-    // An experiment provided `optional` before its release.
-    let has_experiments = context.sources().has_experiments();
-
-    let mut missing = features::FUNCTIONS.to_vec();
-    missing.retain(|(since, name)| {
-        context.toolchain().is_before(*since) && !(has_experiments && *name == "optional")
-    });
 
     document.visit_trees(
         |source| missing.iter().any(|(_, name)| source.contains(name)),

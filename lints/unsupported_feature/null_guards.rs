@@ -18,6 +18,9 @@ use hcl_edit::visit::{Visit, visit_expr};
 use std::rc::Rc;
 
 pub(super) fn check(context: &ModuleContext<'_>, file: FileId, document: Document<'_>) {
+    let tool = context.toolchain().tool();
+    let Some(release) = SHORT_CIRCUIT.of(tool) else { return };
+
     let budget = Rc::new(StepBudget::for_size(document.text().len()));
     let mut found = Found::default();
     document.visit_trees(
@@ -31,6 +34,7 @@ pub(super) fn check(context: &ModuleContext<'_>, file: FileId, document: Documen
     // Another test in the same block, such as one in its `count`, may already rule out `null`.
     for (tested, diagnostic) in found.failures {
         if !found.other_tests.contains(&tested) {
+            let diagnostic = diagnostic.label(format!("before {tool} {release}, both operands are evaluated"));
             super::report(diagnostic, SHORT_CIRCUIT, file, context);
         }
     }
@@ -135,7 +139,6 @@ impl Guards<'_> {
             let reference = names.join(".");
             let message = format!("this fails if `{reference}` is `null`");
             let diagnostic = Diagnostic::new(NAME, self.tree.span_of(*failing), message)
-                .label(format!("before Terraform {SHORT_CIRCUIT}, both operands are evaluated"))
                 .help(match operator {
                     BinaryOperator::Or => format!("write `{reference} == null ? true : …`"),
                     _ => format!("write `{reference} == null ? false : …`"),

@@ -1,7 +1,8 @@
 //! The arguments of every command, with their help.
 
+use super::environment_flags::EnvironmentFlags;
 use super::reports::{self, Wanted};
-use super::{graph, migrate, providers};
+use super::{environments, graph, migrate, providers};
 use crate::config::{Globs, Located};
 use crate::lint::Level;
 use crate::report::OutputFormat;
@@ -86,6 +87,8 @@ pub(super) enum Command {
     Explain(ExplainArgs),
     /// List all lints
     Lints(LintsArgs),
+    /// List the environments of Terraform root modules, and the variables that stay unknown
+    Environments(environments::EnvironmentsArgs),
     /// List the Terraform providers in use, and the schemas that check them
     Providers(providers::ProvidersArgs),
     /// Update Rootform files from before language 0.1.0
@@ -289,6 +292,9 @@ pub(super) struct LintArgs {
 
     #[command(flatten)]
     pub(super) providers: providers::SchemaOptions,
+
+    #[command(flatten)]
+    pub(super) environment: EnvironmentFlags,
 
     /// Print the number of diagnostics for each lint instead of the diagnostics
     #[arg(long, conflicts_with = "format")]

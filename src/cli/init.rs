@@ -29,11 +29,15 @@ pub(super) fn run(args: &InitArgs) -> Status {
         _ => String::new(),
     };
     let above = configuration_above();
-    let text = match &above {
+    let mut text = match &above {
         Some(path) => extending(path, &levels),
         None if levels.is_empty() => EXAMPLE.to_owned(),
         None => EXAMPLE.replacen("\n[link]", &format!("\n{levels}\n[link]"), 1),
     };
+    if let Some((Ok(Converted { environment, .. }), _)) = &converted {
+        text += environment;
+    }
+
     let written = write_whole(Path::new(FILE_NAME), false, |f| f.write_all(text.as_bytes()));
     let status = match written {
         Ok(()) => {

@@ -1,6 +1,6 @@
 //! `rf lint` and `rf check`: report what the lints find, and fix it.
 
-use super::args::LintArgs;
+use super::args::{LintArgs, levels_in_order};
 use super::diff::unified;
 use super::files::{self, Input, Paths, report_problems, report_skipped, with_progress};
 use super::output::Output;
@@ -19,6 +19,7 @@ use crate::report::{FileReport, OutputFormat, Reporter, Root};
 use crate::source::raw_bytes::encode;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{counted, grouped};
+use clap::ArgMatches;
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::slice;
@@ -45,14 +46,25 @@ enum Mode {
     Diff,
 }
 
-/// Runs the command. `levels` are those of the command line, in order. `rf check` also `checks_format`.
-pub(super) fn run(args: &LintArgs, levels: Vec<(String, Level)>, checks_format: bool) -> Status {
+/// Runs the command. `matches` has the order of its flags. `rf check` also `checks_format`.
+pub(super) fn run(args: &LintArgs, matches: &ArgMatches, checks_format: bool) -> Status {
+    let levels = levels_in_order(matches);
     let mut output = Output::new(args.files.color);
     let status = options(args, levels, checks_format, &mut output).and_then(|options| {
         if let Some(path) = &args.show_settings {
             return settings::show(path, options, &mut output);
         }
-        let input = open(args, options, &mut output)?;
+
+        let environment = args.environment.environment(matches).map_err(|error| {
+            output.error(&error);
+            Status::Usage
+        })?;
+        let mut input = open(args, options, &mut output)?;
+        if let (Some(environment), Input::Files(project) | Input::Stdin(project)) =
+            (environment, &mut input)
+        {
+            project.set_environment(environment);
+        }
         Ok(lint(args, input, &mut output))
     });
     output.finish(status.unwrap_or_else(|status| status))

@@ -4,6 +4,8 @@
 mod args;
 mod checkout;
 mod diff;
+mod environment_flags;
+mod environments;
 mod explain;
 mod files;
 mod fmt;
@@ -58,9 +60,10 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Status {
     match &cli.command {
         Command::Fmt(args) => fmt::run(args, terraform),
         Command::Lint(args) | Command::Check(args) => {
-            let levels = matches.subcommand().map(|(_, own)| args::levels_in_order(own));
-            lint::run(args, levels.unwrap_or_default(), matches!(cli.command, Command::Check(_)))
+            let own = matches.subcommand().map_or(&matches, |(_, own)| own);
+            lint::run(args, own, matches!(cli.command, Command::Check(_)))
         }
+        Command::Environments(args) => environments::run(args),
         Command::Explain(args) => explain::run(args),
         Command::Lints(args) => lints::run(args),
         Command::Providers(args) => providers::run(args),

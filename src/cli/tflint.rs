@@ -1,5 +1,6 @@
-//! Conversion of `.tflint.hcl` and `.tflint.json` to the table `[lints]`.
+//! Conversion of `.tflint.hcl` and `.tflint.json` to the tables `[lints]` and `[[terraform.environments]]`.
 
+use super::environment_flags::parse_variable;
 use crate::config;
 use crate::db::{ParsedFile, parent};
 use crate::languages::FileType;
@@ -17,7 +18,7 @@ use crate::syntax::parse::{self, keys};
 use crate::syntax::pattern;
 use hcl_edit::expr::Expression;
 use indexmap::IndexSet;
-use serde_json::Value as Json;
+use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
@@ -60,6 +61,8 @@ pub(super) fn not_used(path: &Path) -> String {
 pub(super) struct Converted {
     /// The lines of `[lints]`.
     pub(super) levels: String,
+    /// The table for `varfile` and `variables`, or an empty text.
+    pub(super) environment: String,
     /// The names of the settings that were not converted.
     pub(super) skipped: Vec<String>,
 }
@@ -78,10 +81,11 @@ pub(super) fn convert(path: &Path) -> Result<Converted, String> {
         None => return Err(format!("run `rf lint {}` to see its syntax errors", path.display())),
     }
     let levels = lints(&mut settings);
+    let environment = environment(&mut settings);
     settings.0.retain(|name, value| {
         name.strip_suffix(".enabled").is_none() || value.as_bool() != Some(false)
     });
-    Ok(Converted { levels, skipped: settings.0.into_keys().collect() })
+    Ok(Converted { levels, environment, skipped: settings.0.into_keys().collect() })
 }
 
 /// The values that are not yet converted, by names such as `rule.NAME.enabled`.
@@ -138,6 +142,13 @@ impl Settings {
         Some(value)
     }
 
+    fn list<T>(&mut self, name: &str, convert: impl Fn(&str) -> Option<T>) -> Vec<T> {
+        self.take(name, |list| {
+            list.as_array()?.iter().map(|item| convert(item.as_str()?)).collect()
+        })
+        .unwrap_or_default()
+    }
+
     fn flag(&mut self, name: &str) -> Option<bool> {
         self.take(name, |value| value.as_bool().or_else(|| value.as_str()?.parse().ok()))
     }
@@ -145,6 +156,30 @@ impl Settings {
     fn word(&mut self, name: &str, among: &[&'static str]) -> Option<&'static str> {
         self.take(name, |value| among.iter().copied().find(|word| value.as_str() == Some(word)))
     }
+}
+
+/// Returns the table of the environment that `varfile` and `variables` describe.
+fn environment(settings: &mut Settings) -> String {
+    // `tflint` looks for the files in the directory of each module that it checks.
+    let paths = settings.list("config.varfile", |path| {
+        let start = if Path::new(path).has_root() { "" } else { "{module}/" };
+        Some(format!("{start}{}", path.replace('\\', "/")))
+    });
+    let variables = BTreeMap::from_iter(settings.list("config.variables", |text| {
+        parse_variable(text).map(|variable| (variable.name, variable.text))
+    }));
+    if paths.is_empty() && variables.is_empty() {
+        return String::new();
+    }
+
+    let entries: Vec<_> =
+        variables.iter().map(|(name, text)| format!("{} = {}", json!(name), json!(text))).collect();
+    format!(
+        "\n[[terraform.environments]]\n# Add the other root modules in which `tflint` is run.\nmodules = [\".\"]\n\
+         names = [\"default\"]\nvar-files = {}\nvariables = {{{}}}\n",
+        json!(paths),
+        entries.join(", ")
+    )
 }
 
 /// Returns the lines of `[lints]`.
@@ -180,7 +215,7 @@ fn lints(settings: &mut Settings) -> String {
         let word = level.name();
         // TOML has the escapes that `serde_json` writes.
         let own: Vec<_> = (options.iter().filter(|(lint, ..)| is_on && *lint == name))
-            .map(|(_, option, value)| format!("{option} = {}", serde_json::json!(value)))
+            .map(|(_, option, value)| format!("{option} = {}", json!(value)))
             .collect();
         if own.is_empty() {
             (level != default).then(|| format!("{name} = \"{word}\"\n"))

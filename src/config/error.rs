@@ -45,6 +45,15 @@ impl ConfigError {
         }
     }
 
+    /// Returns the error for a file outside of the repository, which only has its line.
+    pub(crate) fn without_source(&self) -> Self {
+        let line = self.span.map(|span| LineIndex::new(&self.text).position(span.start).line);
+        let place = line.map(|line| format!(" in line {line}")).unwrap_or_default();
+        let message = format!("`{}` has an error{place}", self.path.display());
+        Self::unreadable(&self.path, message)
+            .help("a file outside of the repository or in `.git` is not quoted; copy it into the repository to see the error")
+    }
+
     /// Sets the help.
     #[must_use]
     pub fn help(mut self, help: impl Into<String>) -> Self {

@@ -112,7 +112,7 @@ impl Globs {
         }
     }
 
-    fn patterns(&self) -> impl Iterator<Item = &Located<String>> {
+    pub(super) fn patterns(&self) -> impl Iterator<Item = &Located<String>> {
         self.parts.iter().flat_map(|part| &part.patterns)
     }
 }
@@ -120,6 +120,30 @@ impl Globs {
 impl PartialEq for Globs {
     fn eq(&self, other: &Self) -> bool {
         self.patterns().eq(other.patterns())
+    }
+}
+
+/// Globs of directories. They are matched by way of a file in the directory, so that `.` and `**` match the
+/// `base` itself, and `*` does not.
+#[derive(Clone)]
+pub(crate) struct DirectoryGlobs {
+    pub(super) base: PathBuf,
+    of_file: Globs,
+}
+
+impl DirectoryGlobs {
+    /// Compiles patterns that are known to be valid.
+    pub(super) fn new(base: &Path, mut patterns: Vec<Located<String>>) -> Self {
+        for pattern in &mut patterns {
+            pattern.value = format!("{}/file", pattern.value.trim_end_matches('/'));
+        }
+        Self { base: base.to_owned(), of_file: Globs::new(patterns).unwrap_or_default() }
+    }
+
+    pub(crate) fn matches(&self, directory: &Path) -> bool {
+        directory
+            .strip_prefix(&self.base)
+            .is_ok_and(|below| self.of_file.matches(&below.join("file")))
     }
 }
 

@@ -67,7 +67,11 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
                 "type": "object",
                 "additionalProperties": {"type": "string"},
             },
-            "terraform": table("Schemas of Terraform providers.", json!({
+            "terraform": table("Terraform and OpenTofu.", json!({
+                "tool": {"enum": ["terraform", "opentofu"], "description": "The tool that runs the modules."},
+                "version": {"type": "string", "description": "The release of `tool`, such as `1.12`."},
+                "generated-files": described("The files that a build adds to modules.", globs()),
+                "environments": environments(),
                 "provider-schemas": described(
                     "Files with the output of `terraform providers schema -json`.",
                     json!({"anyOf": [{"type": "string"}, strings()]}),
@@ -122,6 +126,21 @@ fn fmt() -> Value {
             "terraform-order": switch("Sort the items in Terraform blocks.", false),
         }),
     )
+}
+
+fn environments() -> Value {
+    let mut environments = tables(
+        "The ways in which root modules are run. Texts can contain `{name}`, `{module}` and `{directory}`.",
+        json!({
+            "modules": described("The directories of the root modules.", globs()),
+            "names": described("The names of the environments.", strings()),
+            "var-files": described("Files of values. Later ones take precedence.", strings()),
+            "workspace": {"type": "string", "description": "The value of `terraform.workspace`."},
+            "variables": {"type": "object", "description": "Values that take precedence over the files."},
+        }),
+    );
+    environments["items"]["required"] = json!(["modules", "names"]);
+    environments
 }
 
 fn overrides() -> Value {

@@ -2,7 +2,6 @@
 
 use super::decode::{Decoded, decode};
 use super::{Config, ConfigError, Globs, Located, MoreSettings, Style};
-use crate::source::text::LineIndex;
 use crate::source::{Documents, ReadError, Source, absolute, is_outside, repository_of};
 use std::fs;
 use std::ops::Deref;
@@ -79,7 +78,7 @@ impl LoadedConfig {
         for globs in own.chain(of_schemas).chain(of_overrides).chain(of_fmt_overrides) {
             globs.move_between(&self.directory, directory);
         }
-        Decoded { settings, more, ..Decoded::default() }
+        Decoded { settings, more, is_inherited: true, ..Decoded::default() }
     }
 }
 
@@ -130,11 +129,7 @@ impl<'a> Loader<'a> {
             return error.clone();
         }
 
-        let line = error.span.map(|span| LineIndex::new(&error.text).position(span.start).line);
-        let place = line.map(|line| format!(" in line {line}")).unwrap_or_default();
-        let message = format!("`{}` has an error{place}", error.path.display());
-        ConfigError::unreadable(&error.path, message)
-            .help("a file outside of the repository or in `.git` is not quoted; copy it into the repository to see the error")
+        error.without_source()
     }
 
     fn configuration(&mut self, path: &Path, source: Source) -> Option<LoadedConfig> {

@@ -10,6 +10,7 @@ mod json_schema;
 mod lints;
 mod loaded;
 mod style;
+pub(crate) mod terraform;
 #[cfg(test)]
 mod tests;
 
@@ -122,6 +123,7 @@ pub(crate) struct MoreSettings {
     pub(crate) provider_schemas: Vec<PathBuf>,
     /// Whether the built-in provider schemas are used.
     pub(crate) builtin_providers: bool,
+    pub(crate) terraform: terraform::TerraformSettings,
 }
 
 impl Default for MoreSettings {
@@ -131,6 +133,7 @@ impl Default for MoreSettings {
             fmt_overrides: Vec::new(),
             provider_schemas: Vec::new(),
             builtin_providers: true,
+            terraform: terraform::TerraformSettings::default(),
         }
     }
 }

@@ -17,6 +17,7 @@ pub(crate) const SMALL_FILE: usize = 1 << 20;
 
 /// The contents of a directory.
 #[derive(Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub(crate) struct Listing {
     /// The subdirectories and HCL files, and files such as `main.tf.j2`, sorted by name. Hidden ones are
     /// left out.
@@ -31,6 +32,8 @@ pub(crate) struct Listing {
     pub(crate) is_foreign: bool,
     /// Whether it has one of the [`IGNORE_FILES`], which few directories do.
     pub(super) has_ignore_file: bool,
+    /// Whether it has a file such as `.terraform-version`.
+    pub(crate) has_version_file: bool,
 }
 
 /// An entry of a directory.
@@ -98,6 +101,7 @@ impl Derived for Listing {
         let mut added = Vec::new();
         for (path, kind) in files.workspace.overlay.get(directory).into_iter().flatten() {
             listing.has_ignore_file |= IGNORE_FILES.iter().any(|name| path.ends_with(name));
+            listing.has_version_file |= path.as_os_str().as_encoded_bytes().ends_with(b"-version");
             match (listing.position(path), *kind) {
                 (Some(at), None) => drop(listing.entries.remove(at)),
                 (Some(at), Some(EntryKind::File)) => listing.entries[at].kind = EntryKind::File,
@@ -131,6 +135,7 @@ impl Listing {
             let bytes = name.as_encoded_bytes();
             self.is_foreign |= matches!(bytes, b".git" | b"CACHEDIR.TAG" | b"pyvenv.cfg");
             self.has_ignore_file |= IGNORE_FILES.iter().any(|ignore_file| name == *ignore_file);
+            self.has_version_file |= bytes.ends_with(b"-version");
 
             let path = absolute(directory, name.as_ref());
             let entry = match kind.is_symlink().then(|| files.follow(&path)).flatten() {

@@ -239,6 +239,11 @@ impl<'a> Files<'a> {
         self.workspace.finder.loaded(parent(path))
     }
 
+    /// Returns the configuration of the files in `directory`.
+    pub(crate) fn config_in(self, directory: &Path) -> Arc<LoadedConfig> {
+        self.workspace.finder.loaded(directory)
+    }
+
     /// Checks whether the configuration excludes the file or directory at `path`.
     pub(crate) fn is_excluded(self, path: &Path) -> bool {
         self.workspace.finder.excludes(path)

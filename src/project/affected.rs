@@ -12,6 +12,8 @@ use crate::db::{Files, parent};
 use crate::diagnostic::Diagnostic;
 use crate::languages::{FileType, Semantics};
 use crate::lints::{dropped_attribute, missing_argument, unknown_argument};
+use crate::terraform::declared::all_users_of;
+use crate::terraform::model::modules_with_inputs;
 use foldhash::{HashMap, HashSet};
 use std::any::Any;
 use std::collections::BTreeSet;
@@ -208,10 +210,16 @@ impl Graph {
 
     /// Returns the units that get values from the unit of the file at `path`.
     fn units_with_inputs_from(&self, path: &Path, files: Files<'_>) -> Vec<&Unit> {
-        let Some(analyzer) = analyzers::of(path, files) else { return Vec::new() };
-        let Some(sender) = analyzer.unit_of(path, files) else { return Vec::new() };
+        // A declared file of values can have any name and place.
+        let users = all_users_of(path, files);
+        let mut recipients: Vec<_> =
+            users.iter().flat_map(|user| modules_with_inputs(user, files)).collect();
 
-        let recipients = analyzer.units_with_inputs_from(&sender, files);
+        if let Some(analyzer) = analyzers::of(path, files)
+            && let Some(sender) = analyzer.unit_of(path, files)
+        {
+            recipients.extend(analyzer.units_with_inputs_from(&sender, files));
+        }
         self.units.iter().filter(|unit| recipients.contains(&unit.path)).collect()
     }
 

@@ -10,6 +10,7 @@ use crate::languages::Semantics;
 use crate::lint::{Declaration, Group, ReportedFor, is_syntax_error};
 use crate::messages::{invalid_schema, unresolved_schema};
 use crate::omission::OmissionKind;
+use crate::terraform::declared::Flags;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::{Module, Role, SymbolKind, callers, local_calls, reachable};
 use crate::text::find_word;
@@ -18,6 +19,11 @@ use std::path::Path;
 impl Project {
     /// Checks whether the lint `name` had all that it needs for a file.
     pub(super) fn is_conclusive(&self, name: &str, file: &File) -> bool {
+        // The command line describes only one of the environments.
+        if self.workspace.files().option::<Flags>().is_some() {
+            return false;
+        }
+
         let Some(checked) = file.checked().filter(|_| !self.broken.contains(&*file.key)) else {
             return false;
         };

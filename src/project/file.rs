@@ -129,6 +129,11 @@ impl File {
 
         let mut found = report.diagnostics.clone();
         add_from_unit(&mut found, &checked.from_unit, &report.sensitive);
+        for only in
+            found.iter_mut().filter(|found| project.is_superseded_outside_of_run(found, self))
+        {
+            only.assumptions = Assumptions::NONE;
+        }
         if checked.needs_newer_tool {
             let from_tables =
                 found.iter_mut().filter(|found| found.assumptions.meet(Assumptions::KNOWN_RELEASE));

@@ -17,6 +17,7 @@ pub mod discover;
 pub mod discovery_error;
 mod duplicates;
 mod editor;
+pub(crate) mod environments;
 mod file;
 mod file_list;
 mod fix;

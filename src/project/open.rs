@@ -195,7 +195,7 @@ impl Project {
 
     /// Returns the errors in all configurations that were read.
     pub(crate) fn config_errors(&self) -> Vec<ConfigError> {
-        self.workspace.finder.errors()
+        [self.workspace.finder.errors(), self.environment_errors()].concat()
     }
 
     pub(super) fn check_config(&self) -> Result<(), Vec<ConfigError>> {

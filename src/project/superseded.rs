@@ -4,7 +4,9 @@
 use super::Project;
 use super::checked::CheckedFile;
 use super::file::File;
+use crate::db::parent;
 use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::terraform::declared::users_of;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -23,6 +25,36 @@ impl Superseded {
 }
 
 impl Project {
+    /// Checks whether a report of `file` is superseded by one in a declared file of values that is not a part of
+    /// the run. Such a file can be anywhere, so a check of the module alone would miss the mistake.
+    pub(super) fn is_superseded_outside_of_run(
+        &self,
+        diagnostic: &Diagnostic,
+        file: &File,
+    ) -> bool {
+        if !diagnostic.is_superseded() {
+            return false;
+        }
+
+        let files = self.workspace.files();
+        let related = diagnostic
+            .related
+            .iter()
+            .filter_map(|place| Some(self.key(&place.file.as_ref()?.path)));
+        let mut outside = related.filter(|path| {
+            self.position(path).is_none() && users_of(path, files).contains(parent(&file.key))
+        });
+        outside.any(|path| {
+            // A suppression or an entry of the baseline for that file still counts.
+            let checked = files.get::<CheckedFile>(&path);
+            let mut reports = checked.from_unit.to_vec();
+            reports.retain(|found| found.related.iter().any(|place| place.span == diagnostic.span));
+
+            let there = Superseded { path, checked, reports };
+            !there.is_suppressed() && !self.baselines.has(there)
+        })
+    }
+
     /// Returns the reports that a diagnostic of `file` supersedes. Their file need not be a part of the run.
     pub(super) fn superseded_by(&self, diagnostic: &Diagnostic, file: &File) -> Option<Superseded> {
         if !diagnostic.assumptions.meet(Assumptions::SUPERSEDES) {

@@ -25,6 +25,9 @@ pub(crate) fn summary(omissions: &[(PathBuf, Omission)]) -> Option<String> {
     if omissions.iter().any(|(_, omission)| omission.kind == OmissionKind::Resources) {
         line += "; `rf providers` says which schemas are missing";
     }
+    if omissions.iter().any(|(_, omission)| omission.is_about_environments()) {
+        line += "; `rf environments` says which values are used";
+    }
     Some(line)
 }
 

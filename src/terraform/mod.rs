@@ -7,6 +7,7 @@
 pub(crate) mod address;
 pub(crate) mod analyzer;
 mod checks;
+pub(crate) mod declared;
 pub(crate) mod deployment;
 pub(crate) mod editor;
 pub(crate) mod grammar;

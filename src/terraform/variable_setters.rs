@@ -1,6 +1,7 @@
 //! Finds the places in a repository that can set the variables of a module: calls, Terragrunt units,
 //! stacks, tests, scripts and files of values. In doubt, a variable counts as set.
 
+use super::declared::Environments;
 use super::deployment::orchestrator;
 use super::editor::{follow, owning_module};
 use super::model::{
@@ -59,6 +60,7 @@ impl<'a> VariableSetters<'a> {
         self.arguments.0.contains(name)
             || self.receivers(name).next().is_some()
             || self.is_in_unread_text(name)
+            || self.is_set_by_environment(name)
     }
 
     /// Like [`Self::may_set_in_code`], without the local calls of the module and the given files of values.
@@ -91,6 +93,18 @@ impl<'a> VariableSetters<'a> {
             has_name(text) && has_name(&without_comments(text))
         };
         self.unread_texts.iter().any(is_mentioned)
+    }
+
+    fn is_set_by_environment(&self, name: &str) -> bool {
+        let Self { directory, files, .. } = *self;
+        let all = [
+            Environments::configured(directory, files),
+            Environments::of(&files.get(directory), files),
+        ];
+        all.iter()
+            .flatten()
+            .flat_map(|declared| declared.sources())
+            .any(|source| source.may_set(name, files))
     }
 
     /// Checks whether a value that is assigned to the variable `name` of `receiver` may reach this module.

@@ -14,7 +14,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from generate import TEST_FILE, Configuration
+from generate import TEST_FILE, Configuration, Run
 
 WORKERS = 2
 MIN_FOUND_PERCENT = 97
@@ -32,8 +32,10 @@ VARIABLE_ERRORS = {"Invalid value for variable", "Invalid value for input variab
 Diagnostic = dict[str, Any]
 
 
-def run(command: list[str], directory: Path, statuses: tuple[int, ...] = (0, 1)) -> subprocess.CompletedProcess[str]:
-    environment = os.environ | {"CHECKPOINT_DISABLE": "1"}
+def run(
+    command: list[str], directory: Path, statuses: tuple[int, ...] = (0, 1), workspace: str = "default"
+) -> subprocess.CompletedProcess[str]:
+    environment = os.environ | {"CHECKPOINT_DISABLE": "1", "TF_WORKSPACE": workspace}
     done = subprocess.run(
         command, cwd=directory, env=environment, capture_output=True, text=True, timeout=60, check=False
     )
@@ -43,16 +45,16 @@ def run(command: list[str], directory: Path, statuses: tuple[int, ...] = (0, 1))
 
 
 def lint(program: Path, directory: Path) -> list[Diagnostic]:
-    output = run([str(program), "lint", "--no-config", "--format", "json", "."], directory).stdout
+    output = run([str(program), "lint", "--format", "json", "."], directory).stdout
     return [report for report in json.loads(output)["diagnostics"] if report["lint"] in FAILURE_LINTS]
 
 
-def plan(directory: Path, var_files: list[str]) -> list[Diagnostic]:
+def plan(directory: Path, runs: list[Run]) -> list[Diagnostic]:
     """Returns the errors of the first plan that fails, or those of the test."""
     run(["terraform", "get"], directory, statuses=(0,))
-    commands = [[*PLAN, f"-var-file={path}"] for path in var_files] or [PLAN]
-    for command in [TEST] if (directory / TEST_FILE).exists() else commands:
-        done = run(command, directory)
+    command = TEST if (directory / TEST_FILE).exists() else PLAN
+    for one in runs:
+        done = run([*command, *one.flags], directory, workspace=one.workspace)
         if done.returncode != 0:
             events = [json.loads(line) for line in done.stdout.splitlines()]
             errors = [event["diagnostic"] for event in events if event["@level"] == "error" and "diagnostic" in event]
@@ -97,7 +99,7 @@ def compare(options: argparse.Namespace, index: int) -> tuple[str, str]:
         for path, text in configuration.files.items():
             (directory / path).parent.mkdir(parents=True, exist_ok=True)
             (directory / path).write_text(text)
-        verdict, description = judge(lint(options.rf.resolve(), directory), plan(directory, configuration.var_files))
+        verdict, description = judge(lint(options.rf.resolve(), directory), plan(directory, configuration.runs))
         if description and options.keep:
             shutil.copytree(directory, options.keep / f"{options.seed}-{index}", dirs_exist_ok=True)
     return verdict, description

@@ -17,6 +17,7 @@ AUTOMATIC_FILES = ["terraform.tfvars", "a.auto.tfvars", "b.auto.tfvars"]
 MAX_DEPTH = 2
 MISTAKE_SHARE = 0.52
 TEST_SHARE = 0.25
+DECLARED_SHARE = 0.5
 TEST_FILE = "tests/main.tftest.hcl"
 
 
@@ -41,6 +42,18 @@ class Flow:
 
     def fill(self, template: str) -> str:
         return template.replace("@", self.expression)
+
+
+@dataclass(frozen=True)
+class Run:
+    """One plan of the root module."""
+
+    flags: list[str]
+    workspace: str = "default"
+
+
+def assignments(values: dict[str, str]) -> str:
+    return "\n".join(f"{name} = {value}" for name, value in values.items())
 
 
 def hcl(value: object) -> str:
@@ -97,6 +110,46 @@ class Configuration:
                 self.declare(module.caller or self.root, f'module "{name}"', *arguments)
         if self.var_files and self.chance(TEST_SHARE):
             self.turn_into_test()
+        self.runs = [Run([f"-var-file={path}"]) for path in self.var_files] or [Run([])]
+        if self.var_files and self.chance(DECLARED_SHARE):
+            self.declare_environments()
+
+    def declare_environments(self) -> None:
+        """Spreads the values over layered files, and takes the name of the environment from a setting.
+
+        The shared file has the values of one environment, and a value that is always replaced."""
+        values = {
+            name: dict(line.split(" = ", 1) for line in self.files.pop(path).splitlines())
+            for name, path in zip(self.environments, self.var_files)
+        }
+        model = values[self.random.choice(self.environments)]
+        shared = {key: value for key, value in model.items() if all(key in own for own in values.values())}
+        shared["environment"] = '"retired"'
+        self.append("values/all.tfvars", assignments(shared))
+
+        has_workspace = self.chance(0.6)
+        if has_workspace:
+            selector = 'trimprefix(terraform.workspace, "shop-")'
+            self.files["main.tf"] = self.files["main.tf"].replace("var.environment", selector)
+            self.add_workspace_lookup()
+        self.files["rf-lint.toml"] = (
+            f'[[terraform.environments]]\nmodules = ["."]\nnames = {json.dumps(ENVIRONMENTS)}\n'
+            'var-files = ["values/all.tfvars", "values/{name}/own.tfvars"]\nvariables = { environment = "{name}" }\n'
+        ) + ('workspace = "shop-{name}"\n' if has_workspace else "")
+
+        self.runs = []
+        for name, own in values.items():
+            path = f"values/{name}/own.tfvars"
+            del own["environment"]
+            self.append(path, assignments({key: value for key, value in own.items() if shared.get(key) != value}))
+            flags = ["-var-file=values/all.tfvars", f"-var-file={path}", f"-var=environment={name}"]
+            self.runs.append(Run(flags, f"shop-{name}" if has_workspace else "default"))
+
+    def add_workspace_lookup(self) -> None:
+        """Adds a table by workspace, which may lack one, to any of the modules."""
+        names = self.random.sample(ENVIRONMENTS, 2) if self.chance(0.3) else ENVIRONMENTS
+        table = hcl({f"shop-{name}": 1 for name in names})
+        self.consume(self.random.choice([self.root, *self.modules]), f"{table}[terraform.workspace]")
 
     def turn_into_test(self) -> None:
         """Replaces the file of values for each environment by a `run` block with these values.

@@ -2,6 +2,7 @@
 //! reported. Written by hand over the parsed document, because serde would stop at the first error.
 
 mod fmt;
+mod terraform;
 
 use super::globs::BadGlobs;
 use super::lints::{LintOption, LintSetting, OptionValue};
@@ -38,6 +39,8 @@ pub(super) struct Decoded {
     pub(super) extend: Option<Located<PathBuf>>,
     /// The absolute paths of its own files with custom lints.
     pub(super) custom_lints: Vec<Located<PathBuf>>,
+    /// Whether it starts from the settings of an extended configuration.
+    pub(super) is_inherited: bool,
 }
 
 /// Decodes the configuration `text` of the file shown as `path`. Relative paths in it are resolved
@@ -56,7 +59,8 @@ pub(super) fn decode(
             return Err(vec![ConfigError::new(path, text, span, message)]);
         }
     };
-    let mut decoder = Decoder { path, directory, text, errors: Vec::new() };
+    let awaits_extended = document.get_ref().contains_key("extend") && !inherited.is_inherited;
+    let mut decoder = Decoder { path, directory, text, awaits_extended, errors: Vec::new() };
     let config = decoder.document(document.get_ref(), inherited);
     let mut errors = decoder.errors;
     if errors.is_empty() {
@@ -70,6 +74,8 @@ struct Decoder<'a> {
     path: &'a Path,
     directory: &'a Path,
     text: &'a Arc<str>,
+    /// Whether the file is decoded again, with the settings of the one that it extends.
+    awaits_extended: bool,
     errors: Vec<ConfigError>,
 }
 
@@ -87,7 +93,7 @@ impl Decoder<'_> {
             "terraform",
             "overrides",
         ];
-        let Decoded { settings, more, extend, custom_lints } = &mut decoded;
+        let Decoded { settings, more, extend, custom_lints, .. } = &mut decoded;
         for (key, value) in in_order(document) {
             let name = key.get_ref().as_ref();
             match name {
@@ -160,28 +166,6 @@ impl Decoder<'_> {
                 _ => self.unknown(key, "in `[link]`", &["dialects", "complete"]),
             }
         }
-    }
-
-    fn terraform(&mut self, value: &Value<'_>, more: &mut MoreSettings) {
-        let mut paths = Vec::new();
-        for (key, value) in self.table("terraform", value) {
-            let name = key.get_ref().as_ref();
-            match name {
-                "provider-schemas" if value.get_ref().is_str() => {
-                    paths.extend(self.string(name, value));
-                }
-                "provider-schemas" => paths = self.strings(name, value),
-                "builtin-providers" => {
-                    more.builtin_providers = self.bool(name, value).unwrap_or_default();
-                }
-                _ => self.unknown(
-                    key,
-                    "in `[terraform]`",
-                    &["provider-schemas", "builtin-providers"],
-                ),
-            }
-        }
-        more.provider_schemas.extend(paths.iter().map(|path| self.normalized(path).value));
     }
 
     fn schemas(&mut self, value: &Value<'_>, settings: &mut Settings) {

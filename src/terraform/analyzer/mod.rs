@@ -13,6 +13,7 @@ pub(super) use deployed::with_added_files;
 pub(super) use roots::Roots;
 pub(crate) use secrets::SecretNames;
 
+use super::declared::users_of;
 use super::deployment::orchestrator;
 use super::editor::owning_module;
 use super::grammar;
@@ -84,6 +85,9 @@ impl Analyzer for Terraform {
         let paths = module_paths(unit, files);
         if paths.iter().all(|path| Role::of_file(path) == Role::Values) {
             needed.extend(paths.first().and_then(|path| owning_module(path, files)));
+        }
+        for values in paths.iter().filter(|path| Role::of_file(path) == Role::Values) {
+            needed.extend(users_of(values, files).into_iter().filter(|user| user != unit));
         }
 
         for deployment in orchestrator(files).deployments_of(unit, files) {

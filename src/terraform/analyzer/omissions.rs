@@ -1,8 +1,10 @@
 //! The names, values and calls of a module that could not be checked.
 
-use crate::omission::{OmissionKind, Omissions};
+use crate::omission::{NO_MODULE, OmissionKind, Omissions};
+use crate::terraform::declared::{Environments, users_of};
 use crate::terraform::model::{Absence, Module, References, Role, SymbolKind};
 use crate::terraform::pass::ModuleQueries;
+use crate::terraform::typing::add_declared_omissions;
 use std::collections::BTreeSet;
 
 /// Adds everything in a module that goes unchecked to `omissions`.
@@ -46,11 +48,22 @@ fn add_values(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omis
             continue;
         }
 
+        // A value is not checked if a file that cannot be read may replace it.
+        if file.role == Role::Values {
+            let files = queries.analysis().files;
+            for declared in users_of(&file.path, files)
+                .iter()
+                .filter_map(|user| Environments::configured(user, files))
+            {
+                add_declared_omissions(&declared, omissions, files);
+            }
+        }
+
         let reason = if !references.unread.is_empty() {
             "the parser rejects a value, such as one that is nested very deeply"
         } else if !is_module && !file.values.is_empty() && queries.module_of_values(file).is_none()
         {
-            "there is no module in this directory whose variables they could be compared with"
+            NO_MODULE
         } else if file.role == Role::Test && !is_module {
             "a test is only compared with its module if it is next to that, or in its `tests`"
         } else if file.role == Role::Test && file.is_json() {

@@ -8,6 +8,7 @@ use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::unwrapped;
+use crate::terraform::declared::users_of;
 use crate::terraform::model::{Declaration, Module, ModuleFile, References, Sources};
 use crate::terraform::pass::{Analysis, ModuleQueries};
 use crate::types::{Marks, Type};
@@ -109,8 +110,11 @@ impl ModuleQueries for Queries<'_> {
     }
 
     fn module_of_values(&self, file: &ModuleFile) -> Option<Arc<Module>> {
-        let (directory, _) = self.analysis.values_of_other_module(file)?;
-        Some(self.files.get(directory))
+        match self.analysis.module_of_values(file) {
+            Some(directory) => Some(self.files.get(directory)),
+            None if self.module.has_primary_file() => None,
+            None => Some(self.files.get(users_of(&file.path, self.files).first()?)),
+        }
     }
 
     fn analysis(&self) -> &Analysis<'_> {

@@ -10,6 +10,7 @@ use crate::span::Span;
 use crate::suggest::{Budget, MOST};
 use crate::syntax::document::Node;
 use crate::syntax::named_values::named_values;
+use crate::terraform::declared::users_of;
 use crate::terraform::editor::owning_module;
 use crate::terraform::model::{
     Absence, Declaration, FileDefinitions, Module, Role, SymbolKind, module_directory,
@@ -43,7 +44,9 @@ pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
 /// Returns the values for secret variables in a `*.tfvars` file or a test.
 fn in_inputs(path: &Path, is_broken: bool, files: Files<'_>) -> Vec<Span> {
     let text = files.text(path).unwrap_or_default();
-    let names = SecretNames::new(Vec::from_iter(owning_module(path, files)), path, files);
+    let mut modules = users_of(path, files);
+    modules.extend(owning_module(path, files));
+    let names = SecretNames::new(Vec::from_iter(modules), path, files);
     let is_test = Role::of_file(path) == Role::Test;
 
     // After a syntax error, it is not certain where a value ends, or which name it has.
@@ -56,7 +59,7 @@ fn in_inputs(path: &Path, is_broken: bool, files: Files<'_>) -> Vec<Span> {
     let values = named_values(&text, |name| names.contains(name)).into_iter();
     let mut spans: Vec<Span> =
         values.filter(|value| value.has_literal || !is_test).map(|value| value.span).collect();
-    if !is_test && let [(module, interface)] = &names.modules[..] {
+    for (module, interface) in names.modules.iter().filter(|_| !is_test) {
         spans.extend(values_without_variable(path, module, interface, files));
     }
 

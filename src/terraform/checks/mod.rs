@@ -114,10 +114,8 @@ impl Checker<'_> {
                 continue;
             }
 
-            if let Some((_, mistakes)) = self.queries.analysis().values_of_other_module(file) {
-                for mistake in mistakes {
-                    self.report(index, mistake);
-                }
+            for mistake in self.queries.analysis().mistakes_in_values(file) {
+                self.report(index, mistake);
             }
 
             for attribute in self.sources.top_level(index) {

@@ -12,7 +12,7 @@ mod values;
 pub(crate) use inputs::inputs;
 pub(crate) use occurrences::occurrences;
 pub(crate) use rename::{UseSearch, Verdict};
-pub(super) use symbols::{follow, owning_module};
+pub(crate) use symbols::{follow, nearest_module, owning_module};
 
 use super::analyzer::{Terraform, with_added_files};
 use super::grammar;

@@ -10,6 +10,7 @@ use crate::db::ParsedFile;
 use crate::languages::{FileType, Semantics};
 use crate::span::Span;
 use crate::syntax::selections::Selections;
+use crate::terraform::declared::{Environments, ValueSource, all_users_of};
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::{
     FileDefinitions, FileReferences, Module, References, Role, Selector, SymbolKind, callers,
@@ -119,6 +120,29 @@ impl UseSearch<'_> {
             for path in hidden_value_files(self.home, self.files) {
                 self.refuse_word("a hidden file may set it", &path, self.name())?;
             }
+            self.check_declared_environments()?;
+        }
+        Ok(())
+    }
+
+    /// Refuses to rename a variable that an environment sets in a place that the rename does not change.
+    fn check_declared_environments(&self) -> Verdict {
+        let Some(declared) = Environments::configured(self.home, self.files) else { return Ok(()) };
+        for source in declared.sources() {
+            match source {
+                ValueSource::Variable(inline) if inline.name == self.name() => {
+                    return Err(format!(
+                        "cannot rename `{}`: `variables` in the configuration sets it",
+                        inline.name
+                    ));
+                }
+                ValueSource::File(path)
+                    if self.rename.uses.all().all(|(changed, _)| changed != path) =>
+                {
+                    self.refuse_word("an environment may set it", path, self.name())?;
+                }
+                _ => {}
+            }
         }
         Ok(())
     }
@@ -176,6 +200,13 @@ impl UseSearch<'_> {
         let owner = owning_module(path, self.files);
         if owner.as_deref() == Some(self.home) {
             self.check_file_is_readable(path)?;
+            if self.is(SymbolKind::Variable)
+                && all_users_of(path, self.files)
+                    .iter()
+                    .any(|user| user != self.home && self.declares_variable(user))
+            {
+                self.refuse_word("an environment sets it for another module", path, self.name())?;
+            }
         } else {
             self.check_foreign_file(path, owner.as_deref())?;
         }

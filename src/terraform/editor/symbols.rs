@@ -5,6 +5,7 @@ use crate::analysis::symbols::{Rename, Symbols, check_identifier};
 use crate::db::{Files, ParsedFile};
 use crate::symbol::{Occurrence, Symbol};
 use crate::terraform::analyzer::Terraform;
+use crate::terraform::declared::users_of;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::grammar::RESERVED;
 use crate::terraform::model::{
@@ -15,9 +16,17 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// Returns the directory of the module whose names the file at `path` uses. For values and tests, this
-/// is the nearest module in their directory or above.
+/// Returns the directory of the module whose names the file at `path` uses: the nearest one, or else the only
+/// one whose declared environments load the file.
 pub(crate) fn owning_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
+    nearest_module(path, files).or_else(|| {
+        let mut users = users_of(path, files);
+        users.pop_first().filter(|_| users.is_empty())
+    })
+}
+
+/// Returns the directory of the nearest module at or above the file at `path`.
+pub(crate) fn nearest_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
     let is_configuration = |path: &Path| Role::of_file(path).is_configuration();
     let own = module_directory(path);
     if is_configuration(path) {

@@ -22,7 +22,7 @@ use requirements::VersionSyntax;
 use std::path::Path;
 use std::sync::LazyLock;
 
-pub(super) use constants::{late_reference, non_constant};
+pub(crate) use constants::{late_reference, non_constant};
 pub(crate) use names::RESERVED;
 pub(super) use names::is_provider_name;
 

@@ -5,6 +5,7 @@ use super::{Declaration, FileDefinitions, Module, SymbolKind, installed};
 use crate::db::{Derived, Files, Listing};
 use crate::omission::NOT_INSTALLED;
 use crate::path::is_same_path;
+use crate::terraform::declared::takes_inputs;
 use foldhash::{HashMap, HashSet};
 use std::collections::{BTreeSet, VecDeque};
 use std::iter;
@@ -155,11 +156,11 @@ pub(crate) fn reachable(
     })
 }
 
-/// Returns the modules that have variables, among the one in `directory` and the local modules that it
+/// Returns the modules that take inputs, among the one in `directory` and the local modules that it
 /// calls, directly or not.
 pub(crate) fn modules_with_inputs(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
     let modules = reachable(directory, |caller| local_calls(caller, files));
-    modules.filter(|module| files.get::<Module>(module).has_variables()).collect()
+    modules.filter(|module| takes_inputs(&files.get(module), files)).collect()
 }
 
 /// The local and installed modules that a module calls.

@@ -4,7 +4,8 @@
 //! the template `variables.tf.j2`, from which a build generates `variables.tf`.
 
 use super::{Role, ignored_files};
-use crate::db::{Files, Listing, SMALL_FILE};
+use crate::config::terraform::GeneratedFile;
+use crate::db::{AllEntries, Files, Listing, SMALL_FILE};
 use crate::syntax::tags;
 use crate::text::find_word;
 use std::path::Path;
@@ -54,6 +55,16 @@ impl Gap {
         Self { reason, text: None, extent: Extent::Anything }
     }
 
+    /// Returns the gap for an entry of `generated-files`.
+    fn generated(name: &str) -> Self {
+        let reason = format!("`{name}` is not generated yet");
+        if Role::of_file(name.as_ref()) == Role::Override {
+            Self::unknown(reason)
+        } else {
+            Self::file(reason)
+        }
+    }
+
     /// Returns the gap for a template. It only defines the names in its text, unless tags compute others.
     fn template(name: &str, text: Option<Arc<str>>) -> Self {
         // A tag in a value, as in `region = "{{ region }}"`, cannot add a definition. A tag or a placeholder
@@ -84,17 +95,43 @@ impl Gap {
 /// Returns a gap for each file that a build adds to the module in `directory`, and that is not there yet.
 pub(super) fn missing_files(directory: &Path, files: Files<'_>) -> Vec<Gap> {
     let listing = files.get::<Listing>(directory);
+    let declared = missing_generated_files(directory, files);
 
-    let mut gaps = find_templates_and_encrypted_files(directory, &listing, files);
-    gaps.extend(ignored_files::gaps(directory, &listing, files));
-    gaps.extend(find_terraspace_templates(directory, files).unwrap_or_default());
+    let mut gaps =
+        find_templates_and_encrypted_files(directory, &listing, declared.is_none(), files);
+    if let Some(declared) = declared {
+        gaps.extend(declared.iter().map(|file| Gap::generated(&file.name)));
+    } else {
+        gaps.extend(ignored_files::gaps(directory, &listing, files));
+        gaps.extend(find_terraspace_templates(directory, files).unwrap_or_default());
+    }
     gaps
+}
+
+/// Returns the entries of `generated-files` that are missing in `directory`, or `None` without that setting.
+pub(crate) fn missing_generated_files(
+    directory: &Path,
+    files: Files<'_>,
+) -> Option<Vec<GeneratedFile>> {
+    let config = files.config_in(directory);
+    let all = config.more.terraform.generated_files.as_ref()?;
+
+    let is_missing = |file: &&GeneratedFile| {
+        file.directories.matches(directory)
+            && !files
+                .get::<AllEntries>(directory)
+                .0
+                .keys()
+                .any(|name| file.name_glob.matches(name.as_ref()))
+    };
+    Some(all.iter().filter(is_missing).cloned().collect())
 }
 
 /// Returns a gap for each file such as `main.tf.j2` or `main.tf.enc` that has no `main.tf` next to it.
 fn find_templates_and_encrypted_files(
     directory: &Path,
     listing: &Listing,
+    counts_templates: bool,
     files: Files<'_>,
 ) -> Vec<Gap> {
     let mut gaps = Vec::new();
@@ -105,7 +142,7 @@ fn find_templates_and_encrypted_files(
             continue;
         }
 
-        if TEMPLATE_EXTENSIONS.contains(&extension) {
+        if counts_templates && TEMPLATE_EXTENSIONS.contains(&extension) {
             gaps.push(Gap::template(&name, files.text_up_to(&entry.path, SMALL_FILE)));
         } else if ENCRYPTED_EXTENSIONS.contains(&extension) {
             gaps.push(Gap::file(format!("`{name}` is encrypted")));

@@ -33,11 +33,11 @@ pub(crate) use definition::{
 };
 pub(crate) use file_definitions::{FileDefinitions, RequiredProvider, label_count};
 pub(crate) use files::{Audience, FileOrigin, ModuleFile, module_directory, module_paths};
-pub(crate) use gaps::Gap;
+pub(crate) use gaps::{Gap, missing_generated_files};
 pub(crate) use installed::DataDirectory;
 pub(crate) use module::{Declaration, Flavor, Module};
 pub(crate) use module_source::{ModuleSource, SourceKind};
-pub(crate) use pinned::pinned_version;
+pub(crate) use pinned::{Pins, pinned_version};
 pub(crate) use references::{CallUse, FileReferences, References, Selector};
 pub(crate) use requirements::{Demand, Requirements};
 pub use role::Role;

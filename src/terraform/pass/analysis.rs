@@ -4,7 +4,8 @@ use crate::db::Files;
 use crate::diagnostic::{Diagnostic, Related};
 use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::span::Span;
-use crate::terraform::editor::owning_module;
+use crate::terraform::declared::users_of;
+use crate::terraform::editor::nearest_module;
 use crate::terraform::model::{Declaration, Module, ModuleFile, Sources};
 use crate::terraform::policies::Policies;
 use crate::terraform::tool::Toolchain;
@@ -72,18 +73,25 @@ impl<'a> Analysis<'a> {
         self.typing.get().map(Arc::as_ref)
     }
 
-    /// For a file of values in a directory without a module, returns the module that it was checked against, and
-    /// the mistakes in its values.
-    pub(crate) fn values_of_other_module(
-        &self,
-        file: &ModuleFile,
-    ) -> Option<(&Path, Vec<Diagnostic>)> {
+    /// For a file of values in a directory without a module, returns the module that it was checked against.
+    pub(crate) fn module_of_values(&self, file: &ModuleFile) -> Option<&Path> {
         if file.values.is_empty() || self.module.configuration().next().is_some() {
             return None;
         }
 
-        let owner = self.owner.get_or_init(|| owning_module(&file.path, self.files)).as_deref()?;
-        Some((owner, ScenarioResults::of(owner, self.files).mistakes_in(&file.path)?.to_vec()))
+        let owner = self.owner.get_or_init(|| nearest_module(&file.path, self.files)).as_deref()?;
+        ScenarioResults::of(owner, self.files).mistakes_in(&file.path).and(Some(owner))
+    }
+
+    /// Returns the mistakes in a file of values that the modules in other directories find.
+    pub(crate) fn mistakes_in_values(&self, file: &ModuleFile) -> Vec<Diagnostic> {
+        let mut modules = users_of(&file.path, self.files);
+        modules.extend(self.module_of_values(file).map(Path::to_owned));
+
+        let results = modules.iter().map(|module| ScenarioResults::of(module, self.files));
+        results
+            .flat_map(|found| found.mistakes_in(&file.path).unwrap_or_default().to_vec())
+            .collect()
     }
 
     pub(super) fn plans(&self) -> &Plans {

@@ -1,5 +1,6 @@
 //! Evidence that a module with `*.tf` files is run with OpenTofu.
 
+use crate::config::terraform::Tool;
 use crate::db::{Derived, Files, ParsedFile, SMALL_FILE};
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::label_count;
@@ -30,29 +31,44 @@ const OWN_SYNTAX: [&[&str]; 8] = [
     &["terraform", "encryption"],
 ];
 
+/// The kinds of evidence, from the weakest. Syntax does not outweigh a version file, since it can be a mistake.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Evidence {
+    None,
+    Syntax,
+    File,
+}
+
 /// Checks whether there is evidence that a module is run with OpenTofu. Searches the repository.
-pub(super) fn runs(module: &Module, files: Files<'_>) -> bool {
+pub(super) fn runs(module: &Module, least: Evidence, files: Files<'_>) -> bool {
     // The evidence can be in or above the module, a module that calls it, or a Terragrunt unit that runs it.
     let modules = reachable(&module.directory, |directory| callers(directory, files));
     let units = orchestrator(files).deployments_of(&module.directory, files);
     let mut users = modules.chain(units.iter().map(|unit| unit.directory.clone()));
 
-    users.any(|user| files.ancestors(&user).any(|above| files.get::<HasEvidence>(above).0))
+    users.any(|user| files.ancestors(&user).any(|above| *files.get::<Evidence>(above) >= least))
 }
 
-/// The result of [`has_evidence`]. Many modules share their callers and the directories above them.
-struct HasEvidence(bool);
-
-impl Derived for HasEvidence {
-    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(|a, b| a.0 == b.0);
+// Many modules share their callers and the directories above them.
+impl Derived for Evidence {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        Self(has_evidence(directory, files))
+        let paths = module_paths(directory, files);
+        if has_marker(directory, files)
+            || paths.iter().any(|path| Role::of_file(path) == Role::OpenTofu)
+        {
+            Self::File
+        } else if paths.iter().any(|path| has_own_syntax(path, files)) {
+            Self::Syntax
+        } else {
+            Self::None
+        }
     }
 }
 
-/// Checks whether a file in `directory` shows the use of OpenTofu.
-fn has_evidence(directory: &Path, files: Files<'_>) -> bool {
+/// Checks whether the configuration or a file in `directory` shows the use of OpenTofu.
+fn has_marker(directory: &Path, files: Files<'_>) -> bool {
     for (name, marker) in EVIDENCE {
         if let Some(path) = files.file(directory, name)
             && let Some(text) = files.text_up_to(&path, SMALL_FILE)
@@ -62,9 +78,13 @@ fn has_evidence(directory: &Path, files: Files<'_>) -> bool {
         }
     }
 
-    module_paths(directory, files)
-        .iter()
-        .any(|path| Role::of_file(path) == Role::OpenTofu || has_own_syntax(path, files))
+    files
+        .config_in(directory)
+        .more
+        .terraform
+        .tool
+        .as_ref()
+        .is_some_and(|pin| pin.tool == Tool::OpenTofu)
 }
 
 /// Checks whether a file has one of the items that only OpenTofu has.

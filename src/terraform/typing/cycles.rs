@@ -17,7 +17,7 @@ use crate::terraform::model::{Declaration, Module, SymbolKind};
 use crate::terraform::typing::walk::Dependency;
 use crate::types::{Certainty, Reference};
 use foldhash::HashSet;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
 /// The dependencies between the declarations of a module.
@@ -26,7 +26,13 @@ pub(super) struct Graph {
     nodes: Vec<Dependent>,
     /// See [`Facts::called`].
     pub(super) called: Vec<Option<Arc<Interface>>>,
+    workspace_uses: WorkspaceUses,
+    /// Whether the module, or one that it calls, refers to `terraform.workspace`.
+    pub(super) needs_workspace: bool,
 }
+
+/// The places of `terraform.workspace` in each declaration.
+pub(super) type WorkspaceUses = BTreeMap<DeclarationId, Vec<(FileId, Span)>>;
 
 /// A declaration with its dependencies.
 struct Dependent {
@@ -164,9 +170,19 @@ pub(super) fn add_edge(
 
 impl Graph {
     /// Returns the graph with these references and called modules for each declaration.
-    pub(super) fn new(edges: Vec<Vec<Edge>>, called: Vec<Option<Arc<Interface>>>) -> Self {
+    pub(super) fn new(
+        edges: Vec<Vec<Edge>>,
+        workspace_uses: WorkspaceUses,
+        called: Vec<Option<Arc<Interface>>>,
+    ) -> Self {
         let nodes = edges.into_iter().map(|edges| Dependent { edges, variables: OnceLock::new() });
-        Self { nodes: nodes.collect(), called }
+        let needs_workspace = !workspace_uses.is_empty()
+            || called.iter().flatten().any(|module| module.graph.needs_workspace);
+        Self { nodes: nodes.collect(), called, workspace_uses, needs_workspace }
+    }
+
+    pub(super) fn workspace_uses(&self, id: DeclarationId) -> &[(FileId, Span)] {
+        self.workspace_uses.get(&id).map_or(&[], Vec::as_slice)
     }
 
     /// Returns the references in a declaration.

@@ -41,6 +41,8 @@ impl<'m> Facts<'m> {
 pub(super) struct Values {
     /// For each declaration, its value once that is evaluated.
     pub(super) of: Vec<Option<Type>>,
+    /// The value of `terraform.workspace`, if it is declared.
+    pub(super) workspace: Option<Arc<str>>,
     /// The steps that are left for computing values.
     pub(super) budget: Rc<StepBudget>,
     /// Whether any value got its type from a schema that may not match the provider version in use.
@@ -49,7 +51,7 @@ pub(super) struct Values {
 
 impl Values {
     pub(super) fn new(of: Vec<Option<Type>>, budget: Rc<StepBudget>) -> Self {
-        Self { of, budget, has_guess: Cell::new(false) }
+        Self { of, workspace: None, budget, has_guess: Cell::new(false) }
     }
 
     /// Returns how certain a type error with `value` is. The type may come from the schema of another

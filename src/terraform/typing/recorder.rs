@@ -1,7 +1,7 @@
 //! The walk that validates a module, and records its [`Typing`].
 
 use super::calls::called_modules;
-use super::cycles::{Edge, Graph};
+use super::cycles::{Edge, Graph, WorkspaceUses};
 use super::facts::Facts;
 use super::input::Forward;
 use super::inputs::check_own_files;
@@ -35,6 +35,7 @@ struct Records {
     types: TypeTable,
     /// For each declaration, the references in it.
     edges: Vec<Vec<Edge>>,
+    workspace_uses: WorkspaceUses,
     secrets: Secrets,
     read_files: Vec<(DeclarationId, PathBuf)>,
     /// For each file, the values that Terraform may never look at.
@@ -56,6 +57,9 @@ impl Walk for Recorder<'_> {
         match note {
             Note::Attribute { .. } => {}
             Note::Dependency(found) => records.edges[found.owner].push(Edge::new(found, facts)),
+            Note::Workspace { owner, file, span } => {
+                records.workspace_uses.entry(owner).or_default().push((file, span));
+            }
             Note::Secret(attribute) => records.secrets.add(attribute, facts.sources),
             Note::ReadFile(reader, path) => records.read_files.push((reader, path.to_owned())),
             Note::Optional(item) => records.optional[item.file].push(item.value_span()),
@@ -127,7 +131,7 @@ pub(super) fn infer_module(module: &Arc<Module>, files: Files<'_>) -> Typing {
         inputs,
         &values.of,
         unmarked_sensitive_outputs,
-        Graph::new(records.edges, called.clone()),
+        Graph::new(records.edges, records.workspace_uses, called.clone()),
         records.secrets.declarations,
     );
     given.files = check_own_files(&facts, &interface, &values.budget, &mut findings);

@@ -7,6 +7,7 @@ use super::evaluator::Evaluator;
 use super::fileset::evaluate_fileset;
 use super::read_files::find_file;
 use super::test_files::problem_in_test;
+use super::walk::Note;
 use super::{EXPERIMENTAL_FUNCTIONS, FUNCTIONS};
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::messages::invalid_reference::terraform as invalid_reference;
@@ -252,7 +253,17 @@ fn resolve_built_in(evaluator: &mut Evaluator<'_>, reference: &Reference<'_>) ->
         }
         ("path", "module") => Type::gap(MODULE_GAP),
         ("path", "root") => Type::gap(ROOT_GAP),
-        ("path", "cwd") | ("terraform" | "tofu", "workspace") => Type::STRING,
+        ("path", "cwd") => Type::STRING,
+        ("terraform" | "tofu", "workspace") => {
+            if let Some(owner) = evaluator.owner {
+                evaluator.walk.note(Note::Workspace {
+                    owner: owner.id,
+                    file: evaluator.file,
+                    span,
+                });
+            }
+            evaluator.values.workspace.clone().map_or(Type::STRING, Type::string)
+        }
         ("terraform" | "tofu", "applying") => Type::BOOL.marked(Marks::EPHEMERAL),
         _ => report_invalid(evaluator, unknown_built_in(root, name, reference.steps[0].span)),
     }

@@ -68,6 +68,12 @@ pub(super) enum Note<'a> {
         context: &'a Context,
     },
     Dependency(&'a Dependency<'a>),
+    /// A declaration refers to `terraform.workspace`.
+    Workspace {
+        owner: DeclarationId,
+        file: FileId,
+        span: Span,
+    },
     /// The value of an attribute is secret.
     Secret(Node<'a>),
     /// A declaration reads a data file or a template.

@@ -1,11 +1,13 @@
 //! Reads and checks `*.tfvars` files.
 
 use super::{Checked, Given, Written};
+use crate::db::Files;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::syntax::document::Node;
+use crate::terraform::declared;
 use crate::terraform::model::{
-    FileDefinitions, Purpose, Role, SymbolKind, hidden_value_files, is_loaded_automatically,
-    is_placeholder,
+    FileDefinitions, Module, Purpose, Role, SymbolKind, hidden_value_files,
+    is_loaded_automatically, is_placeholder,
 };
 use crate::terraform::typing::Interface;
 use crate::terraform::typing::context::Occasions;
@@ -26,6 +28,23 @@ pub(in crate::terraform::typing) struct Assignment<'a> {
     attribute: Node<'a>,
     variable: DeclarationId,
     pub(in crate::terraform::typing) checked: Checked,
+}
+
+impl Assignment<'_> {
+    /// Forgets the mistakes in a value of the file at `path` that no declared environment ends up with.
+    pub(in crate::terraform::typing) fn drop_problems_if_replaced(
+        &mut self,
+        path: &Path,
+        module: &Module,
+        files: Files<'_>,
+    ) {
+        if !self.checked.problems.is_empty()
+            && let Some(declared) = declared::Environments::of(module, files)
+            && declared.replace(path, &self.input.name, files)
+        {
+            self.checked = Checked::default();
+        }
+    }
 }
 
 impl From<Assignment<'_>> for Given {
@@ -78,8 +97,13 @@ pub(in crate::terraform::typing) fn check_own_files(
         let attributes = facts.sources.top_level(id);
         for mut assignment in check_values(attributes, facts.is_confidential[id], interface, budget)
         {
-            let Assignment { input, attribute, checked, .. } = &mut assignment;
-            checked.follow_forwards(input, &Written::of(*attribute), budget);
+            assignment.checked.follow_forwards(
+                assignment.input,
+                &Written::of(assignment.attribute),
+                budget,
+            );
+            assignment.drop_problems_if_replaced(&file.path, facts.module, facts.files);
+            let Assignment { input, checked, .. } = &mut assignment;
 
             // The mistakes are reported here, so a scenario gets neither them nor the wrong value.
             checked.rejection = None;

@@ -41,7 +41,8 @@ impl Planner<'_> {
             // The instances are not known. The arguments as inferred without a scenario still hold whenever
             // the module is called, so the called module is evaluated with them.
             assume_enabled(&items, &mut arguments);
-            let without_environment = Scenario { environment: None, ..scenario.clone() };
+            let without_environment =
+                Scenario { environment: None, declared: None, workspace: None, ..scenario.clone() };
             let runs =
                 Vec::from_iter(self.scenario_of_call(call, &arguments, &without_environment));
             self.values.of[call.id] = self.call_value(visit, None, &runs);
@@ -76,7 +77,7 @@ impl Planner<'_> {
         arguments: &[Given],
         outer: &Scenario,
     ) -> Option<Scenario> {
-        self.facts.called[call.id].as_ref()?;
+        let called = self.facts.called[call.id].as_ref()?;
         let module = self.facts.module;
 
         // The arguments of a call with overrides are in several files, and a layer has only one.
@@ -103,6 +104,9 @@ impl Planner<'_> {
             layers: vec![layer],
             unset,
             environment: outer.environment.clone(),
+            declared: outer.declared.clone(),
+            // Runs that only differ in a workspace which they do not use are one scenario.
+            workspace: outer.workspace.clone().filter(|_| called.graph.needs_workspace),
             callers: outer.callers.iter().chain([&module.directory]).cloned().collect(),
             is_test: outer.is_test,
         })

@@ -3,11 +3,11 @@
 use super::scenario::{Layer, Scenario, quoted_path};
 use crate::analysis::WithoutValues;
 use crate::db::Files;
-use crate::diagnostic::{Related, RelatedFile};
+use crate::diagnostic::{Location, Related, RelatedFile};
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::model::{Declaration, Sources, SymbolKind};
+use crate::terraform::model::{Declaration, Role, Sources, SymbolKind};
 use crate::terraform::typing::cycles::{Edge, Graph};
 use crate::types::StepBudget;
 use foldhash::HashSet;
@@ -60,7 +60,16 @@ impl<'a> Causes<'a> {
         let origins = variables.iter().map(|variable| self.origin(variable, reported_in));
         let outer_inputs = variables.iter().flat_map(|variable| self.outer_inputs(variable));
         let call = of_kind(SymbolKind::Module).next().map(|call| self.call(call, reported_in));
-        origins.chain(outer_inputs).chain(call).collect()
+        let has_input = !behind.is_empty() || !self.graph.workspace_uses(declaration.id).is_empty();
+        let environment = self.environment().filter(|_| has_input);
+        origins.chain(outer_inputs).chain(call).chain(environment).collect()
+    }
+
+    /// Returns the place in the configuration that declares the environment.
+    fn environment(&self) -> Option<Related> {
+        let declared = self.scenario.declared.as_ref()?;
+        let Location { file, span } = declared.location.clone()?;
+        Some(Related { file, span, message: format!("in environment `{}`", declared.name) })
     }
 
     /// Returns the place of a call whose outputs or instances are a cause.
@@ -77,14 +86,20 @@ impl<'a> Causes<'a> {
     /// it, or its own declaration.
     fn origin(&self, variable: &Declaration, reported_in: &Path) -> Related {
         let name = variable.symbol.name();
+        let declared_in = &self.sources.module.files[variable.file].path;
         let (path, span, mut message) =
-            if let Some((given, layer)) = self.scenario.given(variable.id) {
-                (&layer.path, given.name_span, format!("`{name}` is set here"))
-            } else if let Some(Layer { path, call: Some(call), .. }) = self.scenario.layers.last() {
-                (path, call.block().header, format!("this call leaves `{name}` at its default"))
-            } else {
-                let path = &self.sources.module.files[variable.file].path;
-                (path, variable.name, format!("`{name}` has its default"))
+            match (self.scenario.given(variable.id), self.scenario.layers.last()) {
+                (Some((_, layer)), _) if layer.is_inline() => {
+                    let setting = if self.environment().is_some() { "variables" } else { "--var" };
+                    (declared_in, variable.name, format!("`{name}` is set by `{setting}`"))
+                }
+                (Some((given, layer)), _) => {
+                    (&layer.path, given.name_span, format!("`{name}` is set here"))
+                }
+                (None, Some(Layer { path, call: Some(call), .. })) => {
+                    (path, call.block().header, format!("this call leaves `{name}` at its default"))
+                }
+                (None, _) => (declared_in, variable.name, format!("`{name}` has its default")),
             };
 
         if let Some(environment) = &self.scenario.environment
@@ -102,6 +117,7 @@ impl<'a> Causes<'a> {
 
         while let Some((argument, Layer { call: Some(call), .. })) = current
             && let Some((variable, given, layer)) = call.input_behind(argument)
+            && !layer.is_inline()
         {
             let message = format!("`{}` is set here", variable.symbol.name());
             places.push(Related {
@@ -171,7 +187,12 @@ impl<'a> Causes<'a> {
     }
 
     fn related_file(&self, path: &Path) -> Arc<RelatedFile> {
-        if self.has_secret {
+        // The secrets in a file of values are only known if it has the usual extension.
+        let mut declared = self.scenario.declared.iter().flat_map(|declared| &declared.sources);
+        let is_unusual = declared.any(|source| source.path() == Some(path))
+            && Role::of_file(path) != Role::Values;
+
+        if self.has_secret || is_unusual {
             Arc::clone(&self.files.get::<WithoutValues>(path).0)
         } else {
             self.files.get(path)

@@ -25,8 +25,8 @@ pub(crate) fn failures_with_defaults(
 ) -> Vec<UnitDiagnostic> {
     let order = users_of_null_defaults(typing);
     let mut planner = Planner::with_order(typing, sources, Purpose::Mistakes, order, files);
-    let layers = ValueReader::new(typing, files)
-        .read_all(&Environments::guess(sources.module, files).automatic);
+    let layers =
+        ValueReader::new(typing, files).read_automatic(&Environments::guess(sources.module, files));
     planner.run(&Scenario { layers, unset: Unset::Default, ..Scenario::default() });
 
     let mut results = ScenarioResults::default();

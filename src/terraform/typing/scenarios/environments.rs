@@ -7,7 +7,8 @@ use crate::id::DeclarationId;
 use crate::languages::FileType;
 use crate::omission::Omissions;
 use crate::terraform::model::{
-    FileDefinitions, Module, Purpose, Role, SymbolKind, hidden_value_files, is_loaded_automatically,
+    FileDefinitions, Module, Purpose, Role, SymbolKind, callers, hidden_value_files,
+    is_loaded_automatically,
 };
 use crate::terraform::typing::inputs::load_order;
 use std::collections::BTreeSet;
@@ -15,7 +16,7 @@ use std::path::{Path, PathBuf};
 
 /// Maximum number of environments. It exceeds [`MAX_EVALUATIONS`], since files with the same values share one
 /// scenario.
-const MAX_ENVIRONMENTS: usize = 4 * MAX_EVALUATIONS;
+pub(super) const MAX_ENVIRONMENTS: usize = 4 * MAX_EVALUATIONS;
 
 /// Maximum number of directories between a module and a file of values for it.
 const MAX_DEPTH: usize = 3;
@@ -114,8 +115,13 @@ impl Environments {
         }
     }
 
+    /// Checks for a root module. One with a backend or its own inputs counts even if examples or tests call it.
+    pub(super) fn is_root(&self, module: &Module, files: Files<'_>) -> bool {
+        module.has_backend() || self.has_inputs() || callers(&module.directory, files).is_empty()
+    }
+
     /// Checks whether the module has a file with real inputs.
-    pub(super) fn has_inputs(&self) -> bool {
+    fn has_inputs(&self) -> bool {
         !self.automatic.is_empty()
             || !self.shared.is_empty()
             || self.selected.iter().any(|environment| !environment.is_sample)

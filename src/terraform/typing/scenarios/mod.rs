@@ -11,17 +11,19 @@
 //!   `size = 2` in `prod.tfvars`, `var.size` is `2`, and not just a number.
 //! - The *focus* is the parts of a declaration that refer to refined declarations. Only these parts are
 //!   evaluated again.
-//! - An *environment* is the `*.tfvars` file or the Terragrunt unit with which a root module is run.
+//! - An *environment* is one way to run a root module: a declared one, a `*.tfvars` file or a Terragrunt unit.
 
 mod calls;
 mod causes;
 mod custom;
 mod declarations;
+mod declared;
 mod defaults;
 mod environments;
 mod focus;
 mod instances;
 mod outputs;
+pub(crate) mod overview;
 mod places;
 mod planner;
 mod plans;
@@ -31,6 +33,7 @@ mod test_runs;
 mod value_files;
 mod variables;
 
+pub(crate) use declared::add_declared_omissions;
 pub(crate) use defaults::failures_with_defaults;
 pub(crate) use plans::{CauseSearch, Evaluation, Plans, Purpose};
 pub(crate) use sources::evaluated_callers;

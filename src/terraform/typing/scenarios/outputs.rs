@@ -111,8 +111,10 @@ impl Planner<'_> {
 
         // The types of an installed module are freed at once. They are only inferred again to follow a secret.
         let is_evaluated = is_local(call) || runs.iter().any(Scenario::has_sensitive_input);
+        let has_workspace = runs.iter().any(|run| run.workspace.is_some());
         let order = is_evaluated.then(|| needed_declarations(called, used));
-        let Some(order) = order.filter(|order| depends_on_scenario(called, order)) else {
+        let Some(order) = order.filter(|order| has_workspace || depends_on_scenario(called, order))
+        else {
             return runs
                 .iter()
                 .map(|run| instance_value(called, used, &called.outputs, run))

@@ -160,6 +160,10 @@ impl<'m> Planner<'m> {
             self.states.fill(State::default());
         }
 
+        if self.values.workspace != scenario.workspace {
+            self.switch_workspace(scenario);
+        }
+
         for position in 0..self.order.vertices.len() {
             let declaration = &module.declarations[self.order.vertices[position]];
             if module.is_reliable(declaration) {
@@ -175,6 +179,18 @@ impl<'m> Planner<'m> {
             }
         }
         self.scenario_count += 1;
+    }
+
+    /// Sets the workspace, and outdates the declarations that use it or pass it on.
+    fn switch_workspace(&mut self, scenario: &Scenario) {
+        self.values.workspace.clone_from(&scenario.workspace);
+
+        let graph = &self.typing.interface.graph;
+        for &id in &self.order.vertices {
+            if !graph.workspace_uses(id).is_empty() || graph.called[id].is_some() {
+                self.states[id].is_evaluated = false;
+            }
+        }
     }
 
     /// Returns the value of a declaration, if it is refined.
@@ -254,9 +270,12 @@ impl<'m> Planner<'m> {
         }
 
         let refined = used().filter(|edge| self.is_refined_at(edge));
+        let mut places: Vec<_> = refined.map(|edge| (edge.file, edge.span)).collect();
+        if scenario.workspace.is_some() {
+            places.extend(self.typing.interface.graph.workspace_uses(id));
+        }
         let is_observed = self.purpose != Purpose::Outputs && !scenario.is_test;
-        let focus =
-            Focus::on(refined.map(|edge| (edge.file, edge.span)).collect(), scenario, is_observed);
+        let focus = Focus::on(places, scenario, is_observed);
         let mut visit = Visit::new(declaration, scenario, focus);
 
         let before =

@@ -174,7 +174,7 @@ impl Plans {
         for inputs in found.scenarios {
             planner.run(&inputs);
 
-            if !inputs.layers.is_empty() {
+            if !inputs.layers.is_empty() || inputs.workspace.is_some() {
                 results.presence.push(planner.presence());
             }
             scenarios.push(PlannedScenario { inputs, is_refined: planner.refinements() });

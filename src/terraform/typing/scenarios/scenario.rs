@@ -2,6 +2,7 @@
 
 use crate::db::{Files, parent};
 use crate::id::DeclarationId;
+use crate::terraform::declared;
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::Interface;
 use crate::terraform::typing::inputs::Given;
@@ -17,6 +18,9 @@ pub(super) struct Scenario {
     pub(super) unset: Unset,
     /// The file of values or the Terragrunt unit with which the root module is run.
     pub(super) environment: Option<PathBuf>,
+    /// The environment of the root module, if it is declared instead.
+    pub(super) declared: Option<Arc<declared::Environment>>,
+    pub(super) workspace: Option<Arc<str>>,
     /// The directories of the modules whose calls lead to this run, starting with the outermost.
     pub(super) callers: Arc<[PathBuf]>,
     /// Whether it comes from a test. Tests use made-up values, so lints do not see them.
@@ -26,6 +30,7 @@ pub(super) struct Scenario {
 /// The values that one file gives.
 #[derive(Clone)]
 pub(super) struct Layer {
+    /// Empty for an [inline](Self::inline) value.
     pub(super) path: PathBuf,
     /// The call, if the values are its arguments.
     pub(super) call: Option<CallSite>,
@@ -76,6 +81,15 @@ impl Layer {
         Self { path, call: None, given: given.into() }
     }
 
+    /// Returns the layer for a `--var`, or for an entry of `variables` in the configuration.
+    pub(super) fn inline(given: Given) -> Self {
+        Self { path: PathBuf::new(), call: None, given: [given].into() }
+    }
+
+    pub(super) fn is_inline(&self) -> bool {
+        self.path.as_os_str().is_empty()
+    }
+
     fn value_for(&self, variable: DeclarationId) -> Option<&Given> {
         let position = self.given.partition_point(|given| given.variable < variable);
         self.given.get(position).filter(|given| given.variable == variable)
@@ -119,13 +133,16 @@ impl Scenario {
             let all = scenario.layers.iter().flat_map(|layer| layer.given.iter());
             all.map(|given| (given.variable, &given.value, &given.rejection))
         });
-        self.unset == other.unset && own.eq(others)
+        self.unset == other.unset && self.workspace == other.workspace && own.eq(others)
     }
 
     /// Returns the name for messages, such as `module.db` with `prod.tfvars`.
     pub(super) fn name(&self, files: Files<'_>) -> String {
-        let environment = self.environment.as_ref().map(|path| quoted_path(path, files));
-        let Some(last) = self.layers.last() else {
+        let environment = match &self.declared {
+            Some(declared) => Some(format!("environment `{}`", declared.name)),
+            None => self.environment.as_ref().map(|path| quoted_path(path, files)),
+        };
+        let Some(last) = self.layers.last().filter(|last| !last.is_inline()) else {
             return environment.unwrap_or_else(|| "the defaults".to_owned());
         };
 

@@ -1,6 +1,7 @@
 //! Where the scenarios of a module come from: its callers, Terragrunt units, files of values, and tests.
 
-use super::environments::Environments;
+use super::declared::add_declared_omissions;
+use super::environments::{Environments, MAX_ENVIRONMENTS};
 use super::scenario::{Layer, Scenario, Unset};
 use super::test_runs::test_scenarios;
 use super::value_files::{CheckedFiles, ValueReader};
@@ -8,6 +9,7 @@ use super::{MAX_EVALUATIONS, Plans, Purpose, ScenarioResults};
 use crate::db::{Derived, Files};
 use crate::omission::{OmissionKind, Omissions};
 use crate::path::is_same_path;
+use crate::terraform::declared::{self, Flags, takes_inputs};
 use crate::terraform::deployment::{Inputs, orchestrator};
 use crate::terraform::model::{Module, Sources, SymbolKind, callers, has_finite_calls, runs};
 use crate::terraform::typing::evaluator::find;
@@ -20,7 +22,7 @@ use std::sync::Arc;
 
 /// Returns the modules whose calls give scenarios to `module`. Searches the repository.
 pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
-    if !module.has_variables() {
+    if !takes_inputs(module, files) {
         return Vec::new();
     }
 
@@ -57,6 +59,20 @@ impl FoundScenarios {
             self.is_complete = false;
         } else {
             list.push(scenario.clone());
+        }
+    }
+
+    fn add_declared(
+        &mut self,
+        declared: &declared::Environments,
+        automatic: &[Layer],
+        reader: &mut ValueReader<'_>,
+    ) {
+        add_declared_omissions(declared, &mut self.omissions, reader.files);
+
+        self.is_complete &= declared.present.len() <= MAX_ENVIRONMENTS;
+        for environment in declared.present.iter().take(MAX_ENVIRONMENTS) {
+            self.add(&reader.declared_scenario(environment, automatic));
         }
     }
 
@@ -119,22 +135,34 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
     if purpose == Purpose::Proof || !module.has_variables() {
         found.add(&Scenario::default());
     }
-    if !module.has_variables() {
+    if !takes_inputs(module, files) {
         return found;
     }
 
     let environments = Environments::guess(module, files);
-    found.omissions.extend(&environments.omissions);
     let mut reader = ValueReader::new(typing, files);
-    let automatic = reader.read_all(&environments.automatic);
+    let automatic = reader.read_automatic(&environments);
     let mut units = orchestrator(files).deployments_of(directory, files);
     units.retain(|unit| unit.modules.contains(directory));
 
-    // A module with a backend or with its own inputs is a root module, even if examples or tests call it.
-    let is_root =
-        module.has_backend() || environments.has_inputs() || callers(directory, files).is_empty();
-    // If Terragrunt runs the module, a run without Terragrunt may never happen. Only a proof has to cover it.
-    if is_root && (units.is_empty() || purpose == Purpose::Proof) {
+    let declared = reader.declared.clone();
+    match &declared {
+        Some(declared) => found.add_declared(declared, &automatic, &mut reader),
+        None => found.omissions.extend(&environments.omissions),
+    }
+
+    // The command line replaces all other environments, but a fix has to be right for those too.
+    if declared.is_some() && files.option::<Flags>().is_some() {
+        if purpose != Purpose::Proof {
+            units.clear();
+        } else if let Some(configured) = declared::Environments::configured(directory, files) {
+            found.add_declared(&configured, &automatic, &mut reader);
+        }
+    }
+
+    // If Terragrunt or a declaration says how the module is run, only a proof has to cover other runs.
+    let needs_guess = (units.is_empty() && declared.is_none()) || purpose == Purpose::Proof;
+    if needs_guess && environments.is_root(module, files) {
         found.is_complete &= environments.is_complete;
         for scenario in reader.scenarios(&environments, &automatic) {
             found.add(&scenario);
@@ -172,7 +200,11 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
 }
 
 /// Returns the scenario of a Terragrunt unit, from the `inputs` of its configurations.
-fn scenario_of_unit(configs: &[Inputs], automatic: &[Layer], reader: &ValueReader<'_>) -> Scenario {
+pub(super) fn scenario_of_unit(
+    configs: &[Inputs],
+    automatic: &[Layer],
+    reader: &ValueReader<'_>,
+) -> Scenario {
     let mut scenario = Scenario { unset: Unset::RealDefault, ..Scenario::default() };
     for inputs in configs {
         // Inputs with unknown keys can set any variable, so the earlier layers are no longer certain.

@@ -5,13 +5,16 @@ use super::scenario::{Layer, Scenario, Unset};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
 use crate::path::is_same_path;
-use crate::terraform::model::SymbolKind;
+use crate::source::is_outside;
+use crate::terraform::declared;
+use crate::terraform::model::{Role, SymbolKind, is_loaded_automatically, missing_generated_files};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::inputs::{Given, check_values};
 use crate::types::StepBudget;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// The files of values in other directories that were checked against a module, with the mistakes in them.
 pub(super) type CheckedFiles = BTreeMap<PathBuf, Vec<Diagnostic>>;
@@ -22,16 +25,42 @@ pub(super) struct ValueReader<'a> {
     /// The steps for validating all inputs of the module.
     pub(super) budget: Rc<StepBudget>,
     pub(super) checked_files: CheckedFiles,
+    /// The environments of the module, unless they are guessed.
+    pub(super) declared: Option<Arc<declared::Environments>>,
 }
 
 impl<'a> ValueReader<'a> {
     pub(super) fn new(typing: &'a Typing, files: Files<'a>) -> Self {
         let budget = Rc::new(StepBudget::with_steps(typing.steps_left));
-        Self { typing, files, budget, checked_files: CheckedFiles::new() }
+        let declared = declared::Environments::of(&typing.interface.module, files);
+        Self { typing, files, budget, checked_files: CheckedFiles::new(), declared }
     }
 
-    pub(super) fn read_all(&mut self, paths: &[PathBuf]) -> Vec<Layer> {
+    fn read_all(&mut self, paths: &[PathBuf]) -> Vec<Layer> {
         paths.iter().map(|path| Layer::new(path.clone(), self.read(path), self.files)).collect()
+    }
+
+    /// Reads the files that Terraform loads by itself, including those that a build still has to generate.
+    pub(super) fn read_automatic(&mut self, environments: &Environments) -> Vec<Layer> {
+        let mut layers = self.read_all(&environments.automatic);
+
+        let directory = self.typing.interface.directory();
+        for file in missing_generated_files(directory, self.files).into_iter().flatten() {
+            if is_loaded_automatically(file.name.as_ref()) {
+                layers.push(self.unknown_layer(directory.join(file.name)));
+            }
+        }
+        layers
+    }
+
+    /// Returns the layer for a file that may set any variable.
+    pub(super) fn unknown_layer(&self, path: PathBuf) -> Layer {
+        Layer::new(path, self.unknown_values(), self.files)
+    }
+
+    fn unknown_values(&self) -> Vec<Given> {
+        let variables = self.typing.interface.module.symbols(SymbolKind::Variable);
+        variables.map(|any| Given::unknown(any.id)).collect()
     }
 
     /// Returns a scenario for each environment. Without any, there is one with only the `automatic` files.
@@ -69,17 +98,14 @@ impl<'a> ValueReader<'a> {
     }
 
     /// Returns the checked values in a file.
-    fn read(&mut self, path: &Path) -> Vec<Given> {
+    pub(super) fn read(&mut self, path: &Path) -> Vec<Given> {
         let Self { typing, files, .. } = *self;
         let module = &typing.interface.module;
 
         // A file that cannot be read may set any variable.
         let file = files.get::<ParsedFile>(path);
         let Some(document) = file.valid_document() else {
-            return module
-                .symbols(SymbolKind::Variable)
-                .map(|any| Given::unknown(any.id))
-                .collect();
+            return self.unknown_values();
         };
 
         let own = module.file_ids().find(|id| is_same_path(&module.files[*id].path, path));
@@ -88,8 +114,10 @@ impl<'a> ValueReader<'a> {
         }
 
         // A search skips hidden and ignored files, so their mistakes are reported at the variables.
-        let is_confidential = files.is_confidential(path);
-        let is_shown = !is_confidential && parent(path) != module.directory;
+        let is_confidential = files.is_confidential(path)
+            || (self.declared.is_some() && is_outside(path, &files.repository(&module.directory)));
+        let is_shown =
+            !is_confidential && parent(path) != module.directory && self.is_checked_in_place(path);
 
         let mut given = Vec::new();
         let mut mistakes = Vec::new();
@@ -99,6 +127,7 @@ impl<'a> ValueReader<'a> {
             &typing.interface,
             &self.budget,
         ) {
+            assignment.drop_problems_if_replaced(path, module, files);
             if is_shown && !assignment.input.is_secret {
                 mistakes.extend(assignment.checked.take_warnings(module, files));
             }
@@ -106,6 +135,19 @@ impl<'a> ValueReader<'a> {
         }
         self.checked_files.insert(path.to_owned(), mistakes);
         given
+    }
+
+    /// Checks whether the check of a file in another directory asks this module for the mistakes in it.
+    fn is_checked_in_place(&self, path: &Path) -> bool {
+        if self.declared.is_none() {
+            return true;
+        }
+
+        let directory = self.typing.interface.directory();
+        let below = path.strip_prefix(self.files.repository(directory)).unwrap_or(path);
+        Role::of_file(path) == Role::Values
+            && !below.iter().any(|name| name.as_encoded_bytes().starts_with(b"."))
+            && declared::users_of(path, self.files).contains(directory)
     }
 
     /// Makes the values of a sample unknown. One that only repeats its default does not ask for a change.

@@ -34,7 +34,8 @@ impl Planner<'_> {
         }
 
         // A validation that refers to other values can fail because of them.
-        let mut needs_validation = !self.typing.interface.graph.references(variable.id).is_empty();
+        let mut needs_validation =
+            !self.typing.interface.graph.references(variable.id).is_empty() || visit.is_affected;
         if let Some(assignment) = self.assignment(variable, given, scenario.unset) {
             needs_validation |= !assignment.is_validated;
             self.set_value(variable, assignment.value);
@@ -100,7 +101,7 @@ impl Planner<'_> {
         let default = self.typing.given.defaults.get(&variable.id)?;
         let applies = match unset {
             Unset::Unknown => false,
-            Unset::RealDefault => self.is_real_default(default, &declared.name),
+            Unset::RealDefault => self.doubt_about_default(default, &declared.name).is_none(),
             Unset::Default => true,
         };
         if !applies {
@@ -127,14 +128,21 @@ impl Planner<'_> {
         Some(Assignment { value, is_validated: true })
     }
 
-    /// Checks whether a root module is run with the default of a variable, if no file sets it.
-    fn is_real_default(&self, default: &DefaultValue, variable: &str) -> bool {
+    /// Returns the reason why a root module may not be run with the default of a variable that no file sets.
+    pub(super) fn doubt_about_default(
+        &self,
+        default: &DefaultValue,
+        variable: &str,
+    ) -> Option<&'static str> {
         // Defaults such as `""` and `"CHANGE_ME"` are meant to be replaced.
         if default.is_empty || default.value.as_str().is_some_and(is_placeholder) {
-            return false;
+            return Some("the default is null, empty or a placeholder");
         }
 
         let search = || Scripts::around(&self.facts.module.directory, self.facts.files);
-        !self.scripts.get_or_init(search).passes(variable)
+        self.scripts
+            .get_or_init(search)
+            .passes(variable)
+            .then_some("a script may replace the default")
     }
 }

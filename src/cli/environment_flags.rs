@@ -1,0 +1,66 @@
+//! `--var-file`, `--var` and `--workspace`, which describe one environment.
+
+use crate::config::terraform::InlineVariable;
+use crate::source::Source;
+use crate::terraform::declared::{Environment, ValueSource};
+use clap::builder::NonEmptyStringValueParser;
+use clap::{ArgMatches, Args};
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
+#[derive(Args, Debug)]
+pub(super) struct EnvironmentFlags {
+    /// Evaluate root modules with this file of values, instead of their environments; can be repeated
+    #[arg(long, value_name = "FILE", conflicts_with = "write_baseline")]
+    var_file: Vec<PathBuf>,
+
+    /// Set a variable of root modules; the last --var or --var-file wins
+    ///
+    /// The value is read as by Terraform, and is never shown.
+    #[arg(long, value_name = "NAME=VALUE", conflicts_with = "write_baseline")]
+    var: Vec<String>,
+
+    /// Evaluate root modules with this value of `terraform.workspace`
+    #[arg(long, value_name = "NAME", conflicts_with = "write_baseline", value_parser = NonEmptyStringValueParser::new())]
+    workspace: Option<String>,
+}
+
+impl EnvironmentFlags {
+    /// Returns the environment, if any flag is given. `matches` has the order of the flags.
+    pub(super) fn environment(&self, matches: &ArgMatches) -> Result<Option<Environment>, String> {
+        let mut by_position = BTreeMap::new();
+        for (position, path) in
+            matches.indices_of("var_file").unwrap_or_default().zip(&self.var_file)
+        {
+            Source::read(path).map_err(|error| format!("invalid `--var-file`: {error}"))?;
+            by_position.insert(position, ValueSource::File(path.clone()));
+        }
+        for (position, text) in matches.indices_of("var").unwrap_or_default().zip(&self.var) {
+            // An error of clap would quote the secret.
+            let variable = parse_variable(text)
+                .ok_or("invalid `--var`: expected `NAME=VALUE`, such as `stage=prod`")?;
+            by_position.insert(position, ValueSource::Variable(variable));
+        }
+
+        if by_position.is_empty() && self.workspace.is_none() {
+            return Ok(None);
+        }
+        Ok(Some(Environment {
+            name: "command line".to_owned(),
+            location: None,
+            sources: by_position.into_values().collect(),
+            workspace: self.workspace.clone(),
+            has_secret_variables: true,
+        }))
+    }
+}
+
+pub(super) fn parse_variable(assignment: &str) -> Option<InlineVariable> {
+    let (name, text) = assignment.split_once('=')?;
+    let is_name = !name.is_empty() && !name.contains(char::is_whitespace);
+    is_name.then(|| InlineVariable {
+        name: name.to_owned(),
+        text: text.to_owned(),
+        is_expression: false,
+    })
+}

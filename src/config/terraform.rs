@@ -1,0 +1,96 @@
+//! The settings that say how Terraform modules are run. Each replaces a guess.
+
+use super::globs::DirectoryGlobs;
+use super::{Globs, Located};
+use crate::diagnostic::{Location, RelatedFile};
+use crate::span::Span;
+use crate::version::Version;
+use std::fmt;
+use std::path::Path;
+use std::sync::Arc;
+
+pub(crate) const NAME_PLACEHOLDER: &str = "{name}";
+pub(super) const PLACEHOLDERS: [&str; 3] = [NAME_PLACEHOLDER, "{module}", "{directory}"];
+
+#[derive(Clone, Default)]
+pub(crate) struct TerraformSettings {
+    /// In the order of the files, starting with the extended one.
+    pub(crate) environments: Vec<Arc<EnvironmentTable>>,
+    pub(crate) tool: Option<Pin>,
+    /// `None` if they are guessed.
+    pub(crate) generated_files: Option<Vec<GeneratedFile>>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Tool {
+    Terraform,
+    OpenTofu,
+}
+
+impl fmt::Display for Tool {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Terraform => "Terraform",
+            Self::OpenTofu => "OpenTofu",
+        })
+    }
+}
+
+/// The choice of a tool, in a configuration or a version file.
+#[derive(Clone)]
+pub(crate) struct Pin {
+    pub(crate) tool: Tool,
+    pub(crate) version: Option<Version>,
+    pub(crate) location: Location,
+}
+
+/// An entry of `generated-files`.
+#[derive(Clone)]
+pub(crate) struct GeneratedFile {
+    pub(crate) directories: DirectoryGlobs,
+    /// The part of the glob after its last `/`.
+    pub(crate) name: String,
+    pub(crate) name_glob: Globs,
+}
+
+/// One `[[terraform.environments]]`. Its texts still have their placeholders.
+pub(crate) struct EnvironmentTable {
+    /// The configuration that contains it, with the values of `variables` hidden.
+    pub(crate) source: Arc<RelatedFile>,
+    pub(crate) span: Span,
+    pub(crate) modules: DirectoryGlobs,
+    pub(crate) names: Vec<Located<String>>,
+    pub(crate) var_files: Vec<Located<String>>,
+    pub(crate) workspace: Option<String>,
+    pub(crate) variables: Vec<InlineVariable>,
+}
+
+/// An entry of `variables`, or a `--var`.
+#[derive(Clone)]
+pub(crate) struct InlineVariable {
+    pub(crate) name: String,
+    pub(crate) text: String,
+    /// Whether the text is HCL. Otherwise that depends on the type of the variable, as for `-var`.
+    pub(crate) is_expression: bool,
+}
+
+impl EnvironmentTable {
+    /// Returns the directory at which its paths start.
+    pub(crate) fn directory(&self) -> &Path {
+        &self.modules.base
+    }
+
+    /// Replaces the placeholders in a text, for the environment `name` of a module.
+    pub(crate) fn expand(&self, text: &str, module: &Path, name: &str) -> String {
+        let relative = module.strip_prefix(self.directory()).unwrap_or(module).to_string_lossy();
+        let relative = relative.replace(std::path::MAIN_SEPARATOR, "/");
+
+        text.replace("{module}", if relative.is_empty() { "." } else { &relative })
+            .replace("{directory}", &module.file_name().unwrap_or_default().to_string_lossy())
+            .replace(NAME_PLACEHOLDER, name)
+    }
+}
+
+pub(crate) fn has_placeholder(text: &str) -> bool {
+    PLACEHOLDERS.iter().any(|placeholder| text.contains(placeholder))
+}

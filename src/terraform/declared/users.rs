@@ -1,0 +1,58 @@
+//! The modules whose declared environments load a file of values.
+
+use super::{Environments, Flags, ValueSource, has_declarations};
+use crate::db::{Derived, Files, parent};
+use crate::terraform::model::{Module, Role, module_paths};
+use foldhash::HashMap;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// Returns the directories of the modules that load the file at `path`. Searches the repository.
+pub(crate) fn all_users_of(path: &Path, files: Files<'_>) -> BTreeSet<PathBuf> {
+    let users = files.get::<Users>(&files.repository(parent(path)));
+    users.0.get(path).cloned().unwrap_or_default()
+}
+
+/// Like [`all_users_of`], but only searches if the configuration of the file itself declares environments.
+pub(crate) fn users_of(path: &Path, files: Files<'_>) -> BTreeSet<PathBuf> {
+    if has_declarations(parent(path), files) { all_users_of(path, files) } else { BTreeSet::new() }
+}
+
+/// The users of each file in a repository.
+#[derive(Default, PartialEq, Eq)]
+struct Users(HashMap<PathBuf, BTreeSet<PathBuf>>);
+
+impl Derived for Users {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        let mut users = Self::default();
+        for (directory, _) in &files.tree(root).directories {
+            for environments in environments_in(directory, files) {
+                for path in environments.sources().filter_map(ValueSource::path) {
+                    users.0.entry(path.to_owned()).or_default().insert(directory.clone());
+                }
+            }
+        }
+        users
+    }
+}
+
+/// Returns the environments that the configuration and the command line give to the module in a directory.
+fn environments_in(directory: &Path, files: Files<'_>) -> Vec<Arc<Environments>> {
+    if !has_declarations(directory, files) {
+        return Vec::new();
+    }
+    let mut paths = module_paths(directory, files);
+    paths.retain(|path| Role::of_file(path).is_configuration());
+
+    let mut all =
+        Vec::from_iter(Environments::configured(directory, files).filter(|_| !paths.is_empty()));
+    let is_in_run =
+        |path: &PathBuf| files.requested().0.binary_search(&path.as_path().into()).is_ok();
+    if files.option::<Flags>().is_some() && paths.iter().any(is_in_run) {
+        all.extend(Environments::of(&files.get::<Module>(directory), files));
+    }
+    all
+}

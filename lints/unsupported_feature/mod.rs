@@ -1,6 +1,5 @@
 //! `unsupported-feature`: a feature that no allowed version of Terraform or OpenTofu has.
 
-mod features;
 mod null_guards;
 
 use crate::diagnostic::{Assumptions, Diagnostic};
@@ -13,7 +12,7 @@ use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::provider_functions::provider_calls;
 use crate::config::terraform::{Pin, Tool};
 use crate::terraform::grammar::non_constant;
-use features::{Kind, Row, Since};
+use crate::terraform::tool::features::{self, Kind, Row, Since};
 use hcl_edit::expr::FuncCall;
 use hcl_edit::visit::{Visit, visit_func_call};
 

@@ -1,7 +1,7 @@
 //! Tests such as `x == null || length(x) > 0`, which do not protect the other operand in older releases.
 
 use super::NAME;
-use super::features::SHORT_CIRCUIT;
+use crate::terraform::tool::features::SHORT_CIRCUIT;
 use crate::diagnostic::Diagnostic;
 use crate::id::{DeclarationId, FileId};
 use crate::syntax::document::{Document, ValueTree};

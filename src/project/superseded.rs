@@ -47,7 +47,7 @@ impl Project {
         outside.any(|path| {
             // A suppression or an entry of the baseline for that file still counts.
             let checked = files.get::<CheckedFile>(&path);
-            let mut reports = checked.from_unit.to_vec();
+            let mut reports = checked.from_unit.clone();
             reports.retain(|found| found.related.iter().any(|place| place.span == diagnostic.span));
 
             let there = Superseded { path, checked, reports };

@@ -141,7 +141,7 @@ impl Decoder<'_> {
                 "workspace" => {
                     workspace = self
                         .string(name, value)
-                        .inspect(|text| self.check_placeholders(&text.value, text.span))
+                        .inspect(|text| self.check_placeholders(&text.value, text.span));
                 }
                 "variables" => variables = self.variables(value),
                 _ => self.unknown(key, "in `[[terraform.environments]]`", &ENVIRONMENT_KEYS),
@@ -239,7 +239,7 @@ fn to_hcl(value: &DeValue<'_>) -> String {
             let fields = table.iter().map(|(key, item)| {
                 format!("{} = {}", hcl_string(key.get_ref()), to_hcl(item.get_ref()))
             });
-            format!("{{{}}}", Vec::from_iter(fields).join(", "))
+            format!("{{{}}}", fields.collect::<Vec<_>>().join(", "))
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The tool that runs a module, Terraform or OpenTofu, and the releases that it can have.
 
+pub(crate) mod features;
 mod opentofu;
 
 use super::analyzer::Roots;

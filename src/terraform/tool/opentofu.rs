@@ -39,7 +39,7 @@ pub(super) enum Evidence {
     File,
 }
 
-/// Checks whether there is evidence that a module is run with OpenTofu. Searches the repository.
+/// Checks for evidence of OpenTofu that is as strong as `least`. Searches the repository.
 pub(super) fn runs(module: &Module, least: Evidence, files: Files<'_>) -> bool {
     // The evidence can be in or above the module, a module that calls it, or a Terragrunt unit that runs it.
     let modules = reachable(&module.directory, |directory| callers(directory, files));

@@ -1,5 +1,6 @@
 //! Tests of `rf-lint.toml`.
 
+mod environments;
 mod extend;
 mod json_schema;
 mod lookup;

@@ -232,7 +232,20 @@ fn unsafe_renames_are_refused_with_the_place() {
     let remote = "terraform { source = \"git::https://example.com/a//m\" }";
     let dependent =
         "dependency a { config_path = \"../a\" }\ninputs = { b = dependency.a.outputs.old }";
-    let cases: [(Files<'_>, &str); 14] = [
+    let table = "[[terraform.environments]]\nmodules = ['*']\nnames = ['a']\n";
+    let inline = format!("{table}variables = {{ old = 1 }}");
+    let shared = format!("{table}var-files = ['m/a.tfvars']");
+    let cases: [(Files<'_>, &str); 16] = [
+        (&[VARIABLE, ("rf-lint.toml", &inline)], "`variables` in the configuration"),
+        (
+            &[
+                VARIABLE,
+                ("rf-lint.toml", &shared),
+                ("m/a.tfvars", "old = 1"),
+                ("n/a.tf", "variable old {}"),
+            ],
+            "for another module at `m/a.tfvars:1`",
+        ),
         (&[VARIABLE, ("m/b.tf", "locals {\n  a = var.old.00.c\n}\n")], "may use it at `m/b.tf:2`"),
         (
             &[VARIABLE, ("a.tfcomponent.hcl", "component \"a\" { inputs = { old = 1 } }")],

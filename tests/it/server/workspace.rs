@@ -108,3 +108,17 @@ fn changes_that_a_watching_client_leaves_out_are_noticed() {
     client.dir.write("more.tf", "locals { a = 1 }");
     wait_for(&mut client, "main.tf", &[]);
 }
+
+#[test]
+fn a_declared_file_of_values_is_followed() {
+    let config = "[[terraform.environments]]\nmodules = ['app']\nnames = ['prod']\nvar-files = ['values/{name}.tfvars']\n";
+    let main = "variable \"tier\" {\n  type = string\n}\noutput \"a\" {\n  value = { small = 1 }[var.tier]\n}\n";
+    let mut client = Client::new(&[("rf-lint.toml", config), ("app/main.tf", main)]);
+    client.open_file("app/main.tf");
+    wait_for(&mut client, "app/main.tf", &[]);
+
+    client.dir.write("values/prod.tfvars", "tier = \"huge\"\n");
+    wait_for(&mut client, "app/main.tf", &["invalid-index"]);
+    client.open("values/prod.tfvars", "tier = \"small\"\n");
+    wait_for(&mut client, "app/main.tf", &[]);
+}

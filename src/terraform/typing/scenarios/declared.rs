@@ -26,13 +26,13 @@ impl ValueReader<'_> {
         for source in &environment.sources {
             match source {
                 ValueSource::File(path) => {
-                    layers.push(Layer::new(path.clone(), self.read(path), self.files))
+                    layers.push(Layer::new(path.clone(), self.read(path), self.files));
                 }
                 ValueSource::Unavailable { path, .. } => {
-                    layers.push(self.unknown_layer(path.clone()))
+                    layers.push(self.unknown_layer(path.clone()));
                 }
                 ValueSource::Variable(inline) => {
-                    layers.extend(self.read_inline(inline, environment))
+                    layers.extend(self.read_inline(inline, environment));
                 }
             }
         }

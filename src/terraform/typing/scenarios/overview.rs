@@ -141,7 +141,7 @@ fn why_unknown(
     let reason = match scenario.given(variable.id) {
         Some((given, _)) if given.value.is_present() || given.value.is_null() => return None,
         Some((given, layer)) if layer.is_inline() || !given.name_span.is_empty() => {
-            "the value is invalid, computed or a placeholder"
+            "the value is invalid, computed, too large or a placeholder"
         }
         Some((_, layer)) if scenario.environment.as_ref() == Some(&layer.path) => {
             "the file is a sample, is broken, or may be combined with another"

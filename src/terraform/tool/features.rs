@@ -5,25 +5,25 @@ use crate::version::{Release, Version};
 use std::sync::LazyLock;
 
 /// The latest releases that the table describes.
-pub(super) const NEWEST: Since = Since::both(Release::new(1, 16), Release::new(1, 13));
+pub(crate) const NEWEST: Since = Since::both(Release::new(1, 16), Release::new(1, 13));
 
-pub(super) const TERRAFORM_DATA: Since = Since::both(Release::new(1, 4), Release::new(1, 6));
-pub(super) const PROVIDER_FUNCTIONS: Since = Since::both(Release::new(1, 8), Release::new(1, 7));
+pub(crate) const TERRAFORM_DATA: Since = Since::both(Release::new(1, 4), Release::new(1, 6));
+pub(crate) const PROVIDER_FUNCTIONS: Since = Since::both(Release::new(1, 8), Release::new(1, 7));
 /// Validations that refer to more than their own variable.
-pub(super) const OPEN_VALIDATIONS: Since = Since::both(Release::new(1, 9), Release::new(1, 9));
+pub(crate) const OPEN_VALIDATIONS: Since = Since::both(Release::new(1, 9), Release::new(1, 9));
 /// `&&` and `||` ignore a failure in one operand if the other decides the result.
-pub(super) const SHORT_CIRCUIT: Since = Since::both(Release::new(1, 12), Release::new(1, 10));
+pub(crate) const SHORT_CIRCUIT: Since = Since::both(Release::new(1, 12), Release::new(1, 10));
 
-pub(super) static TABLE: LazyLock<Vec<Row>> =
+pub(crate) static TABLE: LazyLock<Vec<Row>> =
     LazyLock::new(|| include_str!("features.txt").lines().filter_map(Row::parse).collect());
 
 /// The first release of each tool with a feature, if there is one.
 #[derive(Clone, Copy)]
-pub(super) struct Since {
+pub(crate) struct Since {
     terraform: Option<Release>,
     opentofu: Option<Release>,
     /// Whether the release of OpenTofu is enough if the tool is not known.
-    pub(super) suggests_opentofu: bool,
+    pub(crate) suggests_opentofu: bool,
 }
 
 impl Since {
@@ -31,7 +31,7 @@ impl Since {
         Self { terraform: Some(terraform), opentofu: Some(opentofu), suggests_opentofu: false }
     }
 
-    pub(super) const fn of(self, tool: Tool) -> Option<Release> {
+    pub(crate) const fn of(self, tool: Tool) -> Option<Release> {
         match tool {
             Tool::Terraform => self.terraform,
             Tool::OpenTofu => self.opentofu,
@@ -40,7 +40,7 @@ impl Since {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(crate) enum Kind {
     /// A function, or `optional` in a type.
     Function,
     /// A block or an argument, after the types of the blocks around it.
@@ -54,10 +54,10 @@ pub(super) enum Kind {
 }
 
 /// Features that came together.
-pub(super) struct Row {
-    pub(super) kind: Kind,
-    pub(super) since: Since,
-    pub(super) names: Vec<&'static str>,
+pub(crate) struct Row {
+    pub(crate) kind: Kind,
+    pub(crate) since: Since,
+    pub(crate) names: Vec<&'static str>,
 }
 
 impl Row {
@@ -74,7 +74,11 @@ impl Row {
         };
 
         let (terraform, opentofu) = (words.next()?, words.next()?);
-        let since = Since { terraform: release(terraform), opentofu: release(opentofu), suggests_opentofu: opentofu.ends_with('*') };
+        let since = Since {
+            terraform: release(terraform),
+            opentofu: release(opentofu),
+            suggests_opentofu: opentofu.ends_with('*'),
+        };
         Some(Self { kind, since, names: words.collect() })
     }
 }

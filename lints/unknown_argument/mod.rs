@@ -2,7 +2,6 @@
 
 pub(crate) mod messages;
 
-use crate::terraform::declared::users_of;
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::lint::declare_lint;
@@ -62,8 +61,7 @@ fn check_value_files(context: &ModuleContext<'_>, budget: &mut Budget) {
         let module = other.as_deref().filter(is_whole).unwrap_or(module);
 
         // A shared file may set variables that only some of its modules have.
-        let files = context.files();
-        let users: Vec<_> = users_of(&file.path, files).iter().map(|user| files.get::<Module>(user)).collect();
+        let users = context.modules_that_load(file);
         for value in &file.values {
             if users.iter().any(|user| may_have_variable(user, &value.name.name)) {
                 continue;

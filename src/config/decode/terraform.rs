@@ -9,6 +9,7 @@ use crate::config::{ConfigError, Globs, Located, MoreSettings};
 use crate::diagnostic::{Location, RelatedFile};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
+use crate::syntax::escape::in_quotes;
 use crate::text::{invalid, listed};
 use crate::version::Version;
 use std::sync::Arc;
@@ -226,8 +227,8 @@ fn variable_spans(terraform: &Value<'_>) -> Vec<Span> {
 
 fn to_hcl(value: &DeValue<'_>) -> String {
     match value {
-        DeValue::String(text) => hcl_string(text),
-        DeValue::Datetime(time) => hcl_string(&time.to_string()),
+        DeValue::String(text) => in_quotes(text),
+        DeValue::Datetime(time) => in_quotes(&time.to_string()),
         DeValue::Integer(number) => number.to_string(),
         DeValue::Float(number) => number.to_string(),
         DeValue::Boolean(flag) => flag.to_string(),
@@ -237,13 +238,9 @@ fn to_hcl(value: &DeValue<'_>) -> String {
         }
         DeValue::Table(table) => {
             let fields = table.iter().map(|(key, item)| {
-                format!("{} = {}", hcl_string(key.get_ref()), to_hcl(item.get_ref()))
+                format!("{} = {}", in_quotes(key.get_ref()), to_hcl(item.get_ref()))
             });
             format!("{{{}}}", fields.collect::<Vec<_>>().join(", "))
         }
     }
-}
-
-fn hcl_string(text: &str) -> String {
-    serde_json::json!(text).to_string().replace("${", "$${").replace("%{", "%%{")
 }

@@ -117,6 +117,10 @@ impl ModuleQueries for Queries<'_> {
         }
     }
 
+    fn modules_that_load(&self, file: &ModuleFile) -> Vec<Arc<Module>> {
+        users_of(&file.path, self.files).iter().map(|user| self.files.get(user)).collect()
+    }
+
     fn analysis(&self) -> &Analysis<'_> {
         self.analysis
     }

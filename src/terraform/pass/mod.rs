@@ -69,6 +69,11 @@ pub(crate) trait ModuleQueries {
         None
     }
 
+    /// Returns the modules whose declared environments load a file of values.
+    fn modules_that_load(&self, _file: &ModuleFile) -> Vec<Arc<Module>> {
+        Vec::new()
+    }
+
     fn analysis(&self) -> &Analysis<'_>;
 }
 

@@ -177,6 +177,17 @@ pub(crate) struct Constraint {
 }
 
 impl Constraint {
+    /// Returns the constraint that only allows one version.
+    pub(crate) fn exactly(version: &Version) -> Self {
+        Self {
+            clauses: vec![Clause {
+                operator: Operator::Equal,
+                version: version.clone(),
+                precision: 3,
+            }],
+        }
+    }
+
     /// Parses clauses that are separated by commas. The error is the first invalid one.
     pub(crate) fn parse(text: &str) -> Result<Self, &str> {
         let clauses = text.split(',').map(str::trim).map(|text| Clause::parse(text).ok_or(text));

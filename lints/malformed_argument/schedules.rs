@@ -24,7 +24,8 @@ const HOUR: Field = Field { noun: "hour", range: 0..=23, names: &[] };
 const DAY: Field = Field { noun: "day of the month", range: 1..=31, names: &[] };
 const MONTH: Field = Field { noun: "month", range: 1..=12, names: &MONTHS };
 const WEEKDAY: Field = Field { noun: "day of the week", range: 1..=7, names: &WEEKDAYS };
-const YEAR: Field = Field { noun: "year", range: 1970..=2199, names: &[] };
+/// The documentation ends at 2199, but schedules in use have years such as 2999 for "never".
+const YEAR: Field = Field { noun: "year", range: 1970..=9999, names: &[] };
 
 /// The fields in `cron(…)`.
 const CRON: [Field; 6] = [MINUTE, HOUR, DAY, MONTH, WEEKDAY, YEAR];

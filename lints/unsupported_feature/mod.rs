@@ -2,16 +2,16 @@
 
 mod null_guards;
 
+use crate::config::terraform::{Pin, Tool};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
+use crate::terraform::grammar::non_constant;
 use crate::terraform::model::{ModuleFile, Role, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::provider_functions::provider_calls;
-use crate::config::terraform::{Pin, Tool};
-use crate::terraform::grammar::non_constant;
 use crate::terraform::tool::features::{self, Kind, Row, Since};
 use hcl_edit::expr::FuncCall;
 use hcl_edit::visit::{Visit, visit_func_call};
@@ -30,7 +30,8 @@ const EXPERIMENTS: [&str; 2] = ["optional", "variable.validation"];
 fn check(context: &ModuleContext<'_>) {
     // If there are only signs of OpenTofu, it is not known which tool the versions are about.
     let (module, toolchain) = (context.module, context.toolchain());
-    let is_known = toolchain.selected().is_some() || (lacks(features::NEWEST, context) && !toolchain.is_opentofu());
+    let is_known = toolchain.selected().is_some()
+        || (lacks(features::NEWEST, context) && !toolchain.is_opentofu());
     if !is_known || module.may_be_overridden() {
         return;
     }
@@ -68,7 +69,9 @@ fn lacks(since: Since, context: &ModuleContext<'_>) -> bool {
     match since.of(*tool) {
         Some(release) => toolchain.is_before(release),
         // A release that the table does not describe may have it.
-        None => features::NEWEST.of(*tool).is_some_and(|newest| !toolchain.is_at_least(newest.next())),
+        None => {
+            features::NEWEST.of(*tool).is_some_and(|newest| !toolchain.is_at_least(newest.next()))
+        }
     }
 }
 
@@ -86,8 +89,9 @@ fn unsupported(since: Since, feature: &str, span: Span, context: &ModuleContext<
         Tool::OpenTofu => (Tool::Terraform, ".opentofu-version"),
     };
     let Some(release) = since.of(tool) else {
-        return Diagnostic::new(NAME, span, format!("{feature} needs {other}"))
-            .help(format!("if {other} runs the module, set `tool` in `[terraform]` of `rf-lint.toml`"));
+        return Diagnostic::new(NAME, span, format!("{feature} needs {other}")).help(format!(
+            "if {other} runs the module, set `tool` in `[terraform]` of `rf-lint.toml`"
+        ));
     };
 
     let help = match context.toolchain().configured_version(&context.module.directory) {
@@ -107,7 +111,9 @@ fn report(mut diagnostic: Diagnostic, since: Since, file: FileId, context: &Modu
 
     let (place, label) = match since.of(tool) {
         Some(release) => (toolchain.limit(release), format!("this rules out {release}")),
-        None => (toolchain.selected().map(|pin| pin.location.clone()), format!("this selects {tool}")),
+        None => {
+            (toolchain.selected().map(|pin| pin.location.clone()), format!("this selects {tool}"))
+        }
     };
     if let Some(mut place) = place {
         place.file.take_if(|other| other.path == context.files().shown(&source.path));
@@ -128,7 +134,10 @@ fn check_item(row: &Row, path: &'static str, context: &ModuleContext<'_>) {
     let [outermost, ref inner_names @ ..] = path.split('.').collect::<Vec<_>>()[..] else { return };
 
     for block in outermost_blocks(row.kind, outermost, context) {
-        let Some(item) = inner_names.iter().try_fold(block, |outer, name| outer.items().find(name)) else { continue };
+        let Some(item) = inner_names.iter().try_fold(block, |outer, name| outer.items().find(name))
+        else {
+            continue;
+        };
         let feature = match (row.kind, inner_names.last()) {
             (Kind::Computed, _) if !is_computed(item) => continue,
             (Kind::Computed, Some(name)) => format!("a computed `{name}` in `{outermost}`"),
@@ -143,13 +152,19 @@ fn check_item(row: &Row, path: &'static str, context: &ModuleContext<'_>) {
     }
 }
 
-fn outermost_blocks<'a>(kind: Kind, name: &'static str, context: &'a ModuleContext<'_>) -> Vec<Node<'a>> {
+fn outermost_blocks<'a>(
+    kind: Kind,
+    name: &'static str,
+    context: &'a ModuleContext<'_>,
+) -> Vec<Node<'a>> {
     let sources = context.sources();
     match kind {
         Kind::Test => sources.blocks(name, |file| file.role == Role::Test && !file.is_json()),
         Kind::Backend => {
-            let settings = sources.blocks("terraform", |file| file.is_primary() && file.backend.is_some());
-            let backends = settings.into_iter().flat_map(|block| block.items().blocks("backend", 1));
+            let settings =
+                sources.blocks("terraform", |file| file.is_primary() && file.backend.is_some());
+            let backends =
+                settings.into_iter().flat_map(|block| block.items().blocks("backend", 1));
             backends.filter(|block| block.label().is_some_and(|label| label.text == name)).collect()
         }
         _ => sources.blocks(name, ModuleFile::is_primary),
@@ -169,21 +184,27 @@ fn check_declarations(context: &ModuleContext<'_>) {
     let since = features::OPEN_VALIDATIONS;
     for variable in context.module.symbols(SymbolKind::Variable) {
         if let Some((other, file, span)) = context.interface().references_in(variable).next()
-&& lacks(since, context)
+            && lacks(since, context)
         {
             let feature = format!("a validation that refers to `{}`", other.symbol.address);
             let at_variable = unsupported(since, &feature, variable.header, context);
             context.report(variable.file, at_variable.given(Assumptions::SUPERSEDED));
 
             let header = context.location(variable.file, variable.header, file);
-            let diagnostic = unsupported(since, &feature, span, context).related_at(header, "in this variable");
+            let diagnostic =
+                unsupported(since, &feature, span, context).related_at(header, "in this variable");
             report(diagnostic.given(Assumptions::SUPERSEDES), since, file, context);
         }
     }
 }
 
 /// Reports the calls of functions that are too new.
-fn check_calls(context: &ModuleContext<'_>, missing: &[(Since, &str)], file: FileId, document: Document<'_>) {
+fn check_calls(
+    context: &ModuleContext<'_>,
+    missing: &[(Since, &str)],
+    file: FileId,
+    document: Document<'_>,
+) {
     for call in provider_calls(document) {
         let feature = "a function of a provider";
         require(features::PROVIDER_FUNCTIONS, feature, file, call.namespace, context);

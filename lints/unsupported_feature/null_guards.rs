@@ -1,13 +1,13 @@
 //! Tests such as `x == null || length(x) > 0`, which do not protect the other operand in older releases.
 
 use super::NAME;
-use crate::terraform::tool::features::SHORT_CIRCUIT;
 use crate::diagnostic::Diagnostic;
 use crate::id::{DeclarationId, FileId};
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::terraform::identifiers::reference_names;
 use crate::terraform::pass::ModuleContext;
+use crate::terraform::tool::features::SHORT_CIRCUIT;
 use crate::terraform::typing::OLDER_FUNCTIONS;
 use crate::types::{
     Certainty, Functions, Problem, Reference, Scope, Shape, StepBudget, Type, infer,
@@ -34,7 +34,8 @@ pub(super) fn check(context: &ModuleContext<'_>, file: FileId, document: Documen
     // Another test in the same block, such as one in its `count`, may already rule out `null`.
     for (tested, diagnostic) in found.failures {
         if !found.other_tests.contains(&tested) {
-            let diagnostic = diagnostic.label(format!("before {tool} {release}, both operands are evaluated"));
+            let diagnostic =
+                diagnostic.label(format!("before {tool} {release}, both operands are evaluated"));
             super::report(diagnostic, SHORT_CIRCUIT, file, context);
         }
     }
@@ -138,8 +139,8 @@ impl Guards<'_> {
 
             let reference = names.join(".");
             let message = format!("this fails if `{reference}` is `null`");
-            let diagnostic = Diagnostic::new(NAME, self.tree.span_of(*failing), message)
-                .help(match operator {
+            let diagnostic =
+                Diagnostic::new(NAME, self.tree.span_of(*failing), message).help(match operator {
                     BinaryOperator::Or => format!("write `{reference} == null ? true : …`"),
                     _ => format!("write `{reference} == null ? false : …`"),
                 });

@@ -20,6 +20,7 @@ mod packaging;
 mod progress;
 mod providers;
 mod reports;
+mod save_schemas;
 mod schema;
 mod settings;
 mod statistics;

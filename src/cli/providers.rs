@@ -11,6 +11,7 @@ use crate::report::logs;
 use crate::text::on_one_line;
 use crate::version::{Clause, Constraint, Operator};
 use clap::{Args, ValueEnum};
+use serde::Serialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -52,6 +53,12 @@ pub(super) struct ProvidersArgs {
     #[arg(long, value_name = "FORMAT", default_value = "text")]
     format: Format,
 
+    /// Save the output of `terraform providers schema -json` in `.rf/providers`; `-` is standard input
+    ///
+    /// The versions are those in the lock file of PATH. Later runs find the files without configuration.
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["format", "provider_schemas", "provider_version"])]
+    save: Option<PathBuf>,
+
     #[command(flatten)]
     options: SchemaOptions,
 
@@ -68,6 +75,11 @@ enum Format {
 /// Runs the command.
 pub(super) fn run(args: &ProvidersArgs) -> Status {
     let mut output = Output::new(args.files.color);
+    if let Some(export) = &args.save {
+        let status = super::save_schemas::run(export, &args.files, &mut output);
+        return output.finish(status);
+    }
+
     let input =
         files::open(&args.files, files::Paths::Requested, files::options(&args.files), &mut output);
     let status = match input.and_then(|input| args.options.apply(input, &mut output)) {
@@ -82,12 +94,21 @@ pub(super) fn run(args: &ProvidersArgs) -> Status {
     output.finish(status)
 }
 
-fn list(project: &Project, format: Format, output: &mut Output) {
-    let mut groups: BTreeMap<_, Vec<String>> = BTreeMap::new();
-    for (unit, Use { address, versions, schema }) in project.providers() {
+/// What the units in one row have in common.
+#[derive(PartialEq, Eq, PartialOrd, Ord, Serialize)]
+struct Row {
+    provider: String,
+    versions: Vec<String>,
+    schema: Option<String>,
+    note: Option<String>,
+}
+
+impl From<Use> for Row {
+    fn from(Use { address, versions, schema }: Use) -> Self {
         let mut versions: Vec<String> = versions.iter().map(written).collect();
         versions.sort();
         versions.dedup();
+
         let note = match &schema {
             Ok(schema) if schema.fit == Fit::Uncertain && address != CORE => {
                 Some("mostly warnings, since the version in use can differ".to_owned())
@@ -95,58 +116,60 @@ fn list(project: &Project, format: Format, output: &mut Output) {
             Ok(_) => None,
             Err(reason) => Some(reason.to_string()),
         };
-        let schema = schema.ok().map(|schema| {
-            // A variant has the schema of another provider, whose name remains.
-            schema.label.strip_prefix(&address).unwrap_or(&schema.label).trim_start().to_owned()
-        });
+
+        // A variant has the schema of another provider, whose name remains.
+        let label = schema.as_ref().ok().map(|schema| &schema.label);
+        let schema = label
+            .map(|label| label.strip_prefix(&address).unwrap_or(label).trim_start().to_owned());
+        Self { provider: address, versions, schema, note }
+    }
+}
+
+fn list(project: &Project, format: Format, output: &mut Output) {
+    let mut units: BTreeMap<Row, Vec<String>> = BTreeMap::new();
+    for (unit, used) in project.providers() {
         let unit =
             if unit.as_os_str().is_empty() { ".".into() } else { unit.display().to_string() };
-        groups.entry((address, versions, schema, note)).or_default().push(unit);
+        units.entry(used.into()).or_default().push(unit);
     }
-    if let Format::Json = format {
-        let rows = groups.into_iter().map(|((provider, versions, schema, note), units)| {
-            json!({
-                "provider": provider,
-                "versions": versions,
-                "schema": schema,
-                "note": note,
-                "directories": units,
-            })
-        });
-        return output.print(logs::json(format!("{:#}\n", rows.collect::<Value>())));
+
+    match format {
+        Format::Json => {
+            let rows = units.into_iter().map(|(row, directories)| {
+                let mut row = json!(row);
+                row["directories"] = json!(directories);
+                row
+            });
+            output.print(logs::json(format!("{:#}\n", rows.collect::<Value>())));
+        }
+        Format::Text if units.is_empty() => output.note("no providers found"),
+        Format::Text => print_table(units, output),
     }
-    if groups.is_empty() {
-        return output.note("no providers found");
-    }
+}
+
+fn print_table(units: BTreeMap<Row, Vec<String>>, output: &mut Output) {
+    let is_complete = units.keys().all(|row| row.schema.is_some());
     let mut rows = vec![["provider", "version", "modules", "schema"].map(str::to_owned)];
-    rows.extend(groups.into_iter().map(|((address, versions, schema, note), units)| {
+    for (Row { provider, versions, schema, note }, directories) in units {
         let note = note.map(|note| format!(": {note}")).unwrap_or_default();
         let schema = schema.unwrap_or_else(|| "none".to_owned()) + &note;
-        [address, versions.join(" or "), units.len().to_string(), schema].map(on_one_line)
-    }));
+        rows.push(
+            [provider, versions.join(" or "), directories.len().to_string(), schema]
+                .map(on_one_line),
+        );
+    }
+
     let aligns = [Align::Left, Align::Left, Align::Right, Align::Left];
     for line in table::lines(&rows, aligns, output.terminal_width()) {
         output.print(logs::line(&line) + "\n");
+    }
+    if !is_complete {
+        output.note("to add schemas, run `terraform providers schema -json | rf providers --save -` in a root module");
     }
 }
 
 /// Formats a constraint without the lower bounds that its other clauses imply.
 fn written(constraint: &Constraint) -> String {
-    let clause = |Clause { operator, version, precision }: &Clause| {
-        let sign = match operator {
-            Operator::Equal => return version.to_string(),
-            Operator::NotEqual => "!=",
-            Operator::Greater => ">",
-            Operator::GreaterOrEqual => ">=",
-            Operator::Less => "<",
-            Operator::LessOrEqual => "<=",
-            Operator::Pessimistic => "~>",
-        };
-        format!(
-            "{sign} {}",
-            version.to_string().splitn(3, '.').take(*precision).collect::<Vec<_>>().join(".")
-        )
-    };
     let all = &constraint.clauses;
     let is_lower = |clause: &&Clause| {
         !matches!(clause.operator, Operator::NotEqual | Operator::Less | Operator::LessOrEqual)
@@ -155,9 +178,26 @@ fn written(constraint: &Constraint) -> String {
     let needed = all.iter().filter(|clause| {
         clause.operator != Operator::GreaterOrEqual || Some(&clause.version) == floor
     });
+
     if all.is_empty() {
         "any".to_owned()
     } else {
-        needed.map(clause).collect::<Vec<_>>().join(", ")
+        needed.map(written_clause).collect::<Vec<_>>().join(", ")
     }
+}
+
+fn written_clause(Clause { operator, version, precision }: &Clause) -> String {
+    let sign = match operator {
+        Operator::Equal => return version.to_string(),
+        Operator::NotEqual => "!=",
+        Operator::Greater => ">",
+        Operator::GreaterOrEqual => ">=",
+        Operator::Less => "<",
+        Operator::LessOrEqual => "<=",
+        Operator::Pessimistic => "~>",
+    };
+    format!(
+        "{sign} {}",
+        version.to_string().splitn(3, '.').take(*precision).collect::<Vec<_>>().join(".")
+    )
 }

@@ -77,11 +77,11 @@ fn upgrade(project: &mut Project, args: &MigrateArgs, output: &mut Output) -> St
     let remaining = report_remaining(project, output, is_for_upgrade);
     report_undone(&fixes, output);
     report_problems(&project.problems()[reported_problems..], output);
-    report_unchecked(project, args, output);
+    report_unchecked(project, output);
     for note in notes {
         output.note(&note);
     }
-    print_summary(args, fixes.changes.len(), remaining, output);
+    print_summary(project, args, fixes.changes.len(), remaining, output);
 
     match (project.problems(), remaining.errors) {
         ([], 0) => status,
@@ -111,7 +111,7 @@ fn notes_on_defaults(project: &Project) -> BTreeSet<String> {
 }
 
 /// Says which files, modules and providers the upgrade has not reached.
-fn report_unchecked(project: &Project, args: &MigrateArgs, output: &mut Output) {
+fn report_unchecked(project: &Project, output: &mut Output) {
     for file in project.skipped_files().filter(|file| file.skip.level != Level::Allow) {
         report_skipped(&file, output);
     }
@@ -122,7 +122,7 @@ fn report_unchecked(project: &Project, args: &MigrateArgs, output: &mut Output) 
     let used: BTreeSet<String> =
         project.providers().into_iter().map(|(_, used)| used.address).collect();
     let named: BTreeSet<String> =
-        args.provider_version.iter().map(|upgrade| upgrade.address.clone()).collect();
+        project.upgrades().iter().map(|upgrade| upgrade.address.clone()).collect();
     for address in named.difference(&used) {
         output.warning(&format!("no module uses the provider `{address}`"));
     }
@@ -136,7 +136,13 @@ fn report_unchecked(project: &Project, args: &MigrateArgs, output: &mut Output) 
     }
 }
 
-fn print_summary(args: &MigrateArgs, changed: usize, remaining: Counts, output: &mut Output) {
+fn print_summary(
+    project: &Project,
+    args: &MigrateArgs,
+    changed: usize,
+    remaining: Counts,
+    output: &mut Output,
+) {
     let files = match changed {
         0 => "no files to migrate".to_owned(),
         count if args.diff => format!("{} would change", counted(count, "file")),
@@ -150,8 +156,8 @@ fn print_summary(args: &MigrateArgs, changed: usize, remaining: Counts, output: 
     };
     output.print_error(&format!("{files}{remaining}\n"));
 
-    let versions: Vec<_> = args
-        .provider_version
+    let versions: Vec<_> = project
+        .upgrades()
         .iter()
         .map(|upgrade| format!("{} {}", upgrade.address, upgrade.version))
         .collect();

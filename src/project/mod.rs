@@ -35,6 +35,7 @@ mod options;
 mod providers;
 mod regressions;
 mod reload;
+mod save_schemas;
 mod schedule;
 pub mod schemas;
 mod secrets;

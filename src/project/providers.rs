@@ -2,18 +2,28 @@
 
 use super::fix::{FixSelection, FixSource};
 use super::{Fixes, Project, analyzers};
+use crate::config::FILE_NAME;
+use crate::db::parent;
 use crate::edit::Safety;
-use crate::providers::{Catalog, Options, Use};
+use crate::providers::{Catalog, Options, Upgrade, Use};
 use foldhash::HashSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 impl Project {
     /// Sets the options for providers, and reads the exported schemas that they and the configurations
-    /// name. Call it before the first check. Returns an error if an export cannot be read.
+    /// name. Call it before the first check. Returns an error if an export cannot be read, or
+    /// an upgrade has no schema.
     pub(crate) fn load_providers(&mut self, mut options: Options) -> Result<(), String> {
         for path in &mut options.exports {
             *path = self.workspace.finder.absolute(path);
+        }
+        let any_file = self
+            .files
+            .first()
+            .map_or_else(|| self.key(Path::new(FILE_NAME)), |file| file.key.to_path_buf());
+        for upgrade in &mut options.upgrades {
+            upgrade.resolve(parent(&any_file), self.workspace.files())?;
         }
         self.workspace.set_option(options);
 
@@ -27,6 +37,11 @@ impl Project {
             }
         }
         Ok(())
+    }
+
+    /// Returns the [`Options::upgrades`], with their complete names and versions.
+    pub(crate) fn upgrades(&self) -> &[Upgrade] {
+        self.workspace.files().option::<Options>().map_or(&[], |options| &options.upgrades)
     }
 
     /// Applies the migrations to the versions in [`Options::upgrades`] in memory, and no other fixes.

@@ -1,12 +1,15 @@
 //! The schemas that the command line and the configuration make available.
 
+use super::choice::choose;
 use super::export::Writer;
-use super::store::Release;
-use super::{Fit, Provider, address, builtin};
+use super::release::Release;
+use super::saved::SavedFiles;
+use super::store::Stored;
+use super::{Fit, Provider, Upgrade, is_built_in};
 use crate::config::FILE_NAME;
 use crate::db::{Derived, Files, Text};
 use crate::source::is_outside;
-use crate::version::{Constraint, Version};
+use crate::version::Constraint;
 use std::fmt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -20,46 +23,16 @@ pub(crate) struct Options {
     pub(crate) no_builtin: bool,
 }
 
-/// A built-in version of a provider that applies whatever version is in use.
-#[derive(Clone, Debug)]
-pub(crate) struct Upgrade {
-    pub(crate) address: String,
-    pub(crate) version: Arc<Version>,
-    exact: Constraint,
-}
-
-impl Upgrade {
-    /// Parses `NAME=MAJOR` or `NAME=VERSION`.
-    pub(crate) fn parse(text: &str) -> Result<Self, String> {
-        let expected = "expected a provider and a version, such as `aws=6`";
-        let (name, written) = text.split_once('=').ok_or(expected)?;
-        let address = address(name);
-        let mut version = Version::parse(written).ok_or(expected)?;
-        if !written.contains('.') {
-            let mut newest =
-                builtin::majors(&address).into_iter().map(|major| &major.newest.version);
-            version =
-                newest.find(|newest| newest.major == version.major).cloned().unwrap_or(version);
-        }
-        let exact = Constraint::parse(&version.to_string()).map_err(|_| expected)?;
-        builtin::choose(&address, std::slice::from_ref(&exact))
-            .map_err(|reason| reason.to_string())?;
-        Ok(Self { address, version: version.into(), exact })
-    }
-
-    pub(crate) fn schema(&self) -> Result<Arc<Provider>, NoSchema> {
-        builtin::choose(&self.address, std::slice::from_ref(&self.exact))
-    }
-}
-
 /// Reason why a provider is not checked.
 #[derive(Clone, Debug)]
 pub(crate) enum NoSchema {
     Provider,
-    /// Only these versions are built in.
+    /// Only these versions are built in or saved.
     Version(Vec<String>),
     Disabled,
     BrokenExport,
+    /// The saved schema at this path cannot be read.
+    BrokenFile(PathBuf),
 }
 
 impl fmt::Display for NoSchema {
@@ -72,6 +45,7 @@ impl fmt::Display for NoSchema {
             }
             Self::Disabled => f.write_str("the built-in schemas are turned off"),
             Self::BrokenExport => f.write_str("an export cannot be read"),
+            Self::BrokenFile(path) => write!(f, "`{}` is damaged; save it again", path.display()),
         }
     }
 }
@@ -94,6 +68,7 @@ impl Derived for Export {
             let message = reason.unwrap_or_else(|| format!("cannot read `{shown}`"));
             return Self(Err(ExportError { message, details: None }));
         };
+
         let mut writer = Writer::new();
         let bytes = writer.add(text, "", None).and_then(|()| writer.finish()).map_err(|reason| {
             ExportError {
@@ -103,11 +78,12 @@ impl Derived for Export {
                 details: Some(reason),
             }
         });
-        let provider = |release: Release| {
+
+        let provider = |release: Stored| {
             let label = format!("{} in {shown}", release.address());
-            Arc::new(Provider::new(vec![release], Fit::Exact, label))
+            Arc::new(Provider::new(vec![Arc::new(Release::from(release))], Fit::Exact, label))
         };
-        Self(bytes.map(|bytes| Release::all(bytes.into()).into_iter().map(provider).collect()))
+        Self(bytes.map(|bytes| Stored::all(bytes.into()).into_iter().map(provider).collect()))
     }
 }
 
@@ -128,6 +104,7 @@ impl Derived for Catalog {
         let settings = &config.unwrap_or_default().more;
         let default = Options::default();
         let options = files.option().unwrap_or(&default);
+
         let mut fixed = Vec::new();
         let mut error = None;
         for path in settings.provider_schemas.iter().chain(&options.exports) {
@@ -143,6 +120,7 @@ impl Derived for Catalog {
                 }
             }
         }
+
         Self {
             fixed,
             upgrades: options.upgrades.clone(),
@@ -163,22 +141,29 @@ impl Catalog {
         self.upgrades.iter().rfind(|upgrade| upgrade.address == address)
     }
 
-    /// Returns the schema for an [`address`]. `uses` returns one constraint for each way in which the
-    /// code is run, and is only called if the result depends on it.
+    /// Returns the schema for an [address](super::address) in the repository that contains `directory`. `uses`
+    /// returns one constraint for each way in which the code is run, and is only called if the result depends on it.
     pub(crate) fn choose(
         &self,
         address: &str,
+        directory: &Path,
+        files: Files<'_>,
         uses: impl FnOnce() -> Vec<Constraint>,
     ) -> Result<Arc<Provider>, NoSchema> {
-        if let Some(upgrade) = self.upgrade(address) {
-            return upgrade.schema();
-        }
+        let upgrade = self.upgrade(address);
         match self.fixed.iter().rfind(|provider| provider.address() == address) {
-            _ if self.error.is_some() => Err(NoSchema::BrokenExport),
-            Some(provider) => Ok(Arc::clone(provider)),
-            None if builtin::majors(address).is_empty() => Err(NoSchema::Provider),
-            None if self.has_builtin => builtin::choose(address, &uses()),
-            None => Err(NoSchema::Disabled),
+            _ if self.error.is_some() => return Err(NoSchema::BrokenExport),
+            Some(provider) if upgrade.is_none() => return Ok(Arc::clone(provider)),
+            _ => {}
+        }
+
+        let saved = files.get::<SavedFiles>(&files.repository(directory));
+        let candidates = saved.candidates(address, self.has_builtin || upgrade.is_some(), files);
+        match upgrade {
+            Some(upgrade) => choose(address, &candidates, &[Constraint::exactly(&upgrade.version)]),
+            None if !candidates.is_empty() => choose(address, &candidates, &uses()),
+            None if is_built_in(address) => Err(NoSchema::Disabled),
+            None => Err(NoSchema::Provider),
         }
     }
 }

@@ -23,13 +23,10 @@ impl Member {
             (self.is(flag::WRITE_ONLY), "Write-only."),
             (self.is(flag::SENSITIVE), "Sensitive."),
         ];
-        notes
-            .iter()
-            .filter_map(|(applies, note)| applies.then_some(*note))
-            .map(str::to_owned)
-            .chain(self.limits())
-            .collect::<Vec<_>>()
-            .join(" ")
+
+        let applying =
+            notes.iter().filter(|(applies, _)| *applies).map(|(_, note)| (*note).to_owned());
+        applying.chain(self.limits()).collect::<Vec<_>>().join(" ")
     }
 
     /// Returns what the provider demands of its value as sentences.
@@ -68,28 +65,37 @@ impl Member {
         let Some((schema, id)) = self.body().map(super::member::Body::schema) else {
             return Vec::new();
         };
-        let describe = |mut item: Item| {
-            let member = self.get(item.key().1).filter(|member| !member.is(flag::READ_ONLY))?;
-            let description = Some(member.notes()).filter(|notes| !notes.is_empty());
-            match &mut item {
-                Item::Attribute(attribute) => {
-                    let written = expression(&member.constraint().to_string());
-                    let of =
-                        written.and_then(|written| Type::read(&written).ok()).unwrap_or_default();
-                    attribute.rules = Some(Box::new(AttributeRules {
-                        of,
-                        description,
-                        permitted: member.permitted(),
-                        ..AttributeRules::default()
-                    }));
-                }
-                Item::Block(block) => {
-                    block.rules =
-                        Some(Box::new(BlockRules { description, ..BlockRules::default() }));
-                }
+
+        let mut items = Vec::new();
+        for item in &schema.body(*id).items {
+            if let Some(member) =
+                self.get(item.key().1).filter(|member| !member.is(flag::READ_ONLY))
+            {
+                items.push(member.describe(item.clone()));
             }
-            Some(item)
-        };
-        schema.body(*id).items.iter().cloned().filter_map(describe).collect()
+        }
+        items
+    }
+
+    /// Adds its type and its notes to its `item` in a schema.
+    fn describe(&self, mut item: Item) -> Item {
+        let description = Some(self.notes()).filter(|notes| !notes.is_empty());
+        match &mut item {
+            Item::Attribute(attribute) => {
+                let written = expression(&self.constraint().to_string());
+                let of = written.and_then(|written| Type::read(&written).ok()).unwrap_or_default();
+                let rules = AttributeRules {
+                    of,
+                    description,
+                    permitted: self.permitted(),
+                    ..AttributeRules::default()
+                };
+                attribute.rules = Some(Box::new(rules));
+            }
+            Item::Block(block) => {
+                block.rules = Some(Box::new(BlockRules { description, ..BlockRules::default() }))
+            }
+        }
+        item
     }
 }

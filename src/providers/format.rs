@@ -101,13 +101,13 @@ pub(crate) mod flag {
     pub(crate) const WRITE_ONLY: u32 = 1 << 6;
     pub(crate) const DEPRECATED: u32 = 1 << 7;
     /// It is required in an object, but not in a block that stands for the object.
-    pub(crate) const FIELD: u32 = 1 << 9;
+    pub(crate) const FIELD: u32 = 1 << 8;
     /// It is a parameter that can be repeated or left out.
-    pub(crate) const VARIADIC: u32 = 1 << 10;
+    pub(crate) const VARIADIC: u32 = 1 << 9;
     /// It has rules for its value.
-    pub(crate) const VALUE_RULES: u32 = 1 << 11;
+    pub(crate) const VALUE_RULES: u32 = 1 << 10;
     /// It has rules for which members are set, or for the number of its blocks.
-    pub(crate) const BODY_RULES: u32 = 1 << 12;
+    pub(crate) const BODY_RULES: u32 = 1 << 11;
 }
 
 /// Returns the form of the source of a provider that identifies it, such as `hashicorp/aws`. The two

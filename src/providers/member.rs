@@ -44,6 +44,20 @@ pub(crate) struct Body {
 }
 
 impl Member {
+    /// Returns a definition that accepts anything.
+    pub(super) fn unknown(name: &str) -> Self {
+        Self {
+            name: name.into(),
+            flags: 0,
+            layers: Box::default(),
+            leaf: Leaf::Value(Type::UNKNOWN),
+            min: 0,
+            max: None,
+            replacement: None,
+            rules: None,
+        }
+    }
+
     /// Checks whether it has any of these [flags](flag).
     pub(crate) fn is(&self, flags: u32) -> bool {
         self.flags & flags != 0
@@ -97,6 +111,7 @@ impl Member {
             });
             body.constraint.get_or_init(|| Type::object(fields).or_null())
         });
+
         // The elements of a collection of `any` would have to be of one type.
         if of.is_open() && !self.layers.is_empty() { Type::UNKNOWN } else { of }
     }
@@ -129,6 +144,7 @@ impl Body {
             let mut schema = Schema::default();
             let mut body = schema::Body::default();
             let open = schema.add(schema::Body { open: true, ..schema::Body::default() });
+
             for member in &self.members {
                 if member.is(flag::ATTRIBUTE) {
                     body.items.push(Item::Attribute(schema::Attribute {
@@ -150,6 +166,7 @@ impl Body {
                     }));
                 }
             }
+
             let id = schema.add(body);
             (schema, id)
         })

@@ -6,8 +6,12 @@ use crate::types::Type;
 use foldhash::HashMap;
 use std::sync::Arc;
 
-/// Flags that hold if they hold in one version.
+/// The flags that allow something. The union has them if either version does. All others demand or report
+/// something, such as `REQUIRED` and `READ_ONLY`, and so need both versions.
 const PERMISSIONS: u32 = flag::ATTRIBUTE | flag::BLOCK | flag::WRITE_ONLY | flag::COMPUTED;
+
+/// The flags that make a member necessary, which it is not if only one version has it.
+const OBLIGATIONS: u32 = flag::REQUIRED | flag::FIELD | flag::BODY_RULES;
 
 /// Returns the union. Within a major version, the deprecations of `new` apply.
 pub(super) fn merge(old: &Arc<Member>, new: &Arc<Member>, is_same_major: bool) -> Arc<Member> {
@@ -25,6 +29,8 @@ impl Merge {
         if Arc::ptr_eq(old, new) {
             return Arc::clone(new);
         }
+
+        // If the types differ, any value is accepted.
         let leaf = match (&old.leaf, &new.leaf) {
             _ if old.layers != new.layers => None,
             (Leaf::Object(old), Leaf::Object(new)) => Some(Leaf::Object(self.body(old, new))),
@@ -32,10 +38,10 @@ impl Merge {
             _ => None,
         };
         let rules = old.rules.as_ref().zip(new.rules.as_ref()).map(|(old, new)| new.or_older(old));
-        let kept = if self.is_same_major { flag::DEPRECATED } else { 0 };
+
         Arc::new(Member {
             name: Arc::clone(&new.name),
-            flags: (new.flags & (old.flags | kept)) | ((old.flags | new.flags) & PERMISSIONS),
+            flags: self.flags(old, new),
             layers: if leaf.is_some() { new.layers.clone() } else { Box::default() },
             leaf: leaf.unwrap_or(Leaf::Value(Type::UNKNOWN)),
             min: old.min.min(new.min),
@@ -50,19 +56,29 @@ impl Merge {
         if let Some(known) = self.bodies.get(&key).or(Arc::ptr_eq(old, new).then_some(new)) {
             return Arc::clone(known);
         }
-        let optional = |member: &Arc<Member>| {
-            let flags = member.flags & !(flag::REQUIRED | flag::FIELD | flag::BODY_RULES);
-            Arc::new(Member { flags, min: 0, ..Member::clone(member) })
-        };
+
         let removed = old.members.iter().filter(|member| new.get(&member.name).is_none());
-        let mut members: Vec<_> = removed.map(optional).collect();
+        let mut members: Vec<_> = removed.map(|member| optional(member)).collect();
         for member in &new.members {
-            let former = old.get(&member.name);
-            let merged =
-                former.map_or_else(|| optional(member), |former| self.member(former, member));
-            members.push(merged);
+            members.push(match old.get(&member.name) {
+                Some(former) => self.member(former, member),
+                None => optional(member),
+            });
         }
+
         members.sort_by(|a, b| a.name.cmp(&b.name));
         Arc::clone(self.bodies.entry(key).or_insert(Arc::new(Body::new(members))))
     }
+
+    fn flags(&self, old: &Member, new: &Member) -> u32 {
+        let in_both = old.flags & new.flags;
+        let permissions = (old.flags | new.flags) & PERMISSIONS;
+        let deprecation = if self.is_same_major { new.flags & flag::DEPRECATED } else { 0 };
+        in_both | permissions | deprecation
+    }
+}
+
+/// Returns a member that only one of the versions has.
+fn optional(member: &Member) -> Arc<Member> {
+    Arc::new(Member { flags: member.flags & !OBLIGATIONS, min: 0, ..member.clone() })
 }

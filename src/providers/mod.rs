@@ -1,31 +1,37 @@
-//! Schemas of Terraform providers: built-in ones, and those that the user has exported.
+//! Schemas of Terraform providers: built-in ones, and those that the user has saved or exported.
 //!
 //! [`Catalog::choose`] returns the [`Provider`] for an [`address`] and the versions that can be in
 //! use. Its definitions are trees of [`Member`]s. This module knows no language.
 
 mod builtin;
 mod catalog;
+mod choice;
 mod describe;
 mod export;
 mod format;
 mod formats;
 mod member;
 mod merge;
+mod release;
 mod replacements;
 mod rules;
+pub(crate) mod saved;
 mod store;
+mod upgrade;
 
-pub(crate) use builtin::{original, stand_in};
-pub(crate) use catalog::{Catalog, NoSchema, Options, Upgrade};
+pub(crate) use builtin::original;
+pub(crate) use catalog::{Catalog, NoSchema, Options};
+pub(crate) use choice::stand_in;
 pub(crate) use format::{address, flag};
 pub(crate) use member::{Body, Leaf, Member};
 pub(crate) use rules::{Format, Rules};
+pub(crate) use upgrade::Upgrade;
 
 use crate::suggest::similar_name;
 use crate::version::{Constraint, Version};
 use foldhash::HashMap;
+use release::{Definitions, Release};
 use std::sync::{Arc, PoisonError, RwLock};
-use store::Release;
 
 /// Address of the provider that is a part of Terraform.
 pub(crate) const CORE: &str = "terraform.io/builtin/terraform";
@@ -79,7 +85,7 @@ impl Kind {
 pub(crate) enum Fit {
     /// It is an export, or the schema of that version.
     Exact,
-    /// The version is between the early and the newest built-in release of its major.
+    /// The version is between two known releases of its major.
     Between,
     /// The version is of the same major, but can be older than its early release.
     Earlier,
@@ -111,16 +117,16 @@ pub(crate) struct Provider {
     /// Whether the schema is that of another provider, of which the one in use is a variant.
     pub(crate) is_of_variant: bool,
     /// At least one version, starting with the oldest.
-    releases: Vec<Release>,
+    releases: Vec<Arc<Release>>,
     /// The major version before them.
-    previous: Option<Release>,
+    previous: Option<Arc<Release>>,
     /// The major version after them.
-    next: Option<Release>,
+    next: Option<Arc<Release>>,
     definitions: [RwLock<HashMap<Arc<str>, Arc<Member>>>; 8],
 }
 
 impl Provider {
-    fn new(releases: Vec<Release>, fit: Fit, label: String) -> Self {
+    fn new(releases: Vec<Arc<Release>>, fit: Fit, label: String) -> Self {
         Self {
             fit,
             label,
@@ -133,7 +139,7 @@ impl Provider {
     }
 
     pub(crate) fn address(&self) -> &str {
-        self.releases[0].address()
+        &self.releases[0].address
     }
 
     fn is_export(&self) -> bool {
@@ -142,13 +148,28 @@ impl Provider {
 
     /// Checks whether it is an export that replaces a built-in schema with rules.
     pub(crate) fn lacks_rules(&self) -> bool {
-        self.is_export() && builtin::WITH_RULES.contains(&self.address())
+        self.is_export() && builtin::first_major_with_rules(self.address()).is_some()
+    }
+
+    /// Checks whether it is of a major version that a module without constraints is hardly written for.
+    pub(crate) fn is_outdated(&self) -> bool {
+        let newest = self.releases.last().map(|release| release.version.major);
+        !self.is_export() && newest < builtin::first_major_with_rules(self.address())
+    }
+
+    /// Returns how well the learned rules describe the version in use. A saved release has those of others.
+    pub(crate) fn fit_of_rules(&self) -> Fit {
+        let fits = self.releases.iter().map(|release| match &release.definitions {
+            Definitions::Stored(_) => Fit::Exact,
+            Definitions::Saved(saved) => saved.fit_of_rules(),
+        });
+        fits.fold(self.fit, Fit::max)
     }
 
     /// Returns the label for deprecations, which come from the newest release of a major version.
     pub(crate) fn newest_label(&self) -> String {
         match self.releases.last() {
-            Some(last) if self.fit.is_older() => format!("{} {}", last.address(), last.version),
+            Some(last) if self.fit.is_older() => format!("{} {}", last.address, last.version),
             _ => self.label.clone(),
         }
     }
@@ -159,8 +180,10 @@ impl Provider {
         if let Some(found) = known.read().unwrap_or_else(PoisonError::into_inner).get(name) {
             return Some(Arc::clone(found));
         }
+
         let successor = || self.next.as_ref()?.get(kind, name);
         let found = replacements::completed(self.merged(kind, name)?, successor);
+
         let mut known = known.write().unwrap_or_else(PoisonError::into_inner);
         Some(Arc::clone(known.entry(Arc::clone(&found.name)).or_insert(found)))
     }
@@ -168,9 +191,10 @@ impl Provider {
     /// Returns the union of a definition in all releases. That of a function is the newest.
     fn merged(&self, kind: Kind, name: &str) -> Option<Arc<Member>> {
         let with_major =
-            |release: &Release| Some((release.version.major, release.get(kind, name)?));
+            |release: &Arc<Release>| Some((release.version.major, release.get(kind, name)?));
         let mut newest_first = self.releases.iter().rev().filter_map(with_major);
         let (mut later_major, mut union) = newest_first.next()?;
+
         if kind != Kind::Function {
             for (major, older) in newest_first {
                 union = merge::merge(&older, &union, major == later_major);
@@ -213,7 +237,7 @@ impl Provider {
     pub(crate) fn identity_in_any_version(&self, name: &str) -> Option<Arc<Member>> {
         self.get(Kind::Identity, name).or_else(|| {
             self.next.as_ref()?;
-            builtin::choose(self.address(), &[Constraint::default()])
+            choice::choose_built_in(self.address(), Constraint::default())
                 .ok()?
                 .get(Kind::Identity, name)
         })
@@ -229,6 +253,10 @@ impl Provider {
         let address = self.address();
         let version = &self.releases.last()?.version;
         let is_plain = |c: char| c.is_ascii_alphanumeric() || "/-_".contains(c);
+        if address.matches('/').count() != 1 || !address.chars().chain(name.chars()).all(is_plain) {
+            return None;
+        }
+
         let page = name.split_once('_').map_or(name, |(_, page)| page);
         let page = match kind {
             Kind::Resource | Kind::Identity => format!("/resources/{page}"),
@@ -240,10 +268,7 @@ impl Provider {
             Kind::Configuration => String::new(),
         };
         let version = if self.is_export() { "latest".to_owned() } else { version.to_string() };
-        (address.matches('/').count() == 1 && address.chars().chain(name.chars()).all(is_plain))
-            .then(|| {
-                format!("https://registry.terraform.io/providers/{address}/{version}/docs{page}")
-            })
+        Some(format!("https://registry.terraform.io/providers/{address}/{version}/docs{page}"))
     }
 }
 
@@ -254,5 +279,10 @@ pub(crate) fn is_misspelled(name: &str, known: &str) -> bool {
 
 /// Checks whether `rf` has a schema for the provider with an [`address`].
 pub(crate) fn is_built_in(address: &str) -> bool {
-    !builtin::majors(address).is_empty()
+    !builtin::releases(original(address)).is_empty()
+}
+
+/// Checks whether exactly this version of a provider is built in.
+pub(crate) fn is_built_in_release(address: &str, version: &Version) -> bool {
+    builtin::releases(address).iter().any(|release| release.version == *version)
 }

@@ -19,6 +19,7 @@ pub(super) fn completed(
     if !members_lack_one && !lacks_replacement(&definition) {
         return definition;
     }
+
     let successor = successor();
     let complete = |member: &Arc<Member>| {
         let later = || successor.as_ref()?.get(&member.name)?.replacement.clone();
@@ -29,6 +30,7 @@ pub(super) fn completed(
         member
     };
     let members = definition.members().iter().map(complete).collect();
+
     let completed = Arc::make_mut(&mut definition);
     completed.leaf = Leaf::Object(Arc::new(Body::new(members)));
     if lacks_replacement(completed) {

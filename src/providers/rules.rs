@@ -116,6 +116,7 @@ impl Rules {
             let further = other.values.iter().filter(|value| !self.values.contains(value));
             values.extend(self.values.iter().chain(further).cloned());
         }
+
         Self {
             values,
             any_case: self.any_case || other.any_case,

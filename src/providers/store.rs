@@ -49,6 +49,7 @@ impl Store {
         if let Some(member) = decoded.members.get(&offset) {
             return Arc::clone(member);
         }
+
         let record = MemberRecord::from_numbers(std::array::from_fn(|at| self.field(offset, at)));
         let collections = [Collection::List, Collection::Set, Collection::Map];
         let primitives = [Type::UNKNOWN, Type::STRING, Type::NUMBER, Type::BOOL];
@@ -68,6 +69,7 @@ impl Store {
                 Arc::clone(decoded.rules.entry(record.rules).or_insert_with(rules))
             }),
         });
+
         decoded.members.insert(offset, Arc::clone(&member));
         member
     }
@@ -76,6 +78,7 @@ impl Store {
         if let Some(body) = decoded.bodies.get(&offset) {
             return Arc::clone(body);
         }
+
         let members =
             self.record(offset).iter().map(|member| self.member(number(*member), decoded));
         let body = Arc::new(Body::new(members.collect()));
@@ -86,25 +89,23 @@ impl Store {
 
 /// The stored facts of one version of a provider.
 #[derive(Clone)]
-pub(super) struct Release {
+pub(super) struct Stored {
     store: Arc<Store>,
     offset: usize,
-    /// The version, which an export does not contain.
-    pub(super) version: Version,
 }
 
-impl Release {
+impl Stored {
     /// Returns the providers in data that [`super::export::Writer`] has written.
     pub(super) fn all(bytes: Cow<'static, [u8]>) -> Vec<Self> {
         let store = Arc::new(Store { bytes, decoded: Mutex::default() });
         let root = store.bytes.last_chunk().copied().map_or(0, number);
-        let release = |offset| Self {
-            version: Version::parse(store.text(store.field(offset, provider_field::VERSION)))
-                .unwrap_or_default(),
-            store: Arc::clone(&store),
-            offset,
-        };
-        store.record(root).iter().copied().map(number).map(release).collect()
+        let offsets = store.record(root).iter().copied().map(number);
+        offsets.map(|offset| Self { store: Arc::clone(&store), offset }).collect()
+    }
+
+    /// Returns the version, which an export does not contain.
+    pub(super) fn version(&self) -> Option<Version> {
+        Version::parse(self.store.text(self.store.field(self.offset, provider_field::VERSION)))
     }
 
     pub(super) fn address(&self) -> &str {
@@ -121,12 +122,6 @@ impl Release {
 
     pub(super) fn names(&self, kind: Kind) -> impl Iterator<Item = &str> {
         self.definitions(kind).iter().map(|definition| self.name(*definition))
-    }
-
-    /// Returns a definition or a part of it. `path` is its name, followed by those of members.
-    pub(super) fn member_at(&self, kind: Kind, path: &[&str]) -> Option<Arc<Member>> {
-        let (first, rest) = path.split_first()?;
-        rest.iter().try_fold(&self.get(kind, first)?, |member, name| member.get(name)).cloned()
     }
 
     pub(super) fn get(&self, kind: Kind, name: &str) -> Option<Arc<Member>> {

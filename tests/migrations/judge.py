@@ -94,6 +94,8 @@ class Side:
         # A block that is on both sides only contains the changed items.
         blocks = {path for path, member in written.items() if member and member.element == "block"}
         self.changed = {path for path in written if not (path in blocks and select(other_values, path))}
+        # An item that is the same on both sides only satisfies a condition of the row.
+        self.changed -= {path for path in written if select(values, path) == select(other_values, path)}
         self.leaves = self.changed - {path[:-1] for path in written}
 
     def encode(self, config: Values) -> bytes:

@@ -8,7 +8,7 @@ use crate::analysis::custom::Header;
 use crate::analysis::migration::{Change, FILES, Migration};
 use crate::db::ParsedFile;
 use crate::languages::FileType;
-use crate::providers::{Kind, Leaf, Member, Options, Upgrade, flag};
+use crate::providers::{Catalog, Kind, Leaf, Member, Options, Provider, Upgrade, flag};
 use crate::syntax::document::Node;
 use crate::types::{Collection, Type, infer_constant};
 use rayon::prelude::*;
@@ -46,6 +46,7 @@ struct Row {
 #[derive(Clone)]
 struct Place {
     release: Upgrade,
+    schema: Arc<Provider>,
     block_type: &'static str,
     /// The definition, followed by the nested blocks.
     members: Vec<Arc<Member>>,
@@ -90,8 +91,7 @@ fn short_name(address: &str) -> &str {
 
 /// Returns the places of a migration in the newest release of a major version.
 fn places(migration: &Migration, provider: &str, major: u64) -> Vec<Place> {
-    let Ok(release) = Upgrade::parse(&format!("{provider}={major}")) else { return Vec::new() };
-    let schema = release.schema().unwrap();
+    let Some((release, schema)) = newest_release(provider, major) else { return Vec::new() };
 
     let mut found = Vec::new();
     for block_type in ["resource", "data", "provider"] {
@@ -102,12 +102,33 @@ fn places(migration: &Migration, provider: &str, major: u64) -> Vec<Place> {
         for name in schema.names(kind) {
             if leads_through(migration, &[header(block_type, name, provider)]) {
                 let members = vec![schema.get(kind, name).unwrap()];
-                Place { release: release.clone(), block_type, members }
-                    .search(migration, &mut found);
+                Place {
+                    release: release.clone(),
+                    schema: Arc::clone(&schema),
+                    block_type,
+                    members,
+                }
+                .search(migration, &mut found);
             }
         }
     }
     found
+}
+
+fn newest_release(provider: &str, major: u64) -> Option<(Upgrade, Arc<Provider>)> {
+    let path = std::path::absolute("/memory/main.tf").unwrap();
+    let mut project = Project::in_memory(
+        [(path.clone(), String::new())],
+        Overrides { threads: 1, ..Overrides::default() },
+    )
+    .unwrap();
+    let upgrades = vec![Upgrade::parse(&format!("{provider}={major}")).unwrap()];
+    project.load_providers(Options { upgrades, ..Options::default() }).ok()?;
+
+    let files = project.workspace().files();
+    let schema =
+        Catalog::of(&path, files).choose(provider, path.parent()?, files, Vec::new).ok()?;
+    Some((project.upgrades()[0].clone(), schema))
 }
 
 fn leads_through(migration: &Migration, headers: &[Header<'_>]) -> bool {
@@ -322,7 +343,7 @@ impl Row {
     fn has_replacement(&self, places: &[Place]) -> bool {
         places.iter().any(|place| {
             let Some(new) = self.migration.replacement(&place.members[0].name) else { return true };
-            let schema = place.release.schema().unwrap();
+            let schema = &place.schema;
             [Kind::Resource, Kind::Data].iter().any(|kind| schema.get(*kind, &new).is_some())
                 || new
                     .split('.')
@@ -386,7 +407,7 @@ impl Row {
         };
 
         // An identifier can be in the block of another provider.
-        let own = Upgrade::parse(&format!("{}={}", self.provider, migration.since.major))?;
+        let own = newest_release(self.provider, migration.since.major).unwrap().0;
         let [from, to] =
             if migration.identifier().is_some() { [&own; 2] } else { [&old.release, &new.release] };
 

@@ -98,6 +98,7 @@ impl Writer {
                 | when(counts_elements || !rules.keys().all(is_for_body), flag::VALUE_RULES);
             record.rules = self.text(&Value::from_iter(rules.clone()).to_string());
         }
+
         let name = self.text(name);
         self.record(&MemberRecord { name, ..record }.to_numbers())
     }
@@ -122,6 +123,7 @@ impl Writer {
         self.member(name, MemberRecord { flags, shape, ..MemberRecord::default() })
     }
 
+    /// Adds a provider, whose bodies are in the order of the kinds of definitions.
     fn provider(&mut self, source: &str, version: &str, all: &Schemas) -> usize {
         let mut record = vec![self.text(&address(source)), self.text(version)];
         for (kind, types) in
@@ -129,15 +131,19 @@ impl Writer {
         {
             record.push(self.within(kind, |writer| writer.definitions(types, all)));
         }
+
         let configuration =
             all.provider.as_ref().map(|blocks| self.blocks("", blocks, &Item::default(), all));
         record.push(self.record(configuration.as_slice()));
+
         let functions: Vec<_> =
             all.functions.iter().map(|(name, function)| self.function(name, function)).collect();
         record.push(self.record(&functions));
+
         for (kind, types) in [("action", &all.actions), ("list", &all.lists)] {
             record.push(self.within(kind, |writer| writer.definitions(types, all)));
         }
+
         let identities: Vec<_> =
             all.identities.iter().map(|(name, identity)| self.identity(name, identity)).collect();
         record.push(self.record(&identities));
@@ -178,6 +184,7 @@ impl Writer {
             .inside(&blocks.nesting_mode);
         let is_single = shape.layers == 0;
         let max_blocks = if is_single { 1 } else { u16::try_from(blocks.max_items).unwrap_or(0) };
+
         let record = MemberRecord {
             flags: flag::BLOCK | when(blocks.block.deprecated, flag::DEPRECATED),
             shape,
@@ -195,6 +202,7 @@ impl Writer {
             None => writer.shape(&item.of),
         });
         let replacement = replacement::find(name, item, parent, all);
+
         let flags = forms(&item.of)
             | when(item.required, flag::REQUIRED)
             | when(item.computed, flag::COMPUTED)

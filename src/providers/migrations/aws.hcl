@@ -590,6 +590,8 @@ release "5.0.0" {
     ]
     item "buffer_size" { to = "buffering_size" }
     item "buffer_interval" { to = "buffering_interval" }
+
+    resource_example = "destination = \"elasticsearch\"\nelasticsearch_configuration {}"
   }
 
   migration "firehose-http-endpoint" {
@@ -603,6 +605,8 @@ release "5.0.0" {
     ]
     item "buffer_size" { to = "buffering_size" }
     item "buffer_interval" { to = "buffering_interval" }
+
+    resource_example = "destination = \"http_endpoint\"\nhttp_endpoint_configuration {}"
   }
 
   migration "firehose-opensearch" {
@@ -616,6 +620,8 @@ release "5.0.0" {
     ]
     item "buffer_size" { to = "buffering_size" }
     item "buffer_interval" { to = "buffering_interval" }
+
+    resource_example = "destination = \"opensearch\"\nopensearch_configuration {}"
   }
 
   migration "firehose-redshift" {
@@ -629,6 +635,8 @@ release "5.0.0" {
     ]
     item "buffer_size" { to = "buffering_size" }
     item "buffer_interval" { to = "buffering_interval" }
+
+    resource_example = "destination = \"redshift\"\nredshift_configuration {}"
   }
 
   migration "firehose-splunk" {
@@ -642,6 +650,8 @@ release "5.0.0" {
     ]
     item "buffer_size" { to = "buffering_size" }
     item "buffer_interval" { to = "buffering_interval" }
+
+    resource_example = "destination = \"splunk\"\nsplunk_configuration {}"
   }
 
   migration "firehose-s3" {
@@ -726,6 +736,8 @@ release "5.0.0" {
       from  = "id"
       to    = "identifier"
     }
+
+    example = "dimensions = { DBInstanceIdentifier = aws_db_instance.other.id }"
   }
 
   migration "task-tags" {
@@ -900,11 +912,12 @@ release "6.0.0" {
     to     = "region"
   }
 
-  # Deprecated in 6.47.0.
   migration "region-id" {
     blocks = ["data.aws_region"]
     from   = "id"
     to     = "region"
+
+    unchecked = "deprecated in 6.47.0"
   }
 
   migration "stack-region" {
@@ -1039,6 +1052,8 @@ release "6.0.0" {
     where   = self.auth_token != null
     default = "ROTATE"
     help    = "a group with `auth_token` now needs an explicit strategy"
+
+    example = "auth_token = \"0123456789abcdef\""
   }
 
   migration "bot-control" {
@@ -1149,6 +1164,8 @@ release "6.46.0" {
       from  = "name"
       to    = "arn"
     }
+
+    resource_example = "vpc_id = \"vpc-01234567\""
   }
 
   migration "offering-id" {

@@ -192,8 +192,7 @@ release "3.0.0" {
     blocks = ["resource.azurerm_*", "data.azurerm_*"]
     from = [
       "access_policy", "access_policy_object_ids", "admin_object_ids", "administration_members",
-      "lock_exclude_principals", "object_id", "principal_id", "principal_object_id",
-    ]
+    "lock_exclude_principals", "object_id", "principal_id", ]
     reference {
       types = [
         "azuread_group", "azuread_group_without_members", "azuread_service_principal", "azuread_user",

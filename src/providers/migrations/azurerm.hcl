@@ -126,6 +126,8 @@ release "3.103.0" {
     from   = "private_endpoint_network_policies_enabled"
     to     = "private_endpoint_network_policies"
     value  = old ? "Enabled" : "Disabled"
+
+    resource_example = "address_prefixes = [\"10.0.0.0/24\"]"
   }
 
   migration "enforce-endpoint-policies" {
@@ -133,6 +135,8 @@ release "3.103.0" {
     from   = "enforce_private_link_endpoint_network_policies"
     to     = "private_endpoint_network_policies"
     value  = old ? "Disabled" : "Enabled"
+
+    resource_example = "address_prefixes = [\"10.0.0.0/24\"]"
   }
 }
 
@@ -262,6 +266,8 @@ release "4.0.0" {
       only     = [false]
       to       = null
     }
+
+    resource_example = "log_analytics_workspace_id = var.text\nenabled_log { category = \"a\" }"
   }
 
   migration "aad-log" {
@@ -273,6 +279,8 @@ release "4.0.0" {
       only = [true]
       to   = null
     }
+
+    resource_example = "log_analytics_workspace_id = var.text"
   }
 
   migration "disabled-retention" {
@@ -350,12 +358,16 @@ release "4.0.0" {
     blocks = ["resource.azurerm_kubernetes_cluster"]
     from   = "automatic_channel_upgrade"
     to     = "automatic_upgrade_channel"
+
+    resource_example = "dns_prefix = \"a\"\nidentity { type = \"SystemAssigned\" }"
   }
 
   migration "node-os-upgrade-channel" {
     blocks = ["resource.azurerm_kubernetes_cluster"]
     from   = "node_os_channel_upgrade"
     to     = "node_os_upgrade_channel"
+
+    resource_example = "dns_prefix = \"a\"\nidentity { type = \"SystemAssigned\" }"
   }
 
   migration "pod-security-policy" {
@@ -363,12 +375,16 @@ release "4.0.0" {
     from   = "enable_pod_security_policy"
     to     = null
     only   = [false]
+
+    resource_example = "dns_prefix = \"a\"\nidentity { type = \"SystemAssigned\" }"
   }
 
   migration "cluster-public-access" {
     blocks = ["resource.azurerm_kubernetes_cluster"]
     from   = "public_network_access_enabled"
     to     = null
+
+    resource_example = "dns_prefix = \"a\"\nidentity { type = \"SystemAssigned\" }"
   }
 
   migration "docker-bridge-cidr" {
@@ -383,6 +399,8 @@ release "4.0.0" {
     to     = null
     only   = [true]
     help   = "only the managed Entra ID integration is supported: migrate the cluster, then remove `managed`"
+
+    example = "managed = true\ntenant_id = \"00000000-0000-0000-0000-000000000000\""
   }
 
   migration "legacy-entra" {
@@ -580,6 +598,8 @@ release "4.0.0" {
     keep = ["order", "tag"]
     item "package_reference_id" { to = "version_id" }
     item "configuration_reference_blob_uri" { to = "configuration_blob_uri" }
+
+    resource_example = "source_image_id = var.text"
   }
 
   migration "incident" {
@@ -825,6 +845,8 @@ release "4.0.0" {
     where   = self.image_cleaner_enabled == true
     default = 48
     help    = "the interval no longer has a default"
+
+    example = "image_cleaner_enabled = true"
   }
 
   migration "default-skip-nodes-with-local-storage" {

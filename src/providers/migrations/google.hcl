@@ -127,6 +127,8 @@ release "6.0.0" {
     from    = "send_age_if_zero"
     default = true
     help    = "without it, `age = 0` is removed from the rule"
+
+    example = "age = 0"
   }
 
   migration "no-secondary-ranges" {
@@ -136,6 +138,8 @@ release "6.0.0" {
     where  = length(self.secondary_ip_range) == 0
     adds   = ["send_secondary_ip_range_if_empty = true"]
     help   = "write a block for each range; to remove all ranges, set `send_secondary_ip_range_if_empty = true`"
+
+    example = "secondary_ip_range = []"
   }
 
   migration "guest-accelerator" {
@@ -324,6 +328,8 @@ release "6.0.1" {
     from           = "require_ssl"
     to             = "ssl_mode"
     value          = old ? "TRUSTED_CLIENT_CERTIFICATE_REQUIRED" : "ALLOW_UNENCRYPTED_AND_ENCRYPTED"
+
+    resource_example = "database_version = \"POSTGRES_15\""
   }
 
   migration "require-ssl-with-mode" {
@@ -331,6 +337,8 @@ release "6.0.1" {
     where  = self.ssl_mode != null
     from   = "require_ssl"
     to     = null
+
+    example = "require_ssl = false\nssl_mode = \"ENCRYPTED_ONLY\""
   }
 }
 
@@ -396,6 +404,8 @@ release "7.0.0" {
     where  = length(self.log_config) > 0
     from   = "enable_flow_logs"
     to     = null
+
+    resource_example = "log_config { flow_sampling = 1 }"
   }
 
   migration "flow-logs" {

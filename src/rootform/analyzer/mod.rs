@@ -15,7 +15,7 @@ use crate::languages::{FileType, Semantics};
 use crate::messages::{missing_manifest, nested_root};
 use crate::omission::OmissionKind;
 use crate::path::file_name;
-use crate::providers::{Catalog, Use};
+use crate::providers::Use;
 use crate::rootform::evidence::{self, Providers};
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::official_dialects::is_official;
@@ -96,8 +96,7 @@ impl Analyzer for Rootform {
     fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<Use> {
         let SourceRoot { root, paths, .. } = &*files.get(unit);
         let Some((manifest, _)) = root.manifest() else { return Vec::new() };
-        let catalog = Catalog::of(&paths[manifest], files);
-        root.bindings().iter().map(|binding| binding.resolve(&catalog)).collect()
+        root.bindings().iter().map(|binding| binding.resolve(&paths[manifest], files)).collect()
     }
 
     fn editor(&self) -> &'static dyn Editor {
@@ -113,6 +112,7 @@ impl Analyzer for Rootform {
         let SourceRoot { root, paths, .. } = &*source;
         let mut report = UnitReport::default();
         let texts = |at: usize| files.get(&paths[at]);
+
         let mut found;
         if source.has_manifest && !paths.is_empty() {
             report.unread.clone_from(&source.unread);
@@ -124,30 +124,7 @@ impl Analyzer for Rootform {
                 );
             }
 
-            let manifest_path = &paths[root.manifest().map_or(0, |(file, _)| file)];
-            let read = paths.iter().filter(|path| !source.unread.contains(path));
-            let mut configured = [manifest_path].into_iter().chain(read).map(PathBuf::as_path);
-            let passes = files.engine().passes(&mut configured, files);
-            let context = RootContext {
-                texts: &texts,
-                options: &passes.options,
-                visit_peers: &|visit| visit_peers(unit, files, visit),
-                is_in_policy: &|kind, name| {
-                    let owner = root.names.owner.as_deref().unwrap_or_default();
-                    files
-                        .get::<PolicyReferences>(&files.repository(unit))
-                        .may_include(owner, kind, name, files)
-                },
-            };
-            found = check_root(root, &context, &passes);
-            if let Some((file, header)) = root.manifest()
-                && FileType::of(manifest_path) == FileType::LEGACY_ROOTFORM
-            {
-                found.push(FileDiagnostic {
-                    file,
-                    diagnostic: missing_manifest::unread(header, root.kind.block_type()),
-                });
-            }
+            found = run_passes(unit, &source, files);
             found.extend(nesting(unit, root, files));
             if root.kind == RootKind::Dialect {
                 let read = |unit: &PathBuf| Arc::clone(&files.get::<SourceRoot>(unit).root);
@@ -161,17 +138,9 @@ impl Analyzer for Rootform {
                     &mut report.omissions,
                 );
             }
+
             let by_dialects = link(&source, files, &mut found, &mut report);
-            let with_findings: BTreeSet<usize> = found.iter().map(|found| found.file).collect();
-            for (file, (path, refuted)) in paths.iter().zip(root.refuted()).enumerate() {
-                let has_own_findings = || {
-                    !source.unread.contains(path)
-                        && !files.engine().file_report(path, files).diagnostics.is_empty()
-                };
-                if with_findings.contains(&file) || has_own_findings() {
-                    report.member_mut(path).refuted = refuted.and(by_dialects);
-                }
-            }
+            record_refuted(&source, by_dialects, &found, files, &mut report);
         } else {
             found = root.check(true, &texts);
             found.retain(|found| found.diagnostic.lint == missing_manifest::NAME);
@@ -179,6 +148,7 @@ impl Analyzer for Rootform {
         for FileDiagnostic { file, diagnostic } in found {
             report.add(&paths[file], diagnostic);
         }
+
         if let Some(path) = presentation(unit, &source, files) {
             let text = files.text(&path).unwrap_or_default();
             let passes = files.engine().passes(&mut [&*path].into_iter(), files);
@@ -188,6 +158,59 @@ impl Analyzer for Rootform {
             report.attachments.push(path);
         }
         report
+    }
+}
+
+/// Runs the lints that see a whole root, with the configuration of its manifest first.
+fn run_passes(unit: &Path, source: &SourceRoot, files: Files<'_>) -> Vec<FileDiagnostic> {
+    let SourceRoot { root, paths, .. } = source;
+    let manifest_path = &paths[root.manifest().map_or(0, |(file, _)| file)];
+    let read = paths.iter().filter(|path| !source.unread.contains(path));
+    let mut configured = [manifest_path].into_iter().chain(read).map(PathBuf::as_path);
+    let passes = files.engine().passes(&mut configured, files);
+
+    let context = RootContext {
+        texts: &|at| files.get(&paths[at]),
+        options: &passes.options,
+        visit_peers: &|visit| visit_peers(unit, files, visit),
+        is_in_policy: &|kind, name| {
+            let owner = root.names.owner.as_deref().unwrap_or_default();
+            files
+                .get::<PolicyReferences>(&files.repository(unit))
+                .may_include(owner, kind, name, files)
+        },
+    };
+    let mut found = check_root(root, &context, &passes);
+
+    if let Some((file, header)) = root.manifest()
+        && FileType::of(manifest_path) == FileType::LEGACY_ROOTFORM
+    {
+        found.push(FileDiagnostic {
+            file,
+            diagnostic: missing_manifest::unread(header, root.kind.block_type()),
+        });
+    }
+    found
+}
+
+/// Records which assumptions do not hold, for each file that has any diagnostic.
+fn record_refuted(
+    source: &SourceRoot,
+    by_dialects: Assumptions,
+    found: &[FileDiagnostic],
+    files: Files<'_>,
+    report: &mut UnitReport,
+) {
+    let SourceRoot { root, paths, .. } = source;
+    let with_findings: BTreeSet<usize> = found.iter().map(|found| found.file).collect();
+    for (file, (path, refuted)) in paths.iter().zip(root.refuted()).enumerate() {
+        let has_own_findings = || {
+            !source.unread.contains(path)
+                && !files.engine().file_report(path, files).diagnostics.is_empty()
+        };
+        if with_findings.contains(&file) || has_own_findings() {
+            report.member_mut(path).refuted = refuted.and(by_dialects);
+        }
     }
 }
 
@@ -241,6 +264,7 @@ fn link(
     if pack.root.kind != RootKind::Pack {
         return Assumptions::NONE;
     }
+
     let known = Dialects::of_pack(&pack.paths[0], &pack.root, files);
     report.unread.extend_from_slice(&known.missing);
     let is_complete = known.is_complete(&pack.paths[0], files);

@@ -1,5 +1,6 @@
 //! The providers that a dialect declares, with their schemas.
 
+use crate::db::{Files, parent};
 use crate::eval::Value;
 use crate::providers::{Catalog, Fit, Kind, Member, Provider, Use, address, stand_in};
 use crate::rootform::grammar::{STRUCTURE, Structure};
@@ -8,6 +9,7 @@ use crate::schema::evaluate::value_of;
 use crate::schema::match_body::check;
 use crate::syntax::document::{Document, Item};
 use crate::version::Constraint;
+use std::path::Path;
 use std::sync::Arc;
 
 /// A `provider` block of a dialect.
@@ -42,13 +44,16 @@ impl ProviderBinding {
         Some(bindings.into())
     }
 
-    /// Returns the provider with its schema. A major version that is newer than all built-in ones gets the newest.
-    pub(crate) fn resolve(&self, catalog: &Catalog) -> Use {
-        let versions = vec![self.versions.clone()];
-        let schema = catalog.choose(&self.address, || {
-            vec![stand_in(&self.address, &self.versions).unwrap_or_else(|| self.versions.clone())]
-        });
-        Use { address: self.address.clone(), versions, schema }
+    /// Returns the provider with its schema, for the manifest at `path`. A major version that is newer than all
+    /// known ones gets the newest built-in one.
+    pub(crate) fn resolve(&self, path: &Path, files: Files<'_>) -> Use {
+        let catalog = Catalog::of(path, files);
+        let choose =
+            |versions| catalog.choose(&self.address, parent(path), files, || vec![versions]);
+
+        let schema = choose(self.versions.clone())
+            .or_else(|reason| choose(stand_in(&self.address, &self.versions).ok_or(reason)?));
+        Use { address: self.address.clone(), versions: vec![self.versions.clone()], schema }
     }
 
     pub(crate) fn owns(&self, of_type: &str) -> bool {
@@ -85,7 +90,10 @@ impl Providers {
         for Use { address, versions, schema } in uses {
             match schema {
                 Ok(provider) => {
-                    let is_newer = versions.iter().any(|used| stand_in(&address, used).is_some());
+                    let major = provider.oldest_release().map(|release| release.major);
+                    let is_newer = versions
+                        .iter()
+                        .any(|used| used.oldest().map(|oldest| oldest.major) > major);
                     if is_newer && provider.fit == Fit::Uncertain {
                         outdated.push(provider.address().to_owned());
                     }

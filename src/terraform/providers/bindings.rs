@@ -346,6 +346,15 @@ impl<'m> Bindings<'m> {
             return None;
         };
 
+        if member.body().is_none() {
+            let reason = format!(
+                "the saved schema of {} is damaged; save it again",
+                schema_fit.provider.label
+            );
+            self.record_unchecked_resource(definition, &reason);
+            return None;
+        }
+
         if let Some(diagnostic) = schema_fit.deprecated_type(span, &member) {
             self.report(block.file, diagnostic);
         }

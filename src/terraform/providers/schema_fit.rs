@@ -57,7 +57,7 @@ impl SchemaFit {
     /// Checks whether the rules of the schema, such as conflicts between arguments, hold for the version in
     /// use. They do if they come from that version, or from both an earlier and a later release.
     pub(crate) fn has_certain_rules(&self) -> bool {
-        self.provider.fit <= Fit::Between
+        self.provider.fit_of_rules() <= Fit::Between
     }
 
     /// Like [`Self::adjust_error`], for a violated rule. It is a warning unless the rules are certain.

@@ -144,12 +144,20 @@ impl<'m> Providers<'m> {
     fn resolve(&mut self, name: &str) -> &Resolution {
         if !self.resolutions.contains_key(name) {
             let address = self.module.requirements.address(name);
-            let schema = self.catalog.choose(&address, || self.find_constraints(name));
+            let schema = self.choose(&address, || self.find_constraints(name));
             let upgrade =
                 self.catalog.upgrade(&address).map(|upgrade| Arc::clone(&upgrade.version));
             self.resolutions.insert(name.to_owned(), Resolution { schema, upgrade });
         }
         &self.resolutions[name]
+    }
+
+    fn choose(
+        &self,
+        address: &str,
+        uses: impl FnOnce() -> Vec<Constraint>,
+    ) -> Result<Arc<Provider>, NoSchema> {
+        self.catalog.choose(address, &self.module.directory, self.files, uses)
     }
 
     /// Returns the local names that the module declares or uses.
@@ -187,10 +195,8 @@ impl<'m> Providers<'m> {
         let constraints = if in_runs.is_empty() { own_constraints } else { in_runs };
 
         let allows_any_version = constraints.iter().all(|constraint| constraint.clauses.is_empty());
-        if allows_any_version
-            && let Some(constraint) = self.unsupported_ancestor_constraint(&address)
-        {
-            return vec![constraint];
+        if allows_any_version && let Some(wider) = self.with_ancestor_constraint(&address) {
+            return wider;
         }
         constraints
     }
@@ -233,10 +239,10 @@ impl<'m> Providers<'m> {
         Some(constraints)
     }
 
-    /// Returns the constraint on a provider in the nearest directory above the module, if there is no schema
-    /// for the versions that it allows. That directory may call the module from code that a program
-    /// generates. Since this is a guess, it only turns checks off, and never selects a schema.
-    fn unsupported_ancestor_constraint(&self, address: &str) -> Option<Constraint> {
+    /// Returns the constraints for a module without any, if the nearest directory above it has one for an unknown
+    /// or outdated version. That directory may call the module from code that a program generates. Since this is
+    /// a guess, it only turns checks off.
+    fn with_ancestor_constraint(&self, address: &str) -> Option<Vec<Constraint>> {
         if self.module.has_backend() {
             return None;
         }
@@ -247,8 +253,12 @@ impl<'m> Providers<'m> {
                 self.files.get::<Requirements>(ancestor).constrain(address, &mut constraint);
                 (!constraint.clauses.is_empty()).then_some(constraint)
             })?;
-        let schema = self.catalog.choose(address, || vec![nearest.clone()]);
-        matches!(schema, Err(NoSchema::Version(_))).then_some(nearest)
+
+        match self.choose(address, || vec![nearest.clone()]) {
+            Err(NoSchema::Version(_)) => Some(vec![nearest]),
+            Ok(schema) if schema.is_outdated() => Some(vec![nearest, Constraint::default()]),
+            _ => None,
+        }
     }
 }
 
@@ -258,7 +268,7 @@ pub(crate) fn usage(module: &Module, files: Files<'_>) -> Vec<Use> {
     let describe = |name: String| {
         let address = module.requirements.address(&name);
         let versions = providers.find_constraints(&name);
-        let schema = providers.catalog.choose(&address, || versions.clone());
+        let schema = providers.choose(&address, || versions.clone());
         Use { address: if address.is_empty() { name } else { address }, versions, schema }
     };
     providers.names().into_iter().map(describe).collect()

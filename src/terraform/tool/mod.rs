@@ -10,7 +10,7 @@ use crate::db::Files;
 use crate::diagnostic::Location;
 use crate::providers::CORE;
 use crate::terraform::model::{Demand, Requirements, callers, reachable};
-use crate::version::{Clause, Constraint, Operator, Release};
+use crate::version::{Constraint, Release};
 use opentofu::Evidence;
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
@@ -153,6 +153,6 @@ impl<'a> Toolchain<'a> {
         if is_in_doubt && self.configured_version(&root.directory).is_none() {
             return allowed;
         }
-        Constraint { clauses: vec![Clause { operator: Operator::Equal, version, precision: 3 }] }
+        Constraint::exactly(&version)
     }
 }

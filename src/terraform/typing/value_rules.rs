@@ -7,7 +7,7 @@
 use crate::diagnostic::Diagnostic;
 use crate::messages::value_not_permitted::{self, Accepted};
 use crate::messages::{invalid_value, out_of_bounds, pattern_mismatch};
-use crate::providers::{Member, Rules, flag, is_misspelled};
+use crate::providers::{Fit, Member, Rules, flag, is_misspelled};
 use crate::schema::evaluate::place;
 use crate::schema::types::fit::Step;
 use crate::span::Span;
@@ -189,7 +189,7 @@ impl RuleChecker<'_> {
         let is_typo = !text.contains(|c: char| c.is_ascii_digit())
             && words.iter().any(|known| is_misspelled(text, known));
         let is_near_miss = primitive.is_constant && (respelled.is_some() || is_typo);
-        if self.schema_fit.is_uncertain() && !is_near_miss {
+        if self.schema_fit.provider.fit_of_rules() == Fit::Uncertain && !is_near_miss {
             return None;
         }
 

@@ -98,6 +98,8 @@ impl Fixture {
         if self.lint.group.default_level() == Level::Allow {
             args.extend(["-W", self.lint.name]);
         }
+        let of_lint = fs::read_to_string(self.folder.join("flags")).unwrap_or_default();
+        args.extend(of_lint.split_whitespace());
         args.extend(flags);
 
         let run = run_with_summary(dir, &args);

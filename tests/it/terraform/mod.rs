@@ -10,6 +10,7 @@ mod modules;
 mod policies;
 mod providers;
 mod references;
+mod saved_schemas;
 mod scenarios;
 pub(crate) mod types;
 mod unused_removal;

@@ -1,0 +1,83 @@
+//! `rf providers --save`: saves the output of `terraform providers schema -json`.
+
+use super::args::FileArgs;
+use super::diff::listed_name;
+use super::files::{self, report_open_error};
+use super::output::Output;
+use super::status::Status;
+use crate::project::{OpenError, Project};
+use crate::providers::saved::split_export;
+use crate::source::{Source, sentence};
+use crate::text::{counted, on_one_line};
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+pub(super) fn run(export: &Path, args: &FileArgs, output: &mut Output) -> Status {
+    let directory = match &args.paths[..] {
+        [] => PathBuf::from("."),
+        [directory] if directory.is_dir() => directory.clone(),
+        _ => {
+            output.error("`--save` takes one directory, which has the lock file");
+            return Status::Usage;
+        }
+    };
+    let project = match Project::open_with(std::slice::from_ref(&directory), files::options(args)) {
+        Ok(project) => project,
+        Err(errors) => return report_open_error(&OpenError::Config(errors), output),
+    };
+
+    let all = match read(export).and_then(|export| project.schema_files(export, &directory)) {
+        Ok(all) => all,
+        Err(error) => {
+            output.error(&on_one_line(error));
+            return Status::Usage;
+        }
+    };
+    for file in &all {
+        if let Err(error) = file.write() {
+            output.error(&format!("cannot write `{}`: {}", file.path.display(), sentence(&error)));
+            return Status::Io;
+        }
+        output.print(listed_name(&file.path));
+        output.print("\n");
+    }
+
+    output.print_error(&match all.len() {
+        0 => "no schemas to save: these versions are built in\n".to_owned(),
+        count => format!("saved {}, to be committed\n", counted(count, "schema")),
+    });
+    Status::Success
+}
+
+/// Returns the providers in the export at `path`, or in standard input for `-`.
+fn read(path: &Path) -> Result<BTreeMap<String, String>, String> {
+    let shown = path.display();
+    let bytes = if path == "-" {
+        Source::read_stdin_bytes(path).map_err(|error| error.to_string())?
+    } else {
+        std::fs::read(path)
+            .map_err(|error| format!("cannot read `{shown}`: {}", sentence(&error)))?
+    };
+
+    let reason = match split_export(&decode(&bytes)) {
+        Ok(providers) if !providers.is_empty() => return Ok(providers),
+        Ok(_) => "it has no providers".to_owned(),
+        // A message with quotes can contain a part of the file.
+        Err(reason) if reason.contains('"') => "it has other values".to_owned(),
+        Err(reason) => reason,
+    };
+    Err(format!(
+        "`{shown}` is not an export: {reason}; run `terraform providers schema -json` after `terraform init`"
+    ))
+}
+
+/// Decodes UTF-8, or the UTF-16 to which PowerShell redirects. Only descriptions have other characters than ASCII,
+/// so nothing is lost if some are invalid.
+fn decode(bytes: &[u8]) -> String {
+    let unit = match bytes {
+        [0xFF, 0xFE, ..] | [b'{', 0, ..] => u16::from_le_bytes,
+        [0xFE, 0xFF, ..] | [0, b'{', ..] => u16::from_be_bytes,
+        _ => return String::from_utf8_lossy(bytes).into_owned(),
+    };
+    String::from_utf16_lossy(&bytes.as_chunks().0.iter().copied().map(unit).collect::<Vec<_>>())
+}

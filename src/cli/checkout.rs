@@ -20,6 +20,7 @@ pub(super) fn root<'p>(
     let Some(here) = needs_root.then(std::env::current_dir).and_then(Result::ok) else {
         return Root::default();
     };
+
     let checkout = ["GITHUB_WORKSPACE", "CI_PROJECT_DIR"]
         .into_iter()
         .filter_map(std::env::var_os)
@@ -31,6 +32,7 @@ pub(super) fn root<'p>(
             .as_ref()
             .is_some_and(|checkout| checkout != directory && checkout.starts_with(directory))
     };
+
     let mut seen = HashSet::new();
     let mut repositories = Vec::new();
     for path in paths.map(|path| absolute(&here, path)).chain([here.clone()]) {
@@ -38,6 +40,7 @@ pub(super) fn root<'p>(
         let mut new = above.take_while(|above| seen.insert(above.to_path_buf()));
         repositories.extend(new.find(|above| is_repository(above)).map(Path::to_owned));
     }
+
     // A file elsewhere on the machine is not a part of what the service shows.
     let project = checkout.unwrap_or_else(|| here.clone());
     repositories.retain(|root| root.starts_with(&project) || project.starts_with(root));

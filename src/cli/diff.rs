@@ -60,26 +60,14 @@ fn diff(paths: [&Path; 2], texts: [&str; 2], shown: [&str; 2], style: DiffStyle)
     let changes = TextDiff::configure().diff_slices(&old, &new);
 
     let mut out = String::new();
-    let mut line = |color: &str, text: &str| {
-        let text = if style.is_terminal { logs::for_terminal(text) } else { text.into() };
-        let content = text.strip_suffix('\n').unwrap_or(&text);
-        if style.color && !color.is_empty() {
-            let _ = write!(out, "{color}{content}\x1b[0m");
-        } else {
-            out.push_str(content);
-        }
-        out.push_str(if content.len() < text.len() {
-            "\n"
-        } else {
-            "\n\\ No newline at end of file\n"
-        });
-    };
+    let mut line = |color: &str, text: &str| push_line(text, color, style, &mut out);
     for (index, hunk) in changes.unified_diff().context_radius(CONTEXT).iter_hunks().enumerate() {
         if index == 0 {
             let [old, new] = paths.map(header_name);
             line(BOLD, &format!("--- {old}\n"));
             line(BOLD, &format!("+++ {new}\n"));
         }
+
         line(CYAN, &format!("{}\n", hunk.header()));
         for change in hunk.iter_changes() {
             let color = match change.tag() {
@@ -98,6 +86,22 @@ fn diff(paths: [&Path; 2], texts: [&str; 2], shown: [&str; 2], style: DiffStyle)
         }
     }
     out
+}
+
+/// Appends a line of a diff. An empty `color` is that of ordinary text.
+fn push_line(text: &str, color: &str, style: DiffStyle, out: &mut String) {
+    let text = if style.is_terminal { logs::for_terminal(text) } else { text.into() };
+    let (content, end) = match text.strip_suffix('\n') {
+        Some(content) => (content, "\n"),
+        None => (&*text, "\n\\ No newline at end of file\n"),
+    };
+
+    if style.color && !color.is_empty() {
+        let _ = write!(out, "{color}{content}\x1b[0m");
+    } else {
+        out.push_str(content);
+    }
+    out.push_str(end);
 }
 
 /// Splits a text as a diff does: lines end with `\n`, and a `\r` before it is part of the line.

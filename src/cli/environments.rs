@@ -31,12 +31,8 @@ enum Format {
 /// Runs the command.
 pub(super) fn run(args: &EnvironmentsArgs) -> Status {
     let mut output = Output::new(args.files.color);
-    let status = match files::open(
-        &args.files,
-        Paths::Requested,
-        files::options(&args.files),
-        &mut output,
-    ) {
+    let options = files::options(&args.files);
+    let status = match files::open(&args.files, Paths::Requested, options, &mut output) {
         Ok(Input::Files(project) | Input::Stdin(project)) => {
             let overview = project.environments();
             match args.format {

@@ -77,10 +77,10 @@ fn group_page(group: Group) -> String {
 /// Returns the page of a custom lint of the current directory, or reports that the name is unknown.
 fn custom_page(name: &str, output: &mut Output) -> Result<String, Status> {
     let custom = files::custom_lints(RunOptions::default(), output)?;
-    custom.iter().find(|lint| lint.name == name).map(|lint| lint.page()).ok_or_else(|| {
-        output.error(&unknown(name, custom.iter().map(|lint| lint.name)));
-        Status::Usage
-    })
+    match custom.iter().find(|lint| lint.name == name) {
+        Some(lint) => Ok(lint.page()),
+        None => Err(output.usage_error(&unknown(name, custom.iter().map(|lint| lint.name)))),
+    }
 }
 
 /// Returns the codes that belong to no lint, with their pages.
@@ -98,6 +98,7 @@ fn unknown(name: &str, custom: impl Iterator<Item = &'static str>) -> String {
         names.copied().chain(code_pages().map(|(code, _)| code)).chain(custom).collect();
     names.sort_unstable();
     names.dedup();
+
     let upper = name.to_ascii_uppercase();
     match similar_name(name, &names).or_else(|| similar_name(&upper, &names)) {
         Some(near) => format!("unknown lint or code `{name}`; {}", did_you_mean(near)),

@@ -75,6 +75,7 @@ pub(super) fn open(
             Err(error) => Err(report_open_error(&error, output)),
         };
     }
+
     let progress = Progress::start(0, &Arc::default());
     let opened = match paths {
         Paths::Requested => Project::open_with(&args.paths, options),
@@ -83,6 +84,7 @@ pub(super) fn open(
     drop(progress);
     let project = opened.map_err(|errors| report_open_error(&OpenError::Config(errors), output))?;
     report_problems(project.problems(), output);
+
     let is_empty = project.paths().next().is_none() && project.problems().is_empty();
     if is_empty && paths == Paths::Requested {
         match &args.paths[..] {
@@ -146,8 +148,7 @@ fn is_stdin(args: &FileArgs, output: &mut Output) -> Result<bool, Status> {
         (0, _) => "`--stdin-filename` cannot be combined with paths",
         _ => "`-` (standard input) cannot be combined with other paths",
     };
-    output.error(refusal);
-    Err(Status::Usage)
+    Err(output.usage_error(refusal))
 }
 
 /// Reports why a project cannot be opened.
@@ -178,8 +179,8 @@ fn report_config_errors(errors: &[ConfigError], output: &mut Output) {
             None => output.error(&error.message),
         }
     }
-    if let Some(more) = errors.len().checked_sub(MAX_CONFIG_ERRORS).filter(|more| *more > 0) {
-        output.note(&format!("{more} more configuration errors"));
+    if errors.len() > MAX_CONFIG_ERRORS {
+        output.note(&format!("{} more configuration errors", errors.len() - MAX_CONFIG_ERRORS));
     }
 }
 

@@ -23,28 +23,28 @@ struct OnChange {
 pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
     let mut output =
         Output::new(if terraform.no_color == Some(true) { Color::Never } else { args.files.color });
+
     let check = args.check || terraform.check == Some(true);
     let diff = args.diff || terraform.diff == Some(true);
+    // Unlike `--diff`, the `-diff` of Terraform also writes the files.
     let writes = !check && !args.diff && terraform.write != Some(false);
     let on_change = OnChange {
         shows_name: !args.quiet && terraform.list.unwrap_or(check || !args.diff),
         status: if check || args.diff { Status::Diagnostics } else { Status::Success },
     };
-    let mode = match (diff, !writes) {
+    let mode = match (diff, writes) {
         (true, _) => FormatMode::Diff,
-        (false, true) => FormatMode::Check,
-        (false, false) => FormatMode::Write,
+        (false, false) => FormatMode::Check,
+        (false, true) => FormatMode::Write,
     };
-    let status = match files::open(
-        &args.files,
-        Paths::Requested,
-        files::options(&args.files),
-        &mut output,
-    ) {
+
+    let options = files::options(&args.files);
+    let status = match files::open(&args.files, Paths::Requested, options, &mut output) {
         Ok(Input::Files(mut project)) => {
             let status = if project.problems().is_empty() { Status::Success } else { Status::Io };
             let mut outcomes = with_progress(&mut project, |project| project.format_files(mode));
             if diff && writes {
+                // Each file is reported once: changes by the first pass, and failures by the second.
                 outcomes.retain(|outcome| matches!(outcome, Ok(FormatOutcome::Diff(_))));
                 let written = project.format_files(FormatMode::Write).into_iter();
                 outcomes.extend(
@@ -80,6 +80,7 @@ fn report(
             output.print("\n");
         }
     };
+
     let mut status = Status::Success;
     let mut reporter = Reporter::new(Format::Text, output.error_style());
     for outcome in outcomes {

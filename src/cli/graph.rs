@@ -63,6 +63,7 @@ pub(super) fn run(args: &GraphArgs) -> Status {
 fn graph(project: &mut Project, args: &GraphArgs, output: &mut Output) -> Status {
     with_progress(project, Project::check);
     let status = report_problems(project.problems(), output);
+
     let dialects = project.dialect_roots();
     let [(_, root)] = dialects.as_slice() else {
         let directories: Vec<_> =
@@ -74,13 +75,14 @@ fn graph(project: &mut Project, args: &GraphArgs, output: &mut Output) -> Status
         });
         return status.max(Status::Usage);
     };
+
     let Some(graph) = Graph::new(root, args.rule.as_deref()) else {
-        output.error(&unknown_rule(args.rule.as_deref().unwrap_or_default(), root));
-        return Status::Usage;
+        return output.usage_error(&unknown_rule(args.rule.as_deref().unwrap_or_default(), root));
     };
     if !root.is_whole() {
         output.warning("the dialect has errors, so parts of it may be missing; run `rf lint`");
     }
+
     let text = match args.format {
         GraphFormat::Dot => dot(&graph),
         GraphFormat::Mermaid => mermaid(&graph),

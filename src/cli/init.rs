@@ -21,6 +21,7 @@ pub(super) fn run(args: &InitArgs) -> Status {
         output.print(format!("{:#}\n", json_schema(&leveled())));
         return output.finish(Status::Success);
     }
+
     let converted = tflint::file_in(Path::new("")).map(|path| (tflint::convert(&path), path));
     let levels = match &converted {
         Some((Ok(Converted { levels, .. }), path)) => {
@@ -28,6 +29,7 @@ pub(super) fn run(args: &InitArgs) -> Status {
         }
         _ => String::new(),
     };
+
     let above = configuration_above();
     let mut text = match &above {
         Some(path) => extending(path, &levels),
@@ -44,18 +46,8 @@ pub(super) fn run(args: &InitArgs) -> Status {
             if let Some(path) = above {
                 output.note(&format!("the new configuration extends `{path}`"));
             }
-            match converted {
-                Some((Ok(Converted { skipped, .. }), path)) => {
-                    output.note(&format!("converted `{}`", path.display()));
-                    for name in skipped {
-                        output.warning(&format!("cannot convert `{name}`"));
-                    }
-                }
-                Some((Err(reason), path)) => {
-                    output.warning(&format!("cannot convert `{}`: {reason}", path.display()));
-                    output.note(&format!("wrote the defaults; to try again, remove `{FILE_NAME}`"));
-                }
-                None => {}
+            if let Some((result, path)) = converted {
+                report_conversion(&path, result, &mut output);
             }
             if let Ok(project) = Project::open(&[], Overrides::default()) {
                 for path in tflint::unconverted(&project) {
@@ -66,8 +58,7 @@ pub(super) fn run(args: &InitArgs) -> Status {
             Status::Success
         }
         Err(error) if error.kind() == ErrorKind::AlreadyExists => {
-            output.error(&format!("`{FILE_NAME}` already exists"));
-            Status::Usage
+            output.usage_error(&format!("`{FILE_NAME}` already exists"))
         }
         Err(error) => {
             output.error(&format!("cannot write `{FILE_NAME}`: {}", sentence(&error)));
@@ -75,6 +66,22 @@ pub(super) fn run(args: &InitArgs) -> Status {
         }
     };
     output.finish(status)
+}
+
+/// Reports what was taken from the configuration of `tflint` at `path`.
+fn report_conversion(path: &Path, result: Result<Converted, String>, output: &mut Output) {
+    match result {
+        Ok(Converted { skipped, .. }) => {
+            output.note(&format!("converted `{}`", path.display()));
+            for name in skipped {
+                output.warning(&format!("cannot convert `{name}`"));
+            }
+        }
+        Err(reason) => {
+            output.warning(&format!("cannot convert `{}`: {reason}", path.display()));
+            output.note(&format!("wrote the defaults; to try again, remove `{FILE_NAME}`"));
+        }
+    }
 }
 
 /// Returns the relative path of the configuration that applies to the current directory from above.

@@ -12,7 +12,7 @@ use super::{checkout, settings, tflint};
 use crate::edit::Safety;
 use crate::lint::{Level, Selection, known_names};
 use crate::messages::skipped_file;
-use crate::project::{Change, FileDiagnostics, Fixes, LintOverrides, Project, RunOptions};
+use crate::project::{Change, FileDiagnostics, LintOverrides, Project, RunOptions};
 use crate::report::order::{by_importance, limit_warnings};
 use crate::report::unchecked::Unchecked;
 use crate::report::{FileReport, OutputFormat, Reporter, Root};
@@ -55,10 +55,8 @@ pub(super) fn run(args: &LintArgs, matches: &ArgMatches, checks_format: bool) ->
             return settings::show(path, options, &mut output);
         }
 
-        let environment = args.environment.environment(matches).map_err(|error| {
-            output.error(&error);
-            Status::Usage
-        })?;
+        let environment =
+            args.environment.environment(matches).map_err(|error| output.usage_error(&error))?;
         let mut input = open(args, options, &mut output)?;
         if let (Some(environment), Input::Files(project) | Input::Stdin(project)) =
             (environment, &mut input)
@@ -78,12 +76,8 @@ fn options(
 ) -> Result<RunOptions, Status> {
     let mut options = RunOptions { checks_format, ..files::options(&args.files) };
     options.overrides.lints =
-        LintOverrides::with_custom(levels, args.select.clone(), args.ignore.clone()).map_err(
-            |error| {
-                output.error(&error.to_string());
-                Status::Usage
-            },
-        )?;
+        LintOverrides::with_custom(levels, args.select.clone(), args.ignore.clone())
+            .map_err(|error| output.usage_error(&error.to_string()))?;
     options.overrides.schema.clone_from(&args.schema);
     options.overrides.strict_schemas = args.strict_schemas;
     Ok(options)
@@ -99,6 +93,7 @@ fn check_names(args: &LintArgs, input: &Input, output: &mut Output) -> Result<()
     if others.peek().is_none() {
         return Ok(());
     }
+
     let mut custom = files::custom_lints(files::options(&args.files), output)?;
     if let Input::Files(project) | Input::Stdin(project) = input {
         custom.extend(project.custom_lints());
@@ -106,12 +101,12 @@ fn check_names(args: &LintArgs, input: &Input, output: &mut Output) -> Result<()
     let Some(name) = others.find(|name| custom.iter().all(|lint| lint.name != *name)) else {
         return Ok(());
     };
+
     let known = known_names().chain(custom.iter().map(|lint| lint.name));
     let known: Vec<&str> = known.filter(|known| known != name).collect();
     let help = similar_name(name, &known)
         .map_or("run `rf lints` to list all of them".to_owned(), did_you_mean);
-    output.error(&format!("unknown lint or group `{name}`; {help}"));
-    Err(Status::Usage)
+    Err(output.usage_error(&format!("unknown lint or group `{name}`; {help}")))
 }
 
 fn open(args: &LintArgs, options: RunOptions, output: &mut Output) -> Result<Input, Status> {
@@ -119,9 +114,9 @@ fn open(args: &LintArgs, options: RunOptions, output: &mut Output) -> Result<Inp
     let input = files::open(&args.files, paths, options, output)?;
     check_names(args, &input, output)?;
     let mut input = args.providers.apply(input, output)?;
+
     if args.write_baseline && !matches!(input, Input::Files(_)) {
-        output.error("`--write-baseline` cannot be combined with standard input");
-        return Err(Status::Usage);
+        return Err(output.usage_error("`--write-baseline` cannot be combined with standard input"));
     }
     if !args.no_baseline
         && let Input::Files(project) | Input::Stdin(project) = &mut input
@@ -132,10 +127,10 @@ fn open(args: &LintArgs, options: RunOptions, output: &mut Output) -> Result<Inp
             project.read_baselines();
         }
         if let Some(error) = project.baseline_errors().first() {
-            output.error(error);
-            return Err(Status::Usage);
+            return Err(output.usage_error(error));
         }
     }
+
     let uses_nearest = args.files.config.is_none() && !args.files.no_config;
     if uses_nearest
         && let Input::Files(project) = &input
@@ -164,6 +159,7 @@ fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {
         Input::Files(project) | Input::Stdin(project) => (Mode::Report, Some(project)),
     };
     let mode = if args.diff { Mode::Diff } else { mode };
+
     let paths = || project.iter().flat_map(|project| project.paths());
     let formats = args.report.iter().map(|report| report.format).chain([args.format]);
     let root =
@@ -176,19 +172,36 @@ fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {
     if report.shows_diagnostics() {
         report.write(output, &report.reporter.begin_with(&custom));
     }
-    let status = unreadable.map_or(Status::Success, |file| {
+
+    let mut status = Status::Success;
+    if let Some(file) = unreadable {
         report.unchecked(&file, output);
-        Status::Io
-    });
-    let status = project.as_mut().map_or(status, |project| {
+        status = Status::Io;
+    }
+    if let Some(project) = &mut project {
         if args.affected {
             project.add_affected();
         }
-        report.project(project, args, output)
-    });
+        status = report.project(project, args, output);
+    }
+
     let status = status.max(report.end(output, args.max_warnings));
     if let Some(project) = project {
         project.close();
+    }
+    status
+}
+
+fn write_baselines(project: &mut Project, output: &mut Output) -> Status {
+    let mut status = Status::Success;
+    for result in project.write_baselines() {
+        match result {
+            Ok(path) => output.note(&format!("wrote `{}`", path.display())),
+            Err(error) => {
+                output.error(&error);
+                status = Status::Io;
+            }
+        }
     }
     status
 }
@@ -231,31 +244,43 @@ impl Report {
     fn project(&mut self, project: &mut Project, args: &LintArgs, output: &mut Output) -> Status {
         let allowed = if args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe };
         let mut status = Status::Success;
-        let found = project.problems().len();
+        let already_reported = project.problems().len();
         if self.mode != Mode::Report {
-            let mut fixes = with_progress(project, |project| project.fix(allowed));
-            let formatted = project.format_after(&mut fixes);
-            if self.mode == Mode::Write {
-                for error in project.write(&mut fixes) {
-                    output.error(&error.to_string());
-                    status = Status::Io;
-                }
-            }
-            let is_formatted = |change: &&Change| formatted.contains(&change.path);
-            self.summary.formatted = fixes.changes.iter().filter(is_formatted).count();
-            status = status.max(self.fixes(&fixes, output));
+            status = self.fix(project, allowed, output);
         }
         if self.mode == Mode::Print {
             let path = project.paths().next().map(Path::to_owned).unwrap_or_default();
             output.print_content(&encode(project.text(&path).as_deref().unwrap_or_default()));
         }
+
         with_progress(project, Project::check);
         // Problems of the search for files were reported before.
-        report_problems(&project.problems()[found..], output);
+        report_problems(&project.problems()[already_reported..], output);
         report_problems(project.root_problems(), output);
         if !project.problems().is_empty() {
             status = Status::Io;
         }
+        self.unreadable(project, output);
+        self.summary.all_read = self.summary.checked > 0 && status != Status::Io;
+
+        if args.write_baseline {
+            status = status.max(write_baselines(project, output));
+        }
+        let comparison = project.compare_baselines();
+        self.summary.hidden_by_baseline = comparison.hidden;
+        self.summary.fixed_in_baseline = comparison.fixed;
+        self.summary.omissions = project.omissions();
+
+        status = status.max(self.skipped(project, output));
+        let is_checked = |file: &FileDiagnostics<'_>| {
+            file.diagnostics.iter().all(|(_, found)| found.lint != skipped_file::NAME)
+        };
+        self.diagnostics(project.diagnostics().filter(is_checked).collect(), project, output);
+        if self.summary.counts.errors > 0 { status.max(Status::Diagnostics) } else { status }
+    }
+
+    /// Adds each path that could not be read to the reports once, and counts the checked files.
+    fn unreadable(&mut self, project: &Project, output: &mut Output) {
         let mut unchecked = HashSet::new();
         for (problems, level) in
             [(project.problems(), Level::Deny), (project.root_problems(), Level::Warn)]
@@ -264,29 +289,9 @@ impl Report {
                 self.unchecked(&files::unchecked(problem, level), output);
             }
         }
+
         unchecked.extend(project.other_formats().map(|(path, _)| path));
         self.summary.checked = project.paths().filter(|path| !unchecked.contains(path)).count();
-        self.summary.all_read = self.summary.checked > 0 && status != Status::Io;
-        if args.write_baseline {
-            for result in project.write_baselines() {
-                match result {
-                    Ok(path) => output.note(&format!("wrote `{}`", path.display())),
-                    Err(error) => {
-                        output.error(&error);
-                        status = Status::Io;
-                    }
-                }
-            }
-        }
-        let comparison = project.compare_baselines();
-        self.summary.baseline = (comparison.hidden, comparison.fixed);
-        self.summary.omissions = project.omissions();
-        status = status.max(self.skipped(project, output));
-        let is_checked = |file: &FileDiagnostics<'_>| {
-            file.diagnostics.iter().all(|(_, found)| found.lint != skipped_file::NAME)
-        };
-        self.diagnostics(project.diagnostics().filter(is_checked).collect(), project, output);
-        if self.summary.counts.errors > 0 { status.max(Status::Diagnostics) } else { status }
     }
 
     /// Reports the files that are not HCL 2.
@@ -319,12 +324,26 @@ impl Report {
         }
     }
 
-    fn fixes(&mut self, fixes: &Fixes, output: &mut Output) -> Status {
-        files::report_undone(fixes, output);
+    /// Applies the fixes, and writes them or prints their diff if the mode says so.
+    fn fix(&mut self, project: &mut Project, allowed: Safety, output: &mut Output) -> Status {
+        let mut status = Status::Success;
+        let mut fixes = with_progress(project, |project| project.fix(allowed));
+        let formatted = project.format_after(&mut fixes);
+        if self.mode == Mode::Write {
+            for error in project.write(&mut fixes) {
+                output.error(&error.to_string());
+                status = Status::Io;
+            }
+        }
+        files::report_undone(&fixes, output);
+
+        let is_formatted = |change: &&Change| formatted.contains(&change.path);
+        self.summary.formatted = fixes.changes.iter().filter(is_formatted).count();
         self.summary.fixed = fixes.changes.iter().map(|change| change.fixes).sum();
         if self.mode != Mode::Diff || fixes.changes.is_empty() {
-            return Status::Success;
+            return status;
         }
+
         for change in &fixes.changes {
             output.print(unified(change, output.diff_style()));
         }
@@ -345,6 +364,7 @@ impl Report {
             self.statistics.iter_mut().for_each(|statistics| statistics.add(&report));
             reports.push(report);
         }
+
         self.files.write(&reports, output);
         if !self.shows_diagnostics() {
             return;
@@ -355,6 +375,7 @@ impl Report {
                 self.summary.not_shown = limit_warnings(&mut reports, MAX_SHOWN_WARNINGS);
             }
         }
+
         for batch in reports.chunks(BATCH) {
             let forks: Vec<_> =
                 batch.iter().map(|report| (self.reporter.fork(report), report)).collect();
@@ -387,6 +408,7 @@ impl Report {
             }
             None => {}
         }
+
         let results = total.errors + total.warnings;
         if results > MAX_SARIF_RESULTS
             && (self.format == OutputFormat::Sarif || self.files.has_sarif)
@@ -398,16 +420,15 @@ impl Report {
                 grouped(MAX_SARIF_RESULTS)
             ));
         }
+
         let written = std::mem::take(&mut self.files).end(&total, &self.summary.omissions, output);
         self.summary.print(output);
-        let too_many = match max_warnings.filter(|max| self.summary.counts.warnings > *max) {
-            Some(max) => {
-                let found = counted(self.summary.counts.warnings, "warning");
-                output.error(&format!("found {found}, but `--max-warnings` allows only {max}"));
-                Status::Diagnostics
-            }
-            None => Status::Success,
-        };
-        too_many.max(written)
+
+        if let Some(max) = max_warnings.filter(|max| self.summary.counts.warnings > *max) {
+            let found = counted(self.summary.counts.warnings, "warning");
+            output.error(&format!("found {found}, but `--max-warnings` allows only {max}"));
+            return written.max(Status::Diagnostics);
+        }
+        written
     }
 }

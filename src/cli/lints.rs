@@ -64,6 +64,7 @@ pub(super) fn run(args: &LintsArgs) -> Status {
     let custom = files::custom_lints(RunOptions::default(), &mut output).unwrap_or_default();
     let built_in = CATALOGUE.iter().zip(ALL).map(|(lint, public)| Row::built_in(lint, public));
     let rows: Vec<Row<'_>> = built_in.chain(custom.iter().map(|lint| Row::custom(lint))).collect();
+
     let lines = match args.format {
         TableFormat::Text => text(&rows, output.terminal_width()),
         TableFormat::Markdown => markdown(&rows),

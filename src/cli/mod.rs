@@ -58,6 +58,7 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Status {
             };
         }
     };
+
     match &cli.command {
         Command::Fmt(args) => fmt::run(args, terraform),
         Command::Lint(args) | Command::Check(args) => {

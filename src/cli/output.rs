@@ -78,6 +78,12 @@ impl Output {
         self.print_error(&report::message(Level::Deny, sentence, self.error_style));
     }
 
+    /// Reports invalid arguments or configuration, and returns the exit status for that.
+    pub(super) fn usage_error(&mut self, sentence: &str) -> Status {
+        self.error(sentence);
+        Status::Usage
+    }
+
     /// Writes `warning: SENTENCE` to standard error.
     pub(super) fn warning(&mut self, sentence: &str) {
         self.print_error(&report::message(Level::Warn, sentence, self.error_style));

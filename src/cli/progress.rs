@@ -9,7 +9,7 @@ use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
 /// Time after which the progress bar appears.
-const PATIENCE: Duration = Duration::from_secs(1);
+const DELAY: Duration = Duration::from_secs(1);
 /// Time between two updates.
 const TICK: Duration = Duration::from_millis(100);
 
@@ -71,7 +71,7 @@ fn draw(shared: &Shared) {
         let waited = shared.ended.wait_timeout_while(state, time, |state: &mut State| !state.ended);
         waited.unwrap_or_else(PoisonError::into_inner).0
     };
-    let mut state = wait(lock(&shared.state), PATIENCE);
+    let mut state = wait(lock(&shared.state), DELAY);
     while !state.ended {
         let template = if shared.total == 0 {
             "{spinner} looking for files"

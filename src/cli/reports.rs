@@ -31,6 +31,7 @@ pub(super) fn wanted(value: &str) -> Result<Wanted, String> {
     let Some((name, path)) = value.split_once('=') else {
         return Err(format!("expected FORMAT=FILE, where FORMAT is one of {names}"));
     };
+
     let Ok(format) = OutputFormat::from_str(name, false) else {
         return Err(format!("unknown format `{name}`: expected one of {names}"));
     };
@@ -45,8 +46,6 @@ pub(super) fn wanted(value: &str) -> Result<Wanted, String> {
 #[derive(Default)]
 pub(super) struct Reports {
     files: Vec<ReportFile>,
-    /// Whether writing any of them has failed.
-    failed: bool,
     pub(super) has_sarif: bool,
 }
 
@@ -77,16 +76,16 @@ impl Reports {
         output: &mut Output,
     ) -> Result<Self, Status> {
         if let Some(path) = named_twice(wanted) {
-            output.error(&format!("cannot write two reports to `{}`", path.display()));
-            return Err(Status::Usage);
+            let message = format!("cannot write two reports to `{}`", path.display());
+            return Err(output.usage_error(&message));
         }
         if let Some(path) = first_input(wanted, inputs) {
             let path = path.display();
-            output.error(&format!(
+            return Err(output.usage_error(&format!(
                 "cannot write a report to `{path}`: it is one of the files to check"
-            ));
-            return Err(Status::Usage);
+            )));
         }
+
         let mut reports = Self::default();
         for Wanted { format, path } in wanted {
             reports.has_sarif |= *format == OutputFormat::Sarif;
@@ -95,17 +94,16 @@ impl Reports {
                 target.write(&reporter.begin_with(custom))?;
                 Ok(target)
             });
-            let mut file = ReportFile {
+            let target = target.unwrap_or_else(|error| {
+                report_failure(path, &error, output);
+                Target::Failed
+            });
+            reports.files.push(ReportFile {
                 path: path.clone(),
                 format: *format,
                 reporter,
-                target: Target::Failed,
-            };
-            match target {
-                Ok(target) => file.target = target,
-                Err(error) => reports.failed |= file.fail(&error, output),
-            }
-            reports.files.push(file);
+                target,
+            });
         }
         Ok(reports)
     }
@@ -120,7 +118,8 @@ impl Reports {
                 file.target.write(&text)
             });
             if let Err(error) = written {
-                self.failed |= file.fail(&error, output);
+                file.target = Target::Failed;
+                report_failure(&file.path, &error, output);
             }
         }
     }
@@ -132,26 +131,20 @@ impl Reports {
         omissions: &[(PathBuf, Omission)],
         output: &mut Output,
     ) -> Status {
-        let mut failed = self.failed;
-        for mut file in self.files {
-            let text = file.reporter.end_with(counts, omissions);
-            let target = std::mem::replace(&mut file.target, Target::Failed);
-            if let Err(error) = target.finish(&text) {
-                failed |= file.fail(&error, output);
+        let mut failed = false;
+        for ReportFile { path, reporter, target, .. } in self.files {
+            failed |= matches!(target, Target::Failed);
+            if let Err(error) = target.finish(&reporter.end_with(counts, omissions)) {
+                report_failure(&path, &error, output);
+                failed = true;
             }
         }
         if failed { Status::Io } else { Status::Success }
     }
 }
 
-impl ReportFile {
-    /// Reports the error and discards the report. Returns `true`.
-    fn fail(&mut self, error: &io::Error, output: &mut Output) -> bool {
-        self.target = Target::Failed;
-        let path = self.path.display();
-        output.error(&format!("cannot write the report `{path}`: {}", sentence(error)));
-        true
-    }
+fn report_failure(path: &Path, error: &io::Error, output: &mut Output) {
+    output.error(&format!("cannot write the report `{}`: {}", path.display(), sentence(error)));
 }
 
 impl Target {
@@ -166,6 +159,7 @@ impl Target {
             Err(error) if error.kind() == io::ErrorKind::NotFound => path.to_owned(),
             Err(error) => return Err(error),
         };
+
         let directory = directory_of(&place);
         match tempfile::tempfile_in(directory) {
             Ok(file) => Ok(Self::New(BufWriter::new(file), place)),

@@ -49,10 +49,10 @@ fn show(language: &str, output: &mut Output) -> Status {
         output.print(text);
         return Status::Success;
     }
+
     let names: Vec<_> = all.iter().map(|(name, _)| *name).collect();
-    output
-        .error(&format!("no built-in schema for `{language}`: expected {}", listed(&names, "or")));
-    Status::Usage
+    let expected = listed(&names, "or");
+    output.usage_error(&format!("no built-in schema for `{language}`: expected {expected}"))
 }
 
 /// Returns the name of a schema, without its extensions.
@@ -69,6 +69,7 @@ fn check(paths: &[PathBuf], strict: bool, format: OutputFormat, output: &mut Out
     let mut unread = 0;
     let mut status = Status::Success;
     output.print(reporter.begin().as_bytes());
+
     let levels = Levels::default();
     for path in paths {
         let document = match SchemaDocument::open(path, strict) {
@@ -90,6 +91,7 @@ fn check(paths: &[PathBuf], strict: bool, format: OutputFormat, output: &mut Out
         output.print(reporter.file(&report));
         counts += report.counts();
     }
+
     output.print(reporter.end(&Counts { errors: counts.errors + unread, ..counts }));
     if counts != Counts::default() || status == Status::Success {
         output.print_error(&format!(
@@ -111,6 +113,7 @@ fn print(
         Ok(document) => document,
         Err(error) => return report_open_error(&error, output),
     };
+
     let loaded = &document.loaded;
     let broken = loaded.errors().next().is_some();
     let missing = loaded.faults.iter().any(|(_, fault)| fault.lint == unresolved_schema::NAME);
@@ -119,6 +122,7 @@ fn print(
         output.print_content(text.as_bytes());
         return Status::Success;
     }
+
     report_errors(&document.source, document.errors(), loaded.secrets(), output);
     output.error(&format!("`{}` has errors, nothing was printed", path.display()));
     Status::Diagnostics

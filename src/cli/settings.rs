@@ -14,18 +14,19 @@ pub(super) fn show(
     output: &mut Output,
 ) -> Result<Status, Status> {
     if path.is_dir() {
-        output.error(&format!(
+        return Err(output.usage_error(&format!(
             "`--show-settings` needs a file, but `{}` is a directory",
             path.display()
-        ));
-        return Err(Status::Usage);
+        )));
     }
+
     options.overrides.force_exclude = false;
     let mut project = Project::open_with(&[path.to_owned()], options)
         .map_err(|errors| report_open_error(&OpenError::Config(errors), output))?;
     if !project.problems().is_empty() {
         return Err(report_problems(project.problems(), output));
     }
+
     let FileSettings { language, configurations, skipped, levels } = project.settings_of(path);
     let mut lines = vec![format!("file: {}", path.display()), format!("language: {language}")];
     let own = configurations.first().map_or("none".into(), |path| path.to_string_lossy());
@@ -41,6 +42,7 @@ pub(super) fn show(
             table::lines(&rows, [Align::Left; 2], None).iter().map(|line| format!("  {line}")),
         );
     }
+
     for line in lines {
         output.print(logs::line(&line) + "\n");
     }

@@ -25,6 +25,7 @@ impl Statistics {
         if self.lints.is_empty() {
             return String::new();
         }
+
         let mut lints: Vec<_> = self.lints.iter().collect();
         lints.sort_by_key(|(_, counts)| Reverse(counts.errors + counts.warnings));
         let mut rows = vec![["lint", "count", "fixable", "unsafe", "level"].map(str::to_owned)];
@@ -38,6 +39,7 @@ impl Statistics {
                 [errors + warnings, fixable, unsafely_fixable].map(|number| number.to_string());
             rows.push([(*lint).to_owned(), count, safe, others, level]);
         }
+
         let aligns = [Align::Left, Align::Right, Align::Right, Align::Right, Align::Left];
         table::lines(&rows, aligns, None).join("\n") + "\n"
     }

@@ -23,8 +23,10 @@ pub(super) struct Summary {
     pub(super) formatted: usize,
     /// Whether the changes were only shown.
     pub(super) is_dry_run: bool,
-    /// The numbers of hidden diagnostics and of fixed entries of the baseline.
-    pub(super) baseline: (usize, usize),
+    /// The number of diagnostics with an entry in the baseline.
+    pub(super) hidden_by_baseline: usize,
+    /// The number of entries of the baseline whose diagnostic no longer exists.
+    pub(super) fixed_in_baseline: usize,
     /// The number of checked files.
     pub(super) checked: usize,
     /// Whether there were files and all of them could be read.
@@ -48,6 +50,7 @@ impl Summary {
                 output.error(&format!("{files} could not be checked, as the first lines say"));
             }
         }
+
         for line in omissions::summary(&self.omissions).into_iter().chain(self.last_line()) {
             output.print_error(&format!("{line}\n"));
         }
@@ -66,7 +69,8 @@ impl Summary {
         if self.counts != Counts::default() || (parts.is_empty() && self.all_read) {
             parts.push(self.counts.to_string());
         }
-        let baseline = match self.baseline {
+
+        let baseline = match (self.hidden_by_baseline, self.fixed_in_baseline) {
             (0, 0) => String::new(),
             (hidden, 0) => format!("; baseline: {hidden} hidden"),
             (hidden, fixed) => {

@@ -48,6 +48,7 @@ fn widths<const N: usize>(rows: &[[String; N]], available: usize) -> [usize; N] 
     let mut widths: [usize; N] = widest(UnicodeWidthStr::width);
     let least: [usize; N] =
         widest(|cell| wrapped(cell, 0).lines().map(UnicodeWidthStr::width).max().unwrap_or(0));
+
     while widths.iter().sum::<usize>() + GAP.len() * (N - 1) > available {
         let flexible = (0..N).filter(|column| widths[*column] > least[*column]);
         let Some(column) = flexible.max_by_key(|column| widths[*column]) else { break };

@@ -33,6 +33,7 @@ impl TerraformFlags {
             Some((name, "false" | "False" | "FALSE" | "f" | "F" | "0")) => (name, Some(false)),
             Some(_) => return false,
         };
+
         match name {
             "-check" => self.check = value,
             "-diff" => self.diff = value,

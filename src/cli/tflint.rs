@@ -36,10 +36,13 @@ pub(super) fn unconverted(project: &Project) -> impl Iterator<Item = PathBuf> {
     let is_terraform = |path: &&Path| path.as_os_str().as_encoded_bytes().ends_with(b".tf");
     let mut modules: Vec<_> = project.paths().filter(is_terraform).map(parent).collect();
     modules.dedup();
+
     let mut directories = IndexSet::from([Path::new("")]);
     for module in modules {
+        // This stops at the first known directory, whose ancestors are known too.
         module.ancestors().all(|directory| directories.insert(directory));
     }
+
     let paths = directories.into_iter().filter_map(file_in);
     paths.filter(|path| path.is_file() && !path.with_file_name(config::FILE_NAME).exists())
 }
@@ -80,11 +83,12 @@ pub(super) fn convert(path: &Path) -> Result<Converted, String> {
         None if parsed.file_type.is_json => return Err("it is not valid JSON".to_owned()),
         None => return Err(format!("run `rf lint {}` to see its syntax errors", path.display())),
     }
+
     let levels = lints(&mut settings);
     let environment = environment(&mut settings);
-    settings.0.retain(|name, value| {
-        name.strip_suffix(".enabled").is_none() || value.as_bool() != Some(false)
-    });
+
+    // What is disabled needs no conversion, so it is not reported as skipped.
+    settings.0.retain(|name, value| !name.ends_with(".enabled") || value.as_bool() != Some(false));
     Ok(Converted { levels, environment, skipped: settings.0.into_keys().collect() })
 }
 
@@ -197,10 +201,11 @@ fn lints(settings: &mut Settings) -> String {
         options.push((lint, "modules", "all".to_owned()));
     }
 
+    // A lint is on if any of its rules is.
     let mut levels = BTreeMap::new();
     for (rule, lint) in rules() {
-        levels.entry(lint.name).or_insert((false, lint.group.default_level())).0 |=
-            enabled.contains(rule);
+        let (is_on, _) = levels.entry(lint.name).or_insert((false, lint.group.default_level()));
+        *is_on |= enabled.contains(rule);
     }
     for (part, lint) in [
         ("source", &legacy_provider_requirement::DECLARATION),
@@ -210,20 +215,26 @@ fn lints(settings: &mut Settings) -> String {
             levels.entry(lint.name).and_modify(|(is_on, _)| *is_on = false);
         }
     }
+
     let lines = levels.into_iter().filter_map(|(name, (is_on, default))| {
         let level = if is_on { default.max(Level::Warn) } else { Level::Allow };
-        let word = level.name();
-        // TOML has the escapes that `serde_json` writes.
-        let own: Vec<_> = (options.iter().filter(|(lint, ..)| is_on && *lint == name))
-            .map(|(_, option, value)| format!("{option} = {}", json!(value)))
-            .collect();
-        if own.is_empty() {
-            (level != default).then(|| format!("{name} = \"{word}\"\n"))
-        } else {
-            Some(format!("{name} = {{ level = \"{word}\", {} }}\n", own.join(", ")))
-        }
+        lint_line(name, level, default, if is_on { &options } else { &[] })
     });
     lines.collect()
+}
+
+/// Returns the line for a lint with its own `options`, unless it would only repeat the default.
+fn lint_line(name: &str, level: Level, default: Level, options: &[LintOption]) -> Option<String> {
+    let word = level.name();
+    // TOML has the escapes that `serde_json` writes.
+    let own: Vec<_> = (options.iter().filter(|(lint, ..)| *lint == name))
+        .map(|(_, option, value)| format!("{option} = {}", json!(value)))
+        .collect();
+    if own.is_empty() {
+        (level != default).then(|| format!("{name} = \"{word}\"\n"))
+    } else {
+        Some(format!("{name} = {{ level = \"{word}\", {} }}\n", own.join(", ")))
+    }
 }
 
 fn enabled_rules(settings: &mut Settings) -> BTreeSet<&'static str> {
@@ -233,6 +244,7 @@ fn enabled_rules(settings: &mut Settings) -> BTreeSet<&'static str> {
     // A `plugin` block without a preset enables all rules.
     let implied = if plugin.is_some() { "all" } else { "recommended" };
     let preset = preset.or((!is_opt_in).then_some(implied));
+
     let mut rules: BTreeMap<_, _> = rules().copied().collect();
     rules.retain(|rule, lint| {
         let in_preset = match preset {
@@ -259,6 +271,7 @@ fn options(settings: &mut Settings, enabled: &BTreeSet<&str>) -> Vec<LintOption>
         let names = list.as_array()?.iter().map(|name| name.as_str().map(regex::escape));
         Some(format!("^({})$", names.collect::<Option<Vec<_>>>()?.join("|")))
     });
+
     // If two rules share a lint, an option disables one of them.
     let unless = |rule, value| (!enabled.contains(rule)).then_some(value);
     let options = [
@@ -288,6 +301,7 @@ fn naming_options(settings: &mut Settings) -> Vec<LintOption> {
             _ => None,
         })?)
     };
+
     let mut built_in = vec!["snake_case", "mixed_snake_case"];
     built_in.retain(|name| custom(name).is_none());
     let format = settings.word(&format!("{RULE}.format"), &built_in);
@@ -297,11 +311,8 @@ fn naming_options(settings: &mut Settings) -> Vec<LintOption> {
         let format = settings.take(&format!("{RULE}.{block}format"), named);
         Some((lint.name, option.name, own.filter(|pattern| !pattern.is_empty()).or(format)?))
     });
-    format
-        .map(|format| (lint.name, "format", format.to_owned()))
-        .into_iter()
-        .chain(patterns)
-        .collect()
+    let format = format.map(|format| (lint.name, "format", format.to_owned()));
+    format.into_iter().chain(patterns).collect()
 }
 
 /// Returns the value of the key `name` in an object.

@@ -79,6 +79,7 @@ pub(super) fn line(text: &str) -> String {
     if text.len() <= LONGEST_MESSAGE && is_plain(text) {
         return text.to_owned();
     }
+
     let mut out = String::with_capacity(text.len().min(LONGEST_MESSAGE));
     let end = text.char_indices().nth(LONGEST_MESSAGE).map_or(text.len(), |(at, _)| at);
     let mut words = text[..end].split(['\n', '\t', '\r']).filter(|part| !part.is_empty());

@@ -39,6 +39,7 @@ impl<'t> Fingerprints<'t> {
         for word in self.line(diagnostic).split_whitespace() {
             hash.write(word);
         }
+
         let count = self.seen.entry(hash.0).or_default();
         hash.write(&count.to_string());
         *count += 1;

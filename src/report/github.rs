@@ -13,11 +13,12 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
         let end = index.position(diagnostic.span.end);
         // Writing to a string cannot fail.
         let _ = write!(out, "::{} file={},line={}", level.word(), property(&path), start.line);
+        // GitHub only accepts columns if the span is on one line.
         if start.line == end.line {
             let _ = write!(out, ",col={},endColumn={}", start.column, end.column);
         }
-        // GitHub only accepts columns if the span is on one line.
         let _ = write!(out, ",endLine={},title={}", end.line, property(diagnostic.lint));
+
         // The log only shows the message, so it includes the position.
         let mut message = format!(
             "{}:{}:{}: [{}] {}",

@@ -48,9 +48,9 @@ struct JsonDiagnostic<'a> {
     message: &'a str,
     path: &'a str,
     span: Place,
-    related: Vec<Other<'a>>,
+    related: Vec<JsonRelated<'a>>,
     help: Option<&'a str>,
-    fix: Option<Repair<'a>>,
+    fix: Option<JsonFix<'a>>,
 }
 
 #[derive(Serialize)]
@@ -67,14 +67,14 @@ struct Point {
 }
 
 #[derive(Serialize)]
-struct Other<'a> {
+struct JsonRelated<'a> {
     message: &'a str,
     path: Cow<'a, str>,
     span: Place,
 }
 
 #[derive(Serialize)]
-struct Repair<'a> {
+struct JsonFix<'a> {
     message: &'a str,
     safety: &'static str,
     edits: Vec<Change<'a>>,
@@ -106,10 +106,10 @@ fn json_diagnostic<'a>(
         related: diagnostic
             .related
             .iter()
-            .map(|related| other(path, index, lines, related))
+            .map(|related| json_related(path, index, lines, related))
             .collect(),
         help: diagnostic.help.as_deref(),
-        fix: repair(path, index, lines, diagnostic),
+        fix: json_fix(path, index, lines, diagnostic),
     }
 }
 
@@ -121,25 +121,25 @@ fn place(index: &LineIndex, span: Span) -> Place {
     Place { start: point(span.start), end: point(span.end) }
 }
 
-fn other<'a>(
+fn json_related<'a>(
     path: &'a str,
     index: &LineIndex,
     lines: &RelatedLines<'_>,
     related: &'a Related,
-) -> Other<'a> {
+) -> JsonRelated<'a> {
     let (path, span) = match &related.file {
         Some(file) => (file.path.to_string_lossy(), place(lines.of(file), related.span)),
         None => (Cow::Borrowed(path), place(index, related.span)),
     };
-    Other { message: &related.message, path, span }
+    JsonRelated { message: &related.message, path, span }
 }
 
-fn repair<'a>(
+fn json_fix<'a>(
     path: &'a str,
     index: &LineIndex,
     lines: &RelatedLines<'_>,
     diagnostic: &'a Diagnostic,
-) -> Option<Repair<'a>> {
+) -> Option<JsonFix<'a>> {
     let fix = diagnostic.fix.as_ref()?;
     let safety = match fix.safety {
         Safety::Safe => "safe",
@@ -152,7 +152,7 @@ fn repair<'a>(
             file.edits.iter().map(|edit| change(file.path.to_string_lossy(), lines.of(file), edit)),
         );
     }
-    Some(Repair { message: &fix.message, safety, edits })
+    Some(JsonFix { message: &fix.message, safety, edits })
 }
 
 fn change<'a>(path: Cow<'a, str>, index: &LineIndex, edit: &'a Edit) -> Change<'a> {

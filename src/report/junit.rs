@@ -40,6 +40,7 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
         );
         return;
     }
+
     let _ = writeln!(
         out,
         "  <testsuite name=\"{path}\" tests=\"{count}\" failures=\"{count}\" errors=\"0\">"
@@ -56,11 +57,13 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
         if *repeats > 1 {
             let _ = write!(name, " #{repeats}");
         }
+
         let _ = writeln!(
             out,
             "    <testcase name=\"{name}\" classname=\"{path}\" file=\"{path}\" line=\"{}\">",
             at.line,
         );
+
         let mut body = format!(
             "{plain}:{}:{}: {word}[{}] {}{code}",
             at.line, at.column, diagnostic.lint, diagnostic.message

@@ -15,6 +15,7 @@ impl LineHashes {
         let units = text.encode_utf16().filter(|unit| !matches!(unit, 0x09 | 0x20));
         let units: Vec<u16> = units.chain([u16::MAX]).chain([0; WINDOW]).collect();
         let starts = (0..units.len()).filter(|at| *at == 0 || units[at - 1] == 0x0a);
+
         let mut counts: HashMap<u64, u32> = HashMap::default();
         let add = |hash: u64, unit: &u16| hash.wrapping_mul(37).wrapping_add(u64::from(*unit));
         let hashes = starts.map(|start| {

@@ -27,6 +27,7 @@ pub(super) fn without_commands(text: String) -> String {
     if !text.contains("::") || !text.lines().any(is_command) {
         return text;
     }
+
     let harmless =
         |line: &str| if is_command(line) { line.replacen(':', "∶", 1) } else { line.to_owned() };
     text.split_inclusive('\n').map(harmless).collect()
@@ -43,6 +44,7 @@ pub(crate) fn json(text: String) -> String {
     if !text.contains(INLINE_COMMAND) && !text.contains(is_control) {
         return text;
     }
+
     let mut out = String::with_capacity(text.len());
     for c in text.replace(INLINE_COMMAND, "##\\u005b").chars() {
         if is_control(c) {
@@ -61,6 +63,7 @@ pub(crate) fn for_terminal(text: &str) -> Cow<'_, str> {
     if !text.contains(|c: char| c.is_control() && !matches!(c, '\n' | '\t')) {
         return text.into();
     }
+
     let mut out = String::with_capacity(text.len());
     for line in text.split_inclusive('\n') {
         let content = line.strip_suffix("\r\n").or(line.strip_suffix('\n')).unwrap_or(line);

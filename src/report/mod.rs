@@ -210,6 +210,7 @@ impl Reporter {
         if report.diagnostics.is_empty() {
             return out;
         }
+
         let root = &self.root;
         let first = !self.any;
         match self.format {
@@ -227,6 +228,7 @@ impl Reporter {
             OutputFormat::Checkstyle => checkstyle::render(report, root, &mut out),
         }
         self.any = true;
+
         let out = Escapes::of(report.text).display(out);
         match self.format {
             OutputFormat::Text | OutputFormat::Concise => logs::without_commands(out),

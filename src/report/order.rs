@@ -45,6 +45,7 @@ pub(crate) fn by_importance(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_>>
             parts.push((section, FileReport { diagnostics, ..report.clone() }));
         }
     }
+
     parts.sort_by_key(|(section, _)| *section);
     parts.into_iter().map(|(_, part)| part).collect()
 }
@@ -54,11 +55,12 @@ pub(crate) fn limit_warnings(reports: &mut [FileReport<'_>], limit: usize) -> us
     let mut counts: HashMap<&str, usize> = HashMap::default();
     for report in reports {
         report.diagnostics.retain(|(level, found)| {
-            *level == Level::Deny || {
-                let count = counts.entry(found.lint).or_default();
-                *count += 1;
-                *count <= limit
+            if *level == Level::Deny {
+                return true;
             }
+            let count = counts.entry(found.lint).or_default();
+            *count += 1;
+            *count <= limit
         });
     }
     counts.values().map(|count| count.saturating_sub(limit)).sum()

@@ -46,6 +46,7 @@ fn render(
 ) -> String {
     let severity = if level == Level::Deny { Severity::ERROR } else { Severity::WARNING };
     let mut group = Group::with_title(severity.primary_title(escape::line(sentence)));
+
     let index = place.map(|place| LineIndex::new(place.text));
     let last_line =
         place.zip(index.as_ref()).map(|(place, index)| index.position(place.span.end).line);
@@ -59,6 +60,7 @@ fn render(
         let words = escape::wrapped(help, origins.prose_width());
         group = group.element(Severity::HELP.message(words));
     }
+
     let mut out = String::new();
     origins.render(&[group], &mut out);
     logs::without_commands(out)

@@ -18,6 +18,7 @@ pub(super) fn masked_part<'t>(text: &'t str, hidden: &[Span], part: Range<usize>
     if spans.peek().is_none() {
         return Cow::Borrowed(text.get(part).unwrap_or_default());
     }
+
     let mut out = String::with_capacity(part.len());
     let mut done = part.start;
     for span in spans {
@@ -34,6 +35,7 @@ pub(super) fn masked_part<'t>(text: &'t str, hidden: &[Span], part: Range<usize>
         out.extend(std::iter::repeat_n('\n', value.matches('\n').count()));
         done = end;
     }
+
     out.push_str(text.get(done..part.end).unwrap_or_default());
     Cow::Owned(out)
 }

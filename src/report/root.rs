@@ -49,6 +49,7 @@ impl Root {
         if let Some(path) = self.link_target(shown).or_else(|| self.relative(shown)) {
             return Uri { text: encoded(&joined(&path)), relative: true };
         }
+
         let path = clean(&self.here.join(shown));
         let text = encoded(&joined(&path));
         if !path.has_root() {

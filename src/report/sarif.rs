@@ -4,9 +4,7 @@
 use super::fingerprint::Fingerprints;
 use super::line_hash::LineHashes;
 use super::related::RelatedLines;
-use super::{
-    FileReport, Root, advice, masked, {unchecked, unformatted},
-};
+use super::{FileReport, Root, advice, masked, unchecked, unformatted};
 use crate::analysis::custom::CustomLint;
 use crate::diagnostic::{Diagnostic, Related};
 use crate::edit::{Edit, Fix, Safety};
@@ -21,18 +19,12 @@ use std::sync::Arc;
 /// Returns the start of the report, with the rules.
 pub(super) fn begin(custom: &[Arc<CustomLint>]) -> String {
     let mut rules: Vec<String> = lints::CATALOGUE.iter().map(|lint| written(&rule(lint))).collect();
-    rules.push(written(&other_rule(
-        unchecked::NAME,
-        "file that cannot be read",
-        unchecked::PAGE,
-        Level::Deny,
-    )));
-    rules.push(written(&other_rule(
-        unformatted::NAME,
-        "file that is not formatted",
-        unformatted::PAGE,
-        Level::Deny,
-    )));
+    for (name, summary, page) in [
+        (unchecked::NAME, "file that cannot be read", unchecked::PAGE),
+        (unformatted::NAME, "file that is not formatted", unformatted::PAGE),
+    ] {
+        rules.push(written(&other_rule(name, summary, page, Level::Deny)));
+    }
 
     // Several configurations can define a name.
     let custom: BTreeMap<_, _> = custom.iter().map(|lint| (lint.name, lint)).collect();
@@ -70,6 +62,7 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, first: bool, out: &mu
         others: &lines,
         artifact: artifact(root, report.path),
     };
+
     for (at, (level, diagnostic)) in report.diagnostics().iter().enumerate() {
         out.push_str(if first && at == 0 { "\n" } else { ",\n" });
         let fingerprint = PartialFingerprints {
@@ -294,6 +287,7 @@ fn result<'a>(
     if let Some(help) = advice(diagnostic) {
         message = format!("{message}\nhelp: {help}");
     }
+
     let related = diagnostic.related.iter().enumerate();
     SarifResult {
         rule_id: diagnostic.lint,
@@ -309,7 +303,7 @@ fn result<'a>(
             .fix
             .iter()
             .filter(|_| !diagnostic.fixes_other_files())
-            .map(|fix| repair(file, fix))
+            .map(|fix| sarif_fix(file, fix))
             .collect(),
         properties: diagnostic.code.map(|code| ResultProperties { code }),
     }
@@ -357,7 +351,7 @@ fn lines(index: &LineIndex<'_>, span: Span) -> Lines {
     }
 }
 
-fn repair<'a>(file: &File<'_>, fix: &'a Fix) -> SarifFix<'a> {
+fn sarif_fix<'a>(file: &File<'_>, fix: &'a Fix) -> SarifFix<'a> {
     // Edits at the same position keep their order.
     let mut edits: Vec<&Edit> = fix.edits.iter().collect();
     edits.sort_by_key(|edit| (edit.span.start, edit.span.end));
@@ -371,6 +365,7 @@ fn repair<'a>(file: &File<'_>, fix: &'a Fix) -> SarifFix<'a> {
         Safety::Safe => "safe",
         Safety::Unsafe => "unsafe",
     };
+
     SarifFix {
         description: Text { text: &fix.message },
         artifact_changes: [Change {

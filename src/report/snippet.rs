@@ -10,10 +10,10 @@ use std::ops::Range;
 use unicode_width::UnicodeWidthStr;
 
 /// Maximum number of lines between two marks in the same snippet.
-const FAR: u32 = 40;
+const MAX_DISTANCE: u32 = 40;
 /// Delimiter of placeholders for origins, which [`Origins::render`] replaces. It never occurs in
 /// text that is shown.
-const STAND_IN: char = '\u{ffff}';
+const DELIMITER: char = '\u{ffff}';
 
 /// A span of a text with a label.
 pub(super) struct Spot<'a> {
@@ -63,7 +63,8 @@ impl Origins {
         let line = index.position(first.span.start).line;
         let (near, far): (Vec<_>, Vec<_>) = spots
             .iter()
-            .partition(|spot| index.position(spot.span.start).line.abs_diff(line) <= FAR);
+            .partition(|spot| index.position(spot.span.start).line.abs_diff(line) <= MAX_DISTANCE);
+
         let mut snippets = vec![self.snippet(path, (text, hidden), index, &near, primary)];
         for spot in far {
             snippets.push(self.snippet(path, (text, hidden), index, &[spot], false));
@@ -89,16 +90,16 @@ impl Origins {
                 growth: 0,
             })
             .collect();
-        let lines = |mark: &&Mark| text[mark.range.clone()].contains('\n');
+
         // Annotations of several lines are drawn to the left of the source.
-        let drawn = match marks.iter().filter(lines).count() {
+        let is_multiline = |mark: &&Mark| text[mark.range.clone()].contains('\n');
+        let margin = match marks.iter().filter(is_multiline).count() {
             0 => 0,
             count => 1 + 2 * count.min(4),
         };
-        let excerpt = {
-            let width = self.source_width().saturating_sub(drawn).max(20);
-            excerpt(index, hidden, &marks, width)
-        };
+        let width = self.source_width().saturating_sub(margin).max(20);
+        let excerpt = excerpt(index, hidden, &marks, width);
+
         let Position { line, column } = index.position(spots[0].span.start);
         let origin = self.origin(format!("{}:{line}:{column}", escape::line(path)));
         let annotations =
@@ -116,7 +117,7 @@ impl Origins {
     /// Adds the origin of a snippet, and returns its placeholder.
     fn origin(&mut self, place: String) -> String {
         self.places.push(place);
-        format!("{STAND_IN}{}{STAND_IN}", self.places.len() - 1)
+        format!("{DELIMITER}{}{DELIMITER}", self.places.len() - 1)
     }
 
     /// Renders `groups` with a line break at the end.
@@ -126,9 +127,9 @@ impl Origins {
         let message = renderer.term_width(self.style.width).render(groups);
         for line in message.lines() {
             let mut rest = line.trim_end_matches(' ');
-            while let Some((before, after)) = rest.split_once(STAND_IN) {
+            while let Some((before, after)) = rest.split_once(DELIMITER) {
                 out.push_str(before);
-                let (number, after) = after.split_once(STAND_IN).unwrap_or((after, ""));
+                let (number, after) = after.split_once(DELIMITER).unwrap_or((after, ""));
                 let origin = number.parse().ok().and_then(|at: usize| self.places.get(at));
                 out.push_str(origin.map_or("", String::as_str));
                 // Skip the position in the excerpt, which follows the placeholder.

@@ -9,7 +9,7 @@ use crate::span::{Span, overlapping};
 use std::ops::Range;
 
 /// Maximum number of lines in a marked span. Only the first line of longer spans is marked.
-const MOST_LINES: usize = 40;
+const MAX_LINES: usize = 40;
 /// Number of cells that are shown before a marked span if its line is truncated.
 const CONTEXT: usize = 8;
 
@@ -44,8 +44,9 @@ pub(super) fn fitted(text: &str, range: Range<usize>) -> Range<usize> {
     while !text.is_char_boundary(end) {
         end += 1;
     }
+
     let covered = &text[start..end];
-    if covered.match_indices('\n').nth(MOST_LINES).is_some() {
+    if covered.match_indices('\n').nth(MAX_LINES).is_some() {
         let end = covered.find('\n').map_or(end, |at| start + at);
         return fitted(text, start..end);
     }
@@ -64,6 +65,7 @@ pub(super) fn excerpt(index: &LineIndex, hidden: &[Span], marks: &[Mark], width:
         start: index.line_around(first).start,
         ranges: marks.iter().map(|_| 0..0).collect(),
     };
+
     let mut at = excerpt.start;
     loop {
         let line = index.line_around(at);
@@ -75,6 +77,7 @@ pub(super) fn excerpt(index: &LineIndex, hidden: &[Span], marks: &[Mark], width:
         }
         excerpt.source.push('\n');
     }
+
     if excerpt.source.is_empty() || excerpt.source.ends_with('\n') {
         // An empty last line would not be displayed.
         excerpt.source.push(' ');
@@ -96,6 +99,7 @@ fn push_line(
     let grows = marks.iter().filter(|mark| holds(mark.range.start)).map(|mark| mark.growth);
     let width = width.saturating_sub(grows.sum()).max(2 * CONTEXT);
     let window = window(text, line, marks, width);
+
     let begin = excerpt.source.len();
     if window.start > line.start {
         excerpt.source.push(ELLIPSIS);
@@ -109,11 +113,12 @@ fn push_line(
             range.end = excerpt.source.len();
         }
     }
+
     push_window(text, hidden, &window, marks, excerpt);
-    note(window.end, marks, excerpt);
+    record_marks(window.end, marks, excerpt);
+
     let end = excerpt.source.len();
-    let cut = window.end < line.end;
-    if cut {
+    if window.end < line.end {
         excerpt.source.push(ELLIPSIS);
     }
     for (mark, range) in marks.iter().zip(&mut excerpt.ranges) {
@@ -145,10 +150,11 @@ fn push_window(
         }
         return excerpt.source.push_str(whole);
     }
+
     let mut before = None;
     let mut secret: Option<Span> = None;
     for (at, c) in whole.char_indices() {
-        note(window.start + at, marks, excerpt);
+        record_marks(window.start + at, marks, excerpt);
         let holds_it = |span: &&Span| span.range().contains(&(window.start + at));
         if let Some(span) = hidden.iter().find(holds_it) {
             // Insert the placeholder once per line, regardless of the length of the value.
@@ -158,6 +164,7 @@ fn push_window(
             before = Some(')');
             continue;
         }
+
         // A byte order mark is only shown if it is marked itself.
         let unseen = c == '\u{feff}'
             && window.start + at == 0
@@ -173,7 +180,7 @@ fn push_window(
 
 /// Records the end of the excerpt as the position of marks that begin or end at byte `at` of the
 /// text.
-fn note(at: usize, marks: &[Mark], excerpt: &mut Excerpt) {
+fn record_marks(at: usize, marks: &[Mark], excerpt: &mut Excerpt) {
     for (mark, range) in marks.iter().zip(&mut excerpt.ranges) {
         if mark.range.start == at {
             range.start = excerpt.source.len();
@@ -191,11 +198,13 @@ fn window(text: &str, line: &Range<usize>, marks: &[Mark], width: usize) -> Rang
     if is_short || forward(text, line.start, line.end, width) == line.end {
         return line.clone();
     }
+
     let inside = |mark: &&Mark| mark.range.start <= line.end && mark.range.end >= line.start;
     let cells = width.saturating_sub(2);
     let Some(mark) = marks.iter().find(inside) else {
         return line.start..forward(text, line.start, line.end, cells + 1);
     };
+
     // Truncate the line only at its end, if the marks and their labels still fit.
     let from_start = forward(text, line.start, line.end, cells + 1);
     let fits = |mark: &Mark| {
@@ -205,6 +214,7 @@ fn window(text: &str, line: &Range<usize>, marks: &[Mark], width: usize) -> Rang
     if marks.iter().filter(inside).all(fits) {
         return line.start..from_start;
     }
+
     // If the span began in an earlier line, show its end.
     let focus = if mark.range.start < line.start {
         mark.range.end.min(line.end)..mark.range.end.min(line.end)
@@ -216,6 +226,7 @@ fn window(text: &str, line: &Range<usize>, marks: &[Mark], width: usize) -> Rang
     let spare = cells.saturating_sub(focus_cells);
     let room = spare.saturating_sub(mark.room).max(CONTEXT.min(spare));
     let before = room.min((spare / 2).max(CONTEXT.min(spare)));
+
     let start = backward(text, line.start, focus.start, before);
     let cells = if start == line.start { cells + 1 } else { cells };
     let end = forward(text, start, line.end, cells);

@@ -12,14 +12,14 @@ use annotate_snippets::{Patch, Snippet};
 use std::ops::Range;
 
 /// Maximum number of edits.
-const MOST_EDITS: usize = 6;
+const MAX_EDITS: usize = 6;
 /// Maximum number of lines, both of the replaced part and of the new text.
-const MOST_LINES: usize = 12;
+const MAX_LINES: usize = 12;
 /// Maximum length of the new text in bytes.
-const MOST_BYTES: usize = 800;
+const MAX_BYTES: usize = 800;
 
 /// Returns the title of the fix, with a note if it is unsafe.
-pub(super) fn words(fix: &Fix) -> String {
+pub(super) fn title(fix: &Fix) -> String {
     match fix.safety {
         Safety::Safe => fix.message.clone(),
         Safety::Unsafe => format!("{} (unsafe fix)", fix.message),
@@ -27,7 +27,7 @@ pub(super) fn words(fix: &Fix) -> String {
 }
 
 /// Returns the patch for `fix`, with lines of at most `width` cells, if it can be shown.
-pub(super) fn picture(
+pub(super) fn patch(
     fix: &Fix,
     (text, hidden): (&str, &[Span]),
     index: &LineIndex,
@@ -36,34 +36,14 @@ pub(super) fn picture(
     let mut edits: Vec<(Range<usize>, String)> = fix
         .edits
         .iter()
-        .take(MOST_EDITS + 1)
+        .take(MAX_EDITS + 1)
         .map(|edit| trimmed(edit, text))
         .collect::<Option<_>>()?;
     edits.sort_by_key(|(range, _)| (range.start, range.end));
-    let first = edits.first()?.0.start;
-    let last = edits.iter().map(|(range, _)| range.end).max()?;
-    let overlap = edits.windows(2).any(|pair| pair[0].0.end > pair[1].0.start);
-    let seen = |text: &str| text.chars().any(|c| !c.is_whitespace() && c != '\u{feff}');
-    let nothing = edits.iter().all(|(range, new)| !seen(&text[range.clone()]) && !seen(new));
-    let written: usize = edits.iter().map(|(_, new)| new.len()).sum();
-    let lines = |text: &str| text.matches('\n').count();
-    let adds_lines = edits.iter().any(|(range, new)| range.is_empty() && new.contains('\n'));
-    // The renderer would not show the removed lines.
-    let moves_lines = adds_lines && edits.iter().any(|(_, new)| new.is_empty());
-    // The removed lines would add values to a log, and no information.
-    let is_whole_lines = first == 0 || text[..first].ends_with('\n');
-    let removes_lines = written == 0 && is_whole_lines && lines(text[first..last].trim()) > 0;
-    if overlap
-        || moves_lines
-        || removes_lines
-        || nothing
-        || edits.len() > MOST_EDITS
-        || written > MOST_BYTES
-        || lines(&text[first..last]) > MOST_LINES
-        || edits.iter().map(|(_, new)| lines(new)).sum::<usize>() > MOST_LINES
-    {
+    if !suits_patch(&edits, text) {
         return None;
     }
+
     let excerpt = lines_of(index, hidden, &edits, width);
     let whole = edits.iter().zip(&excerpt.ranges).all(|((range, _), shown)| {
         excerpt.source.get(shown.clone()) == Some(&shown_lines(&text[range.clone()]))
@@ -71,12 +51,41 @@ pub(super) fn picture(
     if !whole {
         return None;
     }
+
     let patches = excerpt.ranges.iter().zip(&edits);
     Some(
         Snippet::source(excerpt.source.clone())
             .line_start(index.position(excerpt.start as u32).line as usize)
             .patches(patches.map(|(range, (_, new))| Patch::new(range.clone(), shown_lines(new)))),
     )
+}
+
+/// Checks whether a patch shows the sorted `edits` of `text` correctly, and is short and informative.
+fn suits_patch(edits: &[(Range<usize>, String)], text: &str) -> bool {
+    let [(first, _), ..] = edits else { return false };
+    if edits.len() > MAX_EDITS || edits.windows(2).any(|pair| pair[0].0.end > pair[1].0.start) {
+        return false;
+    }
+
+    let old = &text[first.start..edits[edits.len() - 1].0.end];
+    let written: usize = edits.iter().map(|(_, new)| new.len()).sum();
+    let lines = |text: &str| text.matches('\n').count();
+    let is_short = written <= MAX_BYTES
+        && lines(old) <= MAX_LINES
+        && edits.iter().map(|(_, new)| lines(new)).sum::<usize>() <= MAX_LINES;
+
+    let is_visible = |text: &str| text.chars().any(|c| !c.is_whitespace() && c != '\u{feff}');
+    let has_visible_change =
+        edits.iter().any(|(range, new)| is_visible(&text[range.clone()]) || is_visible(new));
+
+    let adds_lines = edits.iter().any(|(range, new)| range.is_empty() && new.contains('\n'));
+    // The renderer would not show the removed lines.
+    let moves_lines = adds_lines && edits.iter().any(|(_, new)| new.is_empty());
+    // The removed lines would add values to a log, and no information.
+    let is_whole_lines = first.start == 0 || text[..first.start].ends_with('\n');
+    let removes_lines = written == 0 && is_whole_lines && lines(old.trim()) > 0;
+
+    is_short && has_visible_change && !moves_lines && !removes_lines
 }
 
 /// Returns the range that `edit` replaces and the new text, without a common line break at the end

@@ -55,6 +55,7 @@ impl fmt::Display for Counts {
         if parts.is_empty() {
             return f.write_str("no problems found");
         }
+
         match (self.fixable, self.unsafely_fixable) {
             (0, 0) => {}
             (0, count) => parts.push(format!("{count} fixable with --fix --unsafe-fixes")),

@@ -23,12 +23,12 @@ pub(super) fn render(
         let note = seen
             .first(diagnostic.lint)
             .then(|| format!("run `rf explain {}` for details", diagnostic.lint));
-        one(report, (&index, &lines), *level, diagnostic, note, style, out);
+        render_one(report, (&index, &lines), *level, diagnostic, note, style, out);
         out.push('\n');
     }
 }
 
-fn one(
+fn render_one(
     report: &FileReport<'_>,
     (index, lines): (&LineIndex, &RelatedLines<'_>),
     level: Level,
@@ -57,6 +57,7 @@ fn one(
         let path = file.path.to_string_lossy();
         snippets.extend(origins.snippets(&path, (&file.text, file.hidden()), index, spots, false));
     }
+
     let mut group =
         Group::with_title(severity.primary_title(title(diagnostic)).id(diagnostic.lint))
             .elements(snippets);
@@ -67,19 +68,21 @@ fn one(
         let words = escape::wrapped(help, origins.prose_width());
         group = group.element(Severity::HELP.message(words));
     }
+
     let mut fixed = None;
     if let Some(fix) = &diagnostic.fix {
-        let words = suggestion::words(fix);
-        if let Some(picture) =
-            suggestion::picture(fix, (report.text, &report.hidden), index, origins.source_width())
+        let words = suggestion::title(fix);
+        if let Some(patch) =
+            suggestion::patch(fix, (report.text, &report.hidden), index, origins.source_width())
         {
             let words = escape::wrapped(&words, style.width.saturating_sub("help: ".len()));
-            fixed = Some(Severity::HELP.secondary_title(words).element(picture));
+            fixed = Some(Severity::HELP.secondary_title(words).element(patch));
         } else {
             let words = escape::wrapped(&words, origins.prose_width());
             group = group.element(Severity::HELP.message(words));
         }
     }
+
     if let Some(note) = note {
         group = group.element(Severity::NOTE.message(note));
     }

@@ -29,11 +29,11 @@ struct Target {
 #[serde(rename_all = "camelCase")]
 enum Change {
     /// Applies the fix of one diagnostic.
-    Fix(Found),
+    Fix(DiagnosticId),
     /// Adds what is missing in the block of a diagnostic.
-    AddRequired(Found),
+    AddRequired(DiagnosticId),
     /// Suppresses one diagnostic.
-    Allow(Found),
+    Allow(DiagnosticId),
     /// Applies all fixes of a lint in the file.
     FixLint { lint: String, is_unsafe: bool },
     /// Applies all safe fixes in the file.
@@ -42,11 +42,21 @@ enum Change {
 
 /// A diagnostic by its lint, its place, and its number among those of this lint there.
 #[derive(Serialize, Deserialize, Clone)]
-struct Found {
+struct DiagnosticId {
     lint: String,
     start: u32,
     end: u32,
     number: usize,
+}
+
+impl DiagnosticId {
+    /// Returns the diagnostic, if the document still has it.
+    fn find(&self, opened: &Opened<'_>) -> Option<Diagnostic> {
+        let span = Span { start: self.start, end: self.end };
+        let is_same = |found: &Diagnostic| found.lint == self.lint && found.span == span;
+        let all = opened.project.file_diagnostics(&opened.path)?.diagnostics.into_iter();
+        all.map(|(_, found)| found).filter(is_same).nth(self.number)
+    }
 }
 
 /// Lists the actions for the diagnostics in a range.
@@ -59,6 +69,7 @@ pub(super) fn list(
     let span = opened.positions.span(params.range);
     let found = opened.project.file_diagnostics(&opened.path);
     let found = found.map(|file| file.diagnostics).unwrap_or_default();
+
     let mut actions = Vec::new();
     if is_wanted(&CodeActionKind::QuickFix, only) {
         actions = quick_fixes(&opened, &found, span);
@@ -71,6 +82,7 @@ pub(super) fn list(
         let action = CodeAction { title, kind: Some(FIX_ALL), ..CodeAction::default() };
         actions.push((action, Change::FixAll));
     }
+
     let mut list = Vec::new();
     for (mut action, change) in actions {
         let target = Target { document: params.text_document.clone(), change };
@@ -115,24 +127,23 @@ fn quick_fixes(
     let mut of_lints = BTreeMap::new();
     let mut allows = Vec::new();
     let mut numbers: HashMap<(&str, Span), usize> = HashMap::new();
+    // One action adds all that is missing in a block, however many diagnostics there are.
     let mut completed = None;
-    let mut counts: HashMap<(&str, Safety), usize> = HashMap::new();
-    for (_, diagnostic) in found {
-        if let Some(fix) = &diagnostic.fix {
-            *counts.entry((diagnostic.lint, fix.safety)).or_default() += 1;
-        }
-    }
+    let counts = count_fixes(found);
+
     for (level, diagnostic) in found {
         if allows.len() >= MAX_DIAGNOSTICS {
             break;
         }
+
         let number = numbers.entry((diagnostic.lint, diagnostic.span)).or_default();
         let (lint, Span { start, end }) = (diagnostic.lint.to_owned(), diagnostic.span);
-        let this = Found { lint, start, end, number: *number };
+        let this = DiagnosticId { lint, start, end, number: *number };
         *number += 1;
         if diagnostic.span.end < span.start || span.end < diagnostic.span.start {
             continue;
         }
+
         let shown = opened.view.diagnostic(&opened.path, &opened.positions, *level, diagnostic);
         let action = |title: String, is_preferred: bool| CodeAction {
             title,
@@ -141,57 +152,63 @@ fn quick_fixes(
             is_preferred: is_preferred.then_some(true),
             ..CodeAction::default()
         };
+
         if let Some(fix) = &diagnostic.fix {
             let is_unsafe = fix.safety == Safety::Unsafe;
             let warning = if is_unsafe { " (may change the meaning)" } else { "" };
             let title = format!("{}{warning}", capitalized(&fix.message));
             fixes.push((action(title, !is_unsafe), Change::Fix(this.clone())));
             let count = |safety| counts.get(&(diagnostic.lint, safety)).copied().unwrap_or(0);
-            if count(Safety::Safe) + if is_unsafe { count(Safety::Unsafe) } else { 0 } > 1 {
+            let fixable = count(Safety::Safe) + if is_unsafe { count(Safety::Unsafe) } else { 0 };
+            if fixable > 1 {
                 let title = format!("Fix all `{}` in this file{warning}", diagnostic.lint);
                 let change = Change::FixLint { lint: diagnostic.lint.to_owned(), is_unsafe };
                 let key = (diagnostic.lint, is_unsafe);
                 of_lints.entry(key).or_insert_with(|| (action(title, false), change));
             }
         }
+
         if completed != Some(diagnostic.span)
             && let Some(fix) = required::fix(opened, diagnostic)
         {
             completed = Some(diagnostic.span);
-            fixes.push((
-                action(capitalized(&fix.message), false),
-                Change::AddRequired(this.clone()),
-            ));
+            let title = capitalized(&fix.message);
+            fixes.push((action(title, false), Change::AddRequired(this.clone())));
         }
+
         if !is_syntax_error(diagnostic) {
             let title = format!("Allow `{}` here", diagnostic.lint);
             allows.push((action(title, false), Change::Allow(this)));
         }
     }
+
     fixes.into_iter().chain(of_lints.into_values()).chain(allows).collect()
+}
+
+/// Counts the fixes by their lint and safety.
+fn count_fixes(found: &[(Level, Diagnostic)]) -> HashMap<(&'static str, Safety), usize> {
+    let mut counts = HashMap::new();
+    for (_, diagnostic) in found {
+        if let Some(fix) = &diagnostic.fix {
+            *counts.entry((diagnostic.lint, fix.safety)).or_default() += 1;
+        }
+    }
+    counts
 }
 
 /// Returns the edits of an action, or `None` if there is nothing to change any more.
 fn edit(session: &mut Session, target: &Target) -> Option<WorkspaceEdit> {
     let opened = session.checked(&target.document)?;
     let project = &*opened.project;
-    let found = |wanted: &Found| {
-        let is_same = |found: &Diagnostic| {
-            found.lint == wanted.lint
-                && (found.span.start, found.span.end) == (wanted.start, wanted.end)
-        };
-        let found = project.file_diagnostics(&opened.path)?.diagnostics.into_iter();
-        found.map(|(_, found)| found).filter(is_same).nth(wanted.number)
-    };
     let new = match &target.change {
-        Change::Fix(wanted) => project.with_fix(&opened.path, &found(wanted)?),
+        Change::Fix(wanted) => project.with_fix(&opened.path, &wanted.find(&opened)?),
         Change::AddRequired(wanted) => {
-            let found = found(wanted)?;
+            let found = wanted.find(&opened)?;
             let fix = required::fix(&opened, &found)?;
             project.with_fix(&opened.path, &found.fix(fix))
         }
         Change::Allow(wanted) => {
-            apply(opened.text, &[project.suppression(&opened.path, &found(wanted)?)?])
+            apply(opened.text, &[project.suppression(&opened.path, &wanted.find(&opened)?)?])
         }
         Change::FixLint { lint, is_unsafe } => {
             let allowed = if *is_unsafe { Safety::Unsafe } else { Safety::Safe };
@@ -199,6 +216,7 @@ fn edit(session: &mut Session, target: &Target) -> Option<WorkspaceEdit> {
         }
         Change::FixAll => opened.project.with_all_fixes(&opened.path, None, Safety::Safe),
     };
+
     let edits = opened.positions.edits_to(&new?);
     let changes = HashMap::from([(target.document.uri.clone(), edits)]);
     Some(WorkspaceEdit { changes: Some(changes), ..WorkspaceEdit::default() })

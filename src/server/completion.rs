@@ -6,14 +6,15 @@ use super::hover;
 use super::place::{Place, header};
 use super::session::Session;
 use super::syntax::Syntax;
-use crate::languages::FileType;
 use crate::lint::known_names;
+use crate::schema::types::Type;
 use crate::schema::{Attribute, Block, Item, Labels, Value};
 use crate::span::Span;
 use crate::syntax::token::TokenKind;
 use gen_lsp_types::{
     CompletionItem, CompletionItemKind, CompletionItemTextEdit, CompletionParams,
-    CompletionResponse, Documentation, InsertTextFormat, MarkupContent, MarkupKind, TextEdit,
+    CompletionResponse, Documentation, InsertTextFormat, MarkupContent, MarkupKind, Range,
+    TextEdit,
 };
 
 pub(super) fn complete(
@@ -23,32 +24,13 @@ pub(super) fn complete(
     let has_snippets = session.client.has_snippets;
     let params = &params.text_document_position_params;
     let opened = session.checked(&params.text_document)?;
-    if FileType::of(&opened.path).is_json {
-        return None;
-    }
+    let syntax = Syntax::if_native(&opened)?;
     let offset = opened.positions.offset(params.position);
-    let syntax = Syntax::new(opened.text);
+
     let (start, choices) = choices(&Place::new(&opened, &syntax, offset), has_snippets);
     let range = opened.positions.range(Span::new(start, offset));
-    let item = |(at, choice): (usize, Choice)| CompletionItem {
-        label: choice.label.clone(),
-        kind: Some(choice.kind),
-        detail: choice.detail,
-        // Clients sort by this text.
-        sort_text: Some(format!("{at:05}")),
-        filter_text: Some(choice.label),
-        documentation: choice.docs.map(|value| {
-            Documentation::MarkupContent(MarkupContent { kind: MarkupKind::Markdown, value })
-        }),
-        insert_text_format: choice.is_snippet.then_some(InsertTextFormat::Snippet),
-        text_edit: Some(CompletionItemTextEdit::TextEdit(TextEdit {
-            range,
-            new_text: choice.text,
-        })),
-        ..CompletionItem::default()
-    };
-    let items = choices.into_iter().enumerate().map(item).collect();
-    Some(CompletionResponse::CompletionItemList(items))
+    let items = choices.into_iter().enumerate().map(|(rank, choice)| choice.into_item(rank, range));
+    Some(CompletionResponse::CompletionItemList(items.collect()))
 }
 
 /// Something to insert.
@@ -67,6 +49,25 @@ impl Choice {
         let text = text.into();
         Self { label: text.clone(), text, is_snippet: false, kind, docs: None, detail: None }
     }
+
+    /// Converts it to an item that replaces `range`. `rank` is its position in the list.
+    fn into_item(self, rank: usize, range: Range) -> CompletionItem {
+        let edit = TextEdit { range, new_text: self.text };
+        CompletionItem {
+            label: self.label.clone(),
+            kind: Some(self.kind),
+            detail: self.detail,
+            // Clients sort by this text.
+            sort_text: Some(format!("{rank:05}")),
+            filter_text: Some(self.label),
+            documentation: self.docs.map(|value| {
+                Documentation::MarkupContent(MarkupContent { kind: MarkupKind::Markdown, value })
+            }),
+            insert_text_format: self.is_snippet.then_some(InsertTextFormat::Snippet),
+            text_edit: Some(CompletionItemTextEdit::TextEdit(edit)),
+            ..CompletionItem::default()
+        }
+    }
 }
 
 fn is_word(c: char) -> bool {
@@ -80,6 +81,7 @@ fn choices(place: &Place<'_>, has_snippets: bool) -> (usize, Vec<Choice>) {
     let start = syntax.text[..offset].trim_end_matches(is_word).len();
     let line = syntax.text[..start].rsplit('\n').next().unwrap_or_default();
     let constant = |name: String| Choice::plain(name, CompletionItemKind::Constant);
+
     let choices = if !line.is_empty()
         && syntax.token_at(offset).is_some_and(|token| token.kind.is_comment())
     {
@@ -116,6 +118,7 @@ fn items(place: &Place<'_>, start: usize, has_snippets: bool) -> Vec<Choice> {
         });
         same.count()
     };
+
     let mut required = Vec::new();
     let mut optional = Vec::new();
     for item in &place.declared() {
@@ -138,10 +141,7 @@ fn items(place: &Place<'_>, start: usize, has_snippets: bool) -> Vec<Choice> {
 
 fn attribute(declared: &Attribute, has_snippets: bool) -> Choice {
     let quoted = matches!(declared.value, Value::Static | Value::Enum(_))
-        || declared
-            .rules
-            .as_ref()
-            .is_some_and(|rules| rules.of == crate::schema::types::Type::String);
+        || declared.rules.as_ref().is_some_and(|rules| rules.of == Type::String);
     let value = match (has_snippets, quoted) {
         (false, _) => "",
         (true, false) => "$0",
@@ -167,6 +167,7 @@ fn block(declared: &Block, has_snippets: bool) -> Choice {
         if has_snippets { format!(" \"${{{}:{name}}}\"", at + 1) } else { format!(" \"{name}\"") }
     };
     let labels: String = labels.iter().enumerate().map(label).collect();
+
     // Some clients without snippets cannot insert several lines.
     let inside = if has_snippets { "\n  $0\n" } else { "" };
     Choice {

@@ -73,6 +73,7 @@ impl Session {
             .filter(|error| path_of(error) == path)
             .map(|error| view.config_error(&error))
             .collect();
+
         if (version.is_some() || self.client.options.diagnostic_mode == DiagnosticMode::Workspace)
             && let Some(file) =
                 self.owner(path).and_then(|at| self.folders[at].project.file_diagnostics(path))
@@ -137,6 +138,7 @@ impl View<'_> {
             Some(DiagnosticRelatedInformation { location, message: message.clone() })
         };
         let related: Vec<_> = found.related.iter().filter_map(related).collect();
+
         gen_lsp_types::Diagnostic {
             range: positions.range(found.span),
             severity: Some(severity(level)),
@@ -191,11 +193,8 @@ fn tag(found: &Diagnostic) -> Option<DiagnosticTag> {
     if Declaration::named(found.lint).is_some_and(|lint| lint.group == Group::Deprecated) {
         return Some(DiagnosticTag::Deprecated);
     }
-    let removes = |edit: &Edit| {
-        let span = found.span;
-        let removed = edit.span;
-        edit.text.trim().is_empty() && removed.start <= span.start && span.end <= removed.end
-    };
+
+    let removes = |edit: &Edit| edit.text.trim().is_empty() && edit.span.covers(found.span);
     let is_removed = found.fix.as_ref().is_some_and(|fix| fix.edits.iter().any(removes));
     (found.lint.starts_with("unused-") || is_removed).then_some(DiagnosticTag::Unnecessary)
 }

@@ -4,7 +4,6 @@ use super::session::{Opened, Session};
 use super::syntax::Syntax;
 use crate::config::FmtSettings;
 use crate::edit::Edit;
-use crate::languages::FileType;
 use crate::span::Span;
 use crate::syntax::comments::above;
 use gen_lsp_types::{
@@ -60,6 +59,7 @@ fn keep_blank_line(old: &str, new: String, line: usize) -> Option<String> {
     let Some(blank) = old.split_inclusive('\n').nth(line).filter(|line| is_blank(line)) else {
         return Some(new);
     };
+
     let mut lines: Vec<&str> = new.split_inclusive('\n').collect();
     if lines.len() != old.lines().count() || !is_blank(lines[line]) {
         return None;
@@ -74,10 +74,7 @@ fn format_items(
     span: Span,
     format: impl FnOnce(Range<usize>) -> Option<String>,
 ) -> Option<Vec<TextEdit>> {
-    if FileType::of(&opened.path).is_json {
-        return None;
-    }
-    let syntax = Syntax::new(opened.text);
+    let syntax = Syntax::if_native(opened)?;
     let tokens = syntax.tokens();
     let items = syntax.items(None).filter_map(|index| {
         let item = syntax.item(index);
@@ -87,9 +84,11 @@ fn format_items(
             .then(|| tokens[above(tokens, item.name)].span.to(own))
     });
     let items = items.reduce(Span::to)?.range();
+
     let start = opened.text[..items.start].rfind('\n').map_or(0, |at| at + 1);
     let end =
         opened.text[items.end..].find('\n').map_or(opened.text.len(), |at| items.end + at + 1);
+
     let formatted = format(start..end)?;
     let edits = super::positions::small_edits(&opened.text[start..end], &formatted);
     let shifted = |edit: Edit| Edit { span: edit.span.shifted(start as u32), ..edit };

@@ -10,6 +10,7 @@ use crate::schema::docs::{description, sentences};
 use crate::schema::evaluate::value_of;
 use crate::schema::{Attribute, Block, Item, Value};
 use crate::span::Span;
+use crate::symbol::Symbol;
 use crate::syntax::document::ValueRef;
 use crate::syntax::literal::span_of;
 use crate::types::{Marks, Type};
@@ -21,6 +22,7 @@ pub(super) fn hover(session: &mut Session, params: &HoverParams) -> Option<Hover
     let offset = opened.positions.offset(params.position);
     let syntax = Syntax::of(&opened);
     let place = Place::new(&opened, &syntax, offset);
+
     let typed = place.editor.type_at(&place.cursor).filter(|(_, of)| !of.is_unknown());
     let typed = typed.map(|(span, of)| (type_name(&of), span));
     let found = symbol(&opened, offset, typed.as_ref().map(|(of, _)| &**of))
@@ -31,6 +33,7 @@ pub(super) fn hover(session: &mut Session, params: &HoverParams) -> Option<Hover
     let parts = found.into_iter().chain(place.editor.hover(&place.cursor));
     let (text, span) =
         parts.reduce(|(text, span), (more, _)| (format!("{text}\n\n{more}"), span))?;
+
     let contents =
         Contents::MarkupContent(MarkupContent { kind: MarkupKind::Markdown, value: text });
     Some(Hover { contents, range: Some(opened.positions.range(span)) })
@@ -40,9 +43,10 @@ pub(super) fn hover(session: &mut Session, params: &HoverParams) -> Option<Hover
 const MAX_LENGTH: usize = 1000;
 
 pub(super) fn abridged(text: &str) -> String {
-    text.char_indices()
-        .nth(MAX_LENGTH)
-        .map_or(text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+    match text.char_indices().nth(MAX_LENGTH) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
 }
 
 /// Returns a type without the keys of a secret value.
@@ -81,17 +85,26 @@ fn symbol(opened: &Opened<'_>, offset: usize, inferred: Option<&str>) -> Option<
     let secrets = opened.project.secrets_seen_from(&opened.path, &file.path, &file.text);
     let is_secret =
         |span: Span| secrets.iter().any(|secret| secret.overlaps(span.shifted(extent.start)));
+    Some((describe(&here.symbol, &definition, inferred, is_secret)?, here.name))
+}
 
+/// Returns the Markdown for the `definition` of a symbol. The `inferred` type replaces the written one.
+fn describe(
+    symbol: &Symbol,
+    definition: &Syntax<'_>,
+    inferred: Option<&str>,
+    is_secret: impl Fn(Span) -> bool,
+) -> Option<String> {
     let first = definition.items(None).next()?;
     let item = definition.item(first);
     // An attribute is shown with its value.
     let shown = if item.is_block() { definition.header(item) } else { definition.span(item) };
+
     let value = |name| item.is_block().then(|| definition.value(Some(first), name)).flatten();
     let written = |name| value(name).map(|value| &definition.text[span_of(value).range()]);
     // In a block with a type label or a source, these names are ordinary arguments.
-    let property = |name| {
-        written(name).filter(|_| here.symbol.type_name.is_none() && written("source").is_none())
-    };
+    let property =
+        |name| written(name).filter(|_| symbol.type_name.is_none() && written("source").is_none());
     let has_secret_default = written("sensitive").is_some_and(|value| value != "false")
         || value("default").is_some_and(|default| is_secret(span_of(default)));
     let default =
@@ -105,13 +118,14 @@ fn symbol(opened: &Opened<'_>, offset: usize, inferred: Option<&str>) -> Option<
     for (name, text) in [("type", inferred.or(property("type"))), ("default", default)] {
         lines.extend(text.map(|text| format!("{name}: {}", abridged(text))));
     }
+
     let mut text = code(&lines.join("\n"));
     if let Some(eval::Value::String(description)) =
         value("description").and_then(|tokens| value_of(definition.text, ValueRef::Native(tokens)))
     {
         text.extend(["\n\n", &description]);
     }
-    Some((text, here.name))
+    Some(text)
 }
 
 /// Returns the page of the lint or group whose name is at `offset` in a suppression.
@@ -121,17 +135,20 @@ fn lint_page(opened: &Opened<'_>, syntax: &Syntax<'_>, offset: usize) -> Option<
     if !comment.contains("rf-lint:") {
         return None;
     }
+
     let at = offset - token.span.start as usize;
     let is_name = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
     let start = comment.get(..at)?.rfind(|c| !is_name(c)).map_or(0, |at| at + 1);
     let end = comment[at..].find(|c| !is_name(c)).map_or(comment.len(), |end| at + end);
     let name = &comment[start..end];
-    let page = Declaration::named(name).map(|lint| lint.page.to_owned());
-    let of_group = || Group::from_name(name).map(|group| group.about().to_owned());
-    let custom = opened.project.custom_lints_of(&opened.path);
-    let page = page
-        .or_else(of_group)
-        .or_else(|| Some(custom.iter().find(|lint| lint.name == name)?.page()))?;
+
+    let page = if let Some(lint) = Declaration::named(name) {
+        lint.page.to_owned()
+    } else if let Some(group) = Group::from_name(name) {
+        group.about().to_owned()
+    } else {
+        opened.project.custom_lints_of(&opened.path).iter().find(|lint| lint.name == name)?.page()
+    };
     let from = token.span.start as usize;
     Some((page, Span::new(from + start, from + end)))
 }
@@ -142,6 +159,7 @@ fn declared(place: &Place<'_>) -> Option<(String, Span)> {
     let offset = place.cursor.offset;
     let item = syntax.item(*syntax.items_at(offset).last()?);
     let name = Some(syntax.tokens()[item.name].span).filter(|name| offset <= name.end as usize)?;
+
     let is_this = |declared: &Item| {
         declared.key().0 == item.is_block() && declared.key().1 == syntax.name(item)
     };

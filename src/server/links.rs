@@ -2,7 +2,6 @@
 
 use super::session::{Opened, Session};
 use super::syntax::Syntax;
-use crate::languages::FileType;
 use crate::source::absolute;
 use crate::span::Span;
 use gen_lsp_types::{
@@ -31,20 +30,16 @@ pub(super) fn target_at(
 ) -> Option<Location> {
     let opened = session.opened(&params.text_document)?;
     let offset = opened.positions.offset(params.position);
-    let contains =
-        |(span, _): &(Span, PathBuf)| span.start as usize <= offset && offset <= span.end as usize;
-    let (_, path) = find(&opened).into_iter().find(contains)?;
+    let (_, path) = find(&opened).into_iter().find(|(span, _)| span.reaches(offset))?;
     Some(Location { uri: opened.view.uri(&path)?, range: Range::default() })
 }
 
 /// Returns the spans of the links with the existing files that they refer to.
 fn find(opened: &Opened<'_>) -> Vec<(Span, PathBuf)> {
-    if FileType::of(&opened.path).is_json {
-        return Vec::new();
-    }
-    let syntax = Syntax::new(opened.text);
+    let Some(syntax) = Syntax::if_native(opened) else { return Vec::new() };
     let schema = opened.project.schema_link(&opened.path, syntax.document());
     let mut links: Vec<_> = schema.into_iter().filter(|(_, path)| path.is_file()).collect();
+
     let directory = opened.path.parent().unwrap_or(&opened.path);
     let modules = syntax.items(None).filter(|index| syntax.item(*index).is_block());
     for module in modules {

@@ -122,6 +122,7 @@ impl Reader<'_> {
         scope.end = scope.end.min(token.start);
     }
 
+    /// Records a name as a root, unless it is a directive, an attribute, a function or a key.
     fn name(&mut self, before: &[Token], name: Token, next: Option<&Token>) {
         let previous = before.last().map(|token| token.kind);
         let next = next.map(|token| token.kind);
@@ -129,6 +130,7 @@ impl Reader<'_> {
             self.open.last(),
             Some(Open { kind: T::OpenBrace, starts: None, conditionals: 0 })
         );
+
         if previous == Some(T::OpenDirective) {
             if name.text(self.loops.text) == "endfor"
                 && let Some(index) = self.directives.pop()
@@ -153,6 +155,7 @@ impl<'t> Loops<'t> {
         let end = starts().find(|name| Some(*name) > start).unwrap_or(all.len());
         let mut tokens = all[start.unwrap_or(end)..end].to_vec();
         tokens.retain(|token| !is_trivia(token.kind));
+
         let loops = Self { text: syntax.text, all: Vec::new(), roots: Vec::new() };
         let mut reader = Reader { loops, open: Vec::new(), directives: Vec::new() };
         reader.read(&tokens);
@@ -188,6 +191,7 @@ impl<'t> Loops<'t> {
         let defined = self.all.iter().flat_map(|own| &own.variables).copied().find(is_here);
         let variable =
             defined.or_else(|| self.resolve(self.roots.iter().copied().find(is_here)?))?;
+
         let symbol = Symbol {
             kind: KIND,
             type_name: None,
@@ -207,6 +211,7 @@ impl<'t> Loops<'t> {
         if KEYWORDS.contains(&name) {
             return Err(format!("`{name}` is not a valid name: it is reserved"));
         }
+
         let Some(own) = self.all.iter().find(|own| own.variables.contains(&variable)) else {
             return Ok(());
         };

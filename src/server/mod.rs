@@ -56,6 +56,7 @@ pub fn serve_stdio() -> bool {
 pub fn serve(connection: &Connection) -> bool {
     let mut server = Server { connection, queue: VecDeque::new() };
     let Some(mut session) = server.initialize() else { return false };
+
     let mut is_shut_down = false;
     while let Some(message) = server.next(&mut session) {
         match message {
@@ -102,6 +103,7 @@ fn start(request: &Request) -> (Response, Option<(Client, InitializeParams)>) {
             return (refuse(request, ErrorCode::InvalidParams, &error.to_string()), None);
         }
     };
+
     let client = Client::new(&params);
     let name = "rf".to_owned();
     let version = Some(env!("CARGO_PKG_VERSION").to_owned());
@@ -134,8 +136,8 @@ impl Server<'_> {
             };
             let (response, session) = start(&request);
             self.connection.sender.send(response.into()).ok()?;
-            if session.is_some() {
-                return session.map(|(client, params)| Session::new(client, &params));
+            if let Some((client, params)) = session {
+                return Some(Session::new(client, &params));
             }
         }
     }

@@ -16,7 +16,7 @@ use gen_lsp_types::{
 };
 
 /// A symbol at a position, with all of its occurrences.
-struct Found<'s> {
+struct SymbolAtCursor<'s> {
     view: View<'s>,
     /// The occurrence at the position.
     here: Occurrence,
@@ -25,7 +25,10 @@ struct Found<'s> {
     files: Option<Vec<FileOccurrences>>,
 }
 
-fn find<'s>(session: &'s mut Session, params: &TextDocumentPositionParams) -> Option<Found<'s>> {
+fn find<'s>(
+    session: &'s mut Session,
+    params: &TextDocumentPositionParams,
+) -> Option<SymbolAtCursor<'s>> {
     let opened = session.checked(&params.text_document)?;
     let offset = opened.positions.offset(params.position);
     let (here, files) = if let Some(occurrences) = loop_variable(&opened, offset) {
@@ -41,7 +44,12 @@ fn find<'s>(session: &'s mut Session, params: &TextDocumentPositionParams) -> Op
         let files = opened.project.occurrences(&opened.path, &here.symbol);
         (here, files)
     };
-    Some(Found { range: opened.positions.range(here.name), files, here, view: opened.view })
+    Some(SymbolAtCursor {
+        range: opened.positions.range(here.name),
+        files,
+        here,
+        view: opened.view,
+    })
 }
 
 /// Returns the occurrences of the variable of a loop whose name is at `offset`.
@@ -49,7 +57,7 @@ fn loop_variable(opened: &Opened<'_>, offset: usize) -> Option<Vec<Occurrence>> 
     Loops::at(&Syntax::of(opened), offset).occurrences(offset)
 }
 
-impl Found<'_> {
+impl SymbolAtCursor<'_> {
     /// Returns the locations of the occurrences that `is_wanted` accepts.
     fn locations(&self, is_wanted: impl Fn(Role) -> bool) -> Vec<Location> {
         let mut locations = Vec::new();
@@ -103,11 +111,13 @@ pub(super) fn highlights(
     let params = &params.text_document_position_params;
     let opened = session.checked(&params.text_document)?;
     let offset = opened.positions.offset(params.position);
+
     let of_symbol = || {
         let symbol = opened.project.symbol_at(&opened.path, opened.text, offset)?.symbol;
         Some(opened.project.occurrences_in(&opened.path, opened.text, &symbol))
     };
     let found = loop_variable(&opened, offset).or_else(of_symbol)?.into_iter();
+
     let highlight = |found: Occurrence| DocumentHighlight {
         range: opened.positions.range(found.name),
         kind: Some(match found.role {
@@ -147,6 +157,7 @@ pub(super) fn rename(
     if all.is_empty() {
         return Ok(None);
     }
+
     let mut changes = std::collections::HashMap::new();
     for FileEdits { path, text, edits } in all {
         let uri = view
@@ -175,6 +186,7 @@ fn edits_of_rename(
         let is_same = here.symbol.name == new_name;
         return if is_same { Ok(Vec::new()) } else { project.rename(path, &here.symbol, new_name) };
     };
+
     let Occurrence { symbol, name: definition, .. } = &all[0];
     if symbol.name == new_name {
         return Ok(Vec::new());
@@ -185,15 +197,16 @@ fn edits_of_rename(
             symbol.name
         ));
     }
+
     loops.check_new_name(*definition, new_name)?;
     let edits = all.iter().map(|found| Edit::replace(found.name, new_name)).collect();
     Ok(vec![FileEdits { path: path.clone(), text: (*text).into(), edits }])
 }
 
 /// Checks that the files define the symbol, so that all of its occurrences are known.
-fn check_definition(found: &Found<'_>) -> Result<(), Failure> {
-    let occurrences = found.files.iter().flatten().flat_map(|file| &file.occurrences);
-    if occurrences.into_iter().any(|found| found.role.definition().is_some()) {
+fn check_definition(found: &SymbolAtCursor<'_>) -> Result<(), Failure> {
+    let mut occurrences = found.files.iter().flatten().flat_map(|file| &file.occurrences);
+    if occurrences.any(|found| found.role.definition().is_some()) {
         return Ok(());
     }
     let symbol = &found.here.symbol;

@@ -101,6 +101,7 @@ impl Client {
             Some(Ok(options)) => (options, None),
             Some(Err(error)) => (Options::default(), Some(error.to_string())),
         };
+
         let ClientCapabilities { general, workspace, text_document, .. } = &params.capabilities;
         let offered = general.as_ref().and_then(|general| general.position_encodings.as_deref());
         let resolves_edits = || {
@@ -118,6 +119,7 @@ impl Client {
             text_document.as_ref()?.document_symbol.as_ref()?.hierarchical_document_symbol_support
         };
         let prepares_rename = || text_document.as_ref()?.rename.as_ref()?.prepare_support;
+
         Self {
             nests_symbols: nests_symbols().unwrap_or(false),
             prepares_rename: prepares_rename().unwrap_or(false),

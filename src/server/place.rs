@@ -55,6 +55,7 @@ impl<'a> Place<'a> {
         let headers = around.map(|item| header(syntax.text, &tokens[item.name..item.labels().end]));
         let (editor, cursor) = opened.project.cursor(&opened.path, offset, headers.collect());
         let block = blocks.last().copied();
+
         let before = syntax.before(offset);
         // Starting at the last item keeps earlier mistakes out.
         let last = syntax
@@ -73,12 +74,14 @@ impl<'a> Place<'a> {
 
     /// Returns the attributes and blocks that the body can contain.
     pub(super) fn declared(&self) -> Vec<Item> {
-        let (Opened { project, path, .. }, types) = (self.opened, self.cursor.block_types());
+        let Opened { project, path, .. } = self.opened;
+        let types = self.cursor.block_types();
         let own = project.with_schema(path, self.syntax.document(), |schema, root| {
             let body = if types.is_empty() { root } else { schema.nested_block(root, types)?.body };
             Some(schema.all_items(body).into_iter().cloned().collect::<Vec<_>>())
         });
         let mut items = own.flatten().unwrap_or_default();
+
         let precise = self.editor.items(&self.cursor);
         items.retain(|item| precise.iter().all(|other| other.key() != item.key()));
         items.extend(precise);
@@ -93,29 +96,22 @@ impl<'a> Place<'a> {
         // A name with two namespaces belongs to a plugin.
         let is_foreign =
             matches!(before, [.., a, _, b] if a.kind == T::DoubleColon && b.kind == a.kind);
-        let functions = self
-            .editor
-            .functions(&self.cursor)
-            .filter(|_| open.kind == T::OpenParen && !is_foreign)?;
-        functions.get(name.text(self.syntax.text))
+        if open.kind != T::OpenParen || is_foreign {
+            return None;
+        }
+        self.editor.functions(&self.cursor)?.get(name.text(self.syntax.text))
     }
 }
 
+/// Returns the levels that are open at the end of `tokens`, which are read from the index `start` on.
 fn levels<'a>(text: &'a str, tokens: &[Token], start: usize) -> Vec<Level<'a>> {
     let mut outer = Vec::new();
     let mut level = Level::new(start, T::OpenBrace);
     let mut word = "";
     for (at, token) in tokens.iter().enumerate().skip(start) {
+        let is_first = || tokens[level.start..at].iter().skip(1).all(|token| is_trivia(token.kind));
         match token.kind {
-            T::Identifier
-                if token.text(text) == "for"
-                    && tokens[level.start..at]
-                        .iter()
-                        .skip(1)
-                        .all(|token| is_trivia(token.kind)) =>
-            {
-                level.kind = T::Identifier;
-            }
+            T::Identifier if token.text(text) == "for" && is_first() => level.kind = T::Identifier,
             T::Identifier | T::QuotedText => word = token.text(text),
             T::Equal | T::Colon => level.key = level.key.or(Some(word)),
             kind if kind == T::Comma || kind.ends_line() => {

@@ -91,6 +91,7 @@ impl<'t> Positions<'t> {
             offset -= 1;
         }
         let line = self.starts.partition_point(|start| *start <= offset) - 1;
+
         let (known, known_line, column) = self.last.get();
         let (from, column) = if line == known_line && known <= offset && known >= self.starts[line]
         {
@@ -115,6 +116,7 @@ impl<'t> Positions<'t> {
         let Some(&start) = self.starts.get(line) else { return self.text.len() };
         let end = self.starts.get(line + 1).copied().unwrap_or(self.text.len());
         let content = self.text[start..end].trim_end_matches(['\n', '\r']);
+
         let mut left = position.character as usize;
         for (at, c) in content.char_indices() {
             let units = self.encoding.of_char(c);
@@ -151,26 +153,31 @@ pub(super) fn small_edits(old: &str, new: &str) -> Vec<Edit> {
     let new_lines: Vec<&str> = new.split_inclusive('\n').collect();
     let deadline = Some(Instant::now() + DIFF_TIME);
     let ops = capture_diff_slices_deadline(Algorithm::Myers, &old_lines, &new_lines, deadline);
+
+    let length = |lines: &[&str]| lines.iter().map(|line| line.len()).sum::<usize>();
     let mut edits = Vec::new();
-    let mut at = 0;
-    let mut done = 0;
+    let mut old_start = 0;
+    let mut new_start = 0;
     for op in ops {
         let old_lines = &old_lines[op.old_range()];
         let new_lines = &new_lines[op.new_range()];
-        if !matches!(op, DiffOp::Equal { .. }) && old_lines.len() == new_lines.len() {
-            let mut start = at;
-            for (old, new) in old_lines.iter().zip(new_lines) {
-                edits.extend(trimmed(start, old, new));
-                start += old.len();
+        let old_end = old_start + length(old_lines);
+        let new_end = new_start + length(new_lines);
+
+        match op {
+            DiffOp::Equal { .. } => {}
+            _ if old_lines.len() == new_lines.len() => {
+                let mut start = old_start;
+                for (old, new) in old_lines.iter().zip(new_lines) {
+                    edits.extend(trimmed(start, old, new));
+                    start += old.len();
+                }
             }
-        } else if !matches!(op, DiffOp::Equal { .. }) {
-            let length = |lines: &[&str]| lines.iter().map(|line| line.len()).sum::<usize>();
-            let old_length = length(old_lines);
-            let new_length = length(new_lines);
-            edits.extend(trimmed(at, &old[at..at + old_length], &new[done..done + new_length]));
+            _ => {
+                edits.extend(trimmed(old_start, &old[old_start..old_end], &new[new_start..new_end]));
+            }
         }
-        at += old_lines.iter().map(|line| line.len()).sum::<usize>();
-        done += new_lines.iter().map(|line| line.len()).sum::<usize>();
+        (old_start, new_start) = (old_end, new_end);
     }
     edits
 }
@@ -182,17 +189,20 @@ fn trimmed(start: usize, old: &str, new: &str) -> Option<Edit> {
     if old == new {
         return None;
     }
+
     let same = |(a, b): &(char, char)| a == b;
     let mut prefix: usize =
         old.chars().zip(new.chars()).take_while(same).map(|(c, _)| c.len_utf8()).sum();
     let splits = |text: &str, at: usize| text[..at].ends_with('\r') && text[at..].starts_with('\n');
     prefix -= usize::from(splits(old, prefix) || splits(new, prefix));
+
     let old = &old[prefix..];
     let new = &new[prefix..];
     let ends = old.chars().rev().zip(new.chars().rev());
     let mut suffix: usize = ends.take_while(same).map(|(c, _)| c.len_utf8()).sum();
     let splits = splits(old, old.len() - suffix) || splits(new, new.len() - suffix);
     suffix -= usize::from(splits);
+
     let span = Span::new(start + prefix, start + prefix + old.len() - suffix);
     Some(Edit::replace(span, &new[..new.len() - suffix]))
 }

@@ -6,7 +6,6 @@ use super::session::Opened;
 use super::syntax::Syntax;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
-use crate::languages::FileType;
 use crate::messages::{missing_attribute, too_few_blocks};
 use crate::schema::types::Type;
 use crate::schema::{Item, Labels};
@@ -15,42 +14,33 @@ use crate::span::Span;
 /// Returns the fix for a diagnostic about something that is missing in a block.
 pub(super) fn fix(opened: &Opened<'_>, diagnostic: &Diagnostic) -> Option<Fix> {
     let lints = [missing_attribute::NAME, too_few_blocks::NAME];
-    if !lints.contains(&diagnostic.lint)
-        || diagnostic.fix.is_some()
-        || FileType::of(&opened.path).is_json
-    {
+    if !lints.contains(&diagnostic.lint) || diagnostic.fix.is_some() {
         return None;
     }
+
     let text = opened.text;
-    let syntax = Syntax::new(opened.text);
+    let syntax = Syntax::if_native(opened)?;
     let index = *syntax.items_at(diagnostic.span.start as usize).last()?;
     let block = syntax.item(index);
     let open = syntax.tokens()[block.brace?].span.end as usize;
     let whole = syntax.span(block);
     let inside = text.get(open..whole.end as usize)?.strip_suffix('}')?;
+
     let mut declared = Place::new(opened, &syntax, open).declared();
+    // Attributes come before blocks.
     declared.sort_by_key(|item| item.key().0);
-    declared.retain(|declared| {
-        let mut items = syntax.items(Some(index)).map(|index| syntax.item(index));
-        // A block that generates others has their type as its label.
-        let name = declared.key().1;
-        !items.any(|item| {
-            syntax.name(item) == name
-                || (item.is_block()
-                    && text[syntax.header(item).range()].ends_with(&format!("\"{name}\"")))
-        })
-    });
+    declared.retain(|item| !has_item(&syntax, index, item.key().1));
+
     let line = text[..whole.start as usize].rsplit('\n').next()?;
-    let start = [
-        if text.contains("\r\n") { "\r\n" } else { "\n" },
-        &line[..line.len() - line.trim_start().len()],
-    ]
-    .concat();
+    let indentation = &line[..line.len() - line.trim_start().len()];
+    let line_break = if text.contains("\r\n") { "\r\n" } else { "\n" };
+    let start = [line_break, indentation].concat();
     let added: String = declared
         .iter()
         .filter_map(placeholder)
         .map(|item| [&start, "  ", &item].concat())
         .collect();
+
     let end = Span::new(open + inside.trim_end().len(), open + inside.len());
     let mut edits = vec![Edit::replace(end, [&*added, &start].concat())];
     // An attribute can only be on the line of the brace if it is alone.
@@ -59,6 +49,16 @@ pub(super) fn fix(opened: &Opened<'_>, diagnostic: &Diagnostic) -> Option<Fix> {
         edits.insert(0, Edit::insert(open, start + " "));
     }
     (!added.is_empty()).then(|| Fix::risky("add the required arguments", edits))
+}
+
+/// Checks whether a block contains an attribute or a block with this name.
+fn has_item(syntax: &Syntax<'_>, block: usize, name: &str) -> bool {
+    syntax.items(Some(block)).map(|index| syntax.item(index)).any(|item| {
+        // A block that generates others has their type as its label.
+        syntax.name(item) == name
+            || (item.is_block()
+                && syntax.text[syntax.header(item).range()].ends_with(&format!("\"{name}\"")))
+    })
 }
 
 fn placeholder(item: &Item) -> Option<String> {

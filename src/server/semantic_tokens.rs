@@ -3,7 +3,6 @@
 use super::positions::Positions;
 use super::session::Session;
 use super::syntax::Syntax;
-use crate::languages::FileType;
 use crate::span::Span;
 use crate::symbol::Role;
 use crate::syntax::token::TokenKind;
@@ -39,10 +38,8 @@ pub(super) fn tokens(
     params: &SemanticTokensParams,
 ) -> Option<SemanticTokens> {
     let opened = session.opened(&params.text_document)?;
-    if FileType::of(&opened.path).is_json {
-        return None;
-    }
-    let syntax = Syntax::new(opened.text);
+    let syntax = Syntax::if_native(&opened)?;
+
     let mut found: BTreeMap<Span, (Kind, u32)> = expressions(&syntax).collect();
     for item in syntax.all_items() {
         let kind = if item.is_block() { Kind::BlockType } else { Kind::Property };

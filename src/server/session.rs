@@ -81,9 +81,11 @@ impl Session {
             outbox: Vec::new(),
             last_error: None,
         };
+
         if let Some(error) = &session.client.error {
             session.warn(format!("rf: invalid initialization options: {error}"));
         }
+
         #[expect(deprecated, reason = "clients without workspace folders only send the root")]
         let root = params.root_uri.clone();
         let root = root.map(|uri| WorkspaceFolder { uri, name: String::new() });

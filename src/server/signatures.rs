@@ -14,6 +14,7 @@ pub(super) fn help(session: &mut Session, params: &SignatureHelpParams) -> Optio
     let opened = session.checked(&params.text_document)?;
     let syntax = Syntax::new(opened.text);
     let place = Place::new(&opened, &syntax, opened.positions.offset(params.position));
+
     let call = place.levels.iter().rfind(|level| {
         let name = syntax.tokens()[..level.start]
             .last()
@@ -22,14 +23,17 @@ pub(super) fn help(session: &mut Session, params: &SignatureHelpParams) -> Optio
             && name.is_some_and(|name| !matches!(name.text(opened.text), "in" | "if"))
     })?;
     let signature = place.function(call.start)?;
+
     let (list, _) = signature.label.split_once('(')?.1.split_once(") -> ")?;
     let parameter = |label: &str| ParameterInformation {
         label: ParameterInformationLabel::String(label.to_owned()),
         documentation: None,
     };
-    let active = signature
-        .parameter(call.commas)
-        .map_or(call.commas, |_| call.commas.min(signature.parameters.len() - 1));
+    // All further arguments of a variadic function belong to its last parameter.
+    let active = match signature.parameter(call.commas) {
+        Some(_) => call.commas.min(signature.parameters.len() - 1),
+        None => call.commas,
+    };
     Some(SignatureHelp {
         signatures: vec![SignatureInformation {
             label: signature.label.to_owned(),

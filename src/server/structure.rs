@@ -1,8 +1,8 @@
 //! Requests about the structure of a document: folding and selection ranges.
 
+use super::positions::Positions;
 use super::session::Session;
 use super::syntax::Syntax;
-use crate::languages::FileType;
 use crate::span::Span;
 use crate::syntax::token::TokenKind;
 use gen_lsp_types::{
@@ -18,23 +18,20 @@ pub(super) fn folding(
     params: &FoldingRangeParams,
 ) -> Option<Vec<FoldingRange>> {
     let opened = session.opened(&params.text_document)?;
-    if FileType::of(&opened.path).is_json {
-        return None;
-    }
-    let syntax = Syntax::new(opened.text);
+    let syntax = Syntax::if_native(&opened)?;
     let line = |offset: u32| opened.positions.position(offset as usize).line;
     let mut ranges = Vec::new();
-    let mut add = |start: u32, end: u32, kind| {
-        if start < end {
-            let start_line = start;
-            let end_line = end;
+    let mut add = |start_line: u32, end_line: u32, kind| {
+        if start_line < end_line {
             ranges.push(FoldingRange { start_line, end_line, kind, ..FoldingRange::default() });
         }
     };
+
     for bracket in brackets(&syntax) {
         // The line with the closing bracket stays visible.
         add(line(bracket.start), line(bracket.end - 1).saturating_sub(1), None);
     }
+
     // The lines of consecutive comments.
     let mut comment: Option<(u32, u32)> = None;
     for token in syntax.tokens().iter().filter(|token| token.kind != TokenKind::Newline) {
@@ -63,43 +60,42 @@ pub(super) fn selection(
     params: &SelectionRangeParams,
 ) -> Option<Vec<SelectionRange>> {
     let opened = session.opened(&params.text_document)?;
-    if FileType::of(&opened.path).is_json {
-        return None;
-    }
-    let syntax = Syntax::new(opened.text);
+    let syntax = Syntax::if_native(&opened)?;
+
     let mut spans = vec![Span::new(0, opened.text.len())];
     for item in syntax.all_items() {
         let inside = &syntax.tokens()[item.inside(syntax.tokens())];
         spans.extend(inside.first().map(|first| first.span.to(inside[inside.len() - 1].span)));
         spans.extend([syntax.header(item), syntax.span(item)]);
     }
-    for bracket in brackets(&syntax) {
-        spans.push(bracket);
-    }
+    spans.extend(brackets(&syntax));
+
     let select = |position| {
-        let offset = opened.positions.offset(position) as u32;
-        let token = syntax.token_at(offset as usize).map(|token| token.span);
-        let around = spans.iter().copied().chain(token);
-        let around = around.filter(|span| span.start <= offset && offset <= span.end);
-        let mut around: Vec<Span> = around.collect();
-        around.sort_by_key(|span| std::cmp::Reverse(span.len()));
-        around.drain(..around.len().saturating_sub(MAX_DEPTH));
-        let mut range = SelectionRange::default();
-        let mut outer: Option<Span> = None;
-        for span in around {
-            // A range must contain the next one.
-            if outer.is_some_and(|outer| {
-                outer == span || span.start < outer.start || outer.end < span.end
-            }) {
-                continue;
-            }
-            let parent = outer.is_some().then(|| Box::new(range));
-            range = SelectionRange { range: opened.positions.range(span), parent };
-            outer = Some(span);
-        }
-        range
+        let offset = opened.positions.offset(position);
+        let token = syntax.token_at(offset).map(|token| token.span);
+        let around = spans.iter().copied().chain(token).filter(|span| span.reaches(offset));
+        nest(around.collect(), &opened.positions)
     };
     Some(params.positions.iter().copied().map(select).collect())
+}
+
+/// Returns the smallest of the spans `around` a position, with the larger ones as its parents.
+fn nest(mut around: Vec<Span>, positions: &Positions<'_>) -> SelectionRange {
+    around.sort_by_key(|span| std::cmp::Reverse(span.len()));
+    around.drain(..around.len().saturating_sub(MAX_DEPTH));
+
+    let mut range = SelectionRange::default();
+    let mut outer: Option<Span> = None;
+    for span in around {
+        // A range must contain the next one.
+        if outer.is_some_and(|outer| outer == span || !outer.covers(span)) {
+            continue;
+        }
+        let parent = outer.is_some().then(|| Box::new(range));
+        range = SelectionRange { range: positions.range(span), parent };
+        outer = Some(span);
+    }
+    range
 }
 
 /// Returns the spans from each opening bracket, quote or heredoc marker to the closing one.

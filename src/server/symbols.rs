@@ -2,7 +2,6 @@
 
 use super::session::Session;
 use super::syntax::Syntax;
-use crate::languages::FileType;
 use crate::project::FileOccurrences;
 use gen_lsp_types::{
     BaseSymbolInformation, DocumentSymbol, DocumentSymbolParams, DocumentSymbolResponse, Location,
@@ -22,15 +21,13 @@ pub(super) fn outline(
     params: &DocumentSymbolParams,
 ) -> Option<DocumentSymbolResponse> {
     let opened = session.opened(&params.text_document)?;
-    if FileType::of(&opened.path).is_json {
-        return None;
-    }
-    let syntax = Syntax::new(opened.text);
+    let syntax = Syntax::if_native(&opened)?;
     let range = |span| opened.positions.range(span);
     let symbols = items(&syntax, None, &range, 0);
     if opened.view.client.nests_symbols {
         return Some(DocumentSymbolResponse::DocumentSymbolList(symbols));
     }
+
     let mut list = Vec::new();
     flatten(symbols, None, &params.text_document.uri, &mut list);
     Some(DocumentSymbolResponse::SymbolInformationList(list))
@@ -85,6 +82,7 @@ pub(super) fn workspace(
     if session.folders.is_empty() {
         return None;
     }
+
     let mut symbols = Vec::new();
     for project in session.folders.iter_mut().map(|folder| &mut folder.project) {
         project.check();

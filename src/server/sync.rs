@@ -22,6 +22,7 @@ pub(super) fn watch(session: &mut Session, _: &InitializedParams) {
     if !session.client.watches_files {
         return;
     }
+
     let all =
         FileSystemWatcher { glob_pattern: GlobPattern::Pattern("**/*".to_owned()), kind: None };
     let options = DidChangeWatchedFilesRegistrationOptions { watchers: vec![all] };
@@ -47,6 +48,7 @@ pub(super) fn change(session: &mut Session, params: &DidChangeTextDocumentParams
     let Some(path) = file_path(&id.text_document_identifier.uri) else { return };
     let encoding = session.client.encoding;
     let Some(document) = session.documents.get_mut(&path) else { return };
+
     document.version = id.version;
     for change in &params.content_changes {
         match change {
@@ -90,6 +92,7 @@ pub(super) fn changed_on_disk(session: &mut Session, params: &DidChangeWatchedFi
             changed.push(path);
         }
     }
+
     if changed.is_empty() {
         return;
     }

@@ -29,6 +29,11 @@ impl<'t> Syntax<'t> {
         Self::new(if FileType::of(&opened.path).is_json { "" } else { opened.text })
     }
 
+    /// Reads a document, unless it is in JSON.
+    pub(super) fn if_native(opened: &Opened<'t>) -> Option<Self> {
+        (!FileType::of(&opened.path).is_json).then(|| Self::new(opened.text))
+    }
+
     pub(super) fn document(&self) -> Document<'_> {
         let Reader { tokens, outline } = &self.reader;
         Document::Native { text: self.text, tokens, outline }
@@ -78,10 +83,7 @@ impl<'t> Syntax<'t> {
     /// inside.
     pub(super) fn items_at(&self, offset: usize) -> Vec<usize> {
         let mut found = Vec::new();
-        let contains = |index: &usize| {
-            let range = self.span(self.item(*index)).range();
-            range.start <= offset && offset <= range.end
-        };
+        let contains = |index: &usize| self.span(self.item(*index)).reaches(offset);
         let mut next = self.items(None).find(contains);
         while let Some(index) = next {
             found.push(index);

@@ -61,12 +61,8 @@ impl Derived for Members {
             let language = files.file_type(&entry.path).language.name;
             all.entry(language).or_default().push(entry.path.clone());
         }
-        Self {
-            by_language: all
-                .into_iter()
-                .map(|(language, paths)| (language, paths.into()))
-                .collect(),
-        }
+        let by_language = all.into_iter().map(|(language, paths)| (language, paths.into()));
+        Self { by_language: by_language.collect() }
     }
 }
 
@@ -103,13 +99,8 @@ impl Derived for Analysis {
 /// Returns the analysis of the unit of the file at `path`, and the index of the file in it.
 pub(super) fn analysis(path: &Path, files: Files<'_>) -> (Arc<Analysis>, FileId) {
     let analysis = files.get::<Analysis>(&members(path, files)[0]);
-    let file = analysis
-        .paths
-        .iter()
-        .position(|member| member == path)
-        .map(FileId::new)
-        .unwrap_or_default();
-    (analysis, file)
+    let index = analysis.paths.iter().position(|member| member == path);
+    (analysis, index.map(FileId::new).unwrap_or_default())
 }
 
 /// A unit as lints see it.
@@ -124,15 +115,29 @@ impl TypedUnit for Unit<'_> {
     }
 }
 
+/// Returns the files of a unit that have no syntax errors, and that the schema of `tool` describes.
+fn valid_files<'a>(
+    tool: &Tool,
+    paths: &'a [PathBuf],
+    parsed: &'a [Arc<ParsedFile>],
+) -> Vec<UnitFile<'a>> {
+    let valid = FileId::enumerate(paths.iter().zip(parsed)).filter_map(|(index, (path, file))| {
+        let document = file.valid_document().filter(|_| tool.rules.describes(path, file))?;
+        Some(UnitFile { index, path, document })
+    });
+    valid.collect()
+}
+
 impl Analyzer for TableAnalyzer {
     fn handles(&self, _: &Path, file_type: FileType, files: Files<'_>) -> bool {
         Tools::of(files).standalone(file_type).is_some()
     }
 
     fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf> {
-        let is_whole = files.storage() != Storage::Excerpt || !tool_of(path, files).reads_directory;
-        is_whole
-            .then(|| former_unit(path, files).unwrap_or_else(|| members(path, files)[0].clone()))
+        if files.storage() == Storage::Excerpt && tool_of(path, files).reads_directory {
+            return None;
+        }
+        Some(former_unit(path, files).unwrap_or_else(|| members(path, files)[0].clone()))
     }
 
     fn members(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
@@ -168,6 +173,7 @@ impl Analyzer for TableAnalyzer {
         let tool = tool_of(unit, files);
         let paths = members(unit, files);
         let passes = files.engine().passes(&mut paths.iter().map(PathBuf::as_path), files);
+
         let mut report = UnitReport::default();
         let mut found = Vec::new();
         if passes.need_analysis_of(tool.family, files) {
@@ -175,15 +181,11 @@ impl Analyzer for TableAnalyzer {
             report.omissions.extend(&analysis.omissions);
             found.clone_from(&analysis.diagnostics);
         }
+
         let parsed: Vec<Arc<ParsedFile>> = paths.iter().map(|path| files.get(path)).collect();
-        let valid =
-            FileId::enumerate(paths.iter().zip(&parsed)).filter_map(|(index, (path, file))| {
-                let document =
-                    file.valid_document().filter(|_| tool.rules.describes(path, file))?;
-                Some(UnitFile { index, path, document })
-            });
-        let valid: Vec<_> = valid.collect();
+        let valid = valid_files(tool, &paths, &parsed);
         found.extend(passes.run_on_unit(tool.family, &valid, &Unit { path: unit, files }));
+
         let budget =
             || StepBudget::for_size(parsed.iter().map(|file| file.text.len()).sum()).into();
         if let Some(custom) = CustomCheck::new(&passes.custom, tool.language, budget) {
@@ -193,14 +195,12 @@ impl Analyzer for TableAnalyzer {
             for (index, file) in FileId::enumerate(parsed.iter()) {
                 let Some(document) = file.valid_document() else { continue };
                 let schema = BlockSchema::of(self.grammar(&paths[index], files));
-                found.extend(custom.check_file(
-                    document.top_level_of_file(index),
-                    schema,
-                    &mut values,
-                ));
+                let items = document.top_level_of_file(index);
+                found.extend(custom.check_file(items, schema, &mut values));
             }
             custom.add_omission(&mut report.omissions);
         }
+
         for UnitDiagnostic { file, diagnostic } in found {
             report.add(&paths[file], diagnostic);
         }

@@ -95,6 +95,7 @@ impl<'a> Checker<'a> {
         let names = Names::new(tool, unit);
         let members = unit.paths.iter().zip(unit.parsed);
         let size = unit.parsed.iter().map(|file| file.text.len()).sum();
+        let defining_items = names.definitions.iter().map(|definition| definition.item);
         Self {
             tool,
             unit,
@@ -109,12 +110,7 @@ impl<'a> Checker<'a> {
             item_types: vec![None; unit.all().len()],
             expression_types: TypeTable::default(),
             depth: 0,
-            definition_of_item: names
-                .definitions
-                .iter()
-                .map(|definition| definition.item)
-                .zip(0..)
-                .collect(),
+            definition_of_item: defining_items.zip(0..).collect(),
             dependencies: vec![Vec::new(); names.definitions.len()],
             intended: Vec::new(),
             steps: Rc::new(StepBudget::for_size(size)),
@@ -142,6 +138,7 @@ impl<'a> Checker<'a> {
         if self.found.is_empty() {
             return Vec::new();
         }
+
         let judge = self.tool.rules.judge(self);
         let is_valid: Vec<bool> =
             self.unit.parsed.iter().map(|file| file.valid_document().is_some()).collect();
@@ -153,14 +150,13 @@ impl<'a> Checker<'a> {
             }
             let item = self.unit.around(file, diagnostic.span);
             let Some(diagnostic) = judge(item, diagnostic) else { continue };
+
             // The body of a loop is visited for each element. A wrong constant is found by the schema
             // and by inference, in different words.
             let wording = (diagnostic.lint != wrong_type::NAME).then(|| diagnostic.message.clone());
             if seen.insert((file, diagnostic.span, wording)) {
-                reported.push(UnitDiagnostic {
-                    file,
-                    diagnostic: from_table(Diagnostic { code: None, ..diagnostic }),
-                });
+                let diagnostic = from_table(Diagnostic { code: None, ..diagnostic });
+                reported.push(UnitDiagnostic { file, diagnostic });
             }
         }
         reported
@@ -178,6 +174,7 @@ impl<'a> Checker<'a> {
                 self.report_in(file, self.tool.schema.check(document, &|_, _| {}));
             }
         }
+
         for item in self.unit.all() {
             if let Some(generator) = item.generator().filter(|_| !self.has_user_schema[item.file]) {
                 self.check_generated(item, generator);
@@ -195,6 +192,7 @@ impl<'a> Checker<'a> {
             }
             return;
         };
+
         if declared.labels != Labels::Exactly(0) && generator.attribute("labels").is_none() {
             let missing = missing_attribute::missing(
                 generator.span(),
@@ -204,6 +202,7 @@ impl<'a> Checker<'a> {
             );
             self.report(content, missing);
         }
+
         let block = content.node.to_block();
         let found = self.tool.schema.check_block(declared.body, content.node.document(), &block);
         self.report_in(content.file, found);

@@ -38,6 +38,7 @@ impl<'a> Checker<'a> {
             if is_same_block || mention.kind.repeats == Repeats::Allowed {
                 continue;
             }
+
             let first = &self.names.definitions[first].mention;
             let other_file = (first.file != mention.file)
                 .then(|| self.files.get::<RelatedFile>(&self.unit.paths[first.file]));
@@ -56,6 +57,7 @@ impl<'a> Checker<'a> {
         let mentions = self.names.uses.iter().chain(&self.intended);
         let used: HashSet<_> = mentions.map(|mention| (mention.kind.noun, &mention.name)).collect();
         let computed: HashSet<_> = self.names.computed.iter().map(|place| place.noun).collect();
+
         for (id, Definition { mention, .. }) in self.names.definitions.iter().enumerate() {
             let noun = mention.kind.noun;
             if mention.kind.is_value

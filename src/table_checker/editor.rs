@@ -37,6 +37,7 @@ impl Editor for TableAnalyzer {
         if let Some(body) = cursor.blocks.last().and_then(by_label) {
             return body.items.clone();
         }
+
         let (schema, root) = tool.schema.root();
         let block_types = cursor.generated_block_types();
         if block_types.len() == cursor.blocks.len() {

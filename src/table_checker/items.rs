@@ -79,6 +79,7 @@ impl<'t> UnitItems<'t> {
             entries: Vec::new(),
             top_level: Vec::new(),
         };
+
         let (_, root) = tool.schema.root();
         for (index, (path, file)) in FileId::enumerate(paths.iter().zip(parsed)) {
             if !tool.rules.describes(path, file) {
@@ -109,6 +110,7 @@ impl<'t> UnitItems<'t> {
             self.entries[id].rules = attribute.and_then(|attribute| attribute.rules.as_deref());
             return;
         }
+
         let label_count = match declared.map(|block| block.labels) {
             Some(Labels::Exactly(count)) => count,
             Some(Labels::Optional) | None => 0,
@@ -127,6 +129,7 @@ impl<'t> UnitItems<'t> {
             self.is_complete = false;
             return id;
         }
+
         let outer = position.declared.map(|id| self.tool.body(id));
         let body = outer.and_then(|outer| Some(outer.block(&block.name())?.body));
         self.entries[id].body = body;
@@ -136,6 +139,7 @@ impl<'t> UnitItems<'t> {
             self.add_all(block.items(), inside);
             return id;
         };
+
         self.entries[id].iterator = Some(dynamic.iterator.clone());
         for node in block.items().iter().filter(|node| !(node.is("content") && node.is_block())) {
             self.add(node, inside);

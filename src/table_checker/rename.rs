@@ -23,6 +23,7 @@ pub(crate) fn check_unit(rename: &Rename<'_>, home: &Path, files: Files<'_>) -> 
     let new = Symbol { name: rename.name.to_owned(), ..old.clone() };
     let refuse =
         |reason: &str, file: FileId, span| Err(rename.refusal(reason, &paths[file], span, files));
+
     let mut is_bare = false;
     for definition in &names.definitions {
         let mention = &definition.mention;
@@ -38,9 +39,11 @@ pub(crate) fn check_unit(rename: &Rename<'_>, home: &Path, files: Files<'_>) -> 
             return refuse("the new name has a meaning of its own", mention.file, mention.span);
         }
     }
+
     if let Some(place) = names.computed.iter().find(|place| place.noun == old.kind) {
         return refuse("an expression may depend on the name", place.file, place.span);
     }
+
     for mention in names.mentions() {
         let symbol = mention.symbol();
         let text = files.text(&paths[mention.file]).unwrap_or_default();
@@ -50,6 +53,7 @@ pub(crate) fn check_unit(rename: &Rename<'_>, home: &Path, files: Files<'_>) -> 
             return refuse("the name is computed", mention.file, mention.span);
         }
     }
+
     for (index, path) in FileId::enumerate(paths.iter()) {
         let file = files.get::<ParsedFile>(path);
         // A parameter, a key of a matrix or the variable of a loop would hide a bare name.
@@ -108,24 +112,22 @@ pub(super) fn check_scripts(
     let environment = files.file(parent(home), ".env").map(|path| read(&path));
     let scripts =
         files.other_texts(parent(home)).map(|source| (source.path, Arc::from(source.text)));
+
     for (path, text) in sources.chain(scripts).chain(environment) {
         if own.contains(&path) || rename.uses.found.contains_key(&path) {
             continue;
         }
         let names = [&*rename.symbol.name, rename.name];
         let Some(span) = names.iter().find_map(|name| words(&text, name).next()) else { continue };
+
         let is_relevant = if files.file_type(&path).language.name == tool.language {
             !tool.rules.is_separate(home, &path, &files.get(&path))
         } else {
             may_pass_names(&path, &text, tool, rename.symbol)
         };
         if is_relevant {
-            return Err(rename.refusal(
-                "another file may use the old or the new name",
-                &path,
-                span,
-                files,
-            ));
+            let reason = "another file may use the old or the new name";
+            return Err(rename.refusal(reason, &path, span, files));
         }
     }
     Ok(())

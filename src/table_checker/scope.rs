@@ -5,9 +5,9 @@ use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{non_constant_value, unknown_symbol};
 use crate::span::Span;
-use crate::types::FileRequest;
 use crate::types::{
-    Access, Certainty, Field, File, Functions, Problem, Reference, Scope, StepBudget, Type,
+    Access, Certainty, Field, File, FileRequest, Functions, Problem, Reference, Scope, StepBudget,
+    Type,
 };
 use hcl_edit::expr::FuncCall;
 use std::rc::Rc;
@@ -85,6 +85,7 @@ impl AttributeScope<'_, '_> {
         let intended =
             kinds.iter().map(|kind| Mention::new(kind, name, self.attribute, reference.span));
         self.checker.intended.extend(intended);
+
         let roots = kinds.iter().filter_map(|kind| kind.root);
         let suggestion = self.checker.searches.similar_name(reference.root, roots);
         unknown_symbol::unknown(reference.span, "name", reference.root, suggestion, true)
@@ -96,6 +97,7 @@ impl Scope for AttributeScope<'_, '_> {
         if self.is_iterator(reference.root) {
             return (object(&["key", "value"], &Type::UNKNOWN), 0);
         }
+
         let tool = self.checker.tool;
         if let Some(found) = tool.rules.resolve(self.checker, self.attribute, reference, problems) {
             return found;
@@ -104,6 +106,7 @@ impl Scope for AttributeScope<'_, '_> {
         {
             return self.checker.resolve(kind, self.attribute, reference, problems);
         }
+
         // In JSON, a `dynamic` block in the body of a plugin looks like a value.
         if !self.attribute.node.is_json() {
             problems.push(failure(self.unknown_root(reference)));
@@ -135,6 +138,7 @@ impl Scope for AttributeScope<'_, '_> {
         let Some((path, base)) = path.zip(self.checker.tool.rules.base(self.attribute)) else {
             return File::Unknown;
         };
+
         match files.locate(base, path.as_ref()) {
             None if files.is_build_product(base, path.as_ref()) => File::Unknown,
             None => File::Missing,
@@ -170,6 +174,7 @@ impl<'a> Checker<'a> {
                 return (Type::UNKNOWN, 0);
             }
         };
+
         problems.extend(self.add_use(kind, &name, attribute, span).map(failure));
         let Some(id) = self.definition(kind, &name, attribute.file) else {
             return (Type::UNKNOWN, steps);
@@ -222,6 +227,7 @@ impl<'a> Checker<'a> {
         {
             return None;
         }
+
         let suggestion = self.searches.similar_name(name, self.names.defined(kind));
         self.intended
             .extend(suggestion.map(|suggestion| Mention::new(kind, suggestion, item, span)));

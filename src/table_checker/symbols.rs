@@ -29,6 +29,7 @@ impl Symbols for TableAnalyzer {
         if !Arc::ptr_eq(file, &files.get(path)) {
             return Vec::new();
         }
+
         let (analysis, index) = analysis(path, files);
         let mut all = Vec::new();
         let mut add = |mention: &Mention, role: Role, home: Option<&Path>| {
@@ -39,6 +40,7 @@ impl Symbols for TableAnalyzer {
                 all.push(Occurrence { symbol, name: mention.span, role });
             }
         };
+
         for definition in &analysis.names.definitions {
             add(&definition.mention, Role::Definition(definition.extent), None);
         }
@@ -48,6 +50,7 @@ impl Symbols for TableAnalyzer {
         for imported in &analysis.names.imported {
             add(&imported.mention, Role::Reference, Some(&imported.home));
         }
+
         all.sort_by_key(|occurrence| occurrence.name);
         all.dedup();
         all

@@ -68,6 +68,7 @@ impl<'a> Checker<'a> {
         if attribute.is_block || self.depth >= MAX_DEPTH {
             return Type::UNKNOWN;
         }
+
         // A value that refers to itself sees this.
         self.item_types[attribute.id] = Some(Type::UNKNOWN);
         self.depth += 1;
@@ -75,6 +76,7 @@ impl<'a> Checker<'a> {
             (Some("variable"), "type") if attribute.rules.is_some() => {
                 self.declared_type(attribute)
             }
+            // These declare names, and do not refer to any.
             (Some("dynamic"), "iterator")
             | (Some("function"), "params" | "variadic_params" | "variadic_param") => None,
             _ => self.infer(attribute),
@@ -88,13 +90,16 @@ impl<'a> Checker<'a> {
         if attribute.value()?.is_plain_text() && attribute.node.literal().is_none() {
             return Some(Type::STRING);
         }
+
         let mut scope = AttributeScope { checker: self, attribute };
         let Some(Inferred { of, problems }) = infer_attribute(&mut scope, attribute.node) else {
+            // A value that cannot be read may use any name.
             for kind in self.tool.kinds {
                 self.names.add_computed(kind, attribute.file, attribute.span());
             }
             return None;
         };
+
         // An unknown item is reported as a whole.
         if !problems.is_empty() && !attribute.ancestors().any(|item| self.is_unknown_item(item)) {
             let severity = Severity::warning_if(self.may_not_be_generated(attribute));
@@ -138,17 +143,17 @@ impl<'a> Checker<'a> {
         let default = match item.top().name() {
             "locals" => return self.type_of(item),
             _ if !item.is_block => Some(item),
-            "local" => {
-                return item
-                    .attribute("expression")
-                    .map_or(Type::UNKNOWN, |value| self.type_of(value));
-            }
+            "local" => match item.attribute("expression") {
+                Some(value) => return self.type_of(value),
+                None => None,
+            },
             "variable" => match item.attribute("type") {
                 Some(declared) => return self.type_of(declared).without_defaults(),
                 None => item.attribute("default"),
             },
             _ => None,
         };
+
         // Another value can replace a default, but has to be of the same kind.
         default.map_or(Type::UNKNOWN, |default| self.type_of(default).outline())
     }
@@ -207,6 +212,7 @@ impl<'a> Checker<'a> {
             text: of.and_then(final_text).map(str::to_owned),
             span,
         };
+
         if let Some(elements) = of.items() {
             let written =
                 attribute.node.elements().filter(|written| written.len() == elements.len());
@@ -219,6 +225,7 @@ impl<'a> Checker<'a> {
                 .map(|(index, of)| string(Some(of), span(index)))
                 .collect();
         }
+
         match attribute.node.entries().filter(|entries| !entries.is_empty()) {
             Some(entries) => entries
                 .iter()
@@ -236,6 +243,7 @@ impl<'a> Checker<'a> {
         if item.is_block && item.parent().is_some_and(has_only_values) {
             self.report_structure(item, unknown_block::not_an_attribute(item.key()));
         }
+
         if let Some(rules) = item.rules {
             self.check_type(item, rules, &of);
             self.check_format(item, rules, &of);
@@ -249,6 +257,7 @@ impl<'a> Checker<'a> {
             None => rules.of.constraint(),
         };
         self.expect(attribute, &target);
+
         let is_certainly_null =
             |element: &Type| element.is_null() && element.marks() == Marks::NONE;
         match attribute.name() {

@@ -8,7 +8,7 @@ use crate::schema::{Attribute, Item, Value};
 use crate::server::hover::abridged;
 use crate::server::loops::Loops;
 use crate::server::place::Place;
-use crate::syntax::token::TokenKind as T;
+use crate::syntax::token::{Token, TokenKind as T};
 use crate::types::{self, Signature};
 use gen_lsp_types::CompletionItemKind as Kind;
 
@@ -26,6 +26,7 @@ pub(super) fn choices(
         _ => None,
     });
     let constants = declared.iter().flat_map(constants);
+
     if place.levels.last().is_some_and(|level| matches!(level.kind, T::OpenQuote | T::OpenHeredoc))
     {
         let inner = |value: String| {
@@ -34,9 +35,11 @@ pub(super) fn choices(
         let values = constants.chain(editor.values(cursor, attribute).unwrap_or_default());
         return (word, values.filter_map(inner).collect());
     }
+
     if let Some(keys) = declared.as_ref().and_then(|declared| keys(place, declared)) {
         return (word, keys);
     }
+
     // References are replaced as a whole.
     let start = opened.text[..word].trim_end_matches(|c| is_word(c) || c == '.').len();
     let is_called = opened.text[cursor.offset..].starts_with('(');
@@ -47,6 +50,7 @@ pub(super) fn choices(
         let start = opened.text[..start].trim_end_matches(|c| is_word(c) || c == ':').len();
         return (start, of_plugins().collect());
     }
+
     let mut choices: Vec<Choice> =
         constants.map(|value| Choice::plain(value, Kind::EnumMember)).collect();
     let reference = |name| Choice::plain(name, Kind::Reference);
@@ -54,16 +58,19 @@ pub(super) fn choices(
         choices.extend(values.into_iter().map(reference));
         return (start, choices);
     }
+
     let loops = Loops::at(place.syntax, cursor.offset);
     if let Some(fields) = fields(place, &loops, word) {
         return (word, fields);
     }
+
     let variables = loops.names(cursor.offset).chain(iterators(place)).filter(|_| start == word);
     choices.extend(variables.map(|name| Choice::plain(name, Kind::Variable)));
     let block = cursor.blocks.last().map_or("", |block| &block.block_type);
     choices.extend(
         opened.project.references_for(&opened.path, block, attribute).into_iter().map(reference),
     );
+
     if let Some(functions) = editor.functions(cursor).filter(|_| start == word) {
         let words = editor.roots(cursor).into_iter().chain(["false", "null", "true"]);
         let is_new = |word: &&str| choices.iter().all(|choice| choice.label != *word);
@@ -109,18 +116,20 @@ fn keys(place: &Place<'_>, declared: &Attribute) -> Option<Vec<Choice>> {
     let (object, outer) = place.levels[1..]
         .split_last()
         .filter(|(level, _)| level.kind == T::OpenBrace && level.key.is_none())?;
-    let of =
-        outer.iter().try_fold(&declared.rules.as_ref()?.of, |of, level| match (level.kind, of) {
-            (T::OpenBracket, Type::List(of) | Type::Set(of)) | (T::OpenBrace, Type::Map(of)) => {
-                Some(&**of)
-            }
-            (T::OpenBracket, Type::Tuple(items)) => items.get(level.commas),
+
+    let mut of = &declared.rules.as_ref()?.of;
+    for level in outer {
+        of = match (level.kind, of) {
+            (T::OpenBracket, Type::List(of) | Type::Set(of)) | (T::OpenBrace, Type::Map(of)) => of,
+            (T::OpenBracket, Type::Tuple(items)) => items.get(level.commas)?,
             (T::OpenBrace, Type::Object(fields)) => {
-                Some(&fields.iter().find(|field| level.key == Some(&field.name))?.of)
+                &fields.iter().find(|field| level.key == Some(&field.name))?.of
             }
-            _ => None,
-        });
-    let Type::Object(fields) = of? else { return None };
+            _ => return None,
+        };
+    }
+    let Type::Object(fields) = of else { return None };
+
     let mut fields: Vec<_> =
         fields.iter().filter(|field| !object.earlier.contains(&&*field.name)).collect();
     fields.sort_by_key(|field| field.optional);
@@ -136,9 +145,24 @@ fn keys(place: &Place<'_>, declared: &Attribute) -> Option<Vec<Choice>> {
 fn fields(place: &Place<'_>, loops: &Loops<'_>, word: usize) -> Option<Vec<Choice>> {
     let (dot, before) =
         place.syntax.before(word).split_last().filter(|(token, _)| token.kind == T::Dot)?;
-    let mut start = dot.span.start;
+    let start = traversal_start(before, dot.span.start);
+    // After a splat, attributes are those of an element.
+    let source = place.syntax.text[start as usize..dot.span.start as usize].replace("[*]", "[0]");
+    let of = type_of(place, loops, source)?;
+
+    let fields = of.fields()?.iter().filter(|field| hcl_edit::Ident::try_new(&*field.name).is_ok());
+    let choices = fields.map(|field| Choice {
+        detail: Some(abridged(&field.of.to_string())),
+        ..Choice::plain(&*field.name, Kind::Field)
+    });
+    Some(choices.collect())
+}
+
+/// Returns the offset of the traversal, such as `f(x).a[0]`, with which `tokens` end at `end`.
+fn traversal_start(tokens: &[Token], end: u32) -> u32 {
+    let mut start = end;
     let mut depth = 0;
-    for token in before.iter().rev() {
+    for token in tokens.iter().rev() {
         let is_part = matches!(
             token.kind,
             T::Identifier | T::Dot | T::Number | T::CloseBracket | T::CloseParen
@@ -148,15 +172,7 @@ fn fields(place: &Place<'_>, loops: &Loops<'_>, word: usize) -> Option<Vec<Choic
         }
         (start, depth) = (token.span.start, depth + token.kind.nesting());
     }
-    // After a splat, attributes are those of an element.
-    let source = place.syntax.text[start as usize..dot.span.start as usize].replace("[*]", "[0]");
-    let of = type_of(place, loops, source)?;
-    let fields = of.fields()?.iter().filter(|field| hcl_edit::Ident::try_new(&*field.name).is_ok());
-    let choices = fields.map(|field| Choice {
-        detail: Some(abridged(&field.of.to_string())),
-        ..Choice::plain(&*field.name, Kind::Field)
-    });
-    Some(choices.collect())
+    start
 }
 
 /// Returns the type that the expression `source` has at the cursor, where it can use the variables of loops.
@@ -166,6 +182,8 @@ fn type_of(place: &Place<'_>, loops: &Loops<'_>, mut source: String) -> Option<t
     if !words.any(|word| loops.names(cursor.offset).any(|name| name == word)) {
         return editor.type_of(cursor, &source);
     }
+
+    // The expression is wrapped in the loops that define its variables. Each adds a list to its type.
     for outer in loops.around(cursor.offset).rev() {
         source = format!("[{} : {source}]", &syntax.text[outer.head.range()]);
     }

@@ -31,7 +31,6 @@ pub(super) fn wanted(value: &str) -> Result<Wanted, String> {
     let Some((name, path)) = value.split_once('=') else {
         return Err(format!("expected FORMAT=FILE, where FORMAT is one of {names}"));
     };
-
     let Ok(format) = OutputFormat::from_str(name, false) else {
         return Err(format!("unknown format `{name}`: expected one of {names}"));
     };

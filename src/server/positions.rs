@@ -174,7 +174,8 @@ pub(super) fn small_edits(old: &str, new: &str) -> Vec<Edit> {
                 }
             }
             _ => {
-                edits.extend(trimmed(old_start, &old[old_start..old_end], &new[new_start..new_end]));
+                let replacement = &new[new_start..new_end];
+                edits.extend(trimmed(old_start, &old[old_start..old_end], replacement));
             }
         }
         (old_start, new_start) = (old_end, new_end);

@@ -27,10 +27,12 @@ pub(crate) fn regrouping(
     if source.contains("<<") {
         return None;
     }
+
     let groups = GROUP_SIZES.into_iter().find_map(|group_size| {
         let mut grouping = Grouping { group_size, groups: Vec::new() };
         is_low(grouping.depth(&parsed.expr)).then_some(grouping.groups)
     })?;
+
     let fits = |edits: &[Edit], indentation: usize| {
         let added: usize = edits.iter().map(|edit| edit.text.len()).sum();
         parsed.bytes + added + indentation <= MAX_BYTES
@@ -39,6 +41,7 @@ pub(crate) fn regrouping(
     let edits = on_own_lines(text, &groups)
         .filter(|edits| !parsed.json && fits(edits, indentation))
         .or_else(|| Some(inline(&groups)).filter(|edits| fits(edits, 0)))?;
+
     Some(Fix::safe(
         "group the operands with parentheses; each operator in a row adds a level",
         edits,
@@ -61,6 +64,7 @@ fn on_own_lines(text: &str, groups: &[Span]) -> Option<Vec<Edit>> {
         if !text[group.range()].contains('\n') || rest_of_line.contains(['#', '/']) {
             return None;
         }
+
         let new_line = format!("{line_break}{indent}");
         edits.extend(Edit::around(*group, format!("({new_line}"), format!("{new_line})")));
     }
@@ -116,6 +120,7 @@ impl Grouping {
         }
         operands.push(self.operand(rest));
         operands.reverse();
+
         while operands.len() > self.group_size {
             // Before a single operand, parentheses around the first group are redundant.
             let skipped = usize::from(operands.len() == self.group_size + 1);

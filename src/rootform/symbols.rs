@@ -21,6 +21,7 @@ pub fn occurrences(text: &str, file: &File<'_>) -> Vec<Occurrence> {
         let role = Role::Definition(definition.span);
         found.define(definition.kind.word(), definition.name.as_ref(), role);
     }
+
     for rule in &file.rules {
         found.define("rule", rule.name.as_ref(), Role::Definition(rule.span));
         found.refer(rule.concept.as_ref().map(|field| &field.value));
@@ -31,6 +32,7 @@ pub fn occurrences(text: &str, file: &File<'_>) -> Vec<Occurrence> {
             found.refer(emission.to.as_ref().map(|field| &field.value));
         }
     }
+
     for policy in &file.policies {
         found.define("policy", policy.name.as_ref(), Role::Definition(policy.span));
         if let Some(target) = &policy.target {
@@ -43,6 +45,7 @@ pub fn occurrences(text: &str, file: &File<'_>) -> Vec<Occurrence> {
         let queries = policy.assertion.iter().flat_map(|field| &field.value.1.queries);
         queries.flat_map(|query| &query.symbols).for_each(|symbol| found.symbol(symbol));
     }
+
     found.found.sort_by_key(|occurrence| occurrence.name);
     found.found
 }

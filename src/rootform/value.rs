@@ -65,6 +65,7 @@ pub fn attribute_path_fault(text: &str) -> Option<String> {
     if has_spaces_around(text) {
         return Some(SPACES.to_owned());
     }
+
     for segment in text.split('.') {
         let (name, mut indexes) = segment.split_at(segment.find('[').unwrap_or(segment.len()));
         if let Some(reason) = attribute_fault(name) {
@@ -73,6 +74,7 @@ pub fn attribute_path_fault(text: &str) -> Option<String> {
         if name.len() > MAX_NAME {
             return Some(format!("a name must have at most {MAX_NAME} bytes"));
         }
+
         while !indexes.is_empty() {
             let index = indexes.strip_prefix('[').and_then(|rest| rest.split_once(']'));
             match index {
@@ -99,11 +101,13 @@ pub fn version_fault(text: &str) -> Option<&'static str> {
     if has_spaces_around(text) {
         return Some(SPACES);
     }
+
     let parts: Vec<&str> = text.split('.').collect();
     let is_number = |part: &&str| !part.is_empty() && part.bytes().all(|b| b.is_ascii_digit());
     if parts.len() != 3 || !parts.iter().all(is_number) {
         return Some("expected three numbers, such as `0.1.0`");
     }
+
     let has_zero = |part: &&str| part.len() > 1 && part.starts_with('0');
     parts.iter().any(has_zero).then_some("numbers must not have leading zeros")
 }
@@ -117,6 +121,7 @@ pub fn provider_fault(text: &str) -> Option<String> {
         [_] => return Some("missing namespace".to_owned()),
         _ => return Some(format!("expected 2 or 3 parts, found {}", parts.len())),
     };
+
     for name in names {
         let is_valid = !name.is_empty()
             && !name.starts_with(['-', '_'])
@@ -129,7 +134,12 @@ pub fn provider_fault(text: &str) -> Option<String> {
             });
         }
     }
-    let host = host?;
+
+    host_fault(host?)
+}
+
+/// Returns why `host` is not the name of a host with an optional port.
+fn host_fault(host: &str) -> Option<String> {
     let (name, port) = host.split_once(':').map_or((host, None), |(name, port)| (name, Some(port)));
     let label = |l: &str| {
         !l.is_empty()
@@ -137,6 +147,7 @@ pub fn provider_fault(text: &str) -> Option<String> {
             && !l.ends_with('-')
             && l.chars().all(|c| c.is_alphanumeric() || c == '-')
     };
+
     let dotted = name.contains('.') || name == "localhost" || port.is_some();
     let is_host = dotted && name.split('.').all(label);
     let is_port = port.is_none_or(|port| port.parse::<u16>().is_ok());
@@ -152,6 +163,7 @@ pub fn constraint_fault(text: &str) -> Option<String> {
                 _ => "missing constraint next to `,`".to_owned(),
             });
         }
+
         let version = clause.trim_start_matches(['=', '!', '<', '>', '~', '^']);
         let operator = &clause[..clause.len() - version.len()];
         if operator.is_empty() {
@@ -161,6 +173,7 @@ pub fn constraint_fault(text: &str) -> Option<String> {
             let operators = listed(&OPERATORS, "or");
             return Some(format!("unknown operator `{operator}`, expected {operators}"));
         }
+
         if version.contains(['=', '<', '>', '~']) {
             return Some(format!("missing `,` in `{clause}`"));
         }

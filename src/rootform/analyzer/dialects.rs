@@ -79,10 +79,12 @@ impl Dialects {
         let project = if directory == repository { directory } else { parent(directory) };
         let linked = Self::linked(path, project, files);
         let in_repository = &files.get::<InRepository>(&repository).0;
+
         let is_peer = |other: &&PathBuf| {
             let is_later = other.as_path() > directory && in_repository.roots.contains_key(*other);
             *other != directory && !is_later
         };
+
         let manifest = files.get::<Manifest>(directory);
         let bound = manifest.providers.iter().flat_map(|address| {
             [&*linked, in_repository].into_iter().filter_map(|all| all.by_provider.get(address))
@@ -161,6 +163,7 @@ impl Dialects {
             if last == Some(directory) || FileType::of(path).semantics() != Semantics::Rootform {
                 continue;
             }
+
             if let Some(root) = &files.get::<RootOf>(directory.as_ref()).0 {
                 last = Some(directory);
                 self.insert(root, files);
@@ -218,6 +221,7 @@ impl Derived for Vendored {
             let above = directory.parent().filter(|_| files.repository(directory) != directory);
             return Self(above.and_then(|above| files.get::<Self>(above).0.clone()));
         };
+
         let mut dialects = Dialects::default();
         dialects.add(files.get::<Tree>(&vendored).files().map(|entry| &*entry.path), files);
         Self(Some(Arc::new(dialects)))

@@ -41,11 +41,13 @@ impl Editor for Rootform {
         if !kind.built_in().contains(&&*symbol.name) {
             return None;
         }
+
         let reference = format!("{OWNER}.{}.{}", symbol.kind, symbol.name);
         let mut text = format!(
             "```hcl\n{reference}\n```\n\nBuilt-in {}, which all dialects and policies share.",
             symbol.kind
         );
+
         let rules = rules_for(cursor, &reference, |rule| {
             rule.label().map(|name| name.text.into_owned()).into_iter().collect()
         });
@@ -62,6 +64,7 @@ impl Editor for Rootform {
         {
             return None;
         }
+
         let (providers, (kind, _)) = (providers(cursor)?, matched(cursor, member(cursor))?);
         let names = providers.known.iter().flat_map(|provider| provider.names(kind));
         let mut names: Vec<_> = names.map(|name| format!("\"{name}\"")).collect();
@@ -81,6 +84,7 @@ impl Editor for Rootform {
             }
             _ => return None,
         };
+
         let (providers, (kind, name)) = (providers(cursor)?, matched(cursor, member)?);
         let (provider, mut start) = providers.definitions(kind, &name?).pop()?;
         if root == "provider" {
@@ -141,12 +145,14 @@ fn rules_for(
             _ => reference,
         }
     }
+
     let Cursor { path, files, .. } = cursor;
     let wanted = local(reference);
     let is_wanted = |rule: &Node<'_>| {
         rule.attribute("as").is_some_and(|concept| local(concept.word()) == wanted)
             || rule.label().is_some_and(|name| wanted.strip_prefix("rule.") == Some(&name.text))
     };
+
     let unit = Rootform.unit_of(path, *files);
     let mut found = Vec::new();
     for path in unit.map_or(vec![path.clone()], |unit| Rootform.members(&unit, *files)) {
@@ -178,6 +184,7 @@ fn matched(cursor: &Cursor<'_>, member: Option<&str>) -> Option<(Kind, Option<St
             _ => None,
         })
     };
+
     let mut block =
         blocks(document.root(), "rule").rfind(|rule| rule.span.start as usize <= cursor.offset)?;
     if member.is_some() {
@@ -185,6 +192,7 @@ fn matched(cursor: &Cursor<'_>, member: Option<&str>) -> Option<(Kind, Option<St
         block = members
             .find(|candidate| candidate.labels.first().map(|label| &*label.text) == member)?;
     }
+
     let values = document.values(blocks(block.body, "match").next()?.body);
     let string = |wanted: &str| {
         let (_, value) = values.iter().find(|(name, _)| name.text == wanted)?;

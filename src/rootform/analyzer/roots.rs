@@ -52,6 +52,7 @@ impl Derived for Manifest {
         if paths.iter().any(|path| is_current(path)) {
             paths.retain(|path| is_current(path));
         }
+
         let root = Root::new(paths.iter().map(|path| index(path, files)));
         let providers = root.bindings().iter().map(|binding| binding.address.clone()).collect();
         Self { kind: root.kind, name: root.names.owner.as_deref().map(str::to_owned), providers }
@@ -95,12 +96,14 @@ impl Derived for SourceRoot {
         let mut search = Search { root: directory, files, paths: Vec::new(), unread: Vec::new() };
         search.directory(directory);
         let Search { mut paths, mut unread, .. } = search;
+
         if !has_manifest {
             paths.retain(|path| files.named_directory(path) == Some(directory));
         } else if paths.iter().any(|path| is_current(path) && index(path, files).has_manifest()) {
             // Without such a manifest, the files are checked as if they had the current extension.
             paths.retain(|path| is_current(path));
         }
+
         let mut indexes: Vec<_> = paths.iter().map(|path| index(path, files)).collect();
         let read = paths.len();
         paths.extend(unread.iter().cloned());
@@ -109,6 +112,7 @@ impl Derived for SourceRoot {
             .zip(&indexes)
             .filter(|(path, index)| index.incomplete && files.text(path).is_none());
         unread.extend(broken.map(|(path, _)| path.clone()));
+        // What could not be read gets an index too, which makes the root incomplete.
         indexes.resize_with(paths.len(), || Arc::new(FileIndex::unread()));
         Self { root: Arc::new(Root::new(indexes)), paths, has_manifest, unread }
     }
@@ -127,10 +131,12 @@ impl Search<'_> {
         if listing.is_unreadable {
             self.unread.push(directory.to_owned());
         }
+
         let root_of = |directory| self.files.get::<RootOf>(directory);
         if root_of(directory) != root_of(self.root) {
             return;
         }
+
         for entry in listing.entries.iter().filter(|entry| {
             is_source(entry) || entry.kind != EntryKind::File && entry.file_type.is_none()
         }) {

@@ -28,6 +28,7 @@ impl Symbols for Rootform {
         if self.is_attachment(path) {
             return presentation::occurrences(document);
         }
+
         let errors: Vec<_> = file.errors().cloned().collect();
         symbols::occurrences(&file.text, &decode(document, &errors, &mut Vec::new()))
     }
@@ -37,8 +38,10 @@ impl Symbols for Rootform {
         if symbol.kind == DIALECT {
             return Some(PathBuf::new());
         }
+
         let own = files.get::<RootOf>(parent(path)).0.clone().unwrap_or(path.to_owned());
         let Some(owner) = &symbol.owner else { return Some(own) };
+
         let mut roots = dialects(path, Some(owner), files);
         roots.retain(|(name, _)| name == owner && name != builtins::OWNER);
         // The own dialect comes first if there are others with its name.
@@ -65,6 +68,7 @@ impl Symbols for Rootform {
         if !roots.is_empty() {
             return roots.iter().map(ToString::to_string).collect();
         }
+
         let (kinds, is_qualified) = expected_kinds(block_type, attribute);
         let members = |root: &Path| self.members(root, files);
         let sources = match &files.get::<RootOf>(parent(path)).0 {
@@ -75,11 +79,13 @@ impl Symbols for Rootform {
                 .collect(),
             root => vec![(String::new(), root.as_deref().map_or(vec![path.to_owned()], members))],
         };
+
         let is_wanted = |found: &Occurrence| {
             found.role.definition().is_some()
                 && SymbolKind::from_word(found.symbol.kind)
                     .is_some_and(|kind| kinds.contains(&kind))
         };
+
         let mut references = BTreeSet::new();
         for (prefix, paths) in sources {
             let found = paths.iter().flat_map(|path| occurrences(path, files)).filter(is_wanted);
@@ -87,6 +93,7 @@ impl Symbols for Rootform {
                 format!("{prefix}{}.{}", symbol.kind, symbol.name)
             }));
         }
+
         let built_in = kinds.iter().flat_map(|kind| {
             kind.built_in().iter().map(|name| format!("{}.{}.{name}", builtins::OWNER, kind.word()))
         });

@@ -34,6 +34,7 @@ fn compared(expr: &Expr, binary: &Binary) -> Option<bool> {
         let always = verdict.fails.is_empty();
         return (always || verdict.never_holds()).then_some(always);
     }
+
     let equal = match (&left.kind, &right.kind) {
         (Kind::Integer(left), Kind::Integer(right)) => {
             return binary.operator.holds(left.cmp(right));

@@ -11,12 +11,14 @@ pub fn implies(a: &Expr, b: &Expr) -> bool {
     if is_special_case(a, b) {
         return true;
     }
+
     if let Some(parts) = operands(b, Operator::And) {
         return parts.into_iter().all(|part| implies(a, part));
     }
     if let Some(cases) = operands(a, Operator::Or) {
         return cases.into_iter().all(|case| implies(case, b));
     }
+
     let parts = operands(a, Operator::And).unwrap_or_default();
     if parts.iter().any(|part| is_special_case(part, b)) {
         return true;

@@ -15,6 +15,7 @@ fn adds_new_paths<'e, 't>(expr: &'e Expr<'t>, paths: &mut SmallVec<[&'e Expr<'t>
     if binary.operator.is_logical() {
         return adds_new_paths(&binary.left, paths) && adds_new_paths(&binary.right, paths);
     }
+
     let is_new = !paths.iter().any(|path| same(path, &binary.left));
     paths.push(&binary.left);
     // Nothing is greater than the greatest integer.

@@ -57,6 +57,7 @@ impl Integers {
         let mut right = other.intervals.iter();
         let mut a = left.next();
         let mut b = right.next();
+
         while let (Some(&(a_first, a_last)), Some(&(b_first, b_last))) = (a, b) {
             let first = a_first.max(b_first);
             let last = a_last.min(b_last);
@@ -101,6 +102,7 @@ impl Integers {
             }
             next = last.checked_add(1);
         }
+
         gaps.extend(next.map(|start| (start, i64::MAX)));
         self.intersection(&Self { intervals: gaps })
     }

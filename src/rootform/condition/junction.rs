@@ -56,10 +56,12 @@ fn sides<'e, 't>(
     let right = &binary.right;
     let before = Span { start: left.span.start, end: right.span.start };
     let after = Span { start: left.span.end, end: right.span.end };
+
     for (expr, removal) in [(left, before), (right, after)] {
         let (core, inside) = stripped(expr);
         let negated = negated != inside;
         match &core.kind {
+            // `!(a || b)` is `!a && !b`, so the other operator continues the chain if negated.
             Kind::Binary(inner)
                 if inner.operator.is_logical() && (inner.operator == operator) != negated =>
             {

@@ -33,6 +33,7 @@ fn cases<'e>(expr: &'e Expr<'e>, result: bool) -> Vec<Case<'e>> {
         let values = if result { verdict.holds } else { verdict.fails };
         return if values.is_empty() { Vec::new() } else { vec![vec![(subject, values)]] };
     }
+
     match &expr.bare().kind {
         Kind::Not(inner) => cases(inner, !result),
         Kind::Binary(binary) if binary.operator.is_logical() => {

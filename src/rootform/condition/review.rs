@@ -91,6 +91,7 @@ impl<'e, 't> Review<'e, 't> {
             self.found.push(Observation::Constant { expr, value, part });
             return;
         }
+
         let bare = expr.bare();
         match &bare.kind {
             Kind::Not(inner) if scope.is_empty() => self.condition(inner, part, scope),
@@ -108,6 +109,7 @@ impl<'e, 't> Review<'e, 't> {
             self.found.push(Observation::SameOperands { expr, binary });
             return;
         }
+
         let inside = [&binary.left, &binary.right];
         let conditions = inside.map(|e| matches!(e.bare().kind, Kind::Not(_) | Kind::Binary(_)));
         if conditions.contains(&true) {
@@ -116,6 +118,7 @@ impl<'e, 't> Review<'e, 't> {
             }
             return;
         }
+
         let of = || vec![Term { expr, negated: false }];
         match verdict(expr) {
             Some((_, verdict)) if verdict.never_holds() => {
@@ -128,6 +131,8 @@ impl<'e, 't> Review<'e, 't> {
         }
     }
 
+    /// Checks a chain of `&&` or `||`: each operand alone, then against the others, then the chains
+    /// that are nested in it.
     fn junction(
         &mut self,
         expr: &'e Expr<'t>,
@@ -138,10 +143,11 @@ impl<'e, 't> Review<'e, 't> {
         let members = members(binary);
         let mut parts: Vec<&Member> = Vec::with_capacity(members.len());
         for member in &members {
-            if !self.is_spent(member, &parts, binary.operator) {
+            if !self.check_alone(member, &parts, binary.operator) {
                 parts.push(member);
             }
         }
+
         // Operands of `||` are negated and handled like those of `&&`, so that one set of rules is
         // enough. `dual` marks the cases that differ.
         let dual = binary.operator == Operator::Or;
@@ -158,35 +164,51 @@ impl<'e, 't> Review<'e, 't> {
                 self.condition(member.core, Some(member.part), &Scope::default());
                 continue;
             }
+
             if let Some((subject, verdict)) = found {
-                let turned = member.negated != dual;
-                let verdict = if turned { verdict.negated() } else { verdict };
-                let said = Term { expr: member.core, negated: member.negated };
-                group.entries.push((Entry { subject, verdict, said, turned: dual }, *member));
+                let is_negated = member.negated != dual;
+                let verdict = if is_negated { verdict.negated() } else { verdict };
+                let term = Term { expr: member.core, negated: member.negated };
+                group.entries.push((Entry { subject, verdict, term, is_negated: dual }, *member));
             }
             if member.is_compound() {
                 nested.push(*member);
             }
         }
-        let Some(gone) = group.compare(&scope, &mut self.found) else { return };
-        let stays = |member: &Member| {
-            let at = group.entries.iter().position(|(_, m)| std::ptr::eq(m.core, member.core));
-            at.is_none_or(|at| !gone[at])
-        };
-        for member in nested.into_iter().filter(stays) {
+
+        let Some(reported) = group.compare(&scope, &mut self.found) else { return };
+        self.nested(&nested, &group, &reported, &scope);
+    }
+
+    /// Checks the operands of `group` that are chains themselves, each with the other operands in
+    /// its scope. Skips the operands that are `reported`.
+    fn nested(
+        &mut self,
+        nested: &[Member<'e, 't>],
+        group: &Group<'e, 't>,
+        reported: &[bool],
+        scope: &Scope<'e, 't>,
+    ) {
+        for member in nested {
+            let own = group.entries.iter().position(|(_, m)| std::ptr::eq(m.core, member.core));
+            if own.is_some_and(|at| reported[at]) {
+                continue;
+            }
+
             let mut inner = scope.clone();
-            let others = group.entries.iter().zip(&gone);
-            let others =
-                others.filter(|((_, m), gone)| !**gone && !std::ptr::eq(m.core, member.core));
-            inner.holding.extend(others.map(|((entry, _), _)| entry.clone()));
-            let inner = if dual == member.negated { inner } else { inner.negated() };
+            for (at, (entry, _)) in group.entries.iter().enumerate() {
+                if !reported[at] && Some(at) != own {
+                    inner.holding.push(entry.clone());
+                }
+            }
+            let inner = if group.dual == member.negated { inner } else { inner.negated() };
             self.condition(member.core, Some(member.part), &inner);
         }
     }
 
     /// Reports a problem in the operand alone. Returns `true` if there is one; the operand is then
     /// not compared with the others.
-    fn is_spent(
+    fn check_alone(
         &mut self,
         member: &Member<'e, 't>,
         before: &[&Member<'e, 't>],
@@ -216,6 +238,7 @@ impl<'e, 't> Review<'e, 't> {
 struct Group<'e, 't> {
     expr: &'e Expr<'t>,
     operator: Operator,
+    /// Whether the operator is `||`, so that the entries are negated.
     dual: bool,
     part: Option<Part<'e, 't>>,
     entries: Vec<(Entry<'e, 't>, Member<'e, 't>)>,
@@ -230,18 +253,19 @@ impl<'e, 't> Group<'e, 't> {
         scope: &Scope<'e, 't>,
         found: &mut Vec<Observation<'e, 't>>,
     ) -> Option<Vec<bool>> {
-        let mut gone = vec![false; self.entries.len()];
+        let mut reported = vec![false; self.entries.len()];
         let mut seen = vec![false; self.entries.len()];
         if let Some(part) = self.part {
             for (entry, _) in &self.entries {
                 if let Some(by) = scope.failing_about(entry).find(|by| by.absorbs(entry)) {
                     // The two are joined by the other operator.
                     let operator = if self.dual { Operator::And } else { Operator::Or };
-                    found.push(Observation::Implied { part, by: by.said, operator });
+                    found.push(Observation::Implied { part, by: by.term, operator });
                     return None;
                 }
             }
         }
+
         for at in 0..self.entries.len() {
             if seen[at] {
                 continue;
@@ -255,21 +279,22 @@ impl<'e, 't> Group<'e, 't> {
             for n in &about {
                 seen[*n] = true;
             }
-            if !self.clash(&about, scope, found, &mut gone) {
-                self.implied(&about, scope, found, &mut gone);
+
+            if !self.contradictions(&about, scope, found, &mut reported) {
+                self.implied(&about, scope, found, &mut reported);
             }
         }
-        Some(gone)
+        Some(reported)
     }
 
     /// Reports contradictions between the entries `about`, which have the same subject. Returns
     /// whether there are any.
-    fn clash(
+    fn contradictions(
         &self,
         about: &[usize],
         scope: &Scope<'e, 't>,
         found: &mut Vec<Observation<'e, 't>>,
-        gone: &mut [bool],
+        reported: &mut [bool],
     ) -> bool {
         let entries = about.iter().map(|n| &self.entries[*n].0);
         let mut all: Vec<&Entry> = Vec::with_capacity(about.len());
@@ -277,46 +302,49 @@ impl<'e, 't> Group<'e, 't> {
             // Look for an operand of `||` that is never true in this scope.
             for n in about {
                 let entry = &self.entries[*n].0;
-                let against = scope.failing_about(entry);
-                let mut against = against.filter(|by| {
-                    by.turned && by.verdict.fails.intersection(&entry.verdict.fails).is_empty()
+                let opposite = scope.failing_about(entry).find(|by| {
+                    by.is_negated && by.verdict.fails.intersection(&entry.verdict.fails).is_empty()
                 });
-                if let Some(by) = against.next() {
-                    gone[*n] = true;
-                    found.push(Observation::Never { of: vec![by.said, entry.said] });
+                if let Some(by) = opposite {
+                    reported[*n] = true;
+                    found.push(Observation::Never { of: vec![by.term, entry.term] });
                 }
             }
-            if about.iter().any(|n| gone[*n]) {
+            if about.iter().any(|n| reported[*n]) {
                 return true;
             }
         } else {
             let inherited = scope.holding_about(&self.entries[about[0]].0);
-            all.extend(inherited.filter(|entry| !entry.turned));
+            all.extend(inherited.filter(|entry| !entry.is_negated));
         }
+
         let inherited = all.len();
         all.extend(entries);
-        if all.len() < 2 || !self.is_clash(&all) {
+        if all.len() < 2 || !self.is_contradiction(&all) {
             return false;
         }
+
+        // If two of the operands are enough for the contradiction, only these are reported.
         let pair = (inherited..all.len())
             .flat_map(|k| (0..k).map(move |i| (i, k)))
-            .find(|(i, k)| self.is_clash(&[all[*i], all[*k]]));
+            .find(|(i, k)| self.is_contradiction(&[all[*i], all[*k]]));
         let of: Vec<Term> = match pair {
-            Some((i, k)) => vec![all[i].said, all[k].said],
-            None => all.iter().map(|entry| entry.said).collect(),
+            Some((i, k)) => vec![all[i].term, all[k].term],
+            None => all.iter().map(|entry| entry.term).collect(),
         };
+
         found.push(if self.dual {
             Observation::Always { whole: self.expr, of }
         } else {
             Observation::Never { of }
         });
         for n in about {
-            gone[*n] = true;
+            reported[*n] = true;
         }
         true
     }
 
-    fn is_clash(&self, entries: &[&Entry]) -> bool {
+    fn is_contradiction(&self, entries: &[&Entry]) -> bool {
         let Some((first, rest)) = entries.split_first() else { return false };
         let mut verdict = first.verdict.clone();
         let mut known = first.verdict.known();
@@ -333,24 +361,25 @@ impl<'e, 't> Group<'e, 't> {
         about: &[usize],
         scope: &Scope<'e, 't>,
         found: &mut Vec<Observation<'e, 't>>,
-        gone: &mut [bool],
+        reported: &mut [bool],
     ) {
         for &n in about {
             let (entry, member) = &self.entries[n];
-            let others = about.iter().filter(|m| **m != n && !gone[**m]);
+            let others = about.iter().filter(|m| **m != n && !reported[**m]);
+            // Of two equivalent operands, the later one is reported.
             let mut others = others.filter(|m| {
                 let other = &self.entries[**m].0;
                 other.verdict.implies(&entry.verdict)
                     && (**m < n || !entry.verdict.implies(&other.verdict))
             });
             let by = others.next().map(|m| &self.entries[*m].0);
+
             let inherited =
                 || scope.holding_about(entry).find(|by| by.verdict.implies(&entry.verdict));
             if let Some(by) = by.or_else(inherited) {
-                gone[n] = true;
+                reported[n] = true;
                 let part = member.part;
-                let by = by.said;
-                found.push(Observation::Implied { part, by, operator: self.operator });
+                found.push(Observation::Implied { part, by: by.term, operator: self.operator });
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use super::junction::sides_of;
 use super::verdict::is_literal;
-use crate::rootform::expression::{Expr, Kind, Step, StepKind, Traversal};
+use crate::rootform::expression::{Binary, Expr, Kind, Step, StepKind, Traversal};
 use crate::syntax::escape::in_quotes;
 
 /// Checks whether `a` and `b` are the same expression, ignoring whitespace, comments, parentheses
@@ -73,28 +73,7 @@ fn spell(expr: &Expr, out: &mut String) -> Option<()> {
             parts.dedup();
             out.extend(["(", &parts.join(binary.operator.as_str()), ")"]);
         }
-        Kind::Binary(binary) => {
-            let mut left = &binary.left;
-            let mut operator = binary.operator;
-            let mut right = &binary.right;
-            if is_literal(left.bare()) != is_literal(right.bare()) {
-                if is_literal(left.bare()) {
-                    (left, operator, right) = (right, operator.mirrored(), left);
-                }
-                out.push('(');
-                spell(left, out)?;
-                out.push_str(operator.as_str());
-                spell(right, out)?;
-                out.push(')');
-                return Some(());
-            }
-            let mut left = spelling(left)?;
-            let mut right = spelling(right)?;
-            if left > right {
-                (left, operator, right) = (right, operator.mirrored(), left);
-            }
-            out.extend(["(", &left, operator.as_str(), &right, ")"]);
-        }
+        Kind::Binary(binary) => spell_comparison(binary, out)?,
         Kind::Call(call) => {
             let arguments: Option<Vec<String>> = call.arguments.iter().map(spelling).collect();
             let expanded = if call.expanded.is_some() { "..." } else { "" };
@@ -102,6 +81,32 @@ fn spell(expr: &Expr, out: &mut String) -> Option<()> {
         }
         Kind::Paren(_) | Kind::Wrapper(_) | Kind::Rejected(_) => return None,
     }
+    Some(())
+}
+
+/// Writes a comparison with its only literal on the right, or else with sorted operands.
+fn spell_comparison(binary: &Binary, out: &mut String) -> Option<()> {
+    let mut left = &binary.left;
+    let mut operator = binary.operator;
+    let mut right = &binary.right;
+    if is_literal(left.bare()) != is_literal(right.bare()) {
+        if is_literal(left.bare()) {
+            (left, operator, right) = (right, operator.mirrored(), left);
+        }
+        out.push('(');
+        spell(left, out)?;
+        out.push_str(operator.as_str());
+        spell(right, out)?;
+        out.push(')');
+        return Some(());
+    }
+
+    let mut left = spelling(left)?;
+    let mut right = spelling(right)?;
+    if left > right {
+        (left, operator, right) = (right, operator.mirrored(), left);
+    }
+    out.extend(["(", &left, operator.as_str(), &right, ")"]);
     Some(())
 }
 

@@ -8,9 +8,9 @@ use super::verdict::{Subject, Verdict};
 pub(super) struct Entry<'e, 't> {
     pub(super) subject: Subject<'e, 't>,
     pub(super) verdict: Verdict<'e>,
-    pub(super) said: Term<'e, 't>,
-    /// Whether the verdict is that of the negation of `said`.
-    pub(super) turned: bool,
+    pub(super) term: Term<'e, 't>,
+    /// Whether the verdict is that of the negation of `term`.
+    pub(super) is_negated: bool,
 }
 
 /// Conditions around a nested part that determine whether its value has an effect.
@@ -25,7 +25,7 @@ pub(super) struct Scope<'e, 't> {
 impl Entry<'_, '_> {
     fn negated(&self) -> Self {
         let verdict = self.verdict.clone().negated();
-        Self { verdict, turned: !self.turned, ..self.clone() }
+        Self { verdict, is_negated: !self.is_negated, ..self.clone() }
     }
 
     /// Checks whether `self || (other && x)` is equivalent to `self` for every `x`.

@@ -140,6 +140,7 @@ fn against<'e, 't>(
         _ => None,
     };
     let signed = |verdict: Verdict<'e>, equal| if equal { verdict } else { verdict.negated() };
+
     let value = match (&expr.kind, &literal.kind) {
         (Kind::Traversal(_), Kind::String(text)) => Verdict {
             holds: Values::strings(Strings::only(text)),
@@ -178,11 +179,13 @@ fn between<'e, 't>(
     if !value(left) || !value(right) || same(left, right) {
         return None;
     }
+
     // Sort the operands, so that `a < b` and `b > a` have the same subject.
     let first = spelling(left)?;
     let second = spelling(right)?;
     let (left, operator, right) =
         if first <= second { (left, operator, right) } else { (right, operator.mirrored(), left) };
+
     // The values are the results of the comparison: -1, 0 and 1 for numbers, and whether they are
     // equal for other types.
     let Verdict { mut holds, mut fails } = order(operator);

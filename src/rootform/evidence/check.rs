@@ -37,6 +37,7 @@ pub(crate) fn check(
         let mut report = |found: Option<_>| {
             out.extend(found.map(|diagnostic| FileDiagnostic { file, diagnostic }));
         };
+
         let mut definitions = Vec::with_capacity(evidence.subjects.len());
         for subject in &evidence.subjects {
             let name = evidence.get(subject.name.text);
@@ -52,11 +53,13 @@ pub(crate) fn check(
             }
             definitions.push(found);
         }
+
         for read in &evidence.reads {
             if let Some(diagnostic) = check.needless_root(read, &definitions[read.subject]) {
                 report(Some(diagnostic));
                 continue;
             }
+
             // It is enough if one provider has the path.
             let faults = definitions[read.subject]
                 .iter()
@@ -129,6 +132,7 @@ impl Check<'_> {
                     .fix_from_help(edit.map(|edit| [edit]))
             });
         }
+
         let searched = if budget.spend() { &providers.known[..] } else { &[] };
         let similar: Vec<_> =
             searched.iter().flat_map(|provider| provider.similar(kind, name)).collect();
@@ -138,11 +142,13 @@ impl Check<'_> {
             .then(|| unknown_path::suggest(unknown, suggestion, span))
     }
 
+    /// Checks a path against `start`, the definition of its type in one provider.
     fn read(&self, read: &Read, provider: &Provider, start: &Member) -> Option<Diagnostic> {
         let is_provider = matches!(read.usage, Usage::Provider);
         let configuration =
             if is_provider { Some(provider.get(Kind::Configuration, "")?) } else { None };
         let start = configuration.as_deref().unwrap_or(start);
+
         let path = self.evidence.get(read.path.text);
         let is_outdated = self.providers.is_outdated(self.type_of(read));
         let (mut diagnostic, code) = match follow(start, path) {
@@ -152,6 +158,7 @@ impl Check<'_> {
             Err(fault) => (self.step(read, provider, fault)?, unknown_path::CODE),
         };
         diagnostic.code = matches!(read.usage, Usage::Via | Usage::Provider).then_some(code);
+
         // The syntax of a path in a string is reported by another lint.
         if attribute_path_fault(path).is_some() {
             return None;
@@ -183,6 +190,7 @@ impl Check<'_> {
         {
             return None;
         }
+
         let removal = self.locate(read.path, 0..root.len() + 1).map(Edit::delete);
         let edits = removal.filter(|edit| !self.repeats(read, edit)).map(|edit| [edit]);
         Some(unknown_path::needless_root(read.path.span, root).fix_from_help(edits))
@@ -193,19 +201,20 @@ impl Check<'_> {
         if !read.is_item() {
             return false;
         }
+
         let mut fixed = self.evidence.get(read.path.text).to_owned();
         let start = (edit.span.start - read.path.span.start) as usize;
         fixed.replace_range(start..start + edit.span.len(), &edit.text);
-        self.evidence
-            .reads
-            .iter()
-            .filter(|other| other.subject == read.subject && other.is_item())
-            .any(|other| {
-                discriminant(&other.usage) == discriminant(&read.usage)
-                    && self.evidence.get(other.path.text) == fixed
-            })
+
+        self.evidence.reads.iter().any(|other| {
+            other.subject == read.subject
+                && other.is_item()
+                && discriminant(&other.usage) == discriminant(&read.usage)
+                && self.evidence.get(other.path.text) == fixed
+        })
     }
 
+    /// Returns the diagnostic for a step that the value before it does not have.
     fn step(
         &self,
         read: &Read,
@@ -216,12 +225,14 @@ impl Check<'_> {
         let name = path.get(step.clone())?;
         let exact = self.locate(read.path, step.clone());
         let span = exact.unwrap_or(read.path.span);
+
         let member = before.member;
         let parent = match path[..step.start].trim_end_matches('.') {
             "" if member.name.is_empty() => "provider",
             "" => &member.name,
             parent => parent,
         };
+
         let is_object = before.layers.is_empty() && member.body().is_some();
         Some(match (is_index, before.element().is_some()) {
             (true, true) => unknown_path::beyond(span, parent, member.max?, name),
@@ -246,14 +257,13 @@ impl Check<'_> {
                 let names: Vec<_> = [of_type].into_iter().chain(names).collect();
                 let known = member.members().iter().map(|member| &*member.name);
                 let similar: Vec<_> = known.filter(|known| is_misspelled(name, known)).collect();
+                // A name that the schema lacks may be newer, unless it is known to be removed.
                 if similar.is_empty() && self.providers.is_uncertain(of_type) {
                     provider.removed(subject.kind, &names)?;
                 }
-                unknown_path::suggest(
-                    unknown_path::unknown(span, parent, name),
-                    similar_name(name, &similar),
-                    exact,
-                )
+
+                let unknown = unknown_path::unknown(span, parent, name);
+                unknown_path::suggest(unknown, similar_name(name, &similar), exact)
             }
         })
     }
@@ -266,6 +276,7 @@ impl Check<'_> {
             place.is_dynamic() || place.scalar().is_some_and(|of| of != Scalar::Bool)
         };
         let mismatch = |expected| wrong_path_type::mismatch(span, path, expected, &place.noun());
+
         let wanted = match read.usage {
             Usage::Reference => return None,
             Usage::Via | Usage::Provider => {
@@ -285,11 +296,13 @@ impl Check<'_> {
                 follow(start, self.evidence.get(other)).ok().and_then(Place::scalar)
             }
         };
+
         if place.is_dynamic()
             || place.scalar().is_some_and(|of| wanted.is_none_or(|wanted| wanted == of))
         {
             return None;
         }
+
         let diagnostic = mismatch(wanted.map_or(wrong_path_type::OPERAND, Scalar::noun));
         Some(wrong_path_type::comparison(diagnostic, self.converted(read.usage, place)))
     }
@@ -301,6 +314,7 @@ impl Check<'_> {
         let text = file.text.get(span.range())?.trim_matches(['"', '\\']);
         let is_json = file.path.extension().is_some_and(|end| end == "json");
         let quote = if is_json { "\\\"" } else { "\"" };
+
         let literal = match place.scalar()? {
             Scalar::String => {
                 [quote, number_as_text(text).as_deref().unwrap_or(text), quote].concat()

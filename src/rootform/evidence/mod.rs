@@ -134,17 +134,27 @@ impl Evidence {
                 self.add_read(source, &path.value, path.inner(), usage);
             }
         }
+
         for via in rule.emissions.iter().filter_map(|link| path(link.via.as_ref())) {
             let usage = if via.root.text == "provider" { Usage::Provider } else { Usage::Via };
             self.add_read(source, &via.steps, via.span, usage);
         }
+
+        self.add_members(rule, source);
+    }
+
+    /// Adds the members of the composition of a rule, whose own subject is `source`.
+    fn add_members(&mut self, rule: &Rule, source: Option<usize>) {
         let Some(composition) = &rule.composition else { return };
+
+        // The subjects of the previous members. A duplicate name has none.
         let mut above = HashMap::default();
         for member in &composition.members {
             if let Some(via) = path(member.via.as_ref()) {
                 let start = via.member.as_ref().map_or(source, |name| *above.get(&name.text)?);
                 self.add_read(start, &via.steps, via.span, Usage::Reference);
             }
+
             let subject = self.add_match(member.matching.as_ref());
             let (Some(rule), Some(name)) = (&rule.name, &member.name) else { continue };
             above.entry(&name.text).and_modify(|twice| *twice = None).or_insert(subject);
@@ -161,9 +171,11 @@ impl Evidence {
         let Match { kind, of_type, predicate } = matching?;
         let kind = type_kind(kind.as_ref().map(|kind| &*kind.value.value))?;
         let of_type = &of_type.as_ref()?.value;
+
         let subject = self.subjects.len();
         let name = self.store(&of_type.value, of_type.inner());
         self.subjects.push(Subject { name, kind });
+
         if let Some(field) = predicate.as_ref().filter(|field| field.value.fits) {
             walk(&field.value.parsed.expr, Parent::None, &mut |expr, _| {
                 self.add_comparison(subject, expr);
@@ -176,11 +188,13 @@ impl Evidence {
         let Kind::Binary(binary) = &expr.kind else { return };
         let left = binary.left.bare();
         let right = binary.right.bare();
+
         let mut previous = None;
         for (operand, other) in [(left, right), (right, left)] {
             let Kind::Traversal(traversal) = &operand.kind else { continue };
             let start = self.text.len();
             Step::write_all(&traversal.steps, &mut self.text);
+
             let usage = match (&other.kind, binary.operator.is_ordering()) {
                 // Another lint reports the literal.
                 (Kind::String(_) | Kind::Bool(_), true) => Usage::Operand(None),

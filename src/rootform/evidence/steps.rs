@@ -90,6 +90,7 @@ pub(super) fn follow<'m>(start: &'m Member, path: &str) -> Result<Place<'m>, Fau
         let index = part.strip_suffix(']');
         let step = at - usize::from(index.is_some() && at > 0)..at + part.len();
         at += part.len() + 1;
+
         let next = match (index, place.layers) {
             _ if part.is_empty() || place.is_dynamic() => continue,
             (Some(index), _) => {

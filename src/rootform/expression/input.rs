@@ -43,6 +43,7 @@ pub fn parse_native<'t>(text: &'t str, tokens: &[Token]) -> ParsedExpr<'t> {
     {
         return ParsedExpr { bytes: expr.span.len(), expr, json: false, error: None };
     }
+
     let (expr, bytes) = ExprSource { file: text, text, place: &|part| part }.field(tokens);
     ParsedExpr { expr, bytes, json: false, error: None }
 }
@@ -71,6 +72,7 @@ fn parse_string<'t>(text: &'t str, string: &JsonString) -> Result<ParsedExpr<'t>
     let template = JsonTemplate::of(&decoded.value);
     let tokens = template.interpolation()?;
     let place = |part: Span| decoded.span(template.range(part));
+
     let error = check_value(&template.text, &template.tokens, &mut ()).into_iter().next();
     let (expr, bytes) = match &error {
         None => ExprSource { file: text, text: &template.text, place: &place }.field(tokens),
@@ -93,6 +95,7 @@ impl<'t> ExprSource<'t, '_> {
         let inside = |layer: &Layer| &tokens[layer.inside.clone()];
         let wrappers = layers.iter().filter(|layer| layer.is_wrapper);
         let source = span_of(wrappers.clone().next_back().map_or(tokens, inside));
+
         let expr = if source.len() > MAX_BYTES {
             self.rejected(source, Form::TooLong)
         } else if wrappers.count() > MAX_WRAPPERS {
@@ -117,26 +120,22 @@ impl<'t> ExprSource<'t, '_> {
         {
             return expr;
         }
+
         let span = span_of(tokens);
         let text = &self.text[span.range()];
-        let form = match parse(text) {
+        match parse(text) {
             Ok(tree) => {
                 let place = |part: Span| (self.place)(part.shifted(span.start));
-                return ExprSource { file: self.file, text, place: &place }.expr(&tree);
+                ExprSource { file: self.file, text, place: &place }.expr(&tree)
             }
-            Err(Refusal::TooDeep) => Form::TooDeep,
-            Err(Refusal::Keys) => Form::Object,
-            Err(Refusal::Other) => Form::Malformed,
-        };
-        let in_parts = || {
-            self.chain(tokens, TokenKind::OrOr, Operator::Or, enclosures)
+            Err(Refusal::TooDeep) => self
+                .chain(tokens, TokenKind::OrOr, Operator::Or, enclosures)
                 .or_else(|| self.chain(tokens, TokenKind::AndAnd, Operator::And, enclosures))
                 .or_else(|| self.enclosed_chain(trimmed(tokens), enclosures))
-        };
-        (form == Form::TooDeep)
-            .then(in_parts)
-            .flatten()
-            .unwrap_or_else(|| self.rejected(span, form))
+                .unwrap_or_else(|| self.rejected(span, Form::TooDeep)),
+            Err(Refusal::Keys) => self.rejected(span, Form::Object),
+            Err(Refusal::Other) => self.rejected(span, Form::Malformed),
+        }
     }
 
     /// Parses the operands between the tokens of one `kind` outside of brackets, if there are any.
@@ -153,6 +152,7 @@ impl<'t> ExprSource<'t, '_> {
             depth == 0 && tokens[*index].kind == kind
         };
         let operators: Vec<usize> = (0..tokens.len()).filter(is_operator).collect();
+
         let mut left = self.joined(&tokens[..*operators.first()?], enclosures);
         let ends = operators[1..].iter().copied().chain([tokens.len()]);
         for (&position, end) in operators.iter().zip(ends) {
@@ -169,6 +169,7 @@ impl<'t> ExprSource<'t, '_> {
         if enclosures == MAX_ENCLOSURES {
             return None;
         }
+
         let is_negated = tokens.first()?.kind == TokenKind::Bang;
         let enclosed = trimmed(&tokens[usize::from(is_negated)..]);
         let [Layer { is_wrapper: false, inside, .. }] = &layers(enclosed)[..] else { return None };
@@ -176,6 +177,7 @@ impl<'t> ExprSource<'t, '_> {
         if !matches!(inner.kind, Kind::Binary(_)) {
             return None;
         }
+
         let expr = Expr { span: (self.place)(span_of(enclosed)), kind: Kind::Paren(inner) };
         Some(if is_negated {
             Expr { span: (self.place)(span_of(tokens)), kind: Kind::Not(Box::new(expr)) }
@@ -199,6 +201,7 @@ fn plain_path<'t>(
         return None;
     }
     let end = tokens.last().filter(|last| matches!(last.kind, Identifier | CloseBracket))?;
+
     let mut steps = Vec::with_capacity(rest.len() / 2);
     while let Some(first) = rest.first() {
         let (kind, last) = match rest {
@@ -215,6 +218,7 @@ fn plain_path<'t>(
         steps.push(Step { span: place(first.span.to(rest[last].span)), kind });
         rest = &rest[last + 1..];
     }
+
     let kind = Kind::Traversal(Traversal { root: name_at(root.span), steps });
     Some(Expr { span: place(root.span.to(end.span)), kind })
 }

@@ -97,6 +97,7 @@ impl<'t> ExprSource<'t, '_> {
                 Err(form) => fault = fault.or(Some((form, place))),
             }
         }
+
         if let Expression::Variable(_) = &traversal.expr {
             let root = self.name(span_of(&traversal.expr));
             return match fault {
@@ -107,6 +108,7 @@ impl<'t> ExprSource<'t, '_> {
                 },
             };
         }
+
         let is_splat = |step: &TraversalOperator| {
             matches!(step, TraversalOperator::AttrSplat(_) | TraversalOperator::FullSplat(_))
         };
@@ -186,12 +188,14 @@ pub(super) fn number(spelling: &str) -> Kind<'static> {
     if let Ok(integer) = spelling.parse() {
         return Kind::Integer(integer);
     }
+
     let Some((digits, exponent)) = decimal(spelling) else {
         return Kind::Rejected(Form::OutOfRange);
     };
     if exponent < 0 {
         return Kind::Rejected(Form::Fraction);
     }
+
     // 64-bit integers have at most 19 digits.
     let zeros = "0".repeat(usize::try_from(exponent.min(19)).unwrap_or_default());
     format!("0{digits}{zeros}").parse().map_or(Kind::Rejected(Form::OutOfRange), Kind::Integer)

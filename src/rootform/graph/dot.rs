@@ -13,6 +13,7 @@ pub fn dot(graph: &Graph) -> String {
         "digraph {\n  rankdir = LR\n  node [shape = box, style = \"rounded,filled\", fontname = \
          \"Helvetica\", fontsize = 11]\n  edge [fontname = \"Helvetica\", fontsize = 9]\n\n",
     );
+
     for node in &graph.nodes {
         let fill = match node.kind {
             NodeKind::Concept => "#e8f1fb",
@@ -28,6 +29,7 @@ pub fn dot(graph: &Graph) -> String {
             label(node)
         );
     }
+
     out.push('\n');
     for edge in &graph.edges {
         let [from, to] = [edge.from, edge.to].map(|at| &graph.nodes[at].id);
@@ -45,6 +47,7 @@ pub fn dot(graph: &Graph) -> String {
             edge.label
         );
     }
+
     out.push_str("}\n");
     out
 }

@@ -17,6 +17,7 @@ pub fn mermaid(graph: &Graph) -> String {
         // Writing to a string does not fail.
         let _ = writeln!(out, "  {}[\"{}\"]{class}", node.id, label(node));
     }
+
     let mut unreachable = Vec::new();
     for (at, edge) in graph.edges.iter().enumerate() {
         let [from, to] = [edge.from, edge.to].map(|at| &graph.nodes[at].id);
@@ -36,9 +37,11 @@ pub fn mermaid(graph: &Graph) -> String {
             unreachable.push(at.to_string());
         }
     }
+
     if !unreachable.is_empty() {
         let _ = writeln!(out, "  linkStyle {} stroke:#c0392b,color:#c0392b", unreachable.join(","));
     }
+
     // The color of the text is set for dark themes.
     out.push_str("  classDef builtin fill:#eeeeee,color:#333333\n");
     out.push_str("  classDef rule fill:#ffffff,color:#333333\n");

@@ -72,6 +72,7 @@ impl Graph {
         if rule.is_some_and(|name| !named(&name)) {
             return None;
         }
+
         let mut builder =
             Builder { root, center: rule, nodes: BTreeMap::new(), edges: BTreeMap::new() };
         builder.add_definitions();
@@ -105,16 +106,19 @@ impl<'a> Builder<'a> {
                 self.nodes.entry(Place::Concept(&definition.name.name)).or_default();
             }
         }
+
         for (file, rule) in root.all_rules() {
             if (self.center.is_none() || name_of(rule) == self.center)
                 && let Some(from) = self.add_rule(rule)
                 && rule.has_composition
             {
                 let members = root.files[file].evidence.members.iter();
-                for member in members.filter(|[of, ..]| name_of(rule) == Some(of)) {
-                    let to = Place::Member(member);
-                    self.nodes.entry(to).or_default().insert(&member[2]);
-                    self.edges.entry((from, to, None, false)).or_default().insert(&member[0]);
+                for member @ [rule_name, _, of_type] in members {
+                    if name_of(rule) == Some(rule_name) {
+                        let to = Place::Member(member);
+                        self.nodes.entry(to).or_default().insert(of_type);
+                        self.edges.entry((from, to, None, false)).or_default().insert(rule_name);
+                    }
                 }
             }
         }
@@ -150,6 +154,7 @@ impl<'a> Builder<'a> {
         if links.is_empty() {
             return;
         }
+
         let place = match (leads_to_center, to.kind) {
             (Some(center), _) => Place::Rule(center),
             (None, SymbolKind::Concept) => self.concept(to),
@@ -159,12 +164,14 @@ impl<'a> Builder<'a> {
                 rule.unwrap_or(Place::Rule(&to.name.name))
             }
         };
+
         self.nodes.entry(place).or_default();
         if leads_to_center.is_none() {
             for (_, rule) in rules {
                 self.add_rule(rule);
             }
         }
+
         for Emitted { rule, link, .. } in links {
             let Some(from) = self.add_rule(rule) else { continue };
             let is_unreachable = target.is_unreachable(link) || (target.is_own && rules.is_empty());
@@ -184,6 +191,7 @@ impl<'a> Builder<'a> {
             is_unreachable: *is_unreachable,
         });
         let edges = edges.collect();
+
         let nodes = self.nodes.iter().map(|(place, rules)| self.node(*place, rules)).collect();
         Graph { nodes, edges }
     }
@@ -202,6 +210,7 @@ impl<'a> Builder<'a> {
             Place::Rule(name) => self.details(name),
             _ => rules.iter().map(|rule| (*rule).to_owned()).collect(),
         };
+
         Node {
             id: format!("{kind:?}_{scope}{name}").to_lowercase().replace('-', "_"),
             title: format!("{prefix}{dot}{name}"),

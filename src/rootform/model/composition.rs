@@ -31,6 +31,7 @@ impl<'t> Decoder<'_, 't> {
                 diagnostic
             })
         });
+
         let start = self.diagnostics.len();
         let mut members: Vec<Member> = Vec::new();
         for (declared, block) in &found.blocks {
@@ -38,9 +39,10 @@ impl<'t> Decoder<'_, 't> {
         }
         self.rename_together(start, &members);
         self.unique_members(&members);
+
         let misread = found.is_misread("member")
             || found.strangers(true).next().is_some()
-            || self.is_astray(&found, "member");
+            || self.is_misplaced(&found, "member");
         self.unordered_members(&members, misread);
         Composition { members }
     }
@@ -55,6 +57,7 @@ impl<'t> Decoder<'_, 't> {
                 continue;
             };
             let [edit] = fix.edits.as_slice() else { continue };
+
             let written = self.document.text().get(edit.span.range()).unwrap_or_default();
             let written = written.trim_matches('"');
             let name = edit.text.trim_matches('"').to_owned();
@@ -87,6 +90,7 @@ impl<'t> Decoder<'_, 't> {
                 named.entry(&name.text).or_default().push(at);
             }
         }
+
         let mut order = None;
         for (at, member) in members.iter().enumerate() {
             let Some(target) = begins_from(member) else { continue };
@@ -94,6 +98,7 @@ impl<'t> Decoder<'_, 't> {
             if of_name.first().is_some_and(|first| *first < at) {
                 continue;
             }
+
             let diagnostic = if of_name.first() == Some(&at) {
                 invalid_composition::own_member(target)
             } else if let Some(below) = of_name.first() {
@@ -123,31 +128,25 @@ impl<'t> Decoder<'_, 't> {
     /// `None` if the text of a member is not contiguous.
     fn reordered(&self, members: &[Member<'t>], order: &[usize]) -> Option<Vec<Edit>> {
         let text = self.text();
-        let place = |member: &Member<'t>| match self.document {
-            Document::Native { tokens, .. } => {
-                let whole = &tokens[with_comments(tokens, member.span)];
-                let first = whole.first()?;
-                let last = whole.last()?;
-                let all = first.span.to(last.span);
-                let ending = text[all.range()].len() - text[all.range()].trim_end().len();
-                Some(Span { start: all.start, end: all.end - ending as u32 })
-            }
-            Document::Json { .. } => Some(member.span),
-        };
-        let places: Vec<Span> = members.iter().map(place).collect::<Option<_>>()?;
         // In JSON, members can share a label or an array. Their spans do not include the label
         // then.
-        let whole =
-            members.iter().all(|m| m.name.as_ref().is_none_or(|n| m.span.start <= n.span.start));
-        let edits: Vec<_> = order
-            .iter()
-            .enumerate()
-            .filter(|(to, from)| to != *from)
-            .map(|(to, from)| {
-                Edit::replace(places[to], text.get(places[*from].range()).unwrap_or(""))
-            })
-            .collect();
-        whole.then_some(edits)
+        if members.iter().any(|m| m.name.as_ref().is_some_and(|n| n.span.start < m.span.start)) {
+            return None;
+        }
+
+        let places: Vec<Span> = members.iter().map(|m| self.extent(m)).collect::<Option<_>>()?;
+        let source = |at: usize| text.get(places[at].range()).unwrap_or("");
+        let moves = order.iter().enumerate().filter(|(to, from)| to != *from);
+        Some(moves.map(|(to, from)| Edit::replace(places[to], source(*from))).collect())
+    }
+
+    /// Returns the span of a member with its comments, without the line break after them.
+    fn extent(&self, member: &Member<'t>) -> Option<Span> {
+        let Document::Native { text, tokens, .. } = self.document else { return Some(member.span) };
+
+        let tokens = &tokens[with_comments(tokens, member.span)];
+        let span = tokens.first()?.span.to(tokens.last()?.span);
+        Some(Span::new(0, text[span.range()].trim_end().len()).shifted(span.start))
     }
 }
 
@@ -165,6 +164,7 @@ fn reordering(members: &[Member], named: &HashMap<&str, Vec<usize>>) -> Option<V
             None => ready.push(Reverse(at)),
         }
     }
+
     let mut order = Vec::with_capacity(members.len());
     while let Some(Reverse(at)) = ready.pop() {
         order.push(at);

@@ -30,13 +30,11 @@ pub(super) struct Decoder<'a, 't> {
 
 impl<'a, 't> Decoder<'a, 't> {
     pub(super) fn new(document: Document<'t>, diagnostics: &'a mut Vec<Diagnostic>) -> Self {
-        let structure = &STRUCTURE;
-        let misread = Vec::new();
         Self {
             document,
-            structure,
+            structure: &STRUCTURE,
             diagnostics,
-            misread,
+            misread: Vec::new(),
             unread_reference: false,
             keywords: EmissionKeywords::default(),
             enclosing: Vec::new(),
@@ -68,7 +66,7 @@ impl<'a, 't> Decoder<'a, 't> {
     ) -> BodyContents<'t, 'static> {
         let schema = &self.structure.schema;
         let mut found = check(self.document, body, schema, id);
-        let intended = self.excuse(&mut found, span);
+        let intended = self.match_missing_items(&mut found, span);
         if !found.faults.is_empty() {
             self.report_faults(&found, &intended, (block_type, header), &mut adapt);
         }
@@ -89,6 +87,7 @@ impl<'a, 't> Decoder<'a, 't> {
         let full = found.full();
         let place =
             FaultContext { block_type, header, body: found.declared, schema, full: &full, quoted };
+
         // Duplicate attributes are reported by the syntax check.
         let is_reported = |fault: &&Fault| !matches!(fault, Fault::DuplicateAttribute { .. });
         for fault in found.faults.iter().filter(is_reported) {
@@ -98,10 +97,12 @@ impl<'a, 't> Decoder<'a, 't> {
             {
                 diagnostic = diagnostic.help(unknown_attribute::help_for_missing(intended));
             }
+
             if let (Fault::MissingAttribute(declared), Some(block_type)) = (fault, block_type) {
                 let help = missing_attribute::rootform_help(block_type, &declared.name, quoted);
                 diagnostic.help = help.or(diagnostic.help);
             }
+
             if let Fault::WrongLabels(block, declared) = fault
                 && declared.labels == Labels::Exactly(0)
                 && !quoted
@@ -111,6 +112,7 @@ impl<'a, 't> Decoder<'a, 't> {
                 diagnostic =
                     diagnostic.fix_from_help((!has_comment).then(|| [Edit::delete(labels)]));
             }
+
             let diagnostic = adapt(fault, diagnostic);
             if let Fault::TooManyBlocks { again, .. } = fault {
                 self.refused.push((again.header.to(again.span), diagnostic));
@@ -126,11 +128,13 @@ impl<'a, 't> Decoder<'a, 't> {
         if self.refused.is_empty() {
             return Vec::new();
         }
+
         let refused = std::mem::take(&mut self.refused);
         let places: Vec<Span> = refused.iter().map(|(place, _)| *place).collect();
         let areas = Areas::of(places.clone());
         let found = self.diagnostics.split_off(start);
         self.diagnostics.extend(found.into_iter().filter(|f| areas.around(f.span).is_none()));
+
         // Blocks inside other excess blocks are not reported separately.
         let outermost =
             refused.into_iter().filter(|(place, _)| areas.around(*place) == Some(*place));

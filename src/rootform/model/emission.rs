@@ -35,11 +35,13 @@ impl<'t> Decoder<'_, 't> {
         });
         self.null_policies(block, &found);
         self.one_name(kind, block, &found);
+
         let matched = found.blocks("match").next().is_some();
         self.unread_reference |= found.is_misread("to")
             || (kind != EmissionKind::Contribution
                 && block.labels.is_empty()
                 && (found.attribute("as").is_none() || found.is_misread("as")));
+
         let symbol = match kind {
             EmissionKind::Context => self.reference_field(&found, "as", Position::ContextAs),
             EmissionKind::Relation => self.reference_field(&found, "as", Position::RelationAs),
@@ -47,18 +49,21 @@ impl<'t> Decoder<'_, 't> {
         };
         let to = self.reference_field(&found, "to", Position::To);
         let via = self.path_field(&found, "via", PathPosition::Via { matched });
+
         let on_null = self.static_field(&found, "on_null");
         let on_empty = self.static_field(&found, "on_empty");
         let external = self.static_field(&found, "external");
         let disclose = self.static_field(&found, "disclose");
         let prefix = self.static_field(&found, "prefix");
+
         // A misspelled `match` block is one without paths.
-        let misread = self.may_stand(&found, "match", true).then_some(FactMatch { by: None });
+        let misread = self.may_have_block(&found, "match").then_some(FactMatch { by: None });
         let (matching, strategy) = self.facts(&found).unzip();
         let matching = matching.or(misread);
         let keywords =
             [on_null, on_empty, strategy.flatten()].map(|field| Some(field?.value.value));
         self.keywords.0.insert(block.span, keywords);
+
         let emission = Emission {
             kind,
             header: block.header,
@@ -72,9 +77,10 @@ impl<'t> Decoder<'_, 't> {
             prefix,
             matching,
         };
+
         self.disclosure(&emission, &found);
         if let Some(prefix) = &emission.prefix
-            && !self.may_stand(&found, "match", true)
+            && !self.may_have_block(&found, "match")
         {
             self.push(prefix_without_match::missing(prefix.name));
         }
@@ -98,6 +104,7 @@ impl<'t> Decoder<'_, 't> {
         let before = order.iter().rev().find_map(|name| found.attribute(name))?;
         let text = self.text();
         let indent = indent_at(self.text(), before.span.start);
+
         match self.document {
             Document::Json { .. } => {
                 let property = |name| format!(",\n{indent}\"{name}\": \"indeterminate\"");
@@ -111,6 +118,7 @@ impl<'t> Decoder<'_, 't> {
                 if !text[..before.span.start as usize].ends_with(indent) {
                     return None;
                 }
+
                 let end = with_comments(tokens, before.span).end;
                 let last = tokens[..end].last().filter(|token| token.kind.ends_line());
                 let newline = || tokens.get(end).filter(|token| token.kind == TokenKind::Newline);
@@ -133,25 +141,28 @@ impl<'t> Decoder<'_, 't> {
         if kind == EmissionKind::Contribution {
             return;
         }
+
         match (block.labels.first(), found.attribute("as")) {
             (Some(label), Some(named)) => {
                 self.push(invalid_fact::two_names(named.name.span, word, label.span));
             }
-            (None, None) if !self.may_stand(found, "as", false) => {
+            (None, None) if !self.may_have_attribute(found, "as") => {
                 self.push(invalid_fact::no_name(block.header, word));
             }
             _ => {}
         }
     }
 
+    /// Reports a `disclose` that requires `external = "allow"`.
     fn disclosure(&mut self, emission: &Emission<'t>, found: &BodyContents<'t, 'static>) {
         let Some(disclose) = &emission.disclose else { return };
         let allowed = emission.external.as_ref().is_some_and(|e| e.value.value == "allow");
         let external = found.attribute("external");
-        let misread = emission.external.is_none() && self.may_stand(found, "external", false);
+        let misread = emission.external.is_none() && self.may_have_attribute(found, "external");
         if disclose.value.value == "none" || allowed || misread {
             return;
         }
+
         let span = disclose.name;
         let value = &disclose.value.value;
         let external = external.map(|external| external.name.span);
@@ -180,23 +191,20 @@ impl<'t> Decoder<'_, 't> {
             let one = self.traversal(attribute.value, PathPosition::By);
             return Some(attribute_field(attribute, vec![one]));
         };
+
         if elements.is_empty() {
             self.push(invalid_reference::empty_by(attribute.value.span()));
         }
         let paths: Vec<_> =
             elements.iter().map(|element| self.traversal(*element, PathPosition::By)).collect();
+
         let valid = paths.iter().filter_map(|traversal| traversal.path.as_ref());
         let steps: Vec<_> = valid.map(|path| (&*path.steps, path.span)).collect();
         for_each_twice(&steps, |steps, first, again| {
             let path = format!("target.{steps}");
+            let removal = element_removal(&elements, again);
             // Rootform only rejects it when it uses the dialect.
-            let diagnostic = invalid_value::duplicate_item(
-                again,
-                &path,
-                first,
-                element_removal(&elements, again),
-            )
-            .warning();
+            let diagnostic = invalid_value::duplicate_item(again, &path, first, removal).warning();
             self.report().push(Diagnostic { code: None, ..diagnostic });
         });
         Some(attribute_field(attribute, paths))
@@ -207,6 +215,7 @@ impl<'t> Decoder<'_, 't> {
         if emissions.len() < 2 {
             return;
         }
+
         let identified = emissions.iter().filter_map(|emission| {
             Some((EmissionIdentity::with_keywords(emission, &self.keywords)?, emission.header))
         });

@@ -64,9 +64,11 @@ impl<'e> EmissionIdentity<'e> {
             (None, None) if emission.kind == EmissionKind::Contribution => None,
             _ => return None,
         };
+
         let to = emission.to.as_ref()?.value.symbol.as_ref()?;
         let via = emission.via.as_ref()?.value.path.as_ref()?;
         let via = (Cow::Borrowed(&*via.root.text), Cow::Borrowed(&*via.steps));
+
         let text = |field: &'e Option<Field<Static<'_>>>| {
             field.as_ref().map(|field| Cow::Borrowed(&*field.value.value))
         };

@@ -147,18 +147,13 @@ impl<'t> Decoder<'_, 't> {
         for element in &elements {
             values.extend(self.static_value(*element, format_args!("an item of `{name}`")));
         }
+
         let mut repeated = Vec::new();
         let texts = values.iter().map(|value| (&*value.value, value.span));
         for_each_twice(&texts.collect::<SmallVec<[_; 4]>>(), |text, first, again| {
-            self.report().push(
-                invalid_value::duplicate_item(
-                    again,
-                    text,
-                    first,
-                    element_removal(&elements, again),
-                )
-                .under(lint, code),
-            );
+            let removal = element_removal(&elements, again);
+            let diagnostic = invalid_value::duplicate_item(again, text, first, removal);
+            self.report().push(diagnostic.under(lint, code));
             repeated.push(again);
         });
         values.retain(|value| repeated.binary_search(&value.span).is_err());
@@ -171,33 +166,32 @@ impl<'t> Decoder<'_, 't> {
         attribute: &Attribute<'t>,
         (lint, code): (&'static str, &'static str),
     ) -> Option<Vec<ValueRef<'t>>> {
+        let diagnostic = match attribute.value.elements(self.text()) {
+            Some(elements) if !elements.is_empty() => return Some(elements),
+            Some(_) => invalid_value::empty_list(attribute.value.span(), &attribute.name.text),
+            None => self.not_a_list(attribute),
+        };
+        self.push(diagnostic.under(lint, code));
+        None
+    }
+
+    /// Returns the diagnostic for a value that must be a list. Its fix puts an item in brackets.
+    fn not_a_list(&self, attribute: &Attribute<'t>) -> Diagnostic {
         let name = &attribute.name.text;
         let span = attribute.value.span();
-        match attribute.value.elements(self.text()) {
-            Some(elements) if !elements.is_empty() => Some(elements),
-            Some(_) => {
-                self.push(invalid_value::empty_list(span, name).under(lint, code));
-                None
-            }
-            None => {
-                let source = shorten(self.text().get(span.range()).unwrap_or_default());
-                let (item, example) = match &**name {
-                    "rules" if self.document.is_json() => {
-                        (Value::Reference, "\"${aws.rule.name}\"")
-                    }
-                    "rules" => (Value::Reference, "aws.rule.name"),
-                    "dialects" => (Value::Static, "\"aws\""),
-                    _ => (Value::Static, "\"id\""),
-                };
-                let is_item = self.takes(&item, attribute.value);
-                let example = if is_item { &source } else { example };
-                let is_on_one_line = !self.text()[span.range()].contains('\n');
-                let brackets = (is_item && is_on_one_line).then(|| Edit::around(span, "[", "]"));
-                let diagnostic = invalid_value::not_a_list(span, name, &format!("[{example}]"));
-                self.push(diagnostic.fix_from_help(brackets).under(lint, code));
-                None
-            }
-        }
+        let source = shorten(self.text().get(span.range()).unwrap_or_default());
+        let (item, example) = match &**name {
+            "rules" if self.document.is_json() => (Value::Reference, "\"${aws.rule.name}\""),
+            "rules" => (Value::Reference, "aws.rule.name"),
+            "dialects" => (Value::Static, "\"aws\""),
+            _ => (Value::Static, "\"id\""),
+        };
+
+        let is_item = self.has_type(&item, attribute.value);
+        let example = if is_item { &source } else { example };
+        let is_on_one_line = !self.text()[span.range()].contains('\n');
+        let brackets = (is_item && is_on_one_line).then(|| Edit::around(span, "[", "]"));
+        invalid_value::not_a_list(span, name, &format!("[{example}]")).fix_from_help(brackets)
     }
 }
 

@@ -42,6 +42,7 @@ pub(crate) fn decode_with_keywords<'t>(
         file.incomplete = true;
         return (file, decoder.keywords);
     }
+
     let root = document.root();
     let id = decoder.structure.file;
     let end = document.text().len();
@@ -56,14 +57,16 @@ pub(crate) fn decode_with_keywords<'t>(
         });
     if !found.faults.is_empty() {
         let declared = decoder.structure.schema.body(id);
-        decoder.keep_misread(&found, &names(declared, true));
+        decoder.record_misread(&found, &names(declared, true));
     }
+
     file.rules.reserve_exact(found.blocks("rule").count());
     for (declared, block) in &found.blocks {
         if !is_broken(block.span) {
             decoder.top_level(declared, block, &mut file);
         }
     }
+
     file.broken.append(&mut decoder.misread);
     file.unread_reference = decoder.unread_reference;
     file.refused = decoder.refuse(start);
@@ -89,36 +92,39 @@ impl<'t> Decoder<'_, 't> {
         if errors.is_empty() {
             return Vec::new();
         }
+
         let id = self.structure.file;
         let schema = &self.structure.schema;
         let items = self.document.items(self.document.root(), schema, schema.body(id));
         let cut_off = self.cut_off(&items, errors);
+
         let mut places = Vec::new();
-        let mut accounted = vec![false; errors.len()];
+        let mut is_in_block = vec![false; errors.len()];
         for (at, item) in items.into_iter().enumerate() {
             let span = span_of(&item);
-            let mut hit = cut_off.iter().any(|run| run.contains(&at));
-            for (error, accounted) in errors.iter().zip(&mut accounted) {
+            let mut is_broken = cut_off.iter().any(|run| run.contains(&at));
+            for (error, is_in_block) in errors.iter().zip(&mut is_in_block) {
                 let inside = touches(error.span, span);
-                *accounted |= inside && matches!(item, Item::Block(_));
-                hit |= inside;
+                *is_in_block |= inside && matches!(item, Item::Block(_));
+                is_broken |= inside;
             }
-            if hit {
+
+            if is_broken {
                 places.push(span);
                 if let Item::Block(mut block) = item {
                     // An unclosed label does not contain a valid name.
-                    let cut = |label: Span| {
-                        errors.iter().any(|e| e.span.start < label.end && label.start < e.span.end)
-                    };
-                    block.labels.retain(|label| !cut(label.span));
+                    block
+                        .labels
+                        .retain(|label| !errors.iter().any(|e| e.span.overlaps(label.span)));
                     self.broken_blocks(block, &mut file.broken);
                 }
             }
         }
+
         // The syntax check stops at these errors.
         let cut = |error: &Diagnostic| error.lint == nesting_too_deep::NAME;
         file.incomplete =
-            accounted.contains(&false) || errors.len() >= MAX_ERRORS || errors.iter().any(cut);
+            is_in_block.contains(&false) || errors.len() >= MAX_ERRORS || errors.iter().any(cut);
         places
     }
 
@@ -145,6 +151,7 @@ impl<'t> Decoder<'_, 't> {
         let Some(declared) = schema.body(self.structure.file).block(&block.block_type.text) else {
             return true;
         };
+
         let body = schema.body(declared.body);
         // Emissions have the same block types as definitions.
         let is_emission = || {
@@ -215,6 +222,7 @@ impl<'t> Decoder<'_, 't> {
             let diagnostic = self.legacy_kind(attribute);
             self.push(diagnostic);
         }
+
         let description = self.static_field(&found, "description");
         if let Some(field) = &description
             && field.value.value.len() > MAX_TEXT

@@ -55,23 +55,16 @@ impl<'t> Decoder<'_, 't> {
         pack: &Block<'t>,
         policies: &[Block<'t>],
     ) -> Option<Vec<Edit>> {
-        let text = self.text();
-        let Document::Native { tokens, .. } = self.document else {
-            let BodyRef::Json(body) = pack.body else { return None };
-            let span = body
-                .as_object()?
-                .iter()
-                .find(|property| property.name.value(text) == "policy")?
-                .span();
-            let moved = format!("{}, ", &text[span.range()]);
-            let moved = Edit::insert(pack.block_type.span.start as usize, moved);
-            return Some(vec![moved, removal(self.document, span)?]);
+        let Document::Native { text, tokens, .. } = self.document else {
+            return self.move_json_policies(pack);
         };
+
         let line_end = |from: usize| {
             let last = tokens[from..].iter().find(|token| token.kind.ends_line());
             last.map_or(text.len(), |token| token.span.end as usize)
         };
         let end_of = |block: &Block<'_>| line_end(with_comments(tokens, block.span).end - 1);
+
         let mut edits = Vec::new();
         let mut moved = line_break(text).to_owned();
         for policy in policies {
@@ -81,11 +74,23 @@ impl<'t> Decoder<'_, 't> {
             if lines.start > policy.span.start as usize || lines.end >= pack.span.end as usize {
                 return None;
             }
+
             moved += &text[lines.clone()];
             edits.push(Edit::delete(lines.into()));
         }
         edits.push(Edit::insert(end_of(pack), moved));
         Some(edits)
+    }
+
+    /// Returns the edits that move the property `policy` of `pack` in front of it.
+    fn move_json_policies(&self, pack: &Block<'t>) -> Option<Vec<Edit>> {
+        let text = self.text();
+        let BodyRef::Json(body) = pack.body else { return None };
+        let span = body.as_object()?.iter().find(|it| it.name.value(text) == "policy")?.span();
+
+        let moved = format!("{}, ", &text[span.range()]);
+        let moved = Edit::insert(pack.block_type.span.start as usize, moved);
+        Some(vec![moved, removal(self.document, span)?])
     }
 
     /// Returns the edit that converts `name = value` to `name { inner = value }`. In native syntax,
@@ -106,6 +111,7 @@ impl<'t> Decoder<'_, 't> {
                 if !(begins_line && assigned && plain) {
                     return None;
                 }
+
                 let name = &attribute.name.text;
                 let line = line_break(text);
                 let indent = indent_at(self.text(), attribute.span.start);

@@ -30,6 +30,7 @@ impl<'t> Decoder<'_, 't> {
         if let Some(name) = name.as_ref().filter(|_| is_reserved) {
             self.push(reserved_owner::reserved(name.span));
         }
+
         let mut legacy = Vec::new();
         let found = self.block(declared, block, |fault, diagnostic| match fault {
             Fault::UnknownBlock(block) if block.block_type.text == "requires" => {
@@ -45,12 +46,14 @@ impl<'t> Decoder<'_, 't> {
             let diagnostic = self.legacy_requires(block);
             self.push(diagnostic);
         }
+
         let version = self.version(&found);
         let mut providers = Vec::new();
         for (declared, block) in &found.blocks {
             providers.extend(self.provider(declared, block));
         }
         self.unique_providers(&providers);
+
         let names_provider = found.stands("provider");
         let header = block.header;
         let span = block.span;
@@ -78,6 +81,7 @@ impl<'t> Decoder<'_, 't> {
             }
             None
         });
+
         for block in &requires {
             self.push(self.legacy_requires(block));
         }
@@ -85,6 +89,7 @@ impl<'t> Decoder<'_, 't> {
             let edits = self.move_policies(block, &policies);
             self.push(legacy_syntax::nested_policies(first.block_type.span, edits));
         }
+
         let version = self.version(&found).filter(|field| self.is_short(&field.value));
         let header = block.header;
         let span = block.span;
@@ -126,6 +131,7 @@ impl<'t> Decoder<'_, 't> {
                 }
             }
         }
+
         let found = self.block(declared, block, as_is);
         if let Some(field) = self.static_field(&found, "version") {
             self.diagnostics.extend(check_constraint(&field.value));

@@ -16,7 +16,7 @@ pub(super) struct Enclosing {
     span: Span,
     /// Names of attributes and blocks that are not allowed in the body, or exceed their maximum
     /// number.
-    astray: Vec<String>,
+    misplaced: Vec<String>,
 }
 
 impl<'t> Decoder<'_, 't> {
@@ -25,66 +25,72 @@ impl<'t> Decoder<'_, 't> {
     /// inside it.
     ///
     /// Returns the spans of unknown names, each with the missing name that was probably meant.
-    pub(super) fn excuse(
+    pub(super) fn match_missing_items(
         &mut self,
         found: &mut BodyContents<'t, 'static>,
         span: Span,
     ) -> Vec<(Span, &'static str)> {
-        let inside =
-            |outer: &Enclosing| outer.span.start <= span.start && span.end <= outer.span.end;
-        while self.enclosing.last().is_some_and(|outer| !inside(outer)) {
+        while self.enclosing.last().is_some_and(|outer| !outer.span.covers(span)) {
             self.enclosing.pop();
         }
+
         let mut intended: Vec<(Span, &'static str)> = Vec::new();
         if found.faults.is_empty() {
             return intended;
         }
-        let mut excused = Vec::new();
-        for (name, is_block) in found.faults.iter().filter_map(lack) {
-            let astray = self.is_astray(found, name);
+
+        let mut explained = Vec::new();
+        for (name, is_block) in found.faults.iter().filter_map(missing_item) {
+            let misplaced = self.is_misplaced(found, name);
             let free = |place: &Span| !intended.iter().any(|(known, _)| known == place);
-            let stranger = self.standing_for(found, name, is_block).find(free);
-            if let Some(stranger) = stranger.filter(|_| !astray) {
-                intended.push((stranger, name));
+            let candidate = self.candidates_for(found, name, is_block).find(free);
+            if let Some(candidate) = candidate.filter(|_| !misplaced) {
+                intended.push((candidate, name));
             }
-            if astray || stranger.is_some() {
-                excused.push(name);
+            if misplaced || candidate.is_some() {
+                explained.push(name);
             }
         }
-        found.faults.retain(|fault| lack(fault).is_none_or(|(name, _)| !excused.contains(&name)));
-        let astray: Vec<String> = found.faults.iter().filter_map(belongs_elsewhere).collect();
-        if !astray.is_empty() {
-            self.enclosing.push(Enclosing { span, astray });
+        found
+            .faults
+            .retain(|fault| missing_item(fault).is_none_or(|(name, _)| !explained.contains(&name)));
+
+        let misplaced: Vec<String> = found.faults.iter().filter_map(belongs_elsewhere).collect();
+        if !misplaced.is_empty() {
+            self.enclosing.push(Enclosing { span, misplaced });
         }
         intended
     }
 
-    /// Checks whether a body may contain an attribute or a block of this name, even if it is
-    /// misspelled or misplaced.
-    pub(super) fn may_stand(
-        &self,
-        found: &BodyContents<'t, 'static>,
-        name: &str,
-        is_block: bool,
-    ) -> bool {
+    /// Checks whether a body may contain this attribute, even if it is misspelled or misplaced.
+    pub(super) fn may_have_attribute(&self, found: &BodyContents<'t, 'static>, name: &str) -> bool {
+        self.may_have(found, name, false)
+    }
+
+    /// Like [`Self::may_have_attribute`], for a block.
+    pub(super) fn may_have_block(&self, found: &BodyContents<'t, 'static>, name: &str) -> bool {
+        self.may_have(found, name, true)
+    }
+
+    fn may_have(&self, found: &BodyContents<'t, 'static>, name: &str, is_block: bool) -> bool {
         found.stands(name)
-            || self.standing_for(found, name, is_block).next().is_some()
-            || self.is_astray(found, name)
+            || self.candidates_for(found, name, is_block).next().is_some()
+            || self.is_misplaced(found, name)
     }
 
     /// Checks whether an item of this name is misplaced in an enclosing body or in a nested block.
-    pub(super) fn is_astray(&self, found: &BodyContents<'t, 'static>, name: &str) -> bool {
-        let around = |outer: &Enclosing| outer.astray.iter().any(|astray| astray == name);
+    pub(super) fn is_misplaced(&self, found: &BodyContents<'t, 'static>, name: &str) -> bool {
+        let around = |outer: &Enclosing| outer.misplaced.iter().any(|misplaced| misplaced == name);
         self.enclosing.iter().any(around)
             || found.blocks.iter().any(|(declared, block)| {
                 let of = self.structure.schema.body(declared.body);
                 let known = of.attribute(name).is_some() || of.block(name).is_some();
-                self.holds(block.body, of, name) > usize::from(known)
+                self.count_items(block.body, of, name) > usize::from(known)
             })
     }
 
     /// Returns the number of items with this name in a body.
-    fn holds(&self, body: BodyRef<'t>, of: &Body, name: &str) -> usize {
+    fn count_items(&self, body: BodyRef<'t>, of: &Body, name: &str) -> usize {
         let items = self.document.items(body, &self.structure.schema, of);
         let named = |item: &&Item| match item {
             Item::Attribute(attribute) => attribute.name.text == name,
@@ -95,7 +101,7 @@ impl<'t> Decoder<'_, 't> {
 
     /// Returns the spans of unknown names that may be meant as `name`: they are not similar to a
     /// known name, and their value or body fits.
-    fn standing_for(
+    fn candidates_for(
         &self,
         found: &BodyContents<'t, 'static>,
         name: &str,
@@ -107,10 +113,10 @@ impl<'t> Decoder<'_, 't> {
             let fits = match fault {
                 Fault::UnknownAttribute(attribute) => {
                     let declared = found.declared.attribute(name);
-                    declared.is_some_and(|known| self.takes(&known.value, attribute.value))
+                    declared.is_some_and(|known| self.has_type(&known.value, attribute.value))
                 }
                 Fault::UnknownBlock(block) => found.declared.block(name).is_some_and(|known| {
-                    self.shares(block.body, self.structure.schema.body(known.body))
+                    self.has_declared_item(block.body, self.structure.schema.body(known.body))
                 }),
                 _ => false,
             };
@@ -121,7 +127,7 @@ impl<'t> Decoder<'_, 't> {
     }
 
     /// Checks whether a body contains an item that is declared in the schema.
-    fn shares(&self, body: BodyRef<'t>, declared: &Body) -> bool {
+    fn has_declared_item(&self, body: BodyRef<'t>, declared: &Body) -> bool {
         let items = self.document.items(body, &self.structure.schema, declared);
         items.iter().any(|item| match item {
             Item::Attribute(attribute) => declared.attribute(&attribute.name.text).is_some(),
@@ -130,14 +136,15 @@ impl<'t> Decoder<'_, 't> {
     }
 
     /// Checks whether a value has the expected type, judging by its syntax.
-    pub(super) fn takes(&self, takes: &Value, value: ValueRef<'t>) -> bool {
-        if let Value::List(item) | Value::OneOrList(item) = takes {
+    pub(super) fn has_type(&self, expected: &Value, value: ValueRef<'t>) -> bool {
+        if let Value::List(item) | Value::OneOrList(item) = expected {
             return match value.elements(self.text()) {
-                Some(items) => items.iter().all(|one| self.takes(item, *one)),
-                None => matches!(takes, Value::OneOrList(_)) && self.takes(item, value),
+                Some(items) => items.iter().all(|one| self.has_type(item, *one)),
+                None => matches!(expected, Value::OneOrList(_)) && self.has_type(item, value),
             };
         }
-        match (takes, self.form(value)) {
+
+        match (expected, self.form(value)) {
             (Value::Static, Kind::String(_)) => true,
             (Value::Enum(values), Kind::String(text)) => values.contains(&&*text),
             (Value::Reference, Kind::Traversal(path)) => {
@@ -174,7 +181,7 @@ impl<'t> Decoder<'_, 't> {
 }
 
 /// Returns the name of the missing item, and whether it is a block.
-fn lack(fault: &Fault<'_, 'static>) -> Option<(&'static str, bool)> {
+fn missing_item(fault: &Fault<'_, 'static>) -> Option<(&'static str, bool)> {
     match fault {
         Fault::MissingAttribute(declared) => Some((&declared.name, false)),
         Fault::TooFewBlocks(declared) => Some((&declared.block_type, true)),

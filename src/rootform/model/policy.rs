@@ -37,10 +37,12 @@ impl<'t> Decoder<'_, 't> {
             }
             _ => Some(diagnostic),
         });
+
+        // Early versions of the language had `target = concept.…` in place of the block.
         let is_alone = attributes.len() == 1 && found.blocks.is_empty();
         for (attribute, diagnostic) in attributes {
             let source = &self.text()[attribute.value.span().range()];
-            let is_reference = self.takes(&schema::Value::Reference, attribute.value)
+            let is_reference = self.has_type(&schema::Value::Reference, attribute.value)
                 || (self.document.is_json() && is_plain_reference(source));
             let is_concept = is_reference && source.contains("concept.");
             self.push(if is_concept {
@@ -49,40 +51,46 @@ impl<'t> Decoder<'_, 't> {
                 diagnostic
             });
         }
+
         let mut target = None;
         for (declared, block) in &found.blocks {
             let decoded = self.target(declared, block);
             target.get_or_insert(decoded);
         }
+
         let assertion = found.attribute("assert").map(|attribute| {
             let parsed = self.parse(attribute.value);
             let typed = assertion(&parsed, &mut self.report());
             attribute_field(attribute, (parsed, typed))
         });
-        let message = self.static_field(&found, "message");
-        if let Some(field) = &message {
-            let span = field.value.span;
-            let length = field.value.value.len();
-            if length == 0 {
-                self.push(invalid_policy::empty_message(span));
-            } else if length > MAX_TEXT {
-                self.push(invalid_policy::long_message(span, length, MAX_TEXT));
-            }
-        }
+        let message = self.message(&found);
         Policy { header: block.header, span: block.span, name, target, assertion, message }
+    }
+
+    fn message(&mut self, found: &BodyContents<'t, 'static>) -> Option<Field<Static<'t>>> {
+        let field = self.static_field(found, "message")?;
+        let Static { span, value, .. } = &field.value;
+        if value.is_empty() {
+            self.push(invalid_policy::empty_message(*span));
+        } else if value.len() > MAX_TEXT {
+            self.push(invalid_policy::long_message(*span, value.len(), MAX_TEXT));
+        }
+        Some(field)
     }
 
     fn target(&mut self, declared: &'static schema::Block, block: &Block<'t>) -> Target<'t> {
         let found = self.block(declared, block, as_is);
         let concept = self.reference_field(&found, "concept", Position::TargetConcept);
         let rules = self.rules(&found);
+
         let start = self.diagnostics.len();
         let dialects = self.dialects(&found);
         let unread = self.diagnostics.len() > start
             || !found.faults.is_empty()
             || (rules.is_none() && found.stands("rules"));
-        let stands = |name: &str| self.may_stand(&found, name, false);
-        if !stands("concept") && !stands("rules") {
+
+        let may_have = |name: &str| self.may_have_attribute(&found, name);
+        if !may_have("concept") && !may_have("rules") {
             self.push(invalid_policy::empty_target(block.header));
         }
         Target { concept, rules, dialects, unread }
@@ -91,28 +99,26 @@ impl<'t> Decoder<'_, 't> {
     fn rules(&mut self, found: &BodyContents<'t, 'static>) -> Option<Field<Vec<Reference<'t>>>> {
         let attribute = found.attribute("rules")?;
         let elements = self.list(attribute, LINT)?;
-        self.few(elements.len(), "rules", attribute.value.span());
+        self.check_item_count(elements.len(), "rules", attribute.value.span());
+
         let mut rules: Vec<Reference> = Vec::new();
         let mut seen = std::collections::HashMap::new();
         for element in &elements {
             let rule = self.reference(*element, Position::TargetRule);
             if let Some(symbol) = &rule.symbol {
                 let owner = symbol.owner.as_ref().map(|owner| owner.text.clone());
-                match seen.get(&(owner.clone(), symbol.name.text.clone())) {
-                    Some(&first) => {
-                        let span = symbol.span;
-                        let name = symbol.written();
-                        let diagnostic = invalid_value::duplicate_item(
-                            span,
-                            &name,
-                            first,
-                            element_removal(&elements, span),
-                        );
-                        self.report().push(diagnostic.under(LINT.0, LINT.1));
-                    }
-                    None => {
-                        seen.insert((owner, symbol.name.text.clone()), symbol.span);
-                    }
+                let key = (owner, symbol.name.text.clone());
+                if let Some(&first) = seen.get(&key) {
+                    let removal = element_removal(&elements, symbol.span);
+                    let diagnostic = invalid_value::duplicate_item(
+                        symbol.span,
+                        &symbol.written(),
+                        first,
+                        removal,
+                    );
+                    self.report().push(diagnostic.under(LINT.0, LINT.1));
+                } else {
+                    seen.insert(key, symbol.span);
                 }
             }
             rules.push(rule);
@@ -126,8 +132,9 @@ impl<'t> Decoder<'_, 't> {
         if let Some(attribute) = found.attribute("dialects")
             && let Some(items) = attribute.value.elements(self.text())
         {
-            self.few(items.len(), "dialects", attribute.value.span());
+            self.check_item_count(items.len(), "dialects", attribute.value.span());
         }
+
         field.value.retain(|item| match dialect_fault(&item.value) {
             None => true,
             Some(reason) => {
@@ -145,7 +152,7 @@ impl<'t> Decoder<'_, 't> {
         Some(field)
     }
 
-    fn few(&mut self, count: usize, name: &str, span: Span) {
+    fn check_item_count(&mut self, count: usize, name: &str, span: Span) {
         if count > MAX_ITEMS {
             let limit = Limit { what: &format!("`{name}`"), unit: "items", max: MAX_ITEMS };
             self.push(limit_exceeded::exceeded(span, &limit, Some(count), LINT.1));

@@ -50,34 +50,36 @@ fn intended_block<'f, 't>(
 impl<'t> Decoder<'_, 't> {
     /// Records invalid items that were probably meant as blocks of one of `types`, because other
     /// files may refer to the names that they define.
-    pub(super) fn keep_misread(
+    pub(super) fn record_misread(
         &mut self,
         found: &BodyContents<'t, 'static>,
         types: &[&'static str],
     ) {
         for fault in &found.faults {
             let Some(block) = intended_block(self.text(), fault) else { continue };
+
             // A misspelled word can be similar to several block types. Record it for each of them.
+            let written = &*block.name.text;
             let is_meant = |known: &&'static str| {
-                let written = &*block.name.text;
                 if types.contains(&written) {
-                    **known == *written
+                    *known == written
                 } else {
                     similar_name(written, &[*known]).is_some()
                 }
             };
-            let known: Vec<_> = types.iter().copied().filter(|known| is_meant(known)).collect();
+            let known: Vec<_> = types.iter().copied().filter(is_meant).collect();
             for &known in &known {
-                self.keep(&block, Cow::Borrowed(known));
+                self.record_block(&block, Cow::Borrowed(known));
             }
+
             // An unknown word that is not similar to any block type may be meant as any of them.
             if known.is_empty() && matches!(fault, Fault::UnknownBlock(_)) {
-                self.keep(&block, block.name.text.clone());
+                self.record_block(&block, block.name.text.clone());
             }
         }
     }
 
-    fn keep(&mut self, block: &IntendedBlock<'_, 't>, block_type: Cow<'t, str>) {
+    fn record_block(&mut self, block: &IntendedBlock<'_, 't>, block_type: Cow<'t, str>) {
         let block_type = Name { text: block_type, span: block.name.span };
         let text = self.text();
         let mut labels: Vec<_> = block.labels.iter().take(1).cloned().collect();
@@ -88,12 +90,18 @@ impl<'t> Decoder<'_, 't> {
             let label = |name: &JsonString| Name { text: name.value(text), span: name.span };
             labels.extend(properties.map(|property| label(&property.name)));
         }
+
         let broken = |label| Broken { block_type: block_type.clone(), label, span: block.span };
         if labels.is_empty() {
             self.misread.push(broken(None));
         }
         self.misread.extend(labels.into_iter().map(Some).map(broken));
-        // Emissions inside the block define names too.
+
+        self.record_nested(block);
+    }
+
+    /// Records the labeled blocks inside `block`, because emissions define names too.
+    fn record_nested(&mut self, block: &IntendedBlock<'_, 't>) {
         let schema = &self.structure.schema;
         let file = schema.body(self.structure.file);
         let mut left: Vec<_> = block.body.into_iter().collect();

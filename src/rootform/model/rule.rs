@@ -24,22 +24,25 @@ impl<'t> Decoder<'_, 't> {
         let misread = self.diagnostics.len() > start || found.blocks("match").nth(1).is_some();
         let concept = self.reference_field(&found, "as", Position::RuleAs);
         if !found.faults.is_empty() {
-            self.keep_misread(&found, &["context", "relation"]);
+            self.record_misread(&found, &["context", "relation"]);
         }
+
         let unread = Unread {
             matching: misread || matching.is_none(),
             concept: found.is_misread("as")
-                || (concept.is_none() && self.may_stand(&found, "as", false)),
+                || (concept.is_none() && self.may_have_attribute(&found, "as")),
             identity: found.is_misread("identity")
                 || (found.blocks("identity").next().is_none()
-                    && (self.may_stand(&found, "identity", true)
+                    && (self.may_have_block(&found, "identity")
                         || found.blocks("match").nth(1).is_some())),
         };
+
         // Unknown items may be or contain references.
         let too_many = found.faults.iter().any(|f| matches!(f, Fault::TooManyBlocks { .. }));
-        let strange =
+        let has_unknown_items =
             too_many || [false, true].iter().any(|form| found.strangers(*form).next().is_some());
-        self.unread_reference |= unread.concept || strange;
+        self.unread_reference |= unread.concept || has_unknown_items;
+
         let emissions = found
             .blocks
             .iter()
@@ -56,6 +59,22 @@ impl<'t> Decoder<'_, 't> {
             emissions: Vec::with_capacity(emissions.count()),
             composition: None,
         };
+        self.add_blocks(&mut rule, &found);
+        self.unique_emissions(&rule.emissions);
+
+        let may_have_effect = too_many
+            || self.may_have_attribute(&found, "as")
+            || ["context", "relation", "contribution", "composition"]
+                .into_iter()
+                .any(|name| self.may_have_block(&found, name));
+        if !may_have_effect {
+            self.push(rule_without_architecture::no_effect(block.header));
+        }
+        rule
+    }
+
+    /// Decodes the blocks of a rule other than `match`.
+    fn add_blocks(&mut self, rule: &mut Rule<'t>, found: &BodyContents<'t, 'static>) {
         for (declared, block) in &found.blocks {
             match declared.block_type.as_ref() {
                 "identity" => {
@@ -83,14 +102,6 @@ impl<'t> Decoder<'_, 't> {
                 }
             }
         }
-        self.unique_emissions(&rule.emissions);
-        let architecture = ["as", "context", "relation", "contribution", "composition"]
-            .into_iter()
-            .any(|name| too_many || self.may_stand(&found, name, name != "as"));
-        if !architecture {
-            self.push(rule_without_architecture::no_effect(block.header));
-        }
-        rule
     }
 
     /// Decodes the body of a block that must have one `match`. Reports a wrong number of them with
@@ -112,6 +123,7 @@ impl<'t> Decoder<'_, 't> {
             fault if is_count_of(fault, "match") => Some(diagnostic.under(lint, code)),
             _ => Some(diagnostic),
         });
+
         let alone = legacy.len() == 1 && found.blocks("match").next().is_none();
         for attribute in &legacy {
             let diagnostic = self.legacy_match(attribute, alone);
@@ -131,6 +143,7 @@ impl<'t> Decoder<'_, 't> {
             if declared.block_type != "match" {
                 continue;
             }
+
             let found = self.block(declared, block, as_is);
             let kind = self.enumerated(
                 &found,
@@ -141,6 +154,7 @@ impl<'t> Decoder<'_, 't> {
             if let Some(field) = of_type.as_ref().filter(|field| field.value.value.is_empty()) {
                 self.push(invalid_rule::empty_type(field.value.span).under(lint, code));
             }
+
             let predicate = self.predicate_field(&found, "where");
             let matching = Match { kind, of_type, predicate };
             first.get_or_insert(matching);
@@ -159,6 +173,8 @@ impl<'t> Decoder<'_, 't> {
                 }
             }
         }
+
+        // The value is only checked: the model does not contain it.
         self.static_field(&found, "scope");
         Identity { header: block.header, attributes }
     }

@@ -18,6 +18,7 @@ pub(super) fn keep_outside(
     if refused.is_empty() {
         return;
     }
+
     let refused = Areas::of(refused.to_vec());
     let found = diagnostics.split_off(from);
     let stays = |found: &Diagnostic| {
@@ -29,7 +30,7 @@ pub(super) fn keep_outside(
 /// Removes the `diagnostics` from the index `from` on whose assumptions are refuted by the file
 /// itself, and adds the assumptions of the enclosing block to the others. Lints that check any HCL
 /// do not depend on these.
-pub(super) fn rest_on_root(
+pub(super) fn add_to_diagnostics(
     file: &File,
     from: usize,
     passes: &Passes,
@@ -38,10 +39,12 @@ pub(super) fn rest_on_root(
     if diagnostics.len() == from {
         return;
     }
+
     let mut found = diagnostics.split_off(from);
     if file.dialects.iter().any(|dialect| dialect.is_reserved) {
         found.retain(|diagnostic| !diagnostic.assumptions.meet(Assumptions::BUILT_IN));
     }
+
     let blocks: HashMap<Span, Assumptions> = blocks(file).collect();
     let areas = Areas::of(blocks.keys().copied().collect());
     for diagnostic in

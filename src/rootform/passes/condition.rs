@@ -6,6 +6,7 @@ use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix, Safety};
 use crate::rootform::condition::{Observation, Part, Term, is_independent, review};
 use crate::rootform::expression::{Binary, Expr, Kind, ParsedExpr};
+use crate::rootform::model::Field;
 use crate::rootform::typing::MAX_BYTES;
 use crate::schema::removal::removal as without_item;
 use crate::span::Span;
@@ -92,25 +93,26 @@ impl<'a, 't> Source<'a, 't> {
     /// Returns the conditions, in the order of rules and policies.
     pub fn conditions(&self) -> &[Condition<'a, 't>] {
         self.conditions.0.get_or_init(|| {
-            let file = self.file;
-            let members = |rule: &'a crate::rootform::model::Rule<'t>| {
-                rule.composition.iter().flat_map(|composition| &composition.members)
-            };
-            let predicates = file.rules.iter().flat_map(|rule| {
-                let matches = members(rule).map(|member| &member.matching);
-                std::iter::once(&rule.matching)
-                    .chain(matches)
-                    .filter_map(|matching| matching.as_ref()?.predicate.as_ref())
-            });
-            let predicates = predicates.filter(|field| field.value.fits);
-            let assertions = file.policies.iter().filter_map(|policy| policy.assertion.as_ref());
-            let assertions = assertions.filter(|field| field.value.1.fits);
-            predicates
-                .map(|f| Condition::new(ConditionKind::Where, f.span, &f.value.parsed))
-                .chain(
-                    assertions.map(|f| Condition::new(ConditionKind::Assert, f.span, &f.value.0)),
-                )
-                .collect()
+            let mut conditions = Vec::new();
+            for rule in &self.file.rules {
+                let members = rule.composition.iter().flat_map(|composition| &composition.members);
+                let matches =
+                    rule.matching.iter().chain(members.filter_map(|m| m.matching.as_ref()));
+                for Field { span, value, .. } in matches.filter_map(|m| m.predicate.as_ref()) {
+                    if value.fits {
+                        conditions.push(Condition::new(ConditionKind::Where, *span, &value.parsed));
+                    }
+                }
+            }
+
+            for policy in &self.file.policies {
+                if let Some(Field { span, value: (parsed, assertion), .. }) = &policy.assertion
+                    && assertion.fits
+                {
+                    conditions.push(Condition::new(ConditionKind::Assert, *span, parsed));
+                }
+            }
+            conditions
         })
     }
 
@@ -129,17 +131,17 @@ impl<'a, 't> Source<'a, 't> {
         }
     }
 
-    /// Adds a fix to `diagnostic` that removes a part of its condition, with the title `order`. It
+    /// Adds a fix to `diagnostic` that removes a part of its condition, with this `title`. It
     /// is unsafe if the part contains comments, which are preserved. If they cannot be, the title
     /// becomes the help.
     pub fn without(
         &self,
         diagnostic: Diagnostic,
         part: &Part,
-        order: String,
+        title: String,
         safety: Safety,
     ) -> Diagnostic {
-        self.replaced(diagnostic, part.removal, "", order, safety)
+        self.replaced(diagnostic, part.removal, "", title, safety)
     }
 
     /// Like [`Source::without`], but replaces the source at `span` with `text`.
@@ -148,10 +150,10 @@ impl<'a, 't> Source<'a, 't> {
         diagnostic: Diagnostic,
         span: Span,
         text: &str,
-        order: String,
+        title: String,
         safety: Safety,
     ) -> Diagnostic {
-        mended(diagnostic, removal::keeping_comments(self.document, span, text), order, safety)
+        with_fix(diagnostic, removal::keeping_comments(self.document, span, text), title, safety)
     }
 
     /// Like [`Source::without`], but removes a whole attribute. It is also unsafe if comments
@@ -160,25 +162,25 @@ impl<'a, 't> Source<'a, 't> {
         &self,
         diagnostic: Diagnostic,
         attribute: Span,
-        order: String,
+        title: String,
         safety: Safety,
     ) -> Diagnostic {
         let alone = without_item(self.document, attribute).map(|edit| (edit, false));
         let edit = alone.or_else(|| Some((removal::attribute(self.document, attribute)?, true)));
-        mended(diagnostic, edit, order, safety)
+        with_fix(diagnostic, edit, title, safety)
     }
 }
 
 /// Adds a fix to `diagnostic`, which is unsafe if the edit may move comments.
-fn mended(
+fn with_fix(
     diagnostic: Diagnostic,
     edit: Option<(Edit, bool)>,
-    order: String,
+    title: String,
     safety: Safety,
 ) -> Diagnostic {
-    let Some((edit, comments)) = edit else { return diagnostic.help(order) };
+    let Some((edit, comments)) = edit else { return diagnostic.help(title) };
     let safety = if comments { Safety::Unsafe } else { safety };
-    diagnostic.fix(Fix { message: order, safety, edits: vec![edit] })
+    diagnostic.fix(Fix { message: title, safety, edits: vec![edit] })
 }
 
 #[cfg(test)]

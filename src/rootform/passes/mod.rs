@@ -119,6 +119,7 @@ pub(crate) fn check_source(single: &SingleFile<'_>, out: &mut Vec<Diagnostic>) -
     let SingleFile { document, file_type, syntax_errors, passes, .. } = *single;
     let first_of_decoding = out.len();
     let (file, keywords) = decode_with_keywords(document, syntax_errors, out);
+
     let first_of_passes = out.len();
     let source = Source {
         document,
@@ -131,11 +132,13 @@ pub(crate) fn check_source(single: &SingleFile<'_>, out: &mut Vec<Diagnostic>) -
     for (_, SourcePass(check)) in passes.of_type() {
         check(&source, out);
     }
+
     assumptions::keep_outside(&file.refused, first_of_passes, passes, out);
-    assumptions::rest_on_root(&file, first_of_decoding, passes, out);
+    assumptions::add_to_diagnostics(&file, first_of_decoding, passes, out);
     if let Document::Native { text, tokens, outline } = document {
-        one_line::choose(text, tokens, outline, out);
+        one_line::mark_unsafe_fixes(text, tokens, outline, out);
     }
+
     let mut index = FileIndex::with_keywords(&file, &keywords);
     if !file.dialects.is_empty() {
         index.bindings = ProviderBinding::all(document).unwrap_or_default();

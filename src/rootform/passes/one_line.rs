@@ -10,7 +10,7 @@ use crate::syntax::outline::Outline;
 use crate::syntax::token::{Token, TokenKind};
 
 /// Marks fixes as unsafe if they remove line breaks from a one-line block of `text`.
-pub(super) fn choose(
+pub(super) fn mark_unsafe_fixes(
     text: &str,
     tokens: &[Token],
     outline: &Outline,
@@ -43,6 +43,7 @@ fn in_one_line(tokens: &[Token], outline: &Outline, at: u32) -> bool {
             high = middle;
         }
     }
+
     let Some(block) = low.checked_sub(2) else { return false };
     let Some(brace) = outline.item(block).brace.filter(|_| outline.after(block) >= low) else {
         return false;

@@ -24,6 +24,7 @@ pub fn keeping_comments(
             return (!comment).then(|| (Edit::replace(span, replacement), false));
         }
     };
+
     let mut out = replacement.to_owned();
     let comments = comments(tokens, span);
     for comment in comments.clone() {
@@ -32,6 +33,7 @@ pub fn keeping_comments(
         }
         out.push_str(comment.text(text));
     }
+
     let any = comments.clone().next().is_some();
     let after = text[span.end as usize..].trim_start_matches([' ', '\t', '\r']);
     let line_comments = comments.filter(|comment| comment.kind == TokenKind::LineComment).count();
@@ -39,6 +41,7 @@ pub fn keeping_comments(
     if line_comments > 0 && !ends_line {
         return None;
     }
+
     if any {
         // Keep the tokens around the replacement separate.
         let apart = |c: char| c.is_whitespace() || matches!(c, '(' | ')');
@@ -69,6 +72,7 @@ pub fn attribute(document: Document<'_>, span: Span) -> Option<Edit> {
     if is_set_again(document, span) {
         return None;
     }
+
     let text = document.text();
     let tokens = match document {
         Document::Native { tokens, .. } => tokens,
@@ -77,6 +81,7 @@ pub fn attribute(document: Document<'_>, span: Span) -> Option<Edit> {
     if comments(tokens, span).next().is_some() {
         return keeping_comments(document, span, "").map(|(edit, _)| edit);
     }
+
     let start = span.start as usize;
     let end = span.end as usize;
     let line = text[..start].rfind('\n').map_or(0, |at| at + 1);
@@ -97,20 +102,21 @@ pub fn attribute(document: Document<'_>, span: Span) -> Option<Edit> {
 
 /// Returns the edit that removes the property at `span`, which is anywhere in `value`.
 fn property(value: &Value, span: Span) -> Option<Edit> {
-    let holds = |outer: Span| outer.start <= span.start && span.end <= outer.end;
     let mut value = value;
     loop {
         if let Some(elements) = value.as_array() {
-            value = elements.iter().find(|element| holds(element.span))?;
+            value = elements.iter().find(|element| element.span.covers(span))?;
             continue;
         }
+
         let properties = value.as_object()?;
-        let at = properties.iter().position(|property| holds(property.span()))?;
+        let at = properties.iter().position(|property| property.span().covers(span))?;
         let property = properties[at].span();
         if property != span {
             value = &properties[at].value;
             continue;
         }
+
         return Some(Edit::delete(match properties.get(at + 1) {
             Some(next) => Span { start: span.start, end: next.span().start },
             None if at > 0 => Span { start: properties[at - 1].span().end, end: span.end },

@@ -19,6 +19,7 @@ impl Counts {
             counts.string(pack.name.as_ref().map(|name| &*name.text));
             counts.string(pack.version.as_ref().map(|field| &*field.value.value));
         }
+
         for policy in &file.policies {
             counts.string(policy.name.as_ref().map(|name| &*name.text));
             counts.string(policy.message.as_ref().map(|field| &*field.value.value));
@@ -29,6 +30,7 @@ impl Counts {
                     counts.symbol(symbol);
                 }
             }
+
             let Some(target) = &policy.target else { continue };
             let concept = target.concept.iter().map(|field| &field.value);
             let rules = target.rules.iter().flat_map(|field| &field.value);

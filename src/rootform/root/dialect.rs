@@ -19,12 +19,14 @@ impl Check<'_> {
         let root = self.root;
         let incomplete = root.incomplete;
         let mut added = HashSet::new();
+
         for (file, index) in root.files.iter().enumerate() {
             let mut missing = index.references().filter(|key| {
                 root.can_adopt(key)
                     && !root.names.may_define(key.kind, &key.name.name)
                     && added.insert((key.kind, &key.name.name))
             });
+
             for key in index.references() {
                 let diagnostic = match (&key.owner, &root.names.owner) {
                     (Some(owner), _) if &*owner.name == builtins::OWNER => None,
@@ -70,6 +72,7 @@ impl Check<'_> {
     pub(super) fn emissions(&mut self) {
         let root = self.root;
         let Some(owner) = root.names.owner.as_deref() else { return };
+
         for (file, index) in root.files.iter().enumerate() {
             for rule in index.rules.iter().filter(|rule| !rule.emissions.is_empty()) {
                 let mut written = HashSet::new();
@@ -86,6 +89,7 @@ impl Check<'_> {
     /// Returns the edit that defines these symbols in a file.
     fn definitions(&self, file: usize, keys: &[&Key]) -> Option<Edit> {
         keys.first()?;
+
         let text = &(self.texts)(file).text;
         let is_json = strip_bom(text).trim_start().starts_with(['{', '[']);
         let line = line_break(text);
@@ -93,6 +97,7 @@ impl Check<'_> {
             (kind, name) if is_json => format!("\"{kind}\": {{ \"{name}\": {{}} }},"),
             (kind, name) => format!("{line}{kind} \"{name}\" {{}}{line}"),
         };
+
         let at = if is_json { text.find('"')? } else { text.len() };
         Some(Edit::insert(at, keys.iter().map(definition).collect::<String>()))
     }
@@ -106,6 +111,7 @@ impl Check<'_> {
             Some(own) => Edit::replace(own.span, owner),
             None => Edit::insert(key.span.start as usize, format!("{owner}.")),
         });
+
         let code = key.kind.unknown_code();
         let unknown = Unknown { span: key.span, kind, name: &name.as_name(), code };
         unknown.in_dialect(&self.root.names.of_kind(key.kind), built_in)

@@ -1,6 +1,6 @@
 //! Index of a file: the names that it defines and uses, with their spans.
 
-use super::super::model::{EmissionKind, Field, File, Manifest, Reference, Rule};
+use super::super::model::{EmissionKind, Field, File, Manifest, Policy, Reference, Rule, Target};
 use super::counts::Counts;
 use super::rule_index::{Link, RuleIndex};
 use crate::messages::legacy_syntax;
@@ -40,9 +40,9 @@ pub struct Key {
 #[derive(Clone, Default, Debug)]
 pub struct FileIndex {
     /// `dialect` blocks.
-    pub(super) dialects: Vec<Unit>,
+    pub(super) dialects: Vec<ManifestIndex>,
     /// `policy_pack` blocks.
-    pub(super) packs: Vec<Unit>,
+    pub(super) packs: Vec<ManifestIndex>,
     /// Top-level `concept`, `context` and `relation` blocks: kind, name and header.
     pub(super) definitions: Vec<(SymbolKind, Option<SpannedName>, Span)>,
     /// `rule` blocks.
@@ -73,7 +73,7 @@ pub struct FileIndex {
 
 /// Manifest of a dialect or a policy pack.
 #[derive(Clone, Debug)]
-pub(super) struct Unit {
+pub(super) struct ManifestIndex {
     pub(super) name: Option<SpannedName>,
     pub(super) is_reserved: bool,
     pub(super) header: Span,
@@ -81,7 +81,7 @@ pub(super) struct Unit {
 }
 
 /// References in a policy.
-#[derive(Clone, Debug)]
+#[derive(Clone, Default, Debug)]
 pub(super) struct TargetNames {
     pub(super) concept: Option<Key>,
     pub(super) rules: Vec<Key>,
@@ -96,6 +96,40 @@ pub(super) struct TargetNames {
 }
 
 impl TargetNames {
+    fn of(policy: &Policy) -> Self {
+        let mut names = Self::default();
+        if let Some(target) = &policy.target {
+            names.add_filters(target);
+        }
+
+        if let Some(Field { value: (_, assertion), .. }) = &policy.assertion {
+            for query in &assertion.queries {
+                let start = names.queries.len();
+                names.queries.extend(query.symbols.iter().map(Key::of));
+                if names.is_valid && assertion.fits {
+                    names.calls.push((query.span, start..names.queries.len()));
+                }
+            }
+        }
+        names
+    }
+
+    fn add_filters(&mut self, target: &Target) {
+        self.concept = target.concept.as_ref().and_then(|field| key(&field.value));
+        if let Some(rules) = &target.rules {
+            self.rules = rules.value.iter().filter_map(key).collect();
+            let understood = self.rules.len() == rules.value.len() && !target.unread;
+            self.rules_span = understood.then_some(rules.name);
+        }
+
+        let name = |item: &Static| SpannedName { name: (*item.value).into(), span: item.span };
+        self.dialects = target.dialects.as_ref().map(|list| list.value.iter().map(name).collect());
+
+        self.is_valid = !target.unread
+            && target.concept.is_some() == self.concept.is_some()
+            && target.rules.is_some() == self.rules_span.is_some();
+    }
+
     /// Returns the references in the target and in the assertion.
     pub(super) fn references(&self) -> impl Iterator<Item = &Key> {
         self.concept.iter().chain(&self.rules).chain(&self.queries)
@@ -158,6 +192,11 @@ impl FileIndex {
             || self.broken.iter().any(|(block_type, _)| manifest(block_type))
     }
 
+    /// Checks whether the file has a block of this type that could not be read.
+    pub(super) fn has_broken(&self, block_type: &str) -> bool {
+        self.broken.iter().any(|(broken, _)| **broken == *block_type)
+    }
+
     /// Returns the name of the first dialect that the file declares.
     pub fn dialect(&self) -> Option<&str> {
         self.dialects.first()?.name.as_ref().map(|name| &*name.name)
@@ -165,7 +204,7 @@ impl FileIndex {
 
     /// Checks whether the file has blocks of an unknown type that is not similar to a known one.
     /// These may be meant as any block.
-    pub(super) fn has_strange_blocks(&self) -> bool {
+    pub(super) fn has_unknown_blocks(&self) -> bool {
         let known = |block_type: &str| STRUCTURE.schema.body(STRUCTURE.file).block(block_type);
         self.broken.iter().any(|(block_type, _)| known(block_type).is_none())
     }
@@ -214,8 +253,8 @@ impl FileIndex {
     pub(crate) fn with_keywords(file: &File, keywords: &EmissionKeywords<'_>) -> Self {
         // Many indexes are in memory at once, so the lists are allocated with the exact capacity.
         let mut index = Self {
-            dialects: file.dialects.iter().map(unit).collect(),
-            packs: file.packs.iter().map(unit).collect(),
+            dialects: file.dialects.iter().map(index_manifest).collect(),
+            packs: file.packs.iter().map(index_manifest).collect(),
             definitions: Vec::with_capacity(file.definitions.len()),
             rules: Vec::with_capacity(file.rules.len()),
             policies: Vec::with_capacity(file.policies.len()),
@@ -226,6 +265,7 @@ impl FileIndex {
             unread_reference: file.unread_reference,
             ..Self::default()
         };
+
         for definition in &file.definitions {
             let name = definition.name.as_ref().map(SpannedName::of);
             index.unnamed.extend(name.is_none().then_some(definition.kind));
@@ -236,8 +276,8 @@ impl FileIndex {
         }
         for policy in &file.policies {
             index.policies.push((policy.name.as_ref().map(SpannedName::of), policy.header));
+            index.targets.push(TargetNames::of(policy));
         }
-        index.add_targets(file);
         for broken in &file.broken {
             let label = broken.label.as_ref().map(|label| label.text.as_ref().into());
             index.broken.push((broken.block_type.text.as_ref().into(), label));
@@ -266,65 +306,24 @@ impl FileIndex {
             } else if emission.symbol.is_none() {
                 self.unnamed.extend(emission.kind.symbol_kind());
             }
+
             let symbol = self.read(emission.symbol.as_ref());
             let to = self.read(emission.to.as_ref());
-            if let Some(external) =
-                emission.external.as_ref().filter(|field| field.value.value == "allow")
+            if let Some(external) = &emission.external
+                && external.value.value == "allow"
             {
                 self.external_links.extend(to.clone().map(|to| (to, external.span)));
             }
             links.push(Link::new(emission, symbol, to));
         }
+
         self.unnamed.extend(rule.name.is_none().then_some(SymbolKind::Rule));
         self.rules.push(RuleIndex::new(rule, concept, links, keywords));
     }
-
-    fn add_targets(&mut self, file: &File) {
-        for policy in &file.policies {
-            let mut names = TargetNames {
-                concept: None,
-                rules: Vec::new(),
-                rules_span: None,
-                dialects: None,
-                is_valid: false,
-                queries: Vec::new(),
-                calls: Vec::new(),
-            };
-            if let Some(target) = &policy.target {
-                names.concept = target.concept.as_ref().and_then(|field| key(&field.value));
-                if let Some(rules) = &target.rules {
-                    names.rules = rules.value.iter().filter_map(key).collect();
-                    let understood = names.rules.len() == rules.value.len() && !target.unread;
-                    names.rules_span = understood.then_some(rules.name);
-                }
-                names.is_valid = !target.unread
-                    && target.concept.is_some() == names.concept.is_some()
-                    && target.rules.is_some() == names.rules_span.is_some();
-                names.dialects = target.dialects.as_ref().map(|field| {
-                    let name = |item: &Static| SpannedName {
-                        name: item.value.as_ref().into(),
-                        span: item.span,
-                    };
-                    field.value.iter().map(name).collect()
-                });
-            }
-            if let Some(field) = &policy.assertion {
-                let assertion = &field.value.1;
-                for query in &assertion.queries {
-                    let start = names.queries.len();
-                    names.queries.extend(query.symbols.iter().map(Key::of));
-                    if names.is_valid && assertion.fits {
-                        names.calls.push((query.span, start..names.queries.len()));
-                    }
-                }
-            }
-            self.targets.push(names);
-        }
-    }
 }
 
-fn unit(manifest: &Manifest) -> Unit {
-    Unit {
+fn index_manifest(manifest: &Manifest) -> ManifestIndex {
+    ManifestIndex {
         name: manifest.name.as_ref().map(SpannedName::of),
         is_reserved: manifest.is_reserved,
         header: manifest.header,

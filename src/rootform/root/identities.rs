@@ -28,6 +28,7 @@ impl<'a> Check<'a> {
         if self.root.incomplete {
             return;
         }
+
         let root = self.root;
         // Cached, because many emissions can refer to the same concept.
         let mut known = HashMap::new();
@@ -37,6 +38,7 @@ impl<'a> Check<'a> {
                 if !root.names.is_own(to.owner()) {
                     continue;
                 }
+
                 let targets = known.entry((to.kind, &to.name.name));
                 let Some(targets) = targets.or_insert_with(|| self.targets(to)) else { continue };
                 for path in by.iter().filter(|path| !targets.declared.contains(&*path.name)) {
@@ -52,12 +54,10 @@ impl<'a> Check<'a> {
     fn targets(&self, to: &Key) -> Option<Targets<'a>> {
         let root = self.root;
         // A rule that could not be read may be one of them.
-        if root.broken_rules {
+        if root.broken_rules || (to.kind == SymbolKind::Concept && root.names.unread_concept) {
             return None;
         }
-        if to.kind == SymbolKind::Concept && root.names.unread_concept {
-            return None;
-        }
+
         let rules = root.rules_of(to);
         let mut declared = HashSet::new();
         for (_, attributes) in rules.iter().filter_map(|(_, rule)| rule.identity.as_ref()) {
@@ -81,6 +81,7 @@ impl<'a> Check<'a> {
         known.sort_unstable();
         let mut diagnostic =
             undeclared_identity::undeclared(path.span, &path.name, &target, &known);
+
         if let [(target, rule)] = targets.rules[..]
             && target == file
             && rule.identity.is_none()
@@ -88,6 +89,7 @@ impl<'a> Check<'a> {
             let edit = addition(&(self.texts)(file).text, rule.header, &path.name);
             diagnostic = diagnostic.fix_from_help(edit.map(|edit| [edit]));
         }
+
         for (target, rule) in targets.rules.iter().take(MAX_SHOWN) {
             let identity = rule.identity.as_ref().map(|(header, _)| *header);
             let place = self.location(file, (*target, identity.unwrap_or(rule.header)));

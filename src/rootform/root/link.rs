@@ -1,6 +1,6 @@
 //! Checks of the references from policy packs to dialects.
 
-use super::file_index::{Key, TargetNames};
+use super::file_index::{Key, SpannedName, TargetNames};
 use super::{Root, RootKind};
 use crate::diagnostic::{Assumptions, Diagnostic, FileDiagnostic, Location};
 use crate::messages::{contradictory_target, legacy_syntax, unlinked_reference};
@@ -71,6 +71,7 @@ impl<'a> Linked<'a> {
         if pack.kind != RootKind::Pack {
             return out;
         }
+
         for (file, index) in pack.files.iter().enumerate() {
             for target in &index.targets {
                 let before = out.len();
@@ -79,6 +80,7 @@ impl<'a> Linked<'a> {
                     .filter_map(|key| self.unlinked(key))
                     .chain(self.unknown_filters(target));
                 out.extend(unlinked.map(|diagnostic| FileDiagnostic { file, diagnostic }));
+
                 if out.len() == before {
                     let diagnostic = self
                         .contradiction(target)
@@ -92,41 +94,48 @@ impl<'a> Linked<'a> {
         out
     }
 
+    /// Returns the diagnostic for a reference to an unknown dialect or symbol.
     fn unlinked(&self, key: &Key) -> Option<Diagnostic> {
         let owner = key.owner.as_ref().filter(|owner| &*owner.name != builtins::OWNER)?;
         if key.is_kind_first() && &*owner.name == legacy_syntax::FORMER_OWNER {
             return Some(self.moved(key));
         }
+
         let Some(dialects) = self.dialects.get(&*owner.name) else {
-            if key.is_formerly_built_in() {
-                let code = "POLICY_OWNER_UNKNOWN";
-                return Some(legacy_syntax::former_owner(owner.span, code));
-            }
-            if is_official(&owner.name) {
-                return None;
-            }
-            return if self.complete {
-                Some(self.unknown_dialect(owner, ""))
-            } else {
-                self.misspelled_owner(key)
-            };
+            return self.unknown_owner(key, owner);
         };
+
         let may_define = |Dialect { root, .. }: &Dialect<'_>| {
             root.incomplete || root.names.may_define(key.kind, &key.name.name)
         };
         if dialects.iter().any(may_define) {
             return None;
         }
+
         let symbol = (key.kind.word(), &key.name.as_name());
         let known = dialects.iter().flat_map(|dialect| dialect.root.names.of_kind(key.kind));
         let known = known.collect::<BTreeSet<_>>();
         let code = key.kind.unlinked_code();
         let known = Vec::from_iter(known);
         let diagnostic = unlinked_reference::unknown(key.span, symbol, &owner.name, &known, code);
+
         let places = dialects.iter().filter_map(|dialect| {
             dialect.manifest.get_or_init(|| (self.locate)(dialect.root)).clone()
         });
         Some(places.take(MAX_SHOWN).fold(diagnostic, unlinked_reference::with_dialect))
+    }
+
+    /// Returns the diagnostic for a reference whose `owner` is not among the available dialects.
+    fn unknown_owner(&self, key: &Key, owner: &SpannedName) -> Option<Diagnostic> {
+        if key.is_formerly_built_in() {
+            Some(legacy_syntax::former_owner(owner.span, "POLICY_OWNER_UNKNOWN"))
+        } else if is_official(&owner.name) {
+            None
+        } else if self.complete {
+            Some(self.unknown_dialect(owner, ""))
+        } else {
+            self.misspelled_owner(key)
+        }
     }
 
     /// Reports a symbol that is no longer built in, with the dialects that define it.
@@ -142,18 +151,16 @@ impl<'a> Linked<'a> {
     /// Returns a diagnostic if no rule of the target passes its other filters.
     fn contradiction(&self, target: &TargetNames) -> Option<Diagnostic> {
         let span = target.rules_span?;
-        let filtered = target.concept.is_some() || target.dialects.is_some();
-        if !filtered {
-            return None;
-        }
-        let reasons =
-            target.rules.iter().map(|rule| Some((rule.span, self.rejection(rule, target)?)));
-        let mut reasons: Vec<(Span, String)> = reasons.collect::<Option<_>>()?;
         let filter = match (&target.concept, &target.dialects) {
             (Some(_), Some(_)) => "`concept` and `dialects`",
             (Some(_), None) => "`concept`",
-            _ => "`dialects`",
+            (None, Some(_)) => "`dialects`",
+            (None, None) => return None,
         };
+
+        let reasons =
+            target.rules.iter().map(|rule| Some((rule.span, self.rejection(rule, target)?)));
+        let mut reasons: Vec<(Span, String)> = reasons.collect::<Option<_>>()?;
         reasons.truncate(MAX_REASONS);
         Some(contradictory_target::contradictory(span, filter, reasons))
     }
@@ -165,6 +172,7 @@ impl<'a> Linked<'a> {
         if !target.allows(owner) {
             return Some(contradictory_target::other_dialect());
         }
+
         let concept = target.concept.as_ref()?;
         let dialects = self.dialects.get(owner)?.iter();
         let reasons = dialects.map(|dialect| dialect.root.has_other_concept(rule, concept));
@@ -196,12 +204,13 @@ impl Root {
     /// Returns the reason if a rule of this dialect does not have `concept`.
     fn has_other_concept(&self, rule: &Key, concept: &Key) -> Option<String> {
         let owner = rule.owner()?;
-        let (file, index) = self.names.rule(&rule.name.name)?;
-        let rule = &self.files[file].rules[index];
+        let id = self.names.rule(&rule.name.name)?;
+        let rule = &self.files[id.file].rules[id.rule];
         let Some(given) = &rule.concept else {
             let no_concept = || contradictory_target::other_concept(None);
             return (!rule.has_concept).then(no_concept);
         };
+
         let given_owner = given.owner().unwrap_or(owner);
         let given = &given.name.name;
         let same = concept.owner() == Some(given_owner) && concept.name.name == *given;

@@ -97,9 +97,7 @@ impl Root {
     pub fn definitions(&self) -> impl Iterator<Item = Defined<'_>> {
         self.files.iter().enumerate().flat_map(|(file, index)| {
             index.definitions.iter().filter_map(move |(kind, name, header)| {
-                let kind = *kind;
-                let header = *header;
-                Some(Defined { file, kind, name: name.as_ref()?, header })
+                Some(Defined { file, kind: *kind, name: name.as_ref()?, header: *header })
             })
         })
     }
@@ -169,7 +167,7 @@ impl Root {
             }
             _ => Vec::new(),
         };
-        places.into_iter().map(|(file, n)| (file, &self.files[file].rules[n])).collect()
+        places.into_iter().map(|id| (id.file, &self.files[id.file].rules[id.rule])).collect()
     }
 
     /// Checks whether some rule has this concept in its `as`, or may have it.

@@ -16,48 +16,47 @@ use std::sync::Arc;
 /// Determines the kind of a root from its manifest or, if there is none, from its other blocks.
 pub(super) fn kind(files: &[Arc<FileIndex>]) -> RootKind {
     let has = |test: fn(&FileIndex) -> bool| files.iter().any(|file| test(file));
-    let broken =
-        |file: &FileIndex, block_type: &str| file.broken.iter().any(|b| &*b.0 == block_type);
-    if has(|file| !file.dialects.is_empty()) || files.iter().any(|f| broken(f, "dialect")) {
+    if has(|file| !file.dialects.is_empty() || file.has_broken("dialect")) {
         return RootKind::Dialect;
     }
-    let pack = has(|file| !file.packs.is_empty() || !file.policies.is_empty())
-        || files.iter().any(|f| broken(f, "policy_pack") || broken(f, "policy"));
-    if pack { RootKind::Pack } else { RootKind::Dialect }
+
+    let is_pack = has(|file| !file.packs.is_empty() || !file.policies.is_empty())
+        || has(|file| file.has_broken("policy_pack") || file.has_broken("policy"));
+    if is_pack { RootKind::Pack } else { RootKind::Dialect }
 }
 
 impl Root {
     /// Returns the file index and the header of each manifest of this kind.
-    fn units(&self, kind: RootKind) -> Vec<(usize, Span)> {
-        let of = |file: &FileIndex| {
-            let units = if kind == RootKind::Pack { &file.packs } else { &file.dialects };
-            units.iter().map(|unit| unit.header).collect::<Vec<_>>()
-        };
-        let all = self.files.iter().enumerate();
-        all.flat_map(|(n, file)| of(file).into_iter().map(move |span| (n, span))).collect()
+    fn manifests(&self, kind: RootKind) -> Vec<(usize, Span)> {
+        let mut headers = Vec::new();
+        for (file, index) in self.files.iter().enumerate() {
+            let manifests = if kind == RootKind::Pack { &index.packs } else { &index.dialects };
+            headers.extend(manifests.iter().map(|manifest| (file, manifest.header)));
+        }
+        headers
     }
 
     /// Checks whether blocks that belong in a root of this kind are rejected in this root.
     fn refuses(&self, kind: RootKind) -> bool {
-        kind != self.kind && !self.units(self.kind).is_empty()
+        kind != self.kind && !self.manifests(self.kind).is_empty()
     }
 
     /// Returns, for each file, the assumptions made when it was checked alone that do not hold in
     /// this root.
     pub fn refuted(&self) -> Vec<Assumptions> {
-        let first = self.units(self.kind).first().map(|(file, _)| *file);
+        let first = self.manifests(self.kind).first().map(|(file, _)| *file);
         let no_dialect = self.refuses(RootKind::Dialect);
         let no_pack = self.refuses(RootKind::Pack);
         let is_reserved = self.names.has_reserved_owner;
         let is_named = self.kind == RootKind::Dialect && self.names.owner.is_some();
+
         let of = |(at, file): (usize, &Arc<FileIndex>)| {
-            let dialect_blocks = !file.definitions.is_empty() || !file.rules.is_empty();
             let pack_blocks = !file.policies.is_empty() || !file.packs.is_empty();
-            let units = if self.kind == RootKind::Pack { &file.packs } else { &file.dialects };
+            let manifests = if self.kind == RootKind::Pack { &file.packs } else { &file.dialects };
             [
-                (no_dialect && dialect_blocks, Assumptions::IN_DIALECT),
+                (no_dialect && file.is_of_dialect(), Assumptions::IN_DIALECT),
                 (no_pack && pack_blocks, Assumptions::IN_PACK),
-                (!units.is_empty() && first != Some(at), Assumptions::FIRST_MANIFEST),
+                (!manifests.is_empty() && first != Some(at), Assumptions::FIRST_MANIFEST),
                 (is_reserved, Assumptions::BUILT_IN),
                 (is_named, Assumptions::UNKNOWN_DIALECT),
             ]
@@ -70,51 +69,41 @@ impl Root {
 }
 
 impl Check<'_> {
-    /// Checks whether the root contains a block of this type that could not be read.
-    fn is_broken(&self, block_type: &str) -> bool {
-        self.root.files.iter().any(|file| file.broken.iter().any(|broken| &*broken.0 == block_type))
-    }
-
+    /// Reports duplicate manifests, a missing one if it is `expected`, and blocks that belong in
+    /// the other kind of root.
     pub(super) fn manifests(&mut self, expected: bool) {
-        let dialects = self.root.units(RootKind::Dialect);
-        let packs = self.root.units(RootKind::Pack);
+        let dialects = self.root.manifests(RootKind::Dialect);
+        let packs = self.root.manifests(RootKind::Pack);
         for (places, block_type) in [(&dialects, "dialect"), (&packs, "policy_pack")] {
             for &(file, span) in places.iter().skip(1) {
                 let first = self.location(file, places[0]);
                 self.push(file, duplicate_manifest::duplicate(span, block_type, first));
             }
         }
-        if !dialects.is_empty() && !packs.is_empty() {
-            let (file, span) = packs[0];
-            let dialect = self.location(file, dialects[0]);
-            return self.push(file, unknown_block::pack_in_dialect(span, dialect));
-        }
-        if dialects.is_empty() && packs.is_empty() {
-            self.missing_manifest(expected);
-        }
-        match self.root.kind {
-            RootKind::Dialect => {
-                if let Some(&dialect) = dialects.first() {
-                    self.misplaced_policies(dialect);
-                    self.missing_provider(dialect);
-                }
+
+        match (dialects.first(), packs.first()) {
+            (Some(&dialect), Some(&(file, span))) => {
+                let dialect = self.location(file, dialect);
+                self.push(file, unknown_block::pack_in_dialect(span, dialect));
             }
-            RootKind::Pack => {
-                if let Some(&pack) = packs.first() {
-                    self.dialect_blocks(pack);
-                }
+            (Some(&dialect), None) => {
+                self.misplaced_policies(dialect);
+                self.missing_provider(dialect);
             }
+            // With a `dialect` block that could not be read, the root is a dialect.
+            (None, Some(&pack)) if self.root.kind == RootKind::Pack => self.dialect_blocks(pack),
+            (None, None) if expected => self.missing_manifest(),
+            (None, _) => {}
         }
     }
 
-    fn missing_manifest(&mut self, expected: bool) {
-        let broken = self.is_broken("dialect")
-            || self.is_broken("policy_pack")
-            || self.root.files.iter().any(|file| file.has_strange_blocks());
-        if !expected || self.root.files.is_empty() || broken || self.root.incomplete {
-            return;
+    fn missing_manifest(&mut self) {
+        let Root { files, kind, incomplete, .. } = self.root;
+        let may_have_one =
+            files.iter().any(|file| file.has_manifest() || file.has_unknown_blocks());
+        if !files.is_empty() && !may_have_one && !incomplete {
+            self.push(0, missing_manifest::missing(kind.block_type()));
         }
-        self.push(0, missing_manifest::missing(self.root.kind.block_type()));
     }
 
     fn misplaced_policies(&mut self, dialect: (usize, Span)) {
@@ -129,8 +118,8 @@ impl Check<'_> {
     fn missing_provider(&mut self, (file, header): (usize, Span)) {
         let rules = self.root.files.iter().any(|file| !file.rules.is_empty());
         // With several manifests, any of them may be the intended one.
-        let mut units = self.root.files.iter().flat_map(|file| &file.dialects);
-        if !rules || units.any(|unit| unit.names_provider) {
+        let mut manifests = self.root.files.iter().flat_map(|file| &file.dialects);
+        if !rules || manifests.any(|manifest| manifest.names_provider) {
             return;
         }
         self.push(file, missing_provider::missing(header));
@@ -154,7 +143,9 @@ impl Check<'_> {
         let mut seen: HashMap<(Option<SymbolKind>, &str), (usize, Span)> = HashMap::with_capacity(
             root.files.iter().map(|index| index.definitions.len() + index.rules.len()).sum(),
         );
+
         for (file, index) in root.files.iter().enumerate() {
+            // Policies are not symbols, so their kind is `None`.
             let definitions =
                 index.definitions.iter().map(|(kind, name, header)| (Some(*kind), name, *header));
             let rules =
@@ -163,6 +154,7 @@ impl Check<'_> {
             let named = definitions.chain(rules).chain(policies);
             let named =
                 named.filter_map(|(kind, name, header)| Some((kind, name.as_ref()?, header)));
+
             // Misplaced blocks are already reported.
             let has_place = |kind: Option<SymbolKind>| {
                 !root.refuses(if kind.is_some() { RootKind::Dialect } else { RootKind::Pack })
@@ -170,6 +162,7 @@ impl Check<'_> {
             let named = named.filter(|(kind, ..)| has_place(*kind));
             let mut named: Vec<(_, &SpannedName, _)> = named.collect();
             named.sort_by_key(|(_, _, header)| *header);
+
             for (kind, name, header) in named {
                 let first = match seen.entry((kind, &name.name)) {
                     Entry::Occupied(first) => *first.get(),

@@ -81,10 +81,7 @@ impl Root {
         let kind = manifests::kind(&files);
         let names = Names::of(&files, kind);
         let incomplete = files.iter().any(|file| file.incomplete);
-        let broken_rule = |file: &Arc<FileIndex>| {
-            file.broken.iter().any(|(block_type, _)| &**block_type == "rule")
-        };
-        let broken_rules = files.iter().any(broken_rule);
+        let broken_rules = files.iter().any(|file| file.has_broken("rule"));
         Self { files, kind, names, incomplete, broken_rules, is_resolved: OnceLock::new() }
     }
 
@@ -105,13 +102,8 @@ impl Root {
             }
             RootKind::Pack => check.totals(),
         }
-        check.diagnostics.sort_by(|a, b| {
-            (a.file, a.diagnostic.span, a.diagnostic.lint).cmp(&(
-                b.file,
-                b.diagnostic.span,
-                b.diagnostic.lint,
-            ))
-        });
+
+        check.diagnostics.sort_by_key(|it| (it.file, it.diagnostic.span, it.diagnostic.lint));
         check.diagnostics
     }
 }

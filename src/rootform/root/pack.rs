@@ -1,7 +1,6 @@
 //! Size limits of a policy pack.
 
 use super::{Check, Root};
-use crate::diagnostic::FileDiagnostic;
 use crate::messages::invalid_policy;
 use crate::messages::limit_exceeded::{self, Limit};
 use crate::span::Span;
@@ -57,8 +56,7 @@ impl Check<'_> {
             if count > limit {
                 let limit = Limit { what: "a policy pack", unit: what, max: limit };
                 let code = invalid_policy::CODE;
-                let diagnostic = limit_exceeded::exceeded(span, &limit, Some(count), code);
-                self.diagnostics.push(FileDiagnostic { file, diagnostic });
+                self.push(file, limit_exceeded::exceeded(span, &limit, Some(count), code));
             }
         }
     }

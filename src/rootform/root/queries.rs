@@ -94,10 +94,12 @@ impl TargetNames {
         if matches!(wanted.1, SymbolKind::Concept | SymbolKind::Rule) {
             return undecidable_query::no_contribution(&name);
         }
+
         let mut links = rules.iter().map(|rule| (rule.symbol(), rule.destinations(wanted).next()));
         let Some((rule, to)) = links.clone().find_map(|(rule, to)| Some((rule, to?))) else {
             return undecidable_query::no_link(&name);
         };
+
         let remedy = if self.queries.iter().filter(|key| qualified(key, "") == wanted).count() > 1 {
             Remedy::Merge
         } else if fits_all(to) {
@@ -129,6 +131,7 @@ impl Linked<'_> {
         owners.retain(|owner| target.allows(owner));
         owners.sort_unstable();
         owners.dedup();
+
         let mut found = Vec::new();
         for (span, arguments) in &target.calls {
             let [first, to @ ..] = &target.queries[arguments.clone()] else { continue };
@@ -136,6 +139,7 @@ impl Linked<'_> {
             if !to.iter().chain([first]).filter_map(Key::owner).all(is_known) {
                 continue;
             }
+
             let unsupported = |to| {
                 owners.iter().flat_map(move |owner| self.unsupported(target, owner, first, to))
             };
@@ -143,6 +147,7 @@ impl Linked<'_> {
             if rules.is_empty() {
                 continue;
             }
+
             let names: Vec<_> = rules.iter().map(|rule| written(rule.symbol())).collect();
             let help = target
                 .help(qualified(first, ""), &rules, |to| unsupported(Some(to)).next().is_none());
@@ -185,16 +190,13 @@ impl Linked<'_> {
         if matches!(kind, SymbolKind::Context | SymbolKind::Relation) {
             return rule.destinations(wanted).any(|found| to.is_none_or(|to| to == found));
         }
+
         // Other dialects can only refer to a rule by a built-in concept.
         if owner == rule.owner || rule.concept().is_none_or(|(of, ..)| of != builtins::OWNER) {
             rule.receives(first, rule.root)
         } else if owner == builtins::OWNER {
-            !self.complete
-                || self
-                    .dialects
-                    .values()
-                    .flatten()
-                    .any(|dialect| rule.receives(first, dialect.root))
+            let mut dialects = self.dialects.values().flatten();
+            !self.complete || dialects.any(|dialect| rule.receives(first, dialect.root))
         } else {
             self.copies(owner).any(|root| rule.receives(first, root))
         }

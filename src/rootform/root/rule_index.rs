@@ -81,17 +81,17 @@ impl RuleIndex {
             let names = attributes.map(|names| names.iter().map(|n| n.value.as_ref().into()));
             (identity.header, names.map(Iterator::collect))
         });
+
         let identity_of = |emission: &Emission| {
-            Some((
-                EmissionIdentity::with_keywords(emission, keywords)?.into_owned(),
-                emission.header,
-            ))
+            let identity = EmissionIdentity::with_keywords(emission, keywords)?;
+            Some((identity.into_owned(), emission.header))
         };
         let emissions = if names_owner(&rule.emissions) {
             rule.emissions.iter().filter_map(identity_of).collect()
         } else {
             Vec::new()
         };
+
         Self {
             name: rule.name.as_ref().map(SpannedName::of),
             header: rule.header,
@@ -157,6 +157,7 @@ fn matched(matching: &Match) -> Option<Matched> {
     if !builtins::REACHABLE_KINDS.contains(&kind) {
         return None;
     }
+
     let of_type = matching.of_type.as_ref()?.value.value.as_ref();
     let test = match &matching.predicate {
         None => None,

@@ -1,11 +1,18 @@
 //! Symbol table of a source root.
 
-use super::RootKind;
-use super::file_index::FileIndex;
+use super::{FileIndex, RootKind, RuleIndex};
 use crate::rootform::builtins;
 use crate::rootform::typing::SymbolKind;
 use foldhash::{HashMap, HashSet};
 use std::sync::Arc;
+
+/// Position of a rule in a source root.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct RuleId {
+    pub(super) file: usize,
+    /// Index among the rules of the file.
+    pub(super) rule: usize,
+}
 
 /// Names defined in a source root.
 #[derive(Clone, Default, Debug)]
@@ -16,20 +23,19 @@ pub struct Names {
     pub(super) has_reserved_owner: bool,
     /// Defined names by kind, except those of rules.
     defined: [HashSet<Box<str>>; 4],
-    /// Rules by the concept in their `as`, if the concept may belong to this root. Each is a file
-    /// index and a rule index.
-    establishing: HashMap<Box<str>, Vec<(usize, usize)>>,
+    /// Rules by the concept in their `as`, if the concept may belong to this root.
+    establishing: HashMap<Box<str>, Vec<RuleId>>,
     /// The same for built-in concepts.
-    establishing_built_in: HashMap<Box<str>, Vec<(usize, usize)>>,
+    establishing_built_in: HashMap<Box<str>, Vec<RuleId>>,
     /// Kinds with a definition whose name could not be read. Any name of such a kind may be
     /// defined.
     unnamed: HashSet<SymbolKind>,
     /// Labels of unknown or misplaced blocks, which may be definitions of any kind.
-    strange: HashSet<Box<str>>,
+    of_unknown_kind: HashSet<Box<str>>,
     /// Whether some rule has an invalid `as`.
     pub(super) unread_concept: bool,
-    /// Rules by name, each as a file index and a rule index.
-    rules: HashMap<Box<str>, (usize, usize)>,
+    /// The first rule with each name.
+    rules: HashMap<Box<str>, RuleId>,
 }
 
 impl Names {
@@ -37,50 +43,70 @@ impl Names {
     pub(super) fn of(files: &[Arc<FileIndex>], kind: RootKind) -> Self {
         let mut names = Self { owner: owner(files), ..Self::default() };
         names.rules.reserve(files.iter().map(|index| index.rules.len()).sum());
+
         for (file, index) in files.iter().enumerate() {
             names.has_reserved_owner |= index.dialects.iter().any(|dialect| dialect.is_reserved);
-            for name in &index.definitions {
-                if let (kind, Some(name), _) = name {
-                    names.define(*kind, &name.name);
-                }
+            names.add_definitions(index);
+            for (at, rule) in index.rules.iter().enumerate() {
+                names.add_rule(RuleId { file, rule: at }, rule);
             }
-            names.unnamed.extend(&index.unnamed);
-            for (index, rule) in index.rules.iter().enumerate() {
-                names.unread_concept |= rule.has_concept && rule.concept.is_none();
-                if let Some(name) = &rule.name {
-                    names.rules.entry(name.name.clone()).or_insert((file, index));
-                }
-                if let Some(concept) = &rule.concept {
-                    let establishing = if names.may_be_own(concept.owner()) {
-                        &mut names.establishing
-                    } else {
-                        &mut names.establishing_built_in
-                    };
-                    if let Some(rules) = establishing.get_mut(&concept.name.name) {
-                        rules.push((file, index));
-                    } else {
-                        establishing.insert(concept.name.name.clone(), vec![(file, index)]);
-                    }
-                }
-            }
-            for (kind, name) in &index.introduced {
-                names.define(*kind, name);
-            }
-            for (block_type, label) in &index.broken {
-                match (SymbolKind::from_word(block_type), label) {
-                    (Some(kind), Some(label)) => names.define(kind, label),
-                    (Some(kind), None) => {
-                        names.unnamed.insert(kind);
-                    }
-                    (None, label) => names.strange.extend(label.clone()),
-                }
-            }
-            if kind == RootKind::Dialect {
-                let policies = index.policies.iter().filter_map(|(name, _)| name.as_ref());
-                names.strange.extend(policies.map(|name| name.name.clone()));
-            }
+            names.add_invalid_blocks(index, kind);
         }
         names
+    }
+
+    /// Adds the names of top-level definitions and the labels of emissions.
+    fn add_definitions(&mut self, index: &FileIndex) {
+        for (kind, name, _) in &index.definitions {
+            if let Some(name) = name {
+                self.define(*kind, &name.name);
+            }
+        }
+        for (kind, name) in &index.introduced {
+            self.define(*kind, name);
+        }
+    }
+
+    /// Adds a rule under its name and under its concept.
+    fn add_rule(&mut self, id: RuleId, rule: &RuleIndex) {
+        if let Some(name) = &rule.name {
+            self.rules.entry(name.name.clone()).or_insert(id);
+        }
+
+        self.unread_concept |= rule.has_concept && rule.concept.is_none();
+        let Some(concept) = &rule.concept else { return };
+        let establishing = if self.may_be_own(concept.owner()) {
+            &mut self.establishing
+        } else {
+            &mut self.establishing_built_in
+        };
+
+        // `entry` would copy the name of the concept for each rule.
+        if let Some(rules) = establishing.get_mut(&concept.name.name) {
+            rules.push(id);
+        } else {
+            establishing.insert(concept.name.name.clone(), vec![id]);
+        }
+    }
+
+    /// Adds what unreadable and misplaced blocks may define, so that references to it are not
+    /// reported as well.
+    fn add_invalid_blocks(&mut self, index: &FileIndex, root_kind: RootKind) {
+        self.unnamed.extend(&index.unnamed);
+        for (block_type, label) in &index.broken {
+            match (SymbolKind::from_word(block_type), label) {
+                (Some(kind), Some(label)) => self.define(kind, label),
+                (Some(kind), None) => {
+                    self.unnamed.insert(kind);
+                }
+                (None, label) => self.of_unknown_kind.extend(label.clone()),
+            }
+        }
+
+        if root_kind == RootKind::Dialect {
+            let policies = index.policies.iter().filter_map(|(name, _)| name.as_ref());
+            self.of_unknown_kind.extend(policies.map(|name| name.name.clone()));
+        }
     }
 
     fn define(&mut self, kind: SymbolKind, name: &str) {
@@ -102,7 +128,7 @@ impl Names {
     /// read.
     pub fn may_define(&self, kind: SymbolKind, name: &str) -> bool {
         self.unnamed.contains(&kind)
-            || self.strange.contains(name)
+            || self.of_unknown_kind.contains(name)
             || (kind == SymbolKind::Rule && self.rules.contains_key(name))
             || self.defined[kind as usize].contains(name)
     }
@@ -118,17 +144,17 @@ impl Names {
     }
 
     /// Returns the rules whose `as` is the concept `name`.
-    pub(super) fn establishing(&self, name: &str) -> &[(usize, usize)] {
+    pub(super) fn establishing(&self, name: &str) -> &[RuleId] {
         self.establishing.get(name).map_or(&[], Vec::as_slice)
     }
 
     /// Returns the rules whose `as` is the built-in concept `name`.
-    pub(super) fn establishing_built_in(&self, name: &str) -> &[(usize, usize)] {
+    pub(super) fn establishing_built_in(&self, name: &str) -> &[RuleId] {
         self.establishing_built_in.get(name).map_or(&[], Vec::as_slice)
     }
 
-    /// Returns the file index and rule index of the rule with this name.
-    pub(super) fn rule(&self, name: &str) -> Option<(usize, usize)> {
+    /// Returns the first rule with this name.
+    pub(super) fn rule(&self, name: &str) -> Option<RuleId> {
         self.rules.get(name).copied()
     }
 }

@@ -58,6 +58,7 @@ impl Linked<'_> {
         let built_in = || {
             Some(builtins::OWNER).filter(|built_in| is_built_in && is_typo(&owner.name, built_in))
         };
+
         let similar = self
             .similar_dialect(&owner.name, defines)
             .or_else(built_in)
@@ -72,13 +73,11 @@ impl Linked<'_> {
             !self.dialects.contains_key(&*item.name) && !is_official(&item.name)
         };
         let is_selected = |root: &Root| {
+            let mut selectors = target.concept.iter().chain(&target.rules);
             root.names.owner.as_ref().is_some_and(|owner| !target.allows(owner))
-                && target
-                    .concept
-                    .iter()
-                    .chain(&target.rules)
-                    .any(|key| !root.rules_of(key).is_empty())
+                && selectors.any(|key| !root.rules_of(key).is_empty())
         };
+
         target.dialects.iter().flatten().filter(is_unknown).filter_map(move |item| {
             if self.complete {
                 // Rootform's reference does not say that this fails, but the name selects nothing.
@@ -102,6 +101,7 @@ impl Linked<'_> {
         let span = concept.span;
         let owner = concept.owner()?;
         let name = format!("{owner}.concept.{}", concept.name.name);
+
         let mut owners: Vec<&str> = match &target.dialects {
             // Only the rules of a dialect can have its concepts.
             _ if owner != builtins::OWNER && target.allows(owner) => vec![owner],
@@ -113,6 +113,7 @@ impl Linked<'_> {
             None => return None,
         };
         owners.sort_unstable();
+
         let lacks_concept = |root: &Root| root.is_resolved() && root.rules_of(concept).is_empty();
         let is_empty = |owner: &&str| {
             self.dialects.contains_key(owner) && self.copies(owner).all(lacks_concept)

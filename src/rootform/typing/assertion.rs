@@ -60,6 +60,7 @@ pub fn assertion<'t>(parsed: &ParsedExpr<'t>, report: &mut Report) -> Assertion<
         report.push(error);
         return found;
     }
+
     let expr = parsed.expr.unwrapped();
     let mut typing = Typing { report, queries: Vec::new(), is_in_comparison: false };
     if typing.value(expr) == Some(Type::Number) {
@@ -109,6 +110,7 @@ impl<'t> Typing<'_, '_, 't> {
         }
     }
 
+    /// Reports an unsupported form, and returns `None`.
     fn form(&mut self, form: Form, expr: &Expr) -> Option<Type> {
         let diagnostic = self.report.unsupported(form, expr.span, "assert");
         self.report.push(diagnostic);
@@ -182,6 +184,7 @@ impl<'t> Typing<'_, '_, 't> {
                 return None;
             }
         };
+
         if self.expanded(call) {
             return Some(result);
         }
@@ -198,6 +201,7 @@ impl<'t> Typing<'_, '_, 't> {
         self.report.push(invalid_policy::unknown_function(&call.name, &FUNCTIONS));
     }
 
+    /// Reports a `...` after the last argument. Returns whether there is one.
     fn expanded(&mut self, call: &Call) -> bool {
         let Some(span) = call.expanded else { return false };
         self.report.push(invalid_policy::expanded(span, &call.name.text));
@@ -219,14 +223,12 @@ impl<'t> Typing<'_, '_, 't> {
                 self.form(Form::Template, expr);
                 return;
             }
-            _ => {
-                self.not_a_query(function, expr);
-                return;
-            }
+            _ => return self.not_a_query(function, expr),
         };
         if self.expanded(call) {
             return;
         }
+
         let (positions, needs): (&[Position], _) = match &*call.name.text {
             "contexts" => (
                 &[Position::Contexts, Position::Subject],
@@ -244,6 +246,7 @@ impl<'t> Typing<'_, '_, 't> {
             self.report.push(invalid_policy::arguments(expr.span, name, needs, count));
             return;
         }
+
         let mut symbols = Vec::new();
         for (argument, position) in call.arguments.iter().zip(positions) {
             symbols.extend(self.symbol(argument, *position));

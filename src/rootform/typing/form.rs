@@ -66,10 +66,7 @@ impl Report<'_> {
     pub(super) fn unsupported(&self, form: Form, span: Span, attribute: &str) -> Diagnostic {
         self.unreadable(form, span, attribute).unwrap_or_else(|| {
             let diagnostic = unsupported(span, attribute, noun(form), help(form));
-            match self.string_index(form, span) {
-                Some(fix) => diagnostic.fix(fix),
-                None => diagnostic,
-            }
+            diagnostic.fix_if_any(self.string_index(form, span))
         })
     }
 

@@ -28,6 +28,7 @@ pub fn within(parsed: &ParsedExpr, code: &'static str, report: &mut Report) -> O
         _ if size.depth > MAX_DEPTH => (Measure::Depth, MAX_DEPTH, Some(size.depth)),
         _ => return Some(size),
     };
+
     let diagnostic = limit_exceeded::expression(expr.span, measure, max, found, code);
     let is_deep_condition =
         measure == Measure::Depth && found.is_some() && code != invalid_reference::CODE;

@@ -93,6 +93,7 @@ pub fn path<'t>(
         report.push(error.under(invalid_reference::NAME, CODE));
         return None;
     }
+
     let expr = parsed.expr.bare();
     if let Kind::Traversal(Traversal { root, .. }) = &expr.kind {
         let (member, rest) = path_of(expr, position, report)?;
@@ -100,6 +101,13 @@ pub fn path<'t>(
         Step::write_all(rest, &mut steps);
         return Some(Path { span: expr.span, root: root.clone(), member: member.cloned(), steps });
     }
+
+    report.push(not_a_path(expr, position, report));
+    None
+}
+
+/// Returns the diagnostic for an expression that is not a traversal.
+fn not_a_path(expr: &Expr, position: PathPosition, report: &Report) -> Diagnostic {
     let mut diagnostic = mismatch(expr.span, &position.expected(), &noun(expr));
     match &expr.kind {
         Kind::Rejected(form) => {
@@ -121,8 +129,7 @@ pub fn path<'t>(
         }
         _ => {}
     }
-    report.push(diagnostic);
-    None
+    diagnostic
 }
 
 /// Checks whether the content of a string is a valid path.
@@ -150,6 +157,7 @@ pub(super) fn path_of<'e, 't>(
         });
         return None;
     }
+
     let mut steps = traversal.steps.as_slice();
     let mut member = None;
     if root.text == "member" {
@@ -161,6 +169,7 @@ pub(super) fn path_of<'e, 't>(
         member = Some(name);
         steps = rest;
     }
+
     if steps.is_empty() {
         let source = report.quote(expr.span);
         report.push(short_path(expr.span, &source, "attribute", &format!("{source}.name")));
@@ -177,10 +186,11 @@ fn other_root(traversal: &Traversal, position: PathPosition, report: &Report) ->
         // Only offer the fix if the rest of the path is valid.
         let mut others = Vec::new();
         let mut rest = Report { text: report.text, diagnostics: &mut others };
-        let sound = traversal.steps.len() > usize::from(suggestion == "member")
+        let is_rest_valid = traversal.steps.len() > usize::from(suggestion == "member")
             && check_steps(&traversal.steps, &mut rest).is_some();
-        return misspelled(root, position.roots(), suggestion, sound);
+        return misspelled(root, position.roots(), suggestion, is_rest_valid);
     }
+
     let expected = listed(position.roots(), "or");
     let diagnostic = mismatch(root.span, &expected, &format!("`{}`", root.text));
     match position.help(&root.text) {
@@ -227,9 +237,11 @@ fn legacy_indexes(steps: &[Step], report: &mut Report) {
     };
     let found: Vec<_> = steps.iter().filter_map(legacy).collect();
     let Some(&(span, index)) = found.first() else { return };
+
     let edit = |(span, index): &(Span, i64)| Edit::replace(*span, format!("[{index}]"));
     let edits = found.iter().map(edit).collect();
     let mut diagnostic = invalid_reference::legacy_index(span, index, edits);
+
     // Only offer the fix if the other steps are valid.
     let is_invalid =
         |step: &Step| matches!(&step.kind, StepKind::Attribute(name) if attribute(name).is_some());

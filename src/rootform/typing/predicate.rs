@@ -20,6 +20,7 @@ pub fn predicate(parsed: &ParsedExpr, report: &mut Report) -> (Option<Size>, boo
         report.push(error);
         return (Some(size), false);
     }
+
     let before = report.diagnostics.len();
     Predicate { report }.test(parsed.expr.unwrapped());
     (Some(size), fits(&report.diagnostics[before..]))
@@ -63,6 +64,7 @@ impl Predicate<'_, '_> {
         let source = self.report.quote(traversal.span);
         let diagnostic =
             unresolved_predicate::not_a_condition(traversal.span, &format!("`{source}`"));
+
         let boolean = source.to_lowercase();
         self.report.push(if matches!(boolean.as_str(), "true" | "false") {
             diagnostic.fix(Fix::rename(traversal.span, &boolean))
@@ -84,6 +86,7 @@ impl Predicate<'_, '_> {
         if path_of(traversal, PathPosition::Where, &mut report).is_some() {
             return Some(spelled.to_owned());
         }
+
         let fix = errors.pop()?.fix?;
         let [edit] = fix.edits.as_slice() else { return None };
         let steps = spelled.get(edit.span.len()..)?;
@@ -165,6 +168,7 @@ impl Predicate<'_, '_> {
             let comparison = format!("{} {} {}", left?, binary.operator.as_str(), right?);
             Some(if is_negated { format!("!({comparison})") } else { comparison })
         };
+
         let are_both_negated = sides.iter().all(|side| matches!(side.kind, Kind::Not(_)));
         let written = instead(&|span| self.report.source(span).to_owned());
         let whole = binary.left.span.to(binary.right.span);
@@ -186,6 +190,7 @@ impl Predicate<'_, '_> {
             Operator::NotEqual => !literal,
             _ => return None,
         };
+
         // Existing parentheses are kept, so that operators next to the condition apply as before.
         let source = self.report.source(test.span);
         let instead = match (holds, &test.kind) {
@@ -210,6 +215,7 @@ impl Predicate<'_, '_> {
             let diagnostic = unresolved_predicate::operand(span, operator, found, instead);
             return self.report.push(diagnostic);
         }
+
         let is_plain = [&inner.left, &inner.right, &outer.right].into_iter().all(is_operand);
         let edit = is_plain.then(|| Edit::replace(span, unchained(outer, inner, self.report)));
         self.report.push(unresolved_predicate::chained(span, edit));

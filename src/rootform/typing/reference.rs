@@ -86,6 +86,7 @@ pub fn reference<'t>(
         report.push(error.under(invalid_reference::NAME, CODE));
         return None;
     }
+
     let expr = parsed.expr.bare();
     let unreadable = match &expr.kind {
         Kind::Traversal(traversal) => return symbol(expr, traversal, position, report),
@@ -136,12 +137,15 @@ pub(super) fn symbol<'t>(
         let StepKind::Attribute(name) = &step.kind else { break };
         names.push(name);
     }
+
     let source = report.source(expr.span);
     let other = |example| {
         mismatch(expr.span, &position.expected(example), &format!("`{}`", shorten(source)))
     };
+
     let current;
     let (owner, kind, name) = match names.as_slice() {
+        // One of the steps is an index.
         _ if names.len() <= traversal.steps.len() => {
             report.push(other(None));
             return None;
@@ -150,17 +154,7 @@ pub(super) fn symbol<'t>(
         [kind, owner, name] if is_kind(kind) && !is_kind(owner) => {
             // The intention is clear, so the rest is checked like any other reference.
             current = current_owner(owner, kind, name);
-            let parts = [*kind, *owner, *name];
-            let diagnostic = legacy_syntax::kind_first(expr.span, parts, &current.text);
-            report.push(if current.text == builtins::OWNER {
-                diagnostic
-            } else if current.text == legacy_syntax::FORMER_OWNER && position.in_policy() {
-                legacy_syntax::moved(expr.span, &kind.text, &name.text, &[])
-                    .given(Assumptions::UNLINKED)
-            } else {
-                // The reference may be to the dialect itself, which is not known here.
-                diagnostic.given(Assumptions::UNKNOWN_DIALECT)
-            });
+            report.push(kind_first(expr, [*kind, *owner, *name], &current.text, position));
             (Some(&current), *kind, *name)
         }
         [owner, kind, name] => (Some(*owner), *kind, *name),
@@ -173,17 +167,19 @@ pub(super) fn symbol<'t>(
             return None;
         }
     };
+
     let Some(symbol_kind) = SymbolKind::from_word(&kind.text) else {
         report.push(unknown_kind(&names, kind, position, other));
         return None;
     };
+
     let mut parts = owner.into_iter().chain([name]);
     if let Some(mut diagnostic) = parts.clone().find_map(invalid_name) {
         // Only offer the fix if the rest of the reference is valid.
-        let sound = position.kinds().contains(&symbol_kind)
+        let is_rest_valid = position.kinds().contains(&symbol_kind)
             && (owner.is_some() || !position.in_policy())
             && parts.all(|part| part.span == diagnostic.span || is_valid(part));
-        if !sound {
+        if !is_rest_valid {
             diagnostic.fix_in_words();
         }
         report.push(diagnostic);
@@ -193,6 +189,7 @@ pub(super) fn symbol<'t>(
         report.push(other(None));
         return None;
     }
+
     let found = Symbol {
         span: expr.span,
         owner: owner.cloned(),
@@ -200,6 +197,7 @@ pub(super) fn symbol<'t>(
         kind_span: kind.span,
         name: name.clone(),
     };
+
     if owner.is_none() && position.in_policy() {
         let owner = symbol_kind.built_in().contains(&&*name.text).then_some(builtins::OWNER);
         report.push(
@@ -213,6 +211,21 @@ pub(super) fn symbol<'t>(
         return None;
     }
     Some(found)
+}
+
+/// Returns the diagnostic for the legacy order `kind.owner.name`. `owner` is the current name of
+/// the dialect.
+fn kind_first(expr: &Expr, parts: [&Name; 3], owner: &str, position: Position) -> Diagnostic {
+    let diagnostic = legacy_syntax::kind_first(expr.span, parts, owner);
+    if owner == builtins::OWNER {
+        diagnostic
+    } else if owner == legacy_syntax::FORMER_OWNER && position.in_policy() {
+        let [kind, _, name] = parts;
+        legacy_syntax::moved(expr.span, &kind.text, &name.text, &[]).given(Assumptions::UNLINKED)
+    } else {
+        // The reference may be to the dialect itself, which is not known here.
+        diagnostic.given(Assumptions::UNKNOWN_DIALECT)
+    }
 }
 
 /// Returns the current name of a dialect in a reference. `core` was the owner of the built-in
@@ -270,12 +283,13 @@ fn unknown_kind(
         [owner, _, name] => format!("{owner}.{word}.{name}"),
         _ => format!("{word}.{}", texts.last().unwrap_or(&"name")),
     };
+
     if let Some(suggestion) = similar_name(&kind.text, &kinds) {
         // Only offer the fix if the rest of the reference is valid.
         let mut others = names.iter().filter(|part| part.span != kind.span);
-        let sound =
+        let is_rest_valid =
             (names.len() == 3 || !position.in_policy()) && others.all(|part| is_valid(part));
-        return invalid_reference::misspelled(kind, &kinds, suggestion, sound);
+        return invalid_reference::misspelled(kind, &kinds, suggestion, is_rest_valid);
     }
     Diagnostic { span: kind.span, ..other(Some(example)) }
 }
@@ -300,6 +314,7 @@ fn unknown_built_in(symbol: &Symbol, position: Position) -> Option<Diagnostic> {
     if known.is_empty() {
         return Some(invalid_reference::no_built_ins(symbol.span, kind, position.in_policy()));
     }
+
     let code = symbol.kind.unknown_code();
     let unknown = Unknown { span: symbol.span, kind, name: &symbol.name, code }.built_in(known);
     Some(if position.in_policy() {

@@ -57,6 +57,7 @@ pub fn static_native<'t>(
     if let Some(value) = quoted(text, tokens) {
         return Some(Static { span, value, written: Written::Quoted });
     }
+
     let source = text.get(span.range())?;
     let heredoc = tokens.first()?.kind == TokenKind::OpenHeredoc
         && tokens.iter().position(|t| t.kind == TokenKind::CloseHeredoc) == Some(tokens.len() - 1);
@@ -79,6 +80,7 @@ fn not_static(fault: &StaticFault, source: &str, whole: Span, what: Arguments<'_
             .help("add quotes")
             .fix_from_help(is_word.then(|| Edit::around(whole, "\"", "\"")))
     };
+
     let span = fault.span().map_or(whole, |within| within.shifted(whole.start));
     let span = if span.is_empty() { whole } else { span };
     match fault {

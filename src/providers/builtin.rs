@@ -61,3 +61,8 @@ pub(super) fn missing_major(address: &str) -> Option<u64> {
 pub(super) fn first_major_with_rules(address: &str) -> Option<u64> {
     WITH_RULES.iter().find(|(known, _)| *known == address).map(|(_, major)| *major)
 }
+
+/// Checks whether a major version is so old that it is hardly in use where a newer one is allowed.
+pub(super) fn is_outdated(address: &str, major: u64) -> bool {
+    first_major_with_rules(original(address)).is_some_and(|first| major < first)
+}

@@ -212,9 +212,10 @@ fn used_majors<'a>(
 ) -> Result<Vec<Enclosing<'a>>, NoSchema> {
     let newest = majors.last().ok_or(NoSchema::Provider)?.number();
     let is_used = |major: &&Major<'_>| {
+        let likely = if builtin::is_outdated(address, major.number()) { 1 } else { LIKELY_MAJORS };
         constraints.iter().any(|constraint| {
             let allowed = majors.iter().rev().filter(|other| other.is_allowed_by(constraint));
-            allowed.take(LIKELY_MAJORS).any(|other| other.number() == major.number())
+            allowed.take(likely).any(|other| other.number() == major.number())
         })
     };
     let used: Vec<_> =

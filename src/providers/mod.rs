@@ -151,10 +151,13 @@ impl Provider {
         self.is_export() && builtin::first_major_with_rules(self.address()).is_some()
     }
 
-    /// Checks whether it is of a major version that a module without constraints is hardly written for.
+    /// Checks whether it is only of versions that a module without constraints is hardly written for.
     pub(crate) fn is_outdated(&self) -> bool {
-        let newest = self.releases.last().map(|release| release.version.major);
-        !self.is_export() && newest < builtin::first_major_with_rules(self.address())
+        !self.is_export()
+            && self
+                .releases
+                .iter()
+                .all(|release| builtin::is_outdated(&release.address, release.version.major))
     }
 
     /// Returns how well the learned rules describe the version in use. A saved release has those of others.

@@ -138,7 +138,7 @@ fn lint_page(opened: &Opened<'_>, syntax: &Syntax<'_>, offset: usize) -> Option<
 
     let at = offset - token.span.start as usize;
     let is_name = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
-    let start = comment.get(..at)?.rfind(|c| !is_name(c)).map_or(0, |at| at + 1);
+    let start = comment.get(..at)?.trim_end_matches(is_name).len();
     let end = comment[at..].find(|c| !is_name(c)).map_or(comment.len(), |end| at + end);
     let name = &comment[start..end];
 

@@ -13,7 +13,7 @@ use crate::rootform::typing::{PathPosition, Position, Static};
 use crate::schema;
 use crate::schema::match_body::BodyContents;
 use crate::schema::removal::element_removal;
-use crate::source::text::indent_at;
+use crate::source::text::{indent_at, line_break};
 use crate::syntax::comments::with_comments;
 use crate::syntax::document::{Block, Document};
 use crate::syntax::duplicates::for_each_twice;
@@ -107,7 +107,8 @@ impl<'t> Decoder<'_, 't> {
 
         match self.document {
             Document::Json { .. } => {
-                let property = |name| format!(",\n{indent}\"{name}\": \"indeterminate\"");
+                let line_break = line_break(text);
+                let property = |name| format!(",{line_break}{indent}\"{name}\": \"indeterminate\"");
                 Some(Edit::insert(
                     before.span.end as usize,
                     names.iter().map(property).collect::<String>(),

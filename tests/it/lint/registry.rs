@@ -103,11 +103,11 @@ fn every_lint_has_fixtures() {
         }
         for name in names {
             let known = ["bad", "good", "fixed"].iter().any(|kind| name.starts_with(kind));
-            let is_code = Path::new(&name).extension().is_some_and(|e| e == "rs")
-                || ["messages", "migration"].contains(&&*name);
+            let is_code =
+                Path::new(&name).extension().is_some_and(|e| e == "rs") || name == "messages";
             let known = known
                 || is_code
-                || name == "page.md"
+                || ["page.md", "flags"].contains(&&*name)
                 || FileType::of(Path::new(&name)).semantics() == Semantics::Schema;
             assert!(known, "{}: what is {name} for?", lint.name);
         }

@@ -323,7 +323,7 @@ fn a_policy_stays_if_a_caller_can_use_the_bucket() {
 #[test]
 fn one_caller_with_an_old_provider_prevents_the_fix() {
     let call = "module \"m\" {\nsource = \"../m\"\n}\n";
-    let old_caller = versions("~> 3.0") + call;
+    let old_caller = versions(">= 3.0") + call;
     assert_no_fix(
         LINTS,
         &[("m/main.tf", &bucket(VERSIONING)), ("new/main.tf", call), ("old/main.tf", &old_caller)],

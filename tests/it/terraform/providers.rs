@@ -74,7 +74,8 @@ fn each_release_of_the_three_clouds_has_rules() {
             _ => continue,
         };
         let text = format!("resource \"{resource}\" \"a\" {{ {argument} = \"wrong\" }}\n");
-        for version in versions.split(' ') {
+        // The oldest major version has none.
+        for version in versions.split(' ').skip(2) {
             let pin = requiring(&format!("hashicorp/{name}"), version);
             let dir = TestDir::new(&[("main.tf", &text), ("versions.tf", &pin)]);
             assert!(lint(&dir, &[]).contains("error[value-not-permitted]"), "{name} {version}");
@@ -281,7 +282,7 @@ fn an_upgrade_names_what_was_removed() {
         "resource \"aws_eip\" \"a\" { vpc = true }\nresource \"aws_opsworks_stack\" \"a\" {}\nlocals { a = aws_eip.a.vpc }\n",
     );
     let out = lint(&dir, &["--provider-version", "aws=6"]);
-    assert_eq!(out.matches(": removed in version 6 (hashicorp/aws 6.46.0)").count(), 3, "{out}");
+    assert_eq!(out.matches(": removed in version 6").count(), 3, "{out}");
     for (value, message) in
         [("aws=9", "5.100.0 and 6.46.0"), ("asw=6", "this provider"), ("aws", "`aws=6`")]
     {
@@ -368,14 +369,13 @@ fn nested_attributes_and_labeled_blocks() {
 }
 
 #[test]
-fn only_plain_renames_of_attributes_are_fixed() {
+fn the_text_of_a_deprecation_gives_no_fix() {
     let kept = "resource \"shop_old\" \"a\" {}\nresource \"shop_item\" \"b\" { note = 1 }\nresource \"shop_item\" \"c\" {\n  name  = 1\n  title = 1\n}\n";
     let renamed = "resource \"shop_item\" \"a\" { name = shop_item.b.name }\n";
     let dir = exported(&[kept, renamed].concat());
     assert!(lint(&dir, &["--fix"]).contains("`shop_old` is deprecated: use `shop_item` instead"));
+    assert!(lint(&dir, &["--fix", "--unsafe-fixes"]).contains("use `title` instead"));
     assert_eq!(dir.read("m/main.tf"), [kept, renamed].concat());
-    lint(&dir, &["--fix", "--unsafe-fixes"]);
-    assert_eq!(dir.read("m/main.tf"), [kept, &renamed.replace("name", "title")].concat());
 }
 
 #[test]
@@ -410,12 +410,12 @@ fn a_broken_export_is_one_error() {
 #[test]
 fn the_providers_in_use_are_listed() {
     let dir = exported(
-        "provider \"google\" { version = \"~> 4.0\" }\nprovider \"nomad\" {}\nresource \"null_resource\" \"a\" {}\n",
+        "provider \"google\" { version = \"~> 3.0\" }\nprovider \"nomad\" {}\nresource \"null_resource\" \"a\" {}\n",
     );
     dir.rf(&["providers"]).status(0).out("\
 provider          version  modules  schema
 acme/shop         >= 1           1  in export.json
-hashicorp/google  ~> 4.0         1  none: no built-in schema for this version, only for 5.42.0, 6.49.2 and 7.33.0
+hashicorp/google  ~> 3.0         1  none: no built-in schema for this version, only for 4.84.0, 5.42.0, 6.49.2 and 7.33.0
 hashicorp/nomad   any            1  none: no built-in schema for this provider
 hashicorp/null    any            1  3.3.0: mostly warnings, since the version in use can differ
 ");

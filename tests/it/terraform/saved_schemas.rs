@@ -15,8 +15,10 @@ const TEXT: &str = r#"{"format_version":"1.0","provider_schemas":{"registry.terr
 "#;
 
 fn export(source: &str, type_name: &str, attributes: &Value) -> String {
-    let block = json!({"description": "Größe", "description_kind": "plain", "attributes": attributes});
-    let schemas = json!({"provider": {"block": {}}, "resource_schemas": {type_name: {"block": block}}});
+    let block =
+        json!({"description": "Größe", "description_kind": "plain", "attributes": attributes});
+    let schemas =
+        json!({"provider": {"block": {}}, "resource_schemas": {type_name: {"block": block}}});
     json!({"format_version": "1.0", "provider_schemas": {source: schemas}}).to_string()
 }
 
@@ -31,12 +33,17 @@ fn lock(source: &str, version: &str) -> String {
 
 fn module(source: &str, version: &str, code: &str) -> String {
     let name = source.rsplit('/').next().unwrap();
-    format!("terraform {{\nrequired_providers {{\n{name} = {{ source = \"{source}\", version = \"{version}\" }}\n}}\n}}\n{code}\n")
+    format!(
+        "terraform {{\nrequired_providers {{\n{name} = {{ source = \"{source}\", version = \"{version}\" }}\n}}\n}}\n{code}\n"
+    )
 }
 
 fn repository() -> TestDir {
     let main = module("example/shop", "~> 1.0", "resource \"shop_shelf\" \"a\" { colour = 1 }");
-    TestDir::new(&[("app/main.tf", &main), ("app/.terraform.lock.hcl", &lock("registry.terraform.io/example/shop", "1.2.0"))])
+    TestDir::new(&[
+        ("app/main.tf", &main),
+        ("app/.terraform.lock.hcl", &lock("registry.terraform.io/example/shop", "1.2.0")),
+    ])
 }
 
 /// Saves a release from a directory without a module.
@@ -52,9 +59,15 @@ fn lint(dir: &TestDir) -> String {
 #[test]
 fn all_encodings_of_an_export_give_the_same_file() {
     let with_mark = format!("\u{feff}{}\r\n", shop());
-    let utf16 = |bytes: fn(u16) -> [u8; 2]| with_mark.encode_utf16().flat_map(bytes).collect::<Vec<_>>();
+    let utf16 =
+        |bytes: fn(u16) -> [u8; 2]| with_mark.encode_utf16().flat_map(bytes).collect::<Vec<_>>();
 
-    for bytes in [shop().into_bytes(), with_mark.clone().into_bytes(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
+    for bytes in [
+        shop().into_bytes(),
+        with_mark.clone().into_bytes(),
+        utf16(u16::to_le_bytes),
+        utf16(u16::to_be_bytes),
+    ] {
         let dir = repository();
         dir.pipe(&["providers", "--save", "-", "app"], bytes).status(0);
         assert_eq!(dir.read(SAVED), TEXT);
@@ -73,7 +86,12 @@ fn a_file_is_read_after_git_or_a_formatter_has_changed_it() {
 
 #[test]
 fn a_damaged_file_gives_no_report_but_is_named() {
-    for text in ["", &TEXT[..TEXT.len() - 5], &TEXT.replace("true", "tru"), &TEXT.replace("/shop", "/other")] {
+    for text in [
+        "",
+        &TEXT[..TEXT.len() - 5],
+        &TEXT.replace("true", "tru"),
+        &TEXT.replace("/shop", "/other"),
+    ] {
         let dir = repository();
         dir.write(SAVED, text);
         let run = dir.rf(&["lint", "--format", "json"]).status(0);
@@ -103,7 +121,9 @@ fn links_are_not_followed() {
     dir.write("elsewhere/providers/example/shop/1.2.0.json", TEXT);
     dir.link(".rf", "elsewhere");
 
-    dir.pipe(&["providers", "--save", "-", "app"], shop()).status(2).err_holds(&["`.rf` is a symlink"]);
+    dir.pipe(&["providers", "--save", "-", "app"], shop())
+        .status(2)
+        .err_holds(&["`.rf` is a symlink"]);
     assert_eq!(lint(&dir), "");
 }
 
@@ -114,7 +134,9 @@ fn each_module_gets_the_release_that_it_uses() {
     let colour = json!({"colour": {"type": "number", "optional": true}});
     save(&dir, "example/shop", "1.5.0", &export("example/shop", "shop_shelf", &colour));
 
-    for (version, is_reported) in [("1.1.0", false), ("1.2.0", true), ("1.3.0", false), ("1.5.0", false)] {
+    for (version, is_reported) in
+        [("1.1.0", false), ("1.2.0", true), ("1.3.0", false), ("1.5.0", false)]
+    {
         dir.write("app/.terraform.lock.hcl", lock("example/shop", version));
         assert_eq!(lint(&dir).contains("colour"), is_reported, "{version}");
     }
@@ -122,7 +144,8 @@ fn each_module_gets_the_release_that_it_uses() {
 
 #[test]
 fn learned_rules_are_warnings_in_a_newer_release() {
-    let export = export("hashicorp/aws", "aws_lb", &json!({"name": {"type": "string", "optional": true}}));
+    let export =
+        export("hashicorp/aws", "aws_lb", &json!({"name": {"type": "string", "optional": true}}));
     let code = format!("resource \"aws_lb\" \"a\" {{ name = \"{}\" }}", "a".repeat(40));
 
     for (version, level) in [("6.20.0", "error"), ("6.99.0", "warning")] {
@@ -145,10 +168,17 @@ fn a_saved_release_can_be_migrated_to() {
     let source = "registry.example.com/team/shop";
     let code = "resource \"shop_shelf\" \"a\" {\n  size {\n    width = 2\n  }\n}";
     let dir = TestDir::new(&[("main.tf", &module(source, "~> 1.0", code))]);
-    dir.rf(&["migrate", "--provider-version", "shop=2"]).status(2).err_holds(&["rf providers --save"]);
+    dir.rf(&["migrate", "--provider-version", "shop=2"])
+        .status(2)
+        .err_holds(&["rf providers --save"]);
 
     let size = json!({"nesting_mode": "single", "attributes": {"width": {"type": "number", "optional": true}}});
-    save(&dir, source, "2.1.0", &export(source, "shop_shelf", &json!({"size": {"nested_type": size, "optional": true}})));
+    save(
+        &dir,
+        source,
+        "2.1.0",
+        &export(source, "shop_shelf", &json!({"size": {"nested_type": size, "optional": true}})),
+    );
     assert!(dir.path(".rf/providers/registry.example.com/team/shop/2.1.0.json").exists());
 
     dir.rf(&["migrate", "--provider-version", "shop=2"]).status(0);

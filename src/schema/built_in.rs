@@ -49,6 +49,7 @@ impl BuiltIn {
             let options = Options { strict: false, local: &|_| None, documents };
             let mut loaded = load(Path::new(""), self.text, options);
             assert!(loaded.faults.is_empty(), "{:?}", loaded.faults);
+
             // Diagnostics must not point to a file that users do not have.
             loaded.schema.files.clear();
             let root = loaded.root.expect("a built-in schema has a body");
@@ -113,6 +114,7 @@ pub(super) fn may_be_new(fault: &Fault<'_, '_>, body: &Body, grammar: Option<&Sc
         schema.blocks().any(|block| schema.body(block.body).find(is_block, name).is_some())
             || if is_block { schema.top_declares(name) } else { is_top_level && known.is_empty() }
     };
+
     known.iter().all(|known| similar_name(name, &[known]).is_none())
         && !grammar.is_some_and(is_misplaced)
 }

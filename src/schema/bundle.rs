@@ -21,15 +21,17 @@ pub const META_SCHEMA: &str = "https://hcl-schema.example/draft/2026-09/schema";
 pub fn bundle(schema: &Schema, root: BodyId, id: Option<&str>) -> String {
     let mut writer = Writer {
         schema,
-        names: names(schema, root),
+        names: shared_body_names(schema, root),
         written: HashSet::from([root]),
         out: String::new(),
         depth: 0,
     };
+
     writer.line(&format!("__schema = {}", in_quotes(META_SCHEMA)));
     if let Some(id) = id {
         writer.line(&format!("__id = {}", in_quotes(id)));
     }
+
     writer.line("");
     writer.open("body");
     writer.body(schema.body(root));
@@ -39,27 +41,29 @@ pub fn bundle(schema: &Schema, root: BodyId, id: Option<&str>) -> String {
 
 /// Returns unique names for the bodies that are shared by several blocks. The root body cannot be
 /// referenced and has no name.
-fn names(schema: &Schema, root: BodyId) -> HashMap<BodyId, String> {
+fn shared_body_names(schema: &Schema, root: BodyId) -> HashMap<BodyId, String> {
     let mut uses: HashMap<BodyId, (usize, String)> = HashMap::new();
     let mut order = Vec::new();
     let mut seen = HashSet::from([root]);
-    let mut left = vec![root];
-    while let Some(id) = left.pop() {
+    let mut pending = vec![root];
+    while let Some(id) = pending.pop() {
         let body = schema.body(id);
-        left.extend(body.variants.iter().map(|variant| variant.body).filter(|id| seen.insert(*id)));
+        pending
+            .extend(body.variants.iter().map(|variant| variant.body).filter(|id| seen.insert(*id)));
         for item in &body.items {
             let Item::Block(block) = item else { continue };
             let name = block.rules.as_ref().and_then(|rules| rules.id.clone());
-            let known = uses.entry(block.body).or_insert_with(|| {
+            let (count, _) = uses.entry(block.body).or_insert_with(|| {
                 order.push(block.body);
                 (0, name.clone().unwrap_or_else(|| block.block_type.to_string()))
             });
-            known.0 += 1;
+            *count += 1;
             if seen.insert(block.body) {
-                left.push(block.body);
+                pending.push(block.body);
             }
         }
     }
+
     let mut taken = HashSet::new();
     let mut names = HashMap::new();
     for id in order {
@@ -68,6 +72,7 @@ fn names(schema: &Schema, root: BodyId) -> HashMap<BodyId, String> {
             name.chars().map(|c| if c.is_alphanumeric() || c == '_' { c } else { '_' }).collect();
         let name =
             if name.starts_with(|c: char| c.is_alphabetic()) { name } else { format!("b{name}") };
+
         let mut unique = name.clone();
         let mut number = 2;
         while !taken.insert(unique.clone()) {
@@ -123,15 +128,18 @@ impl Writer<'_> {
         if body.open {
             self.set("open", "true");
         }
+
         for item in &body.items {
             match item {
                 Item::Attribute(attribute) => self.attribute(attribute, body),
                 Item::Block(block) => self.block(block),
             }
         }
+
         if body.variants.is_empty() {
             return;
         }
+
         self.open("one_of");
         for variant in &body.variants {
             self.open(&format!("variant {}", in_quotes(&variant.name)));
@@ -156,6 +164,7 @@ impl Writer<'_> {
                 self.set("required", "true");
             }
             self.rules(rules);
+
             for group in body
                 .groups
                 .iter()
@@ -166,6 +175,7 @@ impl Writer<'_> {
                 let others = if group.names.len() > 1 { &group.names[1..] } else { &group.names };
                 self.set(word, &list(others.iter()));
             }
+
             for validation in &rules.validations {
                 self.open("validation");
                 let source = &validation.source;
@@ -191,8 +201,8 @@ impl Writer<'_> {
         if rules.sensitive {
             self.set("sensitive", "true");
         }
-        if let Some(said) = &rules.deprecated {
-            self.set("deprecated", &in_quotes(&said.value));
+        if let Some(message) = &rules.deprecated {
+            self.set("deprecated", &in_quotes(&message.value));
         }
         if let Some(permitted) = &rules.permitted {
             let values: Vec<String> = permitted.value.iter().map(literal).collect();
@@ -210,7 +220,7 @@ impl Writer<'_> {
             [("conflicts_with", &rules.conflicts_with), ("required_with", &rules.required_with)]
         {
             if !others.is_empty() {
-                self.set(name, &list(others.iter().map(|said| &said.value)));
+                self.set(name, &list(others.iter().map(|other| &other.value)));
             }
         }
     }
@@ -226,6 +236,7 @@ impl Writer<'_> {
         if let Some(rules) = &block.rules {
             self.block_rules(rules);
         }
+
         let body = self.schema.body(block.body);
         let name = self.names.get(&block.body).cloned();
         match name {
@@ -248,21 +259,23 @@ impl Writer<'_> {
         if rules.unique_labels.is_some() {
             self.set("unique_labels", "true");
         }
-        if let Some(said) = &rules.deprecated {
-            self.set("deprecated", &in_quotes(&said.value));
+        if let Some(message) = &rules.deprecated {
+            self.set("deprecated", &in_quotes(&message.value));
         }
         if let Some(text) = &rules.description {
             self.set("description", &in_quotes(text));
         }
-        let plain = |label: &LabelRule| {
+
+        let has_only_name = |label: &LabelRule| {
             label.pattern.is_none() && label.permitted.is_none() && label.description.is_none()
         };
-        if rules.labels.iter().all(plain) {
+        if rules.labels.iter().all(has_only_name) {
             if !rules.labels.is_empty() {
                 self.set("label_names", &list(rules.labels.iter().map(|label| &label.name)));
             }
             return;
         }
+
         for label in &rules.labels {
             self.open(&format!("label {}", in_quotes(&label.name)));
             if let Some(pattern) = &label.pattern {
@@ -288,8 +301,8 @@ fn list<'a>(texts: impl Iterator<Item = &'a String>) -> String {
 /// "…"`.
 fn digits(number: &Number) -> String {
     let text = number.text().unwrap_or_default();
-    let is_read = text.parse::<f64>().is_ok_and(f64::is_finite);
-    if is_read { text } else { format!("0 + {}", in_quotes(&text)) }
+    let is_parsable = text.parse::<f64>().is_ok_and(f64::is_finite);
+    if is_parsable { text } else { format!("0 + {}", in_quotes(&text)) }
 }
 
 /// Formats a value as an HCL expression.

@@ -110,6 +110,7 @@ fn hint<'s>(name: &Name, of_blocks: bool, place: FaultContext<'s>) -> Hint<'s> {
         let text = if place.quoted { format!("\"{suggestion}\"") } else { suggestion.to_owned() };
         return Hint::Rename(suggestion, Edit::replace(name.span, text));
     }
+
     Hint::Other(Alternatives {
         parents: place.schema.parents(&name.text, of_blocks, place.body),
         at_top: of_blocks && place.schema.top_declares(&name.text),
@@ -131,6 +132,7 @@ fn wrong_labels(block: &Block, declared: &BlockSchema, quoted: bool) -> Diagnost
         Labels::Exactly(count) => (Expected::Exactly(count), count),
         Labels::Optional => (Expected::AtMostOne, 1),
     };
+
     let found = block.labels.len();
     let spare = block.labels.get(most);
     let span = spare.map_or(block.header, |label| label.span);

@@ -17,17 +17,18 @@ pub fn markdown(schema: &Schema, root: BodyId, title: &str) -> String {
         out: format!("# {title}\n"),
         sections: HashMap::from([(root, anchor(title))]),
         anchors: HashSet::from([anchor(title)]),
-        met: HashSet::from([root]),
+        queued: HashSet::from([root]),
         links: Vec::new(),
     };
-    let mut left: Vec<Section> = docs.body(schema.body(root), "");
-    left.reverse();
-    while let Some((id, path)) = left.pop() {
+
+    let mut pending: Vec<Section> = docs.body(schema.body(root), "");
+    pending.reverse();
+    while let Some((id, path)) = pending.pop() {
         let _ = write!(docs.out, "\n## {path}\n");
-        let anchor = docs.unique(&path);
+        let anchor = docs.unique_anchor(&path);
         docs.sections.insert(id, anchor);
         let inside = docs.body(schema.body(id), &path);
-        left.extend(inside.into_iter().rev());
+        pending.extend(inside.into_iter().rev());
     }
     docs.linked()
 }
@@ -42,7 +43,7 @@ struct Docs<'s> {
     sections: HashMap<BodyId, String>,
     anchors: HashSet<String>,
     /// Bodies that have a section or are queued for one.
-    met: HashSet<BodyId>,
+    queued: HashSet<BodyId>,
     /// Offsets in the text at which anchors of bodies must be inserted. They are inserted last,
     /// because an anchor gets a number if its heading is not unique.
     links: Vec<(usize, BodyId)>,
@@ -72,11 +73,13 @@ impl<'s> Docs<'s> {
                 Item::Block(block) => blocks.push(block),
             }
         }
+
         if attributes.is_empty() && blocks.is_empty() && body.variants.is_empty() {
             let nothing = if body.open { "It may hold anything." } else { "It is empty." };
             let _ = write!(self.out, "\n{nothing}\n");
             return Vec::new();
         }
+
         self.attributes(&attributes);
         let mut found = self.blocks(&blocks, path);
         self.groups(body);
@@ -112,6 +115,7 @@ impl<'s> Docs<'s> {
         if blocks.is_empty() {
             return found;
         }
+
         self.out.push_str("\n| Block | Number | Description |\n| --- | --- | --- |\n");
         for block in blocks {
             let rules = block.rules.as_deref();
@@ -122,21 +126,23 @@ impl<'s> Docs<'s> {
             } else {
                 format!("{path} › {}", code(&block.block_type))
             };
+
             let target = self.schema.body(block.body);
-            let simple = target.items.is_empty() && target.variants.is_empty();
+            let is_empty = target.items.is_empty() && target.variants.is_empty();
             let header = cell(&code(&header));
-            if simple && !self.met.contains(&block.body) {
+            if is_empty && !self.queued.contains(&block.body) {
                 let _ = write!(self.out, "| {header} | ");
             } else {
-                if self.met.insert(block.body) {
+                if self.queued.insert(block.body) {
                     found.push((block.body, inside));
                 }
                 let _ = write!(self.out, "| [{header}](#");
                 self.links.push((self.out.len(), block.body));
                 self.out.push_str(") | ");
             }
+
             let mut words = sentences(block);
-            if simple {
+            if is_empty {
                 words.push(if target.open { "May hold anything." } else { "Empty." }.to_owned());
             }
             let _ = writeln!(self.out, "{} | {} |", count(block), cell(&words.join(" ")));
@@ -157,12 +163,13 @@ impl<'s> Docs<'s> {
         if body.variants.is_empty() {
             return found;
         }
+
         let names: Vec<String> = body.variants.iter().map(|variant| code(&variant.name)).collect();
         let _ = write!(self.out, "\nIt has exactly one of the forms {}.\n", names.join(", "));
         for variant in &body.variants {
             let form = format!("{} as {}", heading(path), code(&variant.name));
             let _ = write!(self.out, "\n### {form}\n");
-            self.unique(&form);
+            self.unique_anchor(&form);
             if let Some(text) = &variant.description {
                 let _ = write!(self.out, "\n{}\n", line(&prose(&sentence(text))));
             }
@@ -171,7 +178,7 @@ impl<'s> Docs<'s> {
         found
     }
 
-    fn unique(&mut self, heading: &str) -> String {
+    fn unique_anchor(&mut self, heading: &str) -> String {
         let base = anchor(heading);
         let mut anchor = base.clone();
         let mut number = 1;
@@ -194,10 +201,11 @@ fn deprecation(reason: &str) -> String {
 /// Returns the description of an attribute and the rules for its value.
 pub fn description(rules: &AttributeRules) -> String {
     let mut words: Vec<String> = Vec::new();
-    if let Some(said) = &rules.deprecated {
-        words.push(deprecation(&said.value));
+    if let Some(message) = &rules.deprecated {
+        words.push(deprecation(&message.value));
     }
     words.extend(rules.description.as_ref().map(|text| prose(&sentence(text))));
+
     if let Some(default) = &rules.default {
         let shown = if rules.sensitive { HIDDEN } else { default };
         words.push(format!("Default: {}.", code(shown)));
@@ -207,9 +215,10 @@ pub fn description(rules: &AttributeRules) -> String {
             permitted.value.iter().map(|value| code(&literal(value))).collect();
         words.push(format!("One of {}.", values.join(", ")));
     }
-    words.extend(
-        rules.pattern.as_ref().map(|said| format!("Matches {}.", code(&said.value.to_string()))),
-    );
+    if let Some(pattern) = &rules.pattern {
+        words.push(format!("Matches {}.", code(&pattern.value.source)));
+    }
+
     let text = |bound: &Option<super::rules::Located<crate::eval::Number>>| {
         bound.as_ref().and_then(|bound| bound.value.text())
     };
@@ -221,12 +230,13 @@ pub fn description(rules: &AttributeRules) -> String {
         (None, Some(max)) => words.push(format!("At most {max}{}.", unit(&rules.of, &max))),
         (None, None) => {}
     }
+
     words.extend(rules.validations.iter().map(|validation| prose(&sentence(&validation.message))));
     for (others, word) in
         [(&rules.conflicts_with, "Not beside"), (&rules.required_with, "Together with")]
     {
         if !others.is_empty() {
-            let names: Vec<String> = others.iter().map(|said| code(&said.value)).collect();
+            let names: Vec<String> = others.iter().map(|other| code(&other.value)).collect();
             words.push(format!("{word} {}.", names.join(", ")));
         }
     }
@@ -240,10 +250,11 @@ pub fn description(rules: &AttributeRules) -> String {
 pub fn sentences(block: &Block) -> Vec<String> {
     let Some(rules) = block.rules.as_deref() else { return Vec::new() };
     let mut words = Vec::new();
-    if let Some(said) = &rules.deprecated {
-        words.push(deprecation(&said.value));
+    if let Some(message) = &rules.deprecated {
+        words.push(deprecation(&message.value));
     }
     words.extend(rules.description.as_ref().map(|text| prose(&sentence(text))));
+
     for label in &rules.labels {
         let mut parts = Vec::new();
         parts.extend(
@@ -253,13 +264,14 @@ pub fn sentences(block: &Block) -> Vec<String> {
             let values: Vec<String> = permitted.value.iter().map(|value| code(value)).collect();
             parts.push(format!("one of {}", values.join(", ")));
         }
-        parts.extend(
-            label.pattern.as_ref().map(|said| format!("matches {}", code(&said.value.to_string()))),
-        );
+        if let Some(pattern) = &label.pattern {
+            parts.push(format!("matches {}", code(&pattern.value.source)));
+        }
         if !parts.is_empty() {
             words.push(format!("{}: {}.", code(&label.name), parts.join("; ")));
         }
     }
+
     if rules.unique_labels.is_some() {
         words.push("No two have the same labels.".to_owned());
     }
@@ -299,6 +311,7 @@ fn prose(text: &str) -> String {
     while let Some(at) = rest.find(['<', '>', '`']) {
         out.push_str(&rest[..at]);
         rest = &rest[at..];
+
         let ticks = rest.len() - rest.trim_start_matches('`').len();
         if ticks == 0 {
             out.push('\\');
@@ -306,6 +319,7 @@ fn prose(text: &str) -> String {
             rest = &rest[1..];
             continue;
         }
+
         let fence = &rest[..ticks];
         let end = rest[ticks..].find(fence).map_or(ticks, |end| ticks + end + ticks);
         out.push_str(&rest[..end]);

@@ -10,7 +10,7 @@ use crate::syntax::json::{self, Kind};
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{quoted, span_of, trimmed};
 use crate::syntax::parse::{expression, unwrapped};
-use crate::syntax::template::JsonTemplate;
+use crate::syntax::template::{JsonTemplate, is_template};
 use crate::syntax::token::TokenKind;
 use crate::syntax::validator::check_value;
 use crate::types::{self, NoScope, infer_value};
@@ -64,6 +64,7 @@ fn json_value(text: &str, value: &json::Value, depth: usize) -> Option<Value> {
     if depth > MAX_DEPTH {
         return None;
     }
+
     match &value.kind {
         Kind::Null => Some(Value::Null(eval::Type::Dynamic)),
         Kind::Bool(value) => Some(Value::Bool(*value)),
@@ -90,15 +91,18 @@ fn json_value(text: &str, value: &json::Value, depth: usize) -> Option<Value> {
 
 /// Returns the value of a JSON string, which is a template.
 fn template(text: &str) -> Option<Value> {
-    if !text.contains("${") && !text.contains("%{") {
+    if !is_template(text) {
         // HCL normalizes strings to NFC.
         let string = unicode_normalization::UnicodeNormalization::nfc(text).collect();
         return Some(Value::String(string));
     }
+
     let template = JsonTemplate::of(text);
     if let Ok(inside) = template.interpolation() {
         return constant(&template.text[span_of(inside).range()]);
     }
+
+    // The template is evaluated as a heredoc, which adds a line break.
     match constant(template.text.trim_end())? {
         Value::String(text) => text.strip_suffix('\n').map(|text| Value::String(text.to_owned())),
         _ => None,

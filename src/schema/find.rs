@@ -6,6 +6,7 @@ mod own;
 
 use super::load::{self, Loaded, beside, digest};
 use super::meta_schema::LANGUAGE;
+use super::rules::Origin;
 use super::validate::{Checked, check_document};
 use super::{BodyId, Schema, recover};
 use crate::config::Config;
@@ -17,7 +18,7 @@ use crate::source::raw_bytes::encode;
 use crate::source::{Documents, is_url};
 use crate::span::Span;
 use crate::syntax::document::Document;
-use own::Own;
+use own::SchemaReference;
 use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
@@ -114,6 +115,7 @@ impl Schemas {
             let mut loaded = self.loaded.lock().unwrap_or_else(PoisonError::into_inner);
             Arc::clone(loaded.entry(key).or_default())
         };
+
         // Load outside of the lock, so that other threads can load other documents.
         slot.get_or_init(|| match read() {
             Ok(text) => Entry::Loaded {
@@ -137,7 +139,7 @@ impl Schemas {
 }
 
 /// Schema that applies to a file, and the span in the file where it is set.
-struct Named {
+struct SelectedSchema {
     path: PathBuf,
     span: Span,
     /// Whether the schema is set in the file itself.
@@ -151,12 +153,13 @@ impl Subject<'_> {
         if self.file_type.semantics() == Semantics::Schema {
             return self.check_schema(document.text());
         }
+
         let mut out = Checked::default();
-        let own = Own::of(document);
-        for named in self.named(document, &own, &mut out.diagnostics) {
+        let own = SchemaReference::of(document);
+        for selected in self.select(document, &own, &mut out.diagnostics) {
             out.has_schema = true;
-            let trusted = self.is_trusted(document, &own, &named, &mut out.diagnostics);
-            self.check_against(document, &named, trusted, &mut out);
+            let trusted = self.is_trusted(document, &own, &selected, &mut out.diagnostics);
+            self.check_against(document, &selected, trusted, &mut out);
         }
         out
     }
@@ -170,8 +173,10 @@ impl Subject<'_> {
         if self.file_type.semantics() == Semantics::Schema {
             return Some(read(&LANGUAGE.schema, LANGUAGE.document));
         }
-        let named = self.named(document, &Own::of(document), &mut Vec::new()).into_iter().next()?;
-        match self.schemas.entry(&named.path, self.config).get()? {
+
+        let own = SchemaReference::of(document);
+        let selected = self.select(document, &own, &mut Vec::new()).into_iter().next()?;
+        match self.schemas.entry(&selected.path, self.config).get()? {
             Entry::Loaded { loaded, .. } => Some(read(&loaded.schema, loaded.root?)),
             Entry::Unreadable(_) => None,
         }
@@ -185,7 +190,7 @@ impl Subject<'_> {
     /// Returns the path of the schema that the document itself refers to, and the span of the
     /// reference.
     pub fn schema_link(&self, document: Document<'_>) -> Option<(Span, PathBuf)> {
-        let (name, span) = Own::of(document).name(document)?;
+        let (name, span) = SchemaReference::of(document).name(document)?;
         Some((span, self.path_of(&name?)?))
     }
 
@@ -193,13 +198,13 @@ impl Subject<'_> {
     /// These are all values if the schema of the file has sensitive attributes.
     pub fn secrets_of_unread(&self, text: &str) -> Vec<Span> {
         let json = self.file_type.is_json;
-        let secret = if self.file_type.semantics() == Semantics::Schema {
+        let has_secrets = if self.file_type.semantics() == Semantics::Schema {
             text.contains("sensitive")
         } else {
             let given: Vec<_> = self.given().collect();
-            let none = given.is_empty();
+            let is_set_by_file = given.is_empty();
             let mut paths: Vec<PathBuf> = given.into_iter().filter_map(Result::ok).collect();
-            if none {
+            if is_set_by_file {
                 paths.extend(own::name_in(text, json).and_then(|name| self.path_of(&name)));
             }
             paths.iter().any(|path| match self.schemas.entry(path, self.config).get() {
@@ -207,7 +212,7 @@ impl Subject<'_> {
                 _ => false,
             })
         };
-        if secret { recover::values(text, json) } else { Vec::new() }
+        if has_secrets { recover::values(text, json) } else { Vec::new() }
     }
 
     fn check_schema(&self, text: &str) -> Checked {
@@ -223,51 +228,57 @@ impl Subject<'_> {
     /// Returns the schemas that the command line or the configuration sets for the file. URLs
     /// without a local copy are returned as errors.
     fn given(&self) -> impl Iterator<Item = Result<PathBuf, String>> {
-        let run = self
+        let by_flag = self
             .schemas
             .given
             .clone()
             .filter(|_| self.file_type.semantics() != Semantics::Rootform);
-        let mut rules = Vec::new();
-        if run.is_none() && !self.config.settings.schemas.is_empty() {
+        let mut by_config = Vec::new();
+        if by_flag.is_none() && !self.config.settings.schemas.is_empty() {
             let path = in_current_directory(self.path);
-            rules.extend(self.config.schemas_for(&path).map(|path| shown(&path.value)));
+            by_config.extend(self.config.schemas_for(&path).map(|path| shown(&path.value)));
         }
+
         let local = |path: PathBuf| match path.to_str() {
             Some(url) if is_url(url) => self.path_of(url).ok_or_else(|| url.to_owned()),
             _ => Ok(path),
         };
         // Several entries can select the same schema.
         let mut seen = HashSet::new();
-        run.into_iter().chain(rules).map(local).filter(move |path| seen.insert(path.clone()))
+        by_flag
+            .into_iter()
+            .chain(by_config)
+            .map(local)
+            .filter(move |path| seen.insert(path.clone()))
     }
 
     /// Returns the schemas that the document must be checked against.
-    fn named(
+    fn select(
         &self,
         document: Document<'_>,
-        own: &Own<'_>,
+        own: &SchemaReference<'_>,
         out: &mut Vec<Diagnostic>,
-    ) -> Vec<Named> {
-        let first = Span::new(0, document.text().chars().next().map_or(0, char::len_utf8));
-        let mut named = Vec::new();
+    ) -> Vec<SelectedSchema> {
+        let start = Span::new(0, document.text().chars().next().map_or(0, char::len_utf8));
+        let mut selected = Vec::new();
         let given: Vec<_> = self.given().collect();
         if given.is_empty()
             && let Some((name, span)) = own.name(document)
         {
             match name.map(|name| self.path_of(&name).ok_or(name)) {
-                Some(Ok(path)) => named.push(Named { path, span, by_file: true }),
+                Some(Ok(path)) => selected.push(SelectedSchema { path, span, by_file: true }),
                 Some(Err(name)) => out.push(unresolved_schema::no_copy(span, &name)),
                 None => out.push(unresolved_schema::not_constant(span)),
             }
         }
+
         for path in given {
             match path {
-                Ok(path) => named.push(Named { path, span: first, by_file: false }),
-                Err(url) => out.push(unresolved_schema::no_copy(first, &url)),
+                Ok(path) => selected.push(SelectedSchema { path, span: start, by_file: false }),
+                Err(url) => out.push(unresolved_schema::no_copy(start, &url)),
             }
         }
-        named
+        selected
     }
 
     /// Returns the path of the schema that a file refers to as `name`.
@@ -283,39 +294,42 @@ impl Subject<'_> {
     fn is_trusted(
         &self,
         document: Document<'_>,
-        own: &Own<'_>,
-        named: &Named,
+        own: &SchemaReference<'_>,
+        selected: &SelectedSchema,
         out: &mut Vec<Diagnostic>,
     ) -> bool {
         let Some((wanted, span)) = own.digest(document) else { return true };
-        if !named.by_file && own.name(document).is_some() {
+        if !selected.by_file && own.name(document).is_some() {
             return true;
         }
-        let entry = self.schemas.entry(&named.path, self.config);
+
+        let entry = self.schemas.entry(&selected.path, self.config);
         let Some(Entry::Loaded { digest, .. }) = entry.get() else { return true };
         if wanted.trim().eq_ignore_ascii_case(digest) {
             return true;
         }
-        out.push(unresolved_schema::wrong_digest(span, &named.path.to_string_lossy(), digest));
+
+        out.push(unresolved_schema::wrong_digest(span, &selected.path.to_string_lossy(), digest));
         false
     }
 
     fn check_against(
         &self,
         document: Document<'_>,
-        named: &Named,
+        selected: &SelectedSchema,
         trusted: bool,
         out: &mut Checked,
     ) {
-        let entry = self.schemas.entry(&named.path, self.config);
-        let path = named.path.to_string_lossy();
+        let entry = self.schemas.entry(&selected.path, self.config);
+        let path = selected.path.to_string_lossy();
         let loaded = match entry.get() {
             Some(Entry::Loaded { loaded, .. }) => loaded,
             Some(Entry::Unreadable(reason)) => {
-                return out.diagnostics.push(unresolved_schema::unreadable(named.span, reason));
+                return out.diagnostics.push(unresolved_schema::unreadable(selected.span, reason));
             }
             None => return,
         };
+
         let checked = loaded.root.map(|root| check_document(document, &loaded.schema, root));
         let Checked { diagnostics, sensitive, .. } = checked.unwrap_or_default();
         // Hide sensitive values even if no other diagnostics are reported.
@@ -323,32 +337,32 @@ impl Subject<'_> {
         if !trusted {
             return;
         }
+
         let is_unresolved =
             |(_, diagnostic): &&(usize, Diagnostic)| diagnostic.lint == unresolved_schema::NAME;
-        if let Some((file, first)) = loaded.errors().next() {
-            let mut diagnostic = if loaded.errors().all(|error| is_unresolved(&error)) {
-                unresolved_schema::not_checked(named.span, &path)
+        if let Some(first) = loaded.errors().next() {
+            let diagnostic = if loaded.errors().all(|error| is_unresolved(&error)) {
+                unresolved_schema::not_checked(selected.span, &path)
             } else {
-                invalid_schema::not_checked(named.span, &path)
+                invalid_schema::not_checked(selected.span, &path)
             };
-            if let Some(file) = loaded.schema.files.get(*file) {
-                diagnostic =
-                    diagnostic.related_in(Arc::clone(file), first.span, first.message.clone());
-            }
-            out.diagnostics.push(diagnostic);
+            out.diagnostics.push(with_cause(diagnostic, &loaded.schema, first));
             return;
         }
-        if let Some((file, fault)) = loaded.faults.iter().find(is_unresolved) {
+
+        if let Some(cause @ (_, fault)) = loaded.faults.iter().find(is_unresolved) {
             let help = fault.help.as_deref();
-            let mut diagnostic = unresolved_schema::partly_checked(named.span, &path, help);
-            if let Some(file) = loaded.schema.files.get(*file) {
-                diagnostic =
-                    diagnostic.related_in(Arc::clone(file), fault.span, fault.message.clone());
-            }
-            out.diagnostics.push(diagnostic);
+            let diagnostic = unresolved_schema::partly_checked(selected.span, &path, help);
+            out.diagnostics.push(with_cause(diagnostic, &loaded.schema, cause));
         }
         out.diagnostics.extend(diagnostics);
     }
+}
+
+/// Returns `diagnostic` with a reference to its cause, which is one of [`Loaded::faults`].
+fn with_cause(diagnostic: Diagnostic, schema: &Schema, cause: &(usize, Diagnostic)) -> Diagnostic {
+    let (file, fault) = cause;
+    schema.pointed(diagnostic, Some(Origin { file: *file, span: fault.span }), &fault.message)
 }
 
 /// Returns the diagnostics about a schema document itself.

@@ -8,7 +8,7 @@ use super::{Body, BodyId, Schema};
 use crate::eval::Value;
 use crate::syntax::document::{BodyRef, Document, Item};
 use crate::syntax::escape::in_quotes;
-use indexmap::IndexMap;
+use indexmap::{IndexMap, IndexSet};
 use std::fmt::Write as _;
 
 /// Contents of a body in all samples. Samples are added by [`SampleBody::add`]; [`SampleBody::schema`]
@@ -41,7 +41,6 @@ struct Blocks {
     count: usize,
     /// Number of labels, or `None` if it differs between blocks.
     labels: Option<usize>,
-    most: usize,
     inside: SampleBody,
 }
 
@@ -68,12 +67,14 @@ impl SampleBody {
             self.deep = true;
             return;
         }
+
         let nothing = (Schema::default(), Body::default());
         let (schema, of) = match known {
             Some((schema, id)) => (schema, schema.body(id)),
             None => (&nothing.0, &nothing.1),
         };
-        let mut here: IndexMap<String, usize> = IndexMap::new();
+
+        let mut block_types = IndexSet::new();
         for item in document.items(body, schema, of) {
             match item {
                 Item::Attribute(attribute) => {
@@ -86,9 +87,10 @@ impl SampleBody {
                 }
                 Item::Block(block) => {
                     let name = block.block_type.text.to_string();
-                    *here.entry(name.clone()).or_default() += 1;
+                    block_types.insert(name.clone());
                     let inside =
                         known.and_then(|(schema, _)| Some((schema, of.block(&name)?.body)));
+
                     let seen = self.blocks.entry(name).or_default();
                     let labels = block.labels.len();
                     if seen.inside.bodies == 0 {
@@ -100,10 +102,9 @@ impl SampleBody {
                 }
             }
         }
-        for (name, count) in here {
-            let seen = self.blocks.entry(name).or_default();
-            seen.count += 1;
-            seen.most = seen.most.max(count);
+
+        for name in block_types {
+            self.blocks.entry(name).or_default().count += 1;
         }
     }
 
@@ -119,42 +120,33 @@ impl SampleBody {
     fn write(&self, required: bool, depth: usize, out: &mut String) {
         let indent = "  ".repeat(depth);
         // Block types with different numbers of labels cannot be declared.
-        let unclear = |name: &str, blocks: &Blocks| {
+        let is_ambiguous = |name: &str, blocks: &Blocks| {
             blocks.labels.is_none() || self.attributes.contains_key(name)
         };
-        if self.deep || self.blocks.iter().any(|(name, blocks)| unclear(name, blocks)) {
+        if self.deep || self.blocks.iter().any(|(name, blocks)| is_ambiguous(name, blocks)) {
             let _ = writeln!(out, "{indent}open = true\n");
         }
+
         let mut first = true;
         let mut gap = |out: &mut String| {
             if !std::mem::take(&mut first) {
                 out.push('\n');
             }
         };
+
         for (name, values) in &self.attributes {
             if self.blocks.contains_key(name) {
                 continue;
             }
             gap(out);
-            let of = values.of.as_ref().filter(|_| values.known);
-            let always = required && values.count == self.bodies;
-            if of.is_none() && !always {
-                let _ = writeln!(out, "{indent}attribute {} {{}}", in_quotes(name));
-                continue;
-            }
-            let _ = writeln!(out, "{indent}attribute {} {{", in_quotes(name));
-            if let Some(of) = of {
-                let _ = writeln!(out, "{indent}  type = {of}");
-            }
-            if always {
-                let _ = writeln!(out, "{indent}  required = true");
-            }
-            let _ = writeln!(out, "{indent}}}");
+            values.write(name, required && values.count == self.bodies, &indent, out);
         }
+
         for (name, blocks) in &self.blocks {
-            if unclear(name, blocks) {
+            if is_ambiguous(name, blocks) {
                 continue;
             }
+
             gap(out);
             let _ = writeln!(out, "{indent}block_header {} {{", in_quotes(name));
             let labels = match blocks.labels.unwrap_or(0) {
@@ -168,6 +160,7 @@ impl SampleBody {
             if required && blocks.count == self.bodies {
                 let _ = writeln!(out, "{indent}  required = true");
             }
+
             let gap = if out.ends_with("{\n") { "" } else { "\n" };
             let _ = writeln!(out, "{gap}{indent}  body {{");
             blocks.inside.write(required, depth + 2, out);
@@ -180,6 +173,7 @@ impl Values {
     fn add(&mut self, value: Option<&Value>) {
         self.count += 1;
         let Some(value) = value.filter(|value| !value.is_null()) else { return };
+
         let of = type_of(value);
         if !std::mem::replace(&mut self.known, true) {
             self.of = of;
@@ -195,27 +189,46 @@ impl Values {
             };
         }
     }
+
+    /// Writes the `attribute` block that declares these values.
+    fn write(&self, name: &str, is_required: bool, indent: &str, out: &mut String) {
+        let of = self.of.as_ref().filter(|_| self.known);
+        if of.is_none() && !is_required {
+            let _ = writeln!(out, "{indent}attribute {} {{}}", in_quotes(name));
+            return;
+        }
+
+        let _ = writeln!(out, "{indent}attribute {} {{", in_quotes(name));
+        if let Some(of) = of {
+            let _ = writeln!(out, "{indent}  type = {of}");
+        }
+        if is_required {
+            let _ = writeln!(out, "{indent}  required = true");
+        }
+        let _ = writeln!(out, "{indent}}}");
+    }
 }
 
 /// Returns the type of a value, or `None` if the type cannot be generalized to other values.
 fn type_of(value: &Value) -> Option<Type> {
-    let one = |types: &mut dyn Iterator<Item = Option<Type>>| {
+    let common_type = |types: &mut dyn Iterator<Item = Option<Type>>| {
         let mut types = types.map(Option::unwrap_or_default);
         let first = types.next().unwrap_or_default();
         if types.all(|of| of == first) { first } else { Type::Any }
     };
+
     match value {
         Value::Null(_) => None,
         Value::Bool(_) => Some(Type::Bool),
         Value::Number(_) => Some(Type::Number),
         Value::String(_) => Some(Type::String),
         Value::Tuple(items) | Value::List(_, items) => {
-            let of = one(&mut items.iter().map(type_of));
+            let of = common_type(&mut items.iter().map(type_of));
             let same = of != Type::Any || items.is_empty();
             same.then(|| Type::List(Box::new(of)))
         }
         Value::Object(items) | Value::Map(_, items) => {
-            let of = one(&mut items.values().map(type_of));
+            let of = common_type(&mut items.values().map(type_of));
             (of != Type::Any).then(|| Type::Map(Box::new(of)))
         }
     }

@@ -57,6 +57,7 @@ fn json_items<'t>(text: &'t str, value: &'t Value, schema: &Schema, of: &Body) -
             items.push(attribute(name));
             continue;
         }
+
         let declared = of.block(&name.text);
         if declared.is_some() && matches!(property.value.kind, Kind::Null) {
             continue;
@@ -66,6 +67,7 @@ fn json_items<'t>(text: &'t str, value: &'t Value, schema: &Schema, of: &Body) -
             items.push(attribute(name));
             continue;
         }
+
         let reader = Reader { text, schema, declared, property, block_type: name };
         reader.blocks(&mut items);
     }
@@ -105,6 +107,7 @@ impl<'t> Reader<'t, '_> {
         if left == 0 || self.is_unlabelled(value) {
             return self.bodies(value, outer, labels, items);
         }
+
         let mut found = false;
         for property in json::items(self.text, value) {
             found = true;
@@ -131,27 +134,30 @@ impl<'t> Reader<'t, '_> {
         }
     }
 
+    /// Checks whether the names in `value` are labels, and not the items of a body.
     fn is_label_level(&self, value: &Value) -> bool {
         let forms = self.forms();
         if forms.is_empty() {
             return false;
         }
-        let mut named = false;
-        let mut strange = false;
-        let mut declared = false;
+
+        let mut has_labelled_body = false;
+        let mut has_invalid_body = false;
+        let mut has_declared_name = false;
         for property in json::items(self.text, value) {
-            let known = self.declares(&forms, property);
+            let is_declared = self.declares(&forms, property);
             if !is_bodies(&property.value) {
                 if self.is_attribute(&forms, property) {
                     return false;
                 }
-                strange = true;
-            } else if !known || self.sets_any(&forms, &property.value) {
-                named = true;
+                has_invalid_body = true;
+            } else if !is_declared || self.sets_any(&forms, &property.value) {
+                has_labelled_body = true;
             }
-            declared |= known;
+            has_declared_name |= is_declared;
         }
-        named || (strange && !declared)
+
+        has_labelled_body || (has_invalid_body && !has_declared_name)
     }
 
     /// Adds the blocks whose bodies are in `value`, after all labels have been read.
@@ -164,17 +170,19 @@ impl<'t> Reader<'t, '_> {
     ) {
         if !is_bodies(value) {
             // Invalid bodies are kept without items, and are reported when bodies are checked.
-            items.extend(
-                (!matches!(value.kind, Kind::Null)).then(|| self.block(value, outer, labels)),
-            );
+            if !matches!(value.kind, Kind::Null) {
+                items.push(self.block(value, outer, labels));
+            }
             return;
         }
+
         let one = std::slice::from_ref(value);
         for body in value.as_array().unwrap_or(one) {
             if !self.is_spare_label(body) {
                 items.push(self.block(body, outer, labels));
                 continue;
             }
+
             for property in json::items(self.text, body) {
                 let mut labels = labels.to_vec();
                 let name = property.name.value(self.text);
@@ -244,6 +252,7 @@ impl<'t> Reader<'t, '_> {
         let many = outer.value.as_array().is_some_and(|elements| elements.len() > 1);
         let start = body.span.start;
         let header = if whole || !many { outer.name.span } else { Span { start, end: start + 1 } };
+
         Item::Block(Block {
             block_type: self.block_type.clone(),
             labels: labels.to_vec(),

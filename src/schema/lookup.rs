@@ -27,10 +27,7 @@ impl Schema {
         let mut found: Option<&Block> = None;
         for block_type in block_types {
             let items = self.all_items(found.map_or(root, |block| block.body)).into_iter();
-            let mut blocks = items.filter_map(|item| match item {
-                Item::Block(block) => Some(block),
-                Item::Attribute(_) => None,
-            });
+            let mut blocks = items.filter_map(Item::as_block);
             found = Some(blocks.find(|block| block.block_type == block_type)?);
         }
         found

@@ -4,7 +4,7 @@
 
 pub use super::diagnostics::FaultContext;
 
-use super::{Attribute as AttributeSchema, Block as BlockSchema, Body, BodyId, Labels, Schema};
+use super::{Attribute as AttributeSchema, Block as BlockSchema, Body, BodyId, Schema};
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item};
@@ -30,7 +30,7 @@ pub struct BodyContents<'t, 's> {
     /// Only allocated for large bodies, because contents are moved often.
     index: Option<Box<Index<'s>>>,
     /// Names of misspelled or wrongly used items, computed on first use.
-    standing: OnceCell<BTreeSet<String>>,
+    intended_names: OnceCell<BTreeSet<String>>,
 }
 
 #[derive(Clone, Default, Debug)]
@@ -145,6 +145,7 @@ impl<'t, 's> BodyContents<'t, 's> {
                 full.push(name);
             }
         }
+
         let mut misspelled: Vec<&str> = Vec::new();
         for (name, of_blocks) in self.faults.iter().filter_map(Fault::unknown_name) {
             let single = |name: &str| {
@@ -195,8 +196,9 @@ pub fn check<'t, 's>(
         faults: Vec::new(),
         declared,
         index: None,
-        standing: OnceCell::new(),
+        intended_names: OnceCell::new(),
     };
+
     document.for_each_item(body, schema, declared, |item| match item {
         Item::Attribute(attribute) => found.add_attribute(attribute, declared),
         Item::Block(block) => found.add_block(document.text(), block, declared),
@@ -232,16 +234,15 @@ impl<'t, 's> BodyContents<'t, 's> {
             }
             return;
         };
-        let fits = match declared.labels {
-            Labels::Exactly(count) => block.labels.len() == count,
-            Labels::Optional => block.labels.len() <= 1,
-        };
+
+        let fits = declared.labels.accepts(block.labels.len());
         if !fits {
             self.faults.push(Fault::WrongLabels(block.clone(), declared));
             if block.is_bare(text) {
                 return;
             }
         }
+
         if let BodyRef::Json(value) = block.body
             && value.as_object().is_none()
             && (fits || value.as_array().is_none())
@@ -249,6 +250,7 @@ impl<'t, 's> BodyContents<'t, 's> {
             self.faults.push(Fault::NotABody(block));
             return;
         }
+
         if let Some(max) = declared.max
             && self.count(name).0 >= max
         {
@@ -294,7 +296,8 @@ impl<'t, 's> BodyContents<'t, 's> {
     /// this name.
     #[inline]
     pub fn is_misread(&self, name: &str) -> bool {
-        !self.faults.is_empty() && self.standing.get_or_init(|| self.faulty()).contains(name)
+        !self.faults.is_empty()
+            && self.intended_names.get_or_init(|| self.find_intended_names()).contains(name)
     }
 
     /// Returns the undeclared attributes (or blocks if `of_blocks` is set) that are not similar to
@@ -310,8 +313,10 @@ impl<'t, 's> BodyContents<'t, 's> {
 
     /// Returns the intended names of misspelled and wrongly used items. Must only be called after
     /// all items have been added.
-    fn faulty(&self) -> BTreeSet<String> {
-        let own = [names(self.declared, false), names(self.declared, true)];
+    fn find_intended_names(&self) -> BTreeSet<String> {
+        let attributes = names(self.declared, false);
+        let block_types = names(self.declared, true);
+
         let name = |fault: &Fault<'t, 's>| match fault {
             Fault::NotAnAttribute(attribute, _)
             | Fault::DuplicateAttribute { again: attribute, .. } => {
@@ -321,10 +326,10 @@ impl<'t, 's> BodyContents<'t, 's> {
                 Some(block.block_type.text.to_string())
             }
             Fault::UnknownAttribute(attribute) => {
-                similar_name(&attribute.name.text, &own[0]).map(str::to_owned)
+                similar_name(&attribute.name.text, &attributes).map(str::to_owned)
             }
             Fault::UnknownBlock(block) => {
-                similar_name(&block.block_type.text, &own[1]).map(str::to_owned)
+                similar_name(&block.block_type.text, &block_types).map(str::to_owned)
             }
             _ => None,
         };
@@ -334,12 +339,6 @@ impl<'t, 's> BodyContents<'t, 's> {
 
 /// Returns the names of the attributes (or blocks if `of_blocks` is set) that a body declares.
 pub fn names(body: &Body, of_blocks: bool) -> Vec<&str> {
-    let name = |item: &'_ super::Item| matches!(item, super::Item::Block(_)) == of_blocks;
-    let items = body.items.iter().filter(|item| name(item));
-    items
-        .map(|item| match item {
-            super::Item::Attribute(attribute) => attribute.name.as_ref(),
-            super::Item::Block(block) => block.block_type.as_ref(),
-        })
-        .collect()
+    let keys = body.items.iter().map(super::Item::key);
+    keys.filter(|(is_block, _)| *is_block == of_blocks).map(|(_, name)| name.as_ref()).collect()
 }

@@ -46,7 +46,7 @@ pub type Name = Cow<'static, str>;
 pub struct Schema {
     bodies: Vec<Body>,
     /// Index of items in all bodies, computed on first use.
-    known: OnceLock<Known>,
+    index: OnceLock<ItemIndex>,
     /// Documents that the schema was loaded from, with their texts. Empty for languages defined in
     /// source code.
     pub files: Vec<Arc<RelatedFile>>,
@@ -54,7 +54,7 @@ pub struct Schema {
 
 /// Positions of items in the bodies of a schema, so that large schemas are only searched once.
 #[derive(Default, Debug)]
-struct Known {
+struct ItemIndex {
     /// Blocks, as index of the body and index of the item in it, starting with the last body.
     blocks: Vec<(usize, usize)>,
     /// One attribute for each name that is sensitive in at least one body.
@@ -165,7 +165,7 @@ impl Schema {
     /// Adds a body and returns its index.
     pub fn add(&mut self, mut body: Body) -> BodyId {
         body.make_index();
-        self.known = OnceLock::new();
+        self.index = OnceLock::new();
         self.bodies.push(body);
         BodyId(self.bodies.len() - 1)
     }
@@ -178,13 +178,13 @@ impl Schema {
     /// Replaces the body with the index `id`, which must belong to this schema.
     pub fn replace(&mut self, id: BodyId, mut body: Body) {
         body.make_index();
-        self.known = OnceLock::new();
+        self.index = OnceLock::new();
         self.bodies[id.0] = body;
     }
 
     /// Returns all bodies for modification.
     pub(crate) fn bodies_mut(&mut self) -> impl Iterator<Item = &mut Body> {
-        self.known = OnceLock::new();
+        self.index = OnceLock::new();
         self.bodies.iter_mut()
     }
 
@@ -200,31 +200,27 @@ impl Schema {
 
     fn secrets(&self) -> impl Iterator<Item = &Attribute> {
         let items =
-            self.known().secrets.iter().map(|(body, item)| &self.bodies[*body].items[*item]);
-        items.filter_map(|item| match item {
-            Item::Attribute(attribute) => Some(attribute),
-            Item::Block(_) => None,
-        })
+            self.index().secrets.iter().map(|(body, item)| &self.bodies[*body].items[*item]);
+        items.filter_map(Item::as_attribute)
     }
 
-    fn known(&self) -> &Known {
-        self.known.get_or_init(|| {
-            let mut known = Known::default();
+    fn index(&self) -> &ItemIndex {
+        self.index.get_or_init(|| {
+            let mut index = ItemIndex::default();
             let mut names = HashSet::new();
             for (of, body) in self.bodies.iter().enumerate().rev() {
                 for (at, item) in body.items.iter().enumerate() {
                     match item {
-                        Item::Block(_) => known.blocks.push((of, at)),
+                        Item::Block(_) => index.blocks.push((of, at)),
                         Item::Attribute(attribute) => {
-                            let secret = attribute.rules.as_ref().is_some_and(|r| r.sensitive);
-                            if secret && names.insert(&attribute.name) {
-                                known.secrets.push((of, at));
+                            if attribute.is_sensitive() && names.insert(&attribute.name) {
+                                index.secrets.push((of, at));
                             }
                         }
                     }
                 }
             }
-            known
+            index
         })
     }
 
@@ -232,10 +228,8 @@ impl Schema {
     /// the rule is, such as "limit defined here".
     #[must_use]
     pub fn pointed(&self, diagnostic: Diagnostic, rule: Option<Origin>, label: &str) -> Diagnostic {
-        let Some((rule, file)) = rule.and_then(|rule| Some((rule, self.files.get(rule.file)?)))
-        else {
-            return diagnostic;
-        };
+        let Some(rule) = rule else { return diagnostic };
+        let Some(file) = self.files.get(rule.file) else { return diagnostic };
         diagnostic.related_in(Arc::clone(file), rule.span, label)
     }
 
@@ -246,8 +240,7 @@ impl Schema {
         let (mut parents, mut own): (Vec<&str>, Vec<&str>) = (Vec::new(), Vec::new());
         for parent in self.blocks() {
             let body = self.body(parent.body);
-            let declares =
-                if block { body.block(name).is_some() } else { body.attribute(name).is_some() };
+            let declares = body.find(block, name).is_some();
             let block_type = parent.block_type.as_ref();
             if std::ptr::eq(body, but) {
                 own.push(block_type);
@@ -255,6 +248,7 @@ impl Schema {
                 parents.push(block_type);
             }
         }
+
         parents.retain(|parent| !own.contains(parent));
         parents
     }
@@ -270,11 +264,8 @@ impl Schema {
 
     /// Returns the blocks declared in all bodies, starting with the last body.
     fn blocks(&self) -> impl Iterator<Item = &Block> {
-        let items = self.known().blocks.iter().map(|(body, item)| &self.bodies[*body].items[*item]);
-        items.filter_map(|item| match item {
-            Item::Block(block) => Some(block),
-            Item::Attribute(_) => None,
-        })
+        let items = self.index().blocks.iter().map(|(body, item)| &self.bodies[*body].items[*item]);
+        items.filter_map(Item::as_block)
     }
 }
 
@@ -282,6 +273,10 @@ impl Attribute {
     /// Returns an example of the attribute in JSON or native syntax, with `…` as its value.
     pub fn written(&self, json: bool) -> String {
         assignment(&self.name, json)
+    }
+
+    fn is_sensitive(&self) -> bool {
+        self.rules.as_ref().is_some_and(|rules| rules.sensitive)
     }
 }
 
@@ -302,6 +297,7 @@ impl Block {
             }
             labels.resize(count, "name");
         }
+
         let mut out =
             if json { format!("\"{}\": ", self.block_type) } else { self.block_type.to_string() };
         for label in &labels {
@@ -315,6 +311,15 @@ impl Block {
     }
 }
 
+impl Labels {
+    fn accepts(self, count: usize) -> bool {
+        match self {
+            Self::Exactly(expected) => count == expected,
+            Self::Optional => count <= 1,
+        }
+    }
+}
+
 impl Item {
     /// Returns whether the item is a block, and its name.
     pub(crate) fn key(&self) -> (bool, &Name) {
@@ -322,6 +327,14 @@ impl Item {
             Self::Attribute(attribute) => (false, &attribute.name),
             Self::Block(block) => (true, &block.block_type),
         }
+    }
+
+    fn as_attribute(&self) -> Option<&Attribute> {
+        if let Self::Attribute(attribute) = self { Some(attribute) } else { None }
+    }
+
+    fn as_block(&self) -> Option<&Block> {
+        if let Self::Block(block) = self { Some(block) } else { None }
     }
 }
 
@@ -354,18 +367,12 @@ impl Body {
 
     /// Returns the attribute with this name.
     pub fn attribute(&self, name: &str) -> Option<&Attribute> {
-        self.find(false, name).and_then(|item| match item {
-            Item::Attribute(attribute) => Some(attribute),
-            Item::Block(_) => None,
-        })
+        self.find(false, name)?.as_attribute()
     }
 
     /// Returns the blocks of this type.
     pub fn block(&self, block_type: &str) -> Option<&Block> {
-        self.find(true, block_type).and_then(|item| match item {
-            Item::Block(block) => Some(block),
-            Item::Attribute(_) => None,
-        })
+        self.find(true, block_type)?.as_block()
     }
 
     /// Returns the position of an attribute (or of blocks if `block` is set) in the canonical

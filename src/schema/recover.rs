@@ -22,6 +22,7 @@ pub(super) fn set_to(text: &str, json: bool, name: &str) -> Option<String> {
             serde_json::Deserializer::from_str(value).into_iter().next()?.ok()
         });
     }
+
     lex(text).windows(5).find_map(|window| match window {
         [key, equal, open, value, close]
             if (key.kind, equal.kind) == (T::Identifier, T::Equal)

@@ -7,6 +7,7 @@ use crate::edit::Edit;
 use crate::source::text::strip_bom;
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueRef};
+use crate::syntax::json::Value;
 use crate::syntax::token::{Token, TokenKind as T};
 use std::ops::Range;
 
@@ -16,6 +17,7 @@ pub fn removal(document: Document<'_>, span: Span) -> Option<Edit> {
     if is_set_again(document, span) {
         return None;
     }
+
     match document {
         Document::Native { text, tokens, .. } => native(text, tokens, span).map(Edit::delete),
         // An item without a name is an element of an array.
@@ -32,16 +34,19 @@ pub(crate) fn removal_with_comments(text: &str, tokens: &[Token], item: Range<us
     let kind = |index: usize| tokens.get(index).map(|token| token.kind);
     let begins_line = |index: usize| index == 0 || tokens[index - 1].kind.ends_line();
     let is_blank = |index: &usize| kind(*index) == Some(T::Newline) && begins_line(*index);
+
     let end = item.end + usize::from(!begins_line(item.end) && kind(item.end) == Some(T::Newline));
     if !begins_line(item.start) || !(begins_line(end) || end == tokens.len()) {
         return Edit::delete(tokens[item.start].span.to(tokens[item.end - 1].span));
     }
+
     let above = item.start - (0..item.start).rev().take_while(is_blank).count();
     let below = end + (end..tokens.len()).take_while(is_blank).count();
     let is_first = above.checked_sub(2).map_or(above == 0, |last| kind(last) == Some(T::OpenBrace));
     let is_last = kind(below).is_none_or(|kind| kind == T::CloseBrace);
     let start = if is_last { above } else { item.start };
     let end = if is_first || above < item.start { below } else { end };
+
     let line_start = |index: usize| match index.checked_sub(1) {
         Some(before) => tokens[before].span.end as usize,
         None => text.len() - strip_bom(text).len(),
@@ -61,42 +66,48 @@ pub(crate) fn element_removal(elements: &[ValueRef<'_>], span: Span) -> Option<E
 /// not removed automatically, because another value could take effect.
 pub fn is_set_again(document: Document<'_>, span: Span) -> bool {
     match document {
-        Document::Native { text, tokens, .. } => {
-            let own = tokens.partition_point(|token| token.span.start < span.start);
-            let Some(name) = tokens.get(own).map(|token| token.text(text)) else { return false };
-            let mut depth = 0_i32;
-            for n in body_start(tokens, own)..tokens.len() {
-                let token = tokens[n];
-                depth += i32::from(token.kind.opens()) - i32::from(token.kind.closes());
-                if depth < 0 {
-                    break;
-                }
-                let sets = depth == 0
-                    && n != own
-                    && token.kind == T::Identifier
-                    && tokens.get(n + 1).is_some_and(|next| next.kind == T::Equal);
-                if sets && token.text(text) == name {
-                    return true;
-                }
-            }
-            false
+        Document::Native { text, tokens, .. } => is_repeated_attribute(text, tokens, span),
+        Document::Json { text, value } => is_repeated_property(text, value, span),
+    }
+}
+
+fn is_repeated_attribute(text: &str, tokens: &[Token], span: Span) -> bool {
+    let own = tokens.partition_point(|token| token.span.start < span.start);
+    let Some(name) = tokens.get(own).map(|token| token.text(text)) else { return false };
+
+    let mut depth = 0_i32;
+    for n in body_start(tokens, own)..tokens.len() {
+        let token = tokens[n];
+        depth += token.kind.nesting();
+        if depth < 0 {
+            break;
         }
-        Document::Json { text, value } => {
-            let mut left = vec![value];
-            while let Some(value) = left.pop() {
-                let holds = |of: Span| of.start <= span.start && span.end <= of.end;
-                left.extend(value.as_array().unwrap_or_default().iter().filter(|v| holds(v.span)));
-                let properties = value.as_object().unwrap_or_default();
-                let Some(own) = properties.iter().find(|p| holds(p.span())) else { continue };
-                if own.span() == span {
-                    let name = own.name.value(text);
-                    return properties.iter().filter(|p| p.name.value(text) == name).count() > 1;
-                }
-                left.push(&own.value);
-            }
-            false
+
+        let is_sibling = depth == 0
+            && n != own
+            && token.kind == T::Identifier
+            && tokens.get(n + 1).is_some_and(|next| next.kind == T::Equal);
+        if is_sibling && token.text(text) == name {
+            return true;
         }
     }
+    false
+}
+
+fn is_repeated_property(text: &str, root: &Value, span: Span) -> bool {
+    let mut pending = vec![root];
+    while let Some(value) = pending.pop() {
+        pending.extend(value.as_array().unwrap_or_default().iter().filter(|v| v.span.covers(span)));
+
+        let properties = value.as_object().unwrap_or_default();
+        let Some(own) = properties.iter().find(|p| p.span().covers(span)) else { continue };
+        if own.span() == span {
+            let name = own.name.value(text);
+            return properties.iter().filter(|p| p.name.value(text) == name).count() > 1;
+        }
+        pending.push(&own.value);
+    }
+    false
 }
 
 /// Returns the span of a property or an array element, including the comma after it, or the comma
@@ -108,6 +119,7 @@ pub(super) fn json(text: &str, span: Span) -> Option<Span> {
     if let Some(rest) = after.strip_prefix(',') {
         return Some(Span::new(start, text.len() - rest.trim_start().len()));
     }
+
     let before = text.get(..start)?.trim_end();
     Some(Span::new(before.strip_suffix(',').map_or(start, str::len), end))
 }
@@ -118,6 +130,7 @@ fn native(text: &str, tokens: &[Token], span: Span) -> Option<Span> {
     if tokens.get(first..end)?.iter().any(|token| token.kind.is_comment()) {
         return None;
     }
+
     let before = first.checked_sub(1).map(|n| tokens[n]);
     let after = tokens.get(end).copied();
     let brace = before.filter(|token| token.kind == T::OpenBrace);
@@ -126,15 +139,17 @@ fn native(text: &str, tokens: &[Token], span: Span) -> Option<Span> {
     {
         return Some(Span { start: open.span.end, end: close.span.start });
     }
+
     let alone = before.is_none_or(|token| token.kind.ends_line())
         && after.is_none_or(|token| token.kind == T::Newline);
     // Remove blank lines above too, since they separate the item from the previous one.
     let blank = tokens[..first].iter().rev().take_while(|t| t.kind == T::Newline).count();
     let above = first - blank;
-    let commented = above.checked_sub(1).is_some_and(|n| stands_alone(tokens, n));
-    if !alone || commented || has_parted_comments(tokens, first) {
+    let commented = above.checked_sub(1).is_some_and(|n| ends_comment_lines(tokens, n));
+    if !alone || commented || has_detached_comments(tokens, first) {
         return None;
     }
+
     let start = match above.checked_sub(1).map(|n| tokens[n]) {
         Some(comment) if comment.kind == T::LineComment => comment.span.end as usize,
         Some(_) => tokens.get(above)?.span.end as usize,
@@ -144,11 +159,12 @@ fn native(text: &str, tokens: &[Token], span: Span) -> Option<Span> {
 }
 
 /// Checks whether the token `n` is the end of one or more comments on their own lines.
-fn stands_alone(tokens: &[Token], n: usize) -> bool {
+fn ends_comment_lines(tokens: &[Token], n: usize) -> bool {
     let comments = tokens[..=n].iter().rev().take_while(|t| t.kind.is_comment()).count();
     if comments == 0 {
         return false;
     }
+
     let first = n + 1 - comments;
     // A line comment ends its line, so comments before the last one are on a line above.
     let lines = tokens[first..n].iter().any(|token| token.kind == T::LineComment);
@@ -157,27 +173,28 @@ fn stands_alone(tokens: &[Token], n: usize) -> bool {
 
 /// Checks whether a comment in the body around the token `inside` is separated by a blank line from
 /// the item below. Sorting the items can move such comments next to another item.
-fn has_parted_comments(tokens: &[Token], inside: usize) -> bool {
+fn has_detached_comments(tokens: &[Token], inside: usize) -> bool {
     let start = body_start(tokens, inside);
     let mut depth = 0_i32;
     let mut comment = false;
-    let mut parted = false;
+    let mut is_detached = false;
     for n in start..tokens.len() {
         let token = tokens[n];
         if depth == 0 && token.kind.closes() {
             break;
         }
-        depth += i32::from(token.kind.opens()) - i32::from(token.kind.closes());
+        depth += token.kind.nesting();
         if depth > 0 || token.kind.closes() {
             comment = false;
             continue;
         }
+
         // A comment on the same line as the opening brace belongs to the block.
-        let begins = n == 0 || tokens[n - 1].kind.ends_line();
+        let begins_line = n == 0 || tokens[n - 1].kind.ends_line();
         match token.kind {
-            T::Newline => parted |= comment && begins,
-            kind if kind.is_comment() => comment |= begins,
-            _ if parted => return true,
+            T::Newline => is_detached |= comment && begins_line,
+            kind if kind.is_comment() => comment |= begins_line,
+            _ if is_detached => return true,
             _ => comment = false,
         }
     }
@@ -188,7 +205,7 @@ fn has_parted_comments(tokens: &[Token], inside: usize) -> bool {
 fn body_start(tokens: &[Token], at: usize) -> usize {
     let mut depth = 0_i32;
     for n in (0..at).rev() {
-        depth += i32::from(tokens[n].kind.opens()) - i32::from(tokens[n].kind.closes());
+        depth += tokens[n].kind.nesting();
         if depth > 0 {
             return n + 1;
         }

@@ -28,6 +28,13 @@ pub struct Located<T> {
     pub origin: Option<Origin>,
 }
 
+impl<T> Located<T> {
+    /// Returns the span of the value, which is empty if it has no location.
+    pub(super) fn span(&self) -> Span {
+        self.origin.map(|origin| origin.span).unwrap_or_default()
+    }
+}
+
 /// Rules for an attribute.
 #[derive(Clone, Debug, Default)]
 pub struct AttributeRules {
@@ -77,15 +84,13 @@ impl AttributeRules {
             || self.max.is_some()
             || !self.validations.is_empty()
     }
-}
 
-impl AttributeRules {
     /// Returns a text representation of the rules for the value. It is the same for attributes with
     /// the same rules.
     pub fn asked(&self) -> String {
-        let bound = |bound: &Option<Located<Number>>| bound.as_ref().map(|said| said.value.text());
-        let permitted = self.permitted.as_ref().map(|said| &said.value);
-        let pattern = self.pattern.as_ref().map(|said| &said.value.source);
+        let bound = |bound: &Option<Located<Number>>| bound.as_ref().map(|rule| rule.value.text());
+        let permitted = self.permitted.as_ref().map(|rule| &rule.value);
+        let pattern = self.pattern.as_ref().map(|rule| &rule.value.source);
         let conditions: Vec<&str> = self.validations.iter().map(|v| v.source.as_str()).collect();
         let min = bound(&self.min);
         let max = bound(&self.max);

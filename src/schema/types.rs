@@ -8,7 +8,7 @@ mod tests;
 use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_schema;
 use crate::span::Span;
-use hcl_edit::expr::{Expression, FuncCall, ObjectKey};
+use hcl_edit::expr::{Expression, FuncCall, Object, ObjectKey};
 use std::fmt;
 
 /// Type of an attribute value.
@@ -69,6 +69,7 @@ impl Type {
                 if !is_constructor(name) {
                     return Err(invalid_schema::unknown_type(span, name).into());
                 }
+
                 match (name, argument(call)) {
                     ("list", Some(of)) => Ok(Self::List(Box::new(Self::read(of)?))),
                     ("set", Some(of)) => Ok(Self::Set(Box::new(Self::read(of)?))),
@@ -77,18 +78,7 @@ impl Type {
                         items.iter().map(Self::read).collect::<Result<_, _>>().map(Self::Tuple)
                     }
                     ("object", Some(Expression::Object(object))) => {
-                        let mut fields: Vec<Field> = Vec::new();
-                        for (key, value) in object {
-                            let field = field(key, value.expr())?;
-                            if fields.iter().any(|other| other.name == field.name) {
-                                let span = span_of(key);
-                                return Err(
-                                    invalid_schema::duplicate_in_type(span, &field.name).into()
-                                );
-                            }
-                            fields.push(field);
-                        }
-                        Ok(Self::Object(fields))
+                        fields(object).map(Self::Object)
                     }
                     _ => Err(type_argument(span, name)),
                 }
@@ -138,6 +128,18 @@ fn span_of(node: &impl hcl_edit::Span) -> Span {
     node.span().map(Span::from).unwrap_or_default()
 }
 
+fn fields(object: &Object) -> Result<Vec<Field>, Box<Diagnostic>> {
+    let mut fields: Vec<Field> = Vec::new();
+    for (key, value) in object {
+        let field = field(key, value.expr())?;
+        if fields.iter().any(|other| other.name == field.name) {
+            return Err(invalid_schema::duplicate_in_type(span_of(key), &field.name).into());
+        }
+        fields.push(field);
+    }
+    Ok(fields)
+}
+
 fn field(key: &ObjectKey, value: &Expression) -> Result<Field, Box<Diagnostic>> {
     let name = match key {
         ObjectKey::Ident(name) => name.as_str().to_owned(),
@@ -147,6 +149,7 @@ fn field(key: &ObjectKey, value: &Expression) -> Result<Field, Box<Diagnostic>> 
             return Err(invalid_schema::computed_attribute_name(span_of(expr)).into());
         }
     };
+
     let (of, optional) = match value {
         Expression::FuncCall(call)
             if call.name.namespace.is_empty() && call.name.name.as_str() == "optional" =>

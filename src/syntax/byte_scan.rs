@@ -65,6 +65,7 @@ fn first_marked(bytes: &[u8], mut at: usize, marks: impl Fn(u64) -> u64) -> usiz
         }
         at += 8;
     }
+
     while let Some(&byte) = bytes.get(at) {
         // The mark of the lowest byte of a word is never wrong.
         if marks(u64::from(byte)) & 0x80 != 0 {

@@ -36,6 +36,7 @@ pub fn above(tokens: &[Token], first: usize) -> usize {
     while start > 0 && tokens[start - 1].kind == TokenKind::BlockComment {
         start -= 1;
     }
+
     while start > 0 && begins_line(start) {
         // Comments on the line above, if it contains nothing else.
         let mut line = start - 1;
@@ -48,6 +49,7 @@ pub fn above(tokens: &[Token], first: usize) -> usize {
         while line > 0 && tokens[line - 1].kind == TokenKind::BlockComment {
             line -= 1;
         }
+
         if !begins_line(line) {
             break;
         }

@@ -31,6 +31,7 @@ pub fn duplicate_attributes(text: &str, tokens: &[Token], outline: &Outline) -> 
                 names.push((&text.as_bytes()[span.range()], span));
             }
         }
+
         for_each_twice(&names, |_, first, second| {
             diagnostics.push(duplicate_attribute::duplicate(&text[first.range()], first, second));
         });
@@ -50,6 +51,7 @@ pub fn for_each_twice<N: Eq + Hash>(names: &[(N, Span)], mut twice: impl FnMut(&
         }
         return;
     }
+
     let mut first = HashMap::with_capacity(names.len());
     for (name, span) in names {
         match first.entry(name) {
@@ -65,6 +67,7 @@ pub struct ObjectKeys<'a> {
     tokens: &'a [Token],
     /// Keys of all open objects.
     keys: Vec<(Key<'a>, Span)>,
+    /// The index in `keys` of the first key of each open object.
     objects: Vec<usize>,
     repeated: Vec<RepeatedKey>,
 }
@@ -108,6 +111,7 @@ pub(super) fn repeated_keys(expression: &str) -> Vec<RepeatedKey> {
     let tokens = lex(&text);
     let mut keys = ObjectKeys::new(&text, &tokens);
     check(&text, &tokens, &mut keys);
+
     let in_expression = |span: Span| {
         Span::new(span.start as usize - BEFORE.len(), span.end as usize - BEFORE.len())
     };

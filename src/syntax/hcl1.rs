@@ -59,6 +59,7 @@ impl Parser<'_> {
         if self.take(T::Equal).is_some() {
             return self.value();
         }
+
         while self.peek() != Some(T::OpenBrace) {
             header = header.to(self.name()?);
         }
@@ -125,6 +126,7 @@ impl Parser<'_> {
             unclosed -= usize::from(token.kind == close);
             span = span.to(token.span);
         }
+
         // HCL 1 does not read interpolations, so it accepts any typo in them.
         let is_inside = |error: &Span| span.start < error.start && error.start < span.end;
         let has_line_break = open == T::OpenQuote && self.text[span.range()].contains('\n');

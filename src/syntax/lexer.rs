@@ -318,10 +318,11 @@ impl Lexer<'_> {
                     }
                     None => end += self.literal_width(end),
                 },
-                Some(b'\n') if !self.goes_on_after(end) => break false,
+                Some(b'\n') if !self.is_closed_on_next_line(end) => break false,
                 Some(_) => end = byte_scan::quoted_bytes(self.bytes, end + 1),
             }
         };
+
         self.text_before(TokenKind::QuotedText, end);
         self.modes.pop();
         if closed {
@@ -331,7 +332,7 @@ impl Lexer<'_> {
 
     /// Whether a string that is open at the line break at byte `at` is closed on the next line. It
     /// is if that line has an odd number of quotes.
-    fn goes_on_after(&self, at: usize) -> bool {
+    fn is_closed_on_next_line(&self, at: usize) -> bool {
         let line = &self.bytes[at + 1..];
         let line = &line[..memchr(b'\n', line).unwrap_or(line.len())];
         let mut quotes = 0;

@@ -36,6 +36,7 @@ fn decode(raw: &str) -> Cow<'_, str> {
     if !raw.bytes().any(|b| matches!(b, b'\\' | b'{')) {
         return normal(Cow::Borrowed(raw));
     }
+
     let mut out = String::with_capacity(raw.len());
     let mut rest = raw;
     while let Some(at) = rest.find(['\\', '$', '%']) {
@@ -51,6 +52,7 @@ fn decode(raw: &str) -> Cow<'_, str> {
             [b'\\', b'U', ..] => (None, 10),
             _ => (Some(&rest[..1]), 1),
         };
+
         if let Some(written) = written {
             out.push_str(written);
         } else {
@@ -59,6 +61,7 @@ fn decode(raw: &str) -> Cow<'_, str> {
         }
         rest = rest.get(length..).unwrap_or_default();
     }
+
     out.push_str(rest);
     normal(Cow::Owned(out))
 }
@@ -80,6 +83,7 @@ pub fn decimal(spelling: &str) -> Option<(String, i64)> {
     if digits.is_empty() || !digits.bytes().all(|b| b.is_ascii_digit()) {
         return None;
     }
+
     let significant = digits.trim_end_matches('0').len();
     let zeros = digits.len() - significant;
     digits.truncate(significant);
@@ -87,6 +91,7 @@ pub fn decimal(spelling: &str) -> Option<(String, i64)> {
     if digits.is_empty() {
         return Some((digits, 0));
     }
+
     let exponent: i64 = exponent.parse().ok()?;
     let moved = i64::try_from(zeros).ok()?.checked_sub(i64::try_from(fraction.len()).ok()?)?;
     Some((digits, exponent.checked_add(moved)?))
@@ -101,6 +106,7 @@ pub fn number_as_text(spelling: &str) -> Option<Cow<'_, str>> {
     if plain && !spelling.starts_with('0') && spelling.len() <= 18 {
         return Some(Cow::Borrowed(spelling));
     }
+
     let (digits, exponent) = decimal(spelling)?;
     if digits.is_empty() {
         return Some(Cow::Borrowed("0"));
@@ -109,6 +115,7 @@ pub fn number_as_text(spelling: &str) -> Option<Cow<'_, str>> {
     if !(-DIGITS..=DIGITS - length).contains(&exponent) {
         return None;
     }
+
     let zeros = |count: i64| "0".repeat(usize::try_from(count).unwrap_or(0));
     Some(Cow::Owned(if exponent >= 0 {
         digits + &zeros(exponent)
@@ -194,6 +201,7 @@ pub fn layers(tokens: &[Token]) -> Vec<Layer> {
         let rest = tokens.get(at..).unwrap_or_default();
         at + rest.iter().position(|token| !is_trivia(token.kind)).unwrap_or(rest.len())
     };
+
     // Collects the candidates at the start, then finds all matching delimiters in one pass.
     let mut opens = Vec::new();
     let mut at = next(0);
@@ -210,27 +218,17 @@ pub fn layers(tokens: &[Token]) -> Vec<Layer> {
     if opens.is_empty() {
         return Vec::new();
     }
-    let mut partners = vec![usize::MAX; tokens.len()];
-    let mut open = Vec::new();
-    for (at, token) in tokens.iter().enumerate() {
-        let quote = matches!(token.kind, TokenKind::OpenQuote | TokenKind::OpenHeredoc);
-        if quote || token.kind.opens() {
-            open.push(at);
-        } else if matches!(token.kind, TokenKind::CloseQuote | TokenKind::CloseHeredoc)
-            || token.kind.closes()
-        {
-            let Some(opened) = open.pop() else { break };
-            partners[opened] = at;
-        }
-    }
+
+    let closers = closing_delimiters(tokens);
     let mut layers = Vec::new();
     let mut end = tokens.len();
     for (start, width) in opens {
         end = tokens[..end].iter().rposition(|t| !is_trivia(t.kind)).map_or(0, |last| last + 1);
-        let closed = |opened: usize, last: usize| partners[opened].checked_add(last) == Some(end);
+        let closed = |opened: usize, last: usize| closers[opened].checked_add(last) == Some(end);
         if !closed(start, 1) || (width == 2 && !closed(start + 1, 2)) {
             break;
         }
+
         let inside = start + width..end - width;
         let skipped = next(inside.start).min(inside.end);
         let kept = tokens[skipped..inside.end].iter().rposition(|t| !is_trivia(t.kind));
@@ -239,6 +237,21 @@ pub fn layers(tokens: &[Token]) -> Vec<Layer> {
         end = inside.end;
     }
     layers
+}
+
+/// Returns for each token the index of the delimiter that closes it, or `usize::MAX` if there is none.
+fn closing_delimiters(tokens: &[Token]) -> Vec<usize> {
+    let mut closers = vec![usize::MAX; tokens.len()];
+    let mut open = Vec::new();
+    for (at, Token { kind, .. }) in tokens.iter().enumerate() {
+        if matches!(kind, TokenKind::OpenQuote | TokenKind::OpenHeredoc) || kind.opens() {
+            open.push(at);
+        } else if matches!(kind, TokenKind::CloseQuote | TokenKind::CloseHeredoc) || kind.closes() {
+            let Some(opened) = open.pop() else { break };
+            closers[opened] = at;
+        }
+    }
+    closers
 }
 
 /// Removes the wrappers and parentheses around a whole value. They have no meaning in the
@@ -268,6 +281,7 @@ pub fn elements(text: &str, tokens: &[Token]) -> Option<Vec<Range<usize>>> {
     {
         return None;
     }
+
     let offset = tokens.partition_point(|token| token.span.start <= open.span.start);
     let mut found = Vec::with_capacity(4);
     let mut start = 0;
@@ -289,7 +303,7 @@ pub fn elements(text: &str, tokens: &[Token]) -> Option<Vec<Range<usize>>> {
 pub fn breaks_line(tokens: &[Token]) -> bool {
     let mut depth = 0_i32;
     tokens.iter().enumerate().any(|(at, token)| {
-        depth += i32::from(token.kind.opens()) - i32::from(token.kind.closes());
+        depth += token.kind.nesting();
         let splat = depth == 1 && token.kind == TokenKind::Star && breaks_splat(tokens, at);
         splat || (depth == 0 && token.kind.ends_line())
     })

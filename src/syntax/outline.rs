@@ -172,6 +172,7 @@ impl<'a> Outliner<'a> {
         let items = &self.outline.items;
         let first = self.outline.body(Some(block)).find(|index| self.is_at_margin(&items[*index]));
         let Some(sibling) = first else { return };
+
         let before = &self.tokens[..items[sibling].name];
         let line_ends = before.iter().rev().take_while(|token| token.kind.ends_line()).count();
         if line_ends > 1 || !items[sibling].labels().is_empty() {

@@ -120,11 +120,13 @@ pub fn parse(text: &str) -> Result<Expression, Refusal> {
     if contains_rare(text, "<<") && has_misread_heredoc(text) {
         return Err(Refusal::Other);
     }
+
     if !has_bare_exponent(text)
         && let Ok(expr) = parse_expr(text)
     {
         return Ok(expr);
     }
+
     parse_expr(simplified(text).trim_end_matches(' ')).map_err(|error| {
         if error.message().contains("redefined") {
             Refusal::Keys
@@ -233,12 +235,13 @@ fn simplified(text: &str) -> String {
             }
             _ => {}
         }
+
         let breaks = open.last() == Some(&true);
         let (filler, kept) = match token.kind {
             TokenKind::Newline if breaks => (" ", own),
             TokenKind::LineComment if breaks && own.ends_with('\n') => (" ", "\n"),
             kind if is_trivia(kind) => (" ", ""),
-            TokenKind::Number if previous != Some(TokenKind::Dot) && !is_read(own) => ("0", ""),
+            TokenKind::Number if previous != Some(TokenKind::Dot) && !is_parsable(own) => ("0", ""),
             _ => ("", own),
         };
         if breaks && token.kind.ends_line() {
@@ -246,6 +249,7 @@ fn simplified(text: &str) -> String {
         }
         out.push_str(&filler.repeat(own.len() - kept.len()));
         out.push_str(kept);
+
         if !is_trivia(token.kind) {
             previous = Some(token.kind);
             line_end = None;
@@ -256,7 +260,7 @@ fn simplified(text: &str) -> String {
 }
 
 /// Whether hcl-edit can parse a number, even if it rounds the value.
-fn is_read(number: &str) -> bool {
+fn is_parsable(number: &str) -> bool {
     !has_bare_exponent(number) && number.parse::<f64>().is_ok_and(f64::is_finite)
 }
 

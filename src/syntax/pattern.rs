@@ -40,6 +40,7 @@ pub(crate) fn groups(source: &str) -> Result<Option<Groups<'_>>, String> {
         "repetition operator missing",
         "invalid character class range",
     ];
+
     let translation = Translation::of(source)?;
     match build(&translation.out, 0) {
         // RE2 accepts a repetition after flags.
@@ -79,6 +80,7 @@ impl<'s> Translation<'s> {
             rest: source,
             groups: Groups::default(),
         };
+
         let mut repeated = false;
         while let Some(c) = of.rest.chars().next() {
             let repeats = match c {
@@ -104,6 +106,7 @@ impl<'s> Translation<'s> {
                     false
                 }
             };
+
             if repeats {
                 if repeated {
                     return Err("two repetition operators in a row".to_owned());
@@ -126,7 +129,7 @@ impl<'s> Translation<'s> {
     }
 
     /// Skips `length` bytes of the input.
-    fn pass(&mut self, length: usize) {
+    fn skip(&mut self, length: usize) {
         self.rest = self.rest.get(length..).unwrap_or_default();
     }
 
@@ -138,9 +141,10 @@ impl<'s> Translation<'s> {
         let digits = |text: &str| text.bytes().all(|b| b.is_ascii_digit());
         if least.is_empty() || !digits(least) || !digits(most) {
             self.out.push_str("\\{");
-            self.pass(1);
+            self.skip(1);
             return Ok(false);
         }
+
         let number = |text: &str| text.parse().unwrap_or(u32::MAX);
         if number(least) > MAX_COUNT || (!most.is_empty() && number(most) > MAX_COUNT) {
             return Err(format!("expected at most {MAX_COUNT} repetitions"));
@@ -156,6 +160,7 @@ impl<'s> Translation<'s> {
             flags.trim_start_matches('P').strip_prefix('<').and_then(|rest| rest.split_once('>'));
         self.groups.named.extend(name.map(|(name, _)| name));
         self.groups.unnamed += usize::from(flags.is_empty());
+
         let known = |c: &char| matches!(c, 'i' | 'm' | 's' | 'U' | '-');
         let length: usize = flags.chars().take_while(known).map(char::len_utf8).sum();
         match flags[length..].chars().next() {
@@ -178,6 +183,7 @@ impl<'s> Translation<'s> {
         if self.rest.starts_with('^') {
             self.keep(1);
         }
+
         let mut first = true;
         while let Some(c) = self.rest.chars().next() {
             // A closing bracket at the start of a class is a literal.
@@ -186,12 +192,14 @@ impl<'s> Translation<'s> {
                 return Ok(());
             }
             first = false;
+
             if self.rest.starts_with("[:")
                 && let Some(end) = self.rest.find(":]")
             {
                 self.keep(end + 2);
                 continue;
             }
+
             let is_class =
                 matches!(self.rest.as_bytes(), [b'\\', kind, ..] if b"dDwWsSpP".contains(kind));
             self.class_character()?;
@@ -226,21 +234,20 @@ impl<'s> Translation<'s> {
         let Some(kind) = self.rest[1..].chars().next() else {
             return Err("trailing backslash".to_owned());
         };
-        let inside = match kind {
-            'd' | 'D' => "0-9",
-            'w' | 'W' => "0-9A-Za-z_",
-            's' | 'S' => "\\t\\n\\f\\r ",
+
+        match kind {
+            'd' | 'D' => self.ascii_class(kind, "0-9", in_class),
+            'w' | 'W' => self.ascii_class(kind, "0-9A-Za-z_", in_class),
+            's' | 'S' => self.ascii_class(kind, "\\t\\n\\f\\r ", in_class),
             'b' if !in_class => {
                 self.out.push_str("(?-u:\\b)");
-                self.pass(2);
-                return Ok(());
+                self.skip(2);
             }
             'Q' => {
                 let quoted = &self.rest[2..];
                 let end = quoted.find("\\E");
                 self.out.push_str(&regex::escape(&quoted[..end.unwrap_or(quoted.len())]));
-                self.pass(end.map_or(self.rest.len(), |end| 2 + end + 2));
-                return Ok(());
+                self.skip(end.map_or(self.rest.len(), |end| 2 + end + 2));
             }
             '0'..='7' => return self.octal(),
             'p' | 'P' => {
@@ -253,35 +260,33 @@ impl<'s> Translation<'s> {
                     self.keep(2);
                 }
                 self.rest_of_name();
-                return Ok(());
             }
-            'B' | 'A' | 'z' if !in_class => {
-                self.keep(2);
-                return Ok(());
-            }
+            'B' | 'A' | 'z' if !in_class => self.keep(2),
             'a' | 'f' | 't' | 'n' | 'r' | 'v' | 'x' => {
                 self.keep(2);
                 if kind == 'x' {
                     self.rest_of_name();
                 }
-                return Ok(());
             }
             // Escaped punctuation characters are literals.
             c if c.is_ascii() && !c.is_ascii_alphanumeric() => {
                 self.out.push_str(&regex::escape(&self.rest[1..=c.len_utf8()]));
-                self.pass(2);
-                return Ok(());
+                self.skip(2);
             }
             c => return Err(format!("unknown escape `\\{c}`")),
-        };
-        self.pass(2);
+        }
+        Ok(())
+    }
+
+    /// Converts a class such as `\d` or `\D` to the ranges `inside`, since RE2 only matches ASCII with it.
+    fn ascii_class(&mut self, kind: char, inside: &str, in_class: bool) {
+        self.skip(2);
         let negated = kind.is_ascii_uppercase();
         match (in_class, negated) {
             (true, false) => self.out.push_str(inside),
             (_, true) => self.out.extend(["[^", inside, "]"]),
             (false, false) => self.out.extend(["[", inside, "]"]),
         }
-        Ok(())
     }
 
     /// Copies the name or number in braces after an escape, so that its braces are not converted.
@@ -303,10 +308,11 @@ impl<'s> Translation<'s> {
         if digits == 1 && !spelled.starts_with('0') {
             return Err("backreferences are not supported".to_owned());
         }
+
         let number = u32::from_str_radix(spelled, 8).unwrap_or_default();
         // Writing to a string cannot fail.
         let _ = write!(self.out, "\\x{{{number:x}}}");
-        self.pass(1 + digits);
+        self.skip(1 + digits);
         Ok(())
     }
 }

@@ -18,6 +18,7 @@ pub(super) fn parse(source: &str) -> Option<Expression> {
     if repeated.is_empty() || repeated.len() > MAX_REPETITIONS {
         return None;
     }
+
     let words: HashSet<&str> = source.split(|c: char| !c.is_ascii_alphabetic()).collect();
     let mut originals = OriginalKeys::default();
     let mut renamed = source.to_owned();
@@ -29,6 +30,7 @@ pub(super) fn parse(source: &str) -> Option<Expression> {
             .map(|letter| letter.to_string().repeat(span.len()))
             .find(|word| !words.contains(&**word) && !originals.0.contains_key(word))?;
         renamed.replace_range(span.range(), &stand_in);
+
         // The spaces give the parts of a computed key their spans in the source.
         let key = if is_computed {
             parse::expression(&format!("({}{name})", " ".repeat(span.range().start - 1)))?
@@ -39,6 +41,7 @@ pub(super) fn parse(source: &str) -> Option<Expression> {
         let key = (0..=count).fold(key, |key, _| Parenthesis::new(key).into());
         originals.0.insert(stand_in, key);
     }
+
     let mut expression = parse::expression(&renamed)?;
     originals.visit_expr_mut(&mut expression);
     Some(expression)

@@ -62,6 +62,7 @@ pub(crate) fn at_error(text: &str, error: Span) -> Option<Tag> {
     let line_start = text.get(..start)?.rfind('\n').map_or(0, |at| at + 1);
     let first_line = text.get(start..end as usize)?.lines().next().unwrap_or_default();
     let last = start + first_line.len().min(MAX_LENGTH);
+
     let mut at = line_start.max(start.saturating_sub(MAX_LENGTH));
     while at <= last {
         let rest = text.get(at..).unwrap_or_default();
@@ -70,6 +71,7 @@ pub(crate) fn at_error(text: &str, error: Span) -> Option<Tag> {
             at += if rest.starts_with("${{") { 2 } else { 1 };
             continue;
         };
+
         let quotes = || text[line_start..at].replace("\\\"", "").matches('"').count();
         // `a<NAME_B>` is the start of a comparison, so the error comes after it.
         if at + length > start || (syntax == Syntax::Token && quotes() % 2 == 0) {
@@ -90,6 +92,7 @@ fn parse(text: &str) -> Option<(Syntax, usize)> {
     let nearby = &rest.as_bytes()[..rest.len().min(MAX_LENGTH)];
     let content = &rest[..memchr::memmem::find(nearby, closing.as_bytes())?];
     let length = opening.len() + content.len() + closing.len();
+
     let content = content.strip_prefix("- ").unwrap_or(content).trim_end_matches('-').trim();
     let is_tag = match syntax {
         // `${{ secrets.NAME }}` is meant for GitHub Actions, and lacks a second `$`.

@@ -69,12 +69,14 @@ impl JsonTemplate {
                 (false, false) => WrapperFault::Plain,
             });
         }
+
         let mut depth = 0_usize;
         let close = template.iter().position(|token| {
             depth += usize::from(matches!(token.kind, OpenInterpolation | OpenDirective));
             depth -= usize::from(token.kind == CloseSequence);
             depth == 0
         });
+
         match close {
             // The text of a heredoc always ends with a line break.
             Some(close)

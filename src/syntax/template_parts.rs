@@ -7,7 +7,7 @@ use super::literal::unescape;
 use hcl_edit::Span as _;
 use hcl_edit::expr::Expression;
 use hcl_edit::template::{
-    Directive, Element, ForDirective, HeredocTemplate, IfDirective, Template,
+    Directive, Element, ForDirective, HeredocTemplate, IfDirective, Strip, Template,
 };
 use std::ops::Range;
 
@@ -27,10 +27,21 @@ struct Literals<'s> {
     in_heredoc: bool,
 }
 
+/// The strip markers (`~`) of the tags that open and close a template or an element.
+#[derive(Clone, Copy)]
+struct Markers {
+    open: Strip,
+    close: Strip,
+}
+
+impl Markers {
+    const NONE: Self = Self { open: Strip::None, close: Strip::None };
+}
+
 /// Returns the parts of a template in quotes that was parsed from `text`.
 pub(crate) fn quoted_parts<'t>(template: &'t Template, text: &str) -> Vec<Part<'t>> {
     let source = &|range| text.get(range).unwrap_or_default();
-    parts(template, Literals { source, in_heredoc: false }, (false, false))
+    parts(template, Literals { source, in_heredoc: false }, Markers::NONE)
 }
 
 /// Returns the parts of a template file. `source` returns the source of the literal with a span.
@@ -38,7 +49,7 @@ pub(crate) fn file_parts<'t, 's>(
     template: &'t Template,
     source: &'s dyn Fn(Range<usize>) -> &'s str,
 ) -> Vec<Part<'t>> {
-    parts(template, Literals { source, in_heredoc: true }, (false, false))
+    parts(template, Literals { source, in_heredoc: true }, Markers::NONE)
 }
 
 /// Returns the parts of a heredoc that was parsed from `text`.
@@ -54,17 +65,18 @@ pub(crate) fn heredoc_parts<'t>(heredoc: &'t HeredocTemplate, text: &str) -> Vec
     parts
 }
 
-/// Returns the parts of a template. `strip` contains whether the surrounding tags strip whitespace
-/// at its start and end.
-fn parts<'t>(template: &'t Template, literals: Literals<'_>, strip: (bool, bool)) -> Vec<Part<'t>> {
+/// Returns the parts of a template, which is between tags with the markers `outer`.
+fn parts<'t>(template: &'t Template, literals: Literals<'_>, outer: Markers) -> Vec<Part<'t>> {
     let elements: Vec<&Element> = template.iter().collect();
     let mut parts = Vec::with_capacity(elements.len());
     for (at, element) in elements.iter().enumerate() {
         match element {
             Element::Literal(literal) => {
                 let before = at.checked_sub(1).and_then(|at| elements.get(at));
-                let start = before.map_or(strip.0, |element| strips(element).1);
-                let end = elements.get(at + 1).map_or(strip.1, |element| strips(element).0);
+                let after = elements.get(at + 1);
+                let start = before.map_or(outer.open, |element| markers(element).close).strip_end();
+                let end = after.map_or(outer.close, |element| markers(element).open).strip_start();
+
                 let raw = literal.span().map(literals.source).unwrap_or_default();
                 let texts = if literals.in_heredoc {
                     raw.split_inclusive('\n').map(unescape_heredoc).collect()
@@ -89,12 +101,12 @@ fn directive_part<'t>(directive: &'t Directive, literals: Literals<'_>) -> Part<
             let end = &directive.endif_expr;
             let middle = directive.else_expr.as_ref();
             let next = middle.map_or(end.strip, |middle| middle.strip);
-            let inner = (open.strip.strip_end(), next.strip_start());
+            let inner = Markers { open: open.strip, close: next };
             Part::If {
                 directive,
                 yes: parts(&open.template, literals, inner),
                 no: middle.map(|middle| {
-                    let inner = (middle.strip.strip_end(), end.strip.strip_start());
+                    let inner = Markers { open: middle.strip, close: end.strip };
                     parts(&middle.template, literals, inner)
                 }),
             }
@@ -102,24 +114,22 @@ fn directive_part<'t>(directive: &'t Directive, literals: Literals<'_>) -> Part<
         Directive::For(directive) => {
             let open = &directive.for_expr;
             let end = &directive.endfor_expr;
-            let inner = (open.strip.strip_end(), end.strip.strip_start());
+            let inner = Markers { open: open.strip, close: end.strip };
             Part::For { directive, body: parts(&open.template, literals, inner) }
         }
     }
 }
 
-/// Checks whether an element strips whitespace from the literal before it and from the one after
-/// it.
-fn strips(element: &Element) -> (bool, bool) {
+fn markers(element: &Element) -> Markers {
     match element {
-        Element::Literal(_) => (false, false),
-        Element::Interpolation(part) => (part.strip.strip_start(), part.strip.strip_end()),
+        Element::Literal(_) => Markers::NONE,
+        Element::Interpolation(part) => Markers { open: part.strip, close: part.strip },
         Element::Directive(directive) => match &**directive {
             Directive::If(part) => {
-                (part.if_expr.strip.strip_start(), part.endif_expr.strip.strip_end())
+                Markers { open: part.if_expr.strip, close: part.endif_expr.strip }
             }
             Directive::For(part) => {
-                (part.for_expr.strip.strip_start(), part.endfor_expr.strip.strip_end())
+                Markers { open: part.for_expr.strip, close: part.endfor_expr.strip }
             }
         },
     }

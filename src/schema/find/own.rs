@@ -14,12 +14,12 @@ const MARK: &str = "rf-lint:";
 
 /// Top-level attributes of a file that refer to its schema.
 #[derive(Default)]
-pub(super) struct Own<'t> {
+pub(super) struct SchemaReference<'t> {
     schema: Option<ValueRef<'t>>,
     digest: Option<ValueRef<'t>>,
 }
 
-impl<'t> Own<'t> {
+impl<'t> SchemaReference<'t> {
     pub(super) fn of(document: Document<'t>) -> Self {
         let mut own = Self::default();
         let mut add = |name: &str, value: ValueRef<'t>| match name {
@@ -27,6 +27,7 @@ impl<'t> Own<'t> {
             "__schema_sha256" => own.digest = own.digest.or(Some(value)),
             _ => {}
         };
+
         match document {
             Document::Native { text, tokens, outline } => {
                 let items = outline.body(None).map(|index| outline.item(index));
@@ -114,6 +115,7 @@ fn directive(comment: &str) -> Option<(&str, usize)> {
     let rest = words.strip_prefix(MARK)?.trim_start();
     let rest = rest.strip_prefix("schema")?.trim_start_matches([' ', '\t']).strip_prefix('(')?;
     let path = rest.split_once(')')?.0;
+
     let at = comment.len() - rest.len() + (path.len() - path.trim_start().len());
     let path = path.trim();
     (!path.is_empty()).then_some((path, at))

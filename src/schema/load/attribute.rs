@@ -1,7 +1,6 @@
 //! Loading of `attribute` blocks: types and rules for values.
 
 use super::Loader;
-use super::block::ANY;
 use super::body::{RawBody, same_group};
 use super::reading::Reading;
 use crate::diagnostic::Diagnostic;
@@ -29,17 +28,19 @@ impl Loader<'_> {
         let language = &*LANGUAGE;
         let found = check(reading.document, block.body, &language.schema, language.attribute);
         let name = block.labels.first().map(|label| label.text.to_string()).unwrap_or_default();
+
         let mut rules = AttributeRules {
             origin: Some(reading.origin(block.header)),
-            description: reading.text(&found, "description").map(|said| said.value),
+            description: reading.text(&found, "description").map(|text| text.value),
             sensitive: reading.flag(&found, "sensitive").is_some(),
             deprecated: reading.deprecation(&found),
             ..AttributeRules::default()
         };
         if rules.sensitive {
-            let spans = told_values(&found).into_iter().map(|span| (reading.file, span));
+            let spans = revealing_values(&found).into_iter().map(|span| (reading.file, span));
             self.secrets.extend(spans);
         }
+
         self.type_of(reading, &found, &mut rules);
         let required = reading.flag(&found, "required");
         self.default(reading, &found, required, &mut rules);
@@ -50,17 +51,20 @@ impl Loader<'_> {
             let made = self.validation(reading, validation, &rules.of);
             rules.validations.extend(made);
         }
+
         rules.conflicts_with = siblings(reading, &found, "conflicts_with");
         rules.required_with = siblings(reading, &found, "required_with");
-        body.named.extend(rules.conflicts_with.iter().chain(&rules.required_with).cloned());
+        body.sibling_names.extend(rules.conflicts_with.iter().chain(&rules.required_with).cloned());
         for (word, exactly_one) in [("exactly_one_of", true), ("at_least_one_of", false)] {
             group(reading, &found, &name, word, exactly_one, body);
         }
+
         let rules = Some(Box::new(rules));
         Item::Attribute(Attribute {
             name: name.into(),
             required: required.is_some(),
-            value: ANY,
+            // The type is checked with the rules.
+            value: crate::schema::Value::Any,
             rules,
         })
     }
@@ -74,6 +78,7 @@ impl Loader<'_> {
         let Some(attribute) = found.attribute("type") else { return };
         let span = attribute.value.span();
         rules.type_origin = Some(reading.origin(span));
+
         let source = ExpressionText::of(reading.document.text(), attribute.value);
         let tree = source.as_ref().and_then(ExpressionText::tree);
         let Some((source, tree)) = source.as_ref().zip(tree) else {
@@ -84,6 +89,7 @@ impl Loader<'_> {
             };
             return self.fault(reading.file, diagnostic);
         };
+
         match Type::read(&tree) {
             Ok(of) => rules.of = of,
             Err(mut diagnostic) => {
@@ -106,6 +112,7 @@ impl Loader<'_> {
             let diagnostic = invalid_schema::default_of_required(attribute.name.span, required);
             self.fault(reading.file, diagnostic);
         }
+
         let span = attribute.value.span();
         match reading.value_of(attribute) {
             Some(value) => {
@@ -154,6 +161,7 @@ impl Loader<'_> {
         if items.is_empty() {
             self.fault(reading.file, invalid_schema::empty_enum(span));
         }
+
         let mut permitted = Vec::with_capacity(items.len());
         for (at, item) in items.into_iter().enumerate() {
             match rules.of.fit(item) {
@@ -168,6 +176,7 @@ impl Loader<'_> {
                 }
             }
         }
+
         let origin = Some(reading.origin(attribute.span));
         rules.permitted = Some(Located { value: permitted, origin });
     }
@@ -180,22 +189,23 @@ impl Loader<'_> {
     ) {
         rules.min = self.bound(reading, found, "min");
         rules.max = self.bound(reading, found, "max");
-        let Some(span) = ["min", "max"].into_iter().find_map(|name| found.attribute(name)) else {
+        let Some(limit) = ["min", "max"].into_iter().find_map(|name| found.attribute(name)) else {
             return;
         };
+
         if rules.of == Type::Bool {
             let diagnostic =
-                invalid_schema::not_for_type(span.span, "`min` and `max`", rules.of.noun());
+                invalid_schema::not_for_type(limit.span, "`min` and `max`", rules.of.noun());
             self.fault(reading.file, diagnostic);
             (rules.min, rules.max) = (None, None);
         }
-        self.reachable(reading.file, rules);
+        self.check_satisfiable(reading.file, rules);
+
         if let (Some(min), Some(max)) = (&rules.min, &rules.max)
             && min.value > max.value
         {
             let [low, high] = [min, max].map(|limit| limit.value.text().unwrap_or_default());
-            let [first, second] =
-                [min, max].map(|limit| limit.origin.map(|origin| origin.span).unwrap_or_default());
+            let [first, second] = [min, max].map(Located::span);
             let diagnostic =
                 invalid_schema::reversed_limits(("min", &low, first), ("max", &high, second));
             self.fault(reading.file, diagnostic);
@@ -204,16 +214,18 @@ impl Loader<'_> {
 
     /// Reports limits that no value of the type can satisfy, because of its length or element
     /// count.
-    fn reachable(&mut self, file: usize, rules: &AttributeRules) {
+    fn check_satisfiable(&mut self, file: usize, rules: &AttributeRules) {
         let (least, most) = match &rules.of {
             Type::String | Type::List(_) | Type::Set(_) | Type::Map(_) => (0, None),
             Type::Tuple(types) => (types.len(), Some(types.len())),
             Type::Object(fields) => (fields.len(), Some(fields.len())),
             Type::Any | Type::Number | Type::Bool => return,
         };
+
         let number = |count: usize| Number::from(count as u64);
         let short = rules.max.as_ref().filter(|max| max.value < number(least));
         let long = most.and_then(|most| rules.min.as_ref().filter(|min| min.value > number(most)));
+
         let noun = rules.of.noun();
         let unit = if rules.of == Type::String { "character" } else { "element" };
         let facts =
@@ -248,14 +260,15 @@ impl Loader<'_> {
         found: &BodyContents<'_, '_>,
         rules: &mut AttributeRules,
     ) {
-        let Some(said) = reading.text(found, "pattern") else { return };
+        let Some(source) = reading.text(found, "pattern") else { return };
         if !matches!(rules.of, Type::String | Type::Any) {
-            let span = said.origin.map(|origin| origin.span).unwrap_or_default();
+            let span = source.span();
             let diagnostic = invalid_schema::not_for_type(span, "`pattern`", rules.of.noun());
             return self.fault(reading.file, with_type(diagnostic, rules));
         }
-        if let Some(value) = self.pattern(reading, &said) {
-            rules.pattern = Some(Located { value, origin: said.origin });
+
+        if let Some(value) = self.pattern(reading, &source) {
+            rules.pattern = Some(Located { value, origin: source.origin });
         }
     }
 }
@@ -270,17 +283,19 @@ fn with_type(diagnostic: Diagnostic, rules: &AttributeRules) -> Diagnostic {
 
 /// Returns the spans of values that can reveal the value of a sensitive attribute, including those
 /// of misspelled and duplicate attributes.
-fn told_values(found: &BodyContents<'_, '_>) -> Vec<Span> {
-    const TELLING: [&str; 2] = ["default", "enum"];
+fn revealing_values(found: &BodyContents<'_, '_>) -> Vec<Span> {
+    const REVEALING: [&str; 2] = ["default", "enum"];
     let wrong = found.faults.iter().filter_map(|fault| match fault {
         Fault::UnknownAttribute(attribute) | Fault::DuplicateAttribute { again: attribute, .. } => {
             Some(attribute)
         }
         _ => None,
     });
+
     let all = found.attributes.iter().map(|(_, attribute)| attribute).chain(wrong);
-    let telling = |name: &str| TELLING.contains(&name) || similar_name(name, &TELLING).is_some();
-    all.filter(|attribute| telling(&attribute.name.text)).map(|a| a.value.span()).collect()
+    let is_revealing =
+        |name: &str| REVEALING.contains(&name) || similar_name(name, &REVEALING).is_some();
+    all.filter(|attribute| is_revealing(&attribute.name.text)).map(|a| a.value.span()).collect()
 }
 
 /// Returns the names of siblings that the attribute `word` contains.
@@ -289,9 +304,9 @@ fn siblings(
     found: &BodyContents<'_, '_>,
     word: &str,
 ) -> Vec<Located<String>> {
-    let Some(said) = reading.texts(found, word) else { return Vec::new() };
-    let origin = said.origin;
-    said.value.into_iter().map(|value| Located { value, origin }).collect()
+    let Some(names) = reading.texts(found, word) else { return Vec::new() };
+    let origin = names.origin;
+    names.value.into_iter().map(|value| Located { value, origin }).collect()
 }
 
 /// Adds the group that the attribute `name` declares with `word`, unless the same group has already
@@ -307,13 +322,15 @@ fn group(
     let others = siblings(reading, found, word);
     let Some(first) = others.first() else { return };
     let origin = first.origin;
+
     let mut names = vec![name.to_owned()];
     for other in &others {
         if !names.contains(&other.value) {
             names.push(other.value.clone());
         }
     }
-    body.named.extend(others);
+    body.sibling_names.extend(others);
+
     let group = Group { names, exactly_one, origin };
     if !body.groups.iter().any(|other| same_group(other, &group)) {
         body.groups.push(group);

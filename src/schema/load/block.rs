@@ -7,12 +7,18 @@ use crate::schema::evaluate::ExpressionText;
 use crate::schema::match_body::{BodyContents, check};
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::{BlockRules, LabelRule, Located, Pattern};
-use crate::schema::{Block, Body, BodyId, Item, Labels, Value};
+use crate::schema::{Block, Body, BodyId, Item, Labels};
 use crate::syntax::document::Block as Written;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::pattern::compile;
 use std::collections::HashSet;
+
+/// The minimum and maximum number of blocks of one type.
+struct BlockLimits {
+    min: Located<usize>,
+    max: Option<Located<usize>>,
+}
 
 impl Loader<'_> {
     pub(super) fn block_header<'t>(
@@ -24,31 +30,33 @@ impl Loader<'_> {
         let language = &*LANGUAGE;
         let found = check(reading.document, block.body, &language.schema, language.block_header);
         let block_type = block.labels.first().map(|label| label.text.to_string());
+
         let id = reading.text(&found, "id");
-        let body = self.inside(reading, block, &found, depth);
+        let body = self.block_body(reading, block, &found, depth);
         if let Some(id) = &id {
-            self.note_id(reading, id, body);
+            self.register_id(reading, id, body);
         }
+
         let labels = self.labels(reading, block, &found);
-        let (min, max, counts) = self.counts(reading, &found);
+        let BlockLimits { min, max } = self.block_limits(reading, &found);
         let unique_labels = reading
             .flag(&found, "unique_labels")
             .map(|span| Located { value: (), origin: Some(reading.origin(span)) });
         let rules = BlockRules {
             origin: Some(reading.origin(block.header)),
-            id: id.map(|said| said.value),
+            id: id.map(|text| text.value),
             unique_labels,
             deprecated: reading.deprecation(&found),
-            description: reading.text(&found, "description").map(|said| said.value),
-            min_origin: counts.0,
-            max_origin: counts.1,
+            description: reading.text(&found, "description").map(|text| text.value),
+            min_origin: min.origin,
+            max_origin: max.as_ref().and_then(|max| max.origin),
             labels,
         };
         Item::Block(Block {
             block_type: block_type.unwrap_or_default().into(),
             labels: Labels::Exactly(rules.labels.len()),
-            min,
-            max,
+            min: min.value,
+            max: max.map(|max| max.value),
             mixed_with_previous: false,
             body,
             rules: Some(Box::new(rules)),
@@ -56,7 +64,7 @@ impl Loader<'_> {
     }
 
     /// Returns the body of the block: declared in the block, referenced by `ref`, or empty.
-    fn inside<'t>(
+    fn block_body<'t>(
         &mut self,
         reading: &Reading<'t>,
         block: &Written<'t>,
@@ -74,6 +82,7 @@ impl Loader<'_> {
                     self.fault(file, invalid_schema::beside_ref(place, name, span));
                 }
             }
+
             let body = self.placeholder();
             if let Some(source) = ExpressionText::of(reading.document.text(), reference.value) {
                 let words = lex(&source.text).into_iter().filter(|token| !is_trivia(token.kind));
@@ -84,6 +93,7 @@ impl Loader<'_> {
             }
             return body;
         }
+
         let origin = reading.origin(block.header);
         if let Some(own) = own {
             let mut raw = self.raw_body(reading, own.body, origin, depth + 1);
@@ -95,7 +105,7 @@ impl Loader<'_> {
         }
     }
 
-    fn note_id(&mut self, reading: &Reading<'_>, id: &Located<String>, body: BodyId) {
+    fn register_id(&mut self, reading: &Reading<'_>, id: &Located<String>, body: BodyId) {
         let Some(origin) = id.origin else { return };
         let ids = &self.documents[reading.file].ids;
         if let Some((_, first)) = ids.get(&id.value) {
@@ -117,6 +127,7 @@ impl Loader<'_> {
         let blocks: Vec<&Written<'t>> = found.blocks("label").collect();
         let mut rules: Vec<LabelRule> =
             blocks.iter().map(|label| self.label(reading, label)).collect();
+
         let mut seen = HashSet::new();
         for (rule, label) in rules.iter().zip(&blocks) {
             if !seen.insert(rule.name.clone()) {
@@ -124,6 +135,7 @@ impl Loader<'_> {
                 self.fault(reading.file, diagnostic);
             }
         }
+
         let Some(names) = names else { return rules };
         let span = names.origin.map_or(block.header, |origin| origin.span);
         if rules.is_empty() {
@@ -134,6 +146,7 @@ impl Loader<'_> {
             self.fault(reading.file, diagnostic);
             return names.value.into_iter().map(unconstrained).collect();
         }
+
         // Use the order of `label_names` if both contain the same names.
         if names.value.iter().all(|name| rules.iter().any(|rule| rule.name == *name)) {
             let place = |rule: &LabelRule| names.value.iter().position(|name| *name == rule.name);
@@ -146,21 +159,24 @@ impl Loader<'_> {
         let language = &*LANGUAGE;
         let found = check(reading.document, block.body, &language.schema, language.label);
         let name = block.labels.first().map(|label| label.text.to_string()).unwrap_or_default();
-        let pattern = reading.text(&found, "pattern").and_then(|said| {
-            let pattern = self.pattern(reading, &said)?;
-            Some(Located { value: pattern, origin: said.origin })
+
+        let pattern = reading.text(&found, "pattern").and_then(|source| {
+            let pattern = self.pattern(reading, &source)?;
+            Some(Located { value: pattern, origin: source.origin })
         });
+
         let permitted = reading.texts(&found, "enum");
         if let Some(Located { value, origin: Some(origin) }) = &permitted
             && value.is_empty()
         {
             self.fault(reading.file, invalid_schema::empty_enum(origin.span));
         }
+
         LabelRule {
             name,
             pattern,
             permitted,
-            description: reading.text(&found, "description").map(|said| said.value),
+            description: reading.text(&found, "description").map(|text| text.value),
         }
     }
 
@@ -168,66 +184,57 @@ impl Loader<'_> {
     pub(super) fn pattern(
         &mut self,
         reading: &Reading<'_>,
-        said: &Located<String>,
+        source: &Located<String>,
     ) -> Option<Pattern> {
-        match compile(&said.value) {
-            Ok(regex) => Some(Pattern { regex, source: said.value.clone() }),
+        match compile(&source.value) {
+            Ok(regex) => Some(Pattern { regex, source: source.value.clone() }),
             Err(reason) => {
-                let span = said.origin.map(|origin| origin.span).unwrap_or_default();
-                self.fault(reading.file, invalid_schema::invalid_pattern(span, &reason));
+                self.fault(reading.file, invalid_schema::invalid_pattern(source.span(), &reason));
                 None
             }
         }
     }
 
-    /// Returns the minimum and maximum number of blocks, with the locations that define them.
-    fn counts(
-        &mut self,
-        reading: &Reading<'_>,
-        found: &BodyContents<'_, '_>,
-    ) -> (
-        usize,
-        Option<usize>,
-        (Option<crate::schema::rules::Origin>, Option<crate::schema::rules::Origin>),
-    ) {
-        let mut count = |name: &str| {
-            let said = reading.number(found, name)?;
-            let count = said.value.as_index();
-            if count.is_none() && !said.value.is_negative() {
-                let span = said.origin.map(|origin| origin.span).unwrap_or_default();
-                self.fault(reading.file, invalid_schema::not_whole(span, name));
-            }
-            Some((count?, said.origin))
-        };
-        let min = count("min_items");
-        let max = count("max_items").filter(|(max, _)| *max > 0);
-        let required = reading.flag(found, "required").map(|span| reading.origin(span));
-        if let (Some((min, at)), Some((max, of))) = (min, max)
-            && min > max
+    /// Reads `min_items`, `max_items` and `required`. A maximum of 0 means that there is none.
+    fn block_limits(&mut self, reading: &Reading<'_>, found: &BodyContents<'_, '_>) -> BlockLimits {
+        let min = self.block_count(reading, found, "min_items");
+        let max = self.block_count(reading, found, "max_items").filter(|max| max.value > 0);
+        if let (Some(min), Some(max)) = (&min, &max)
+            && min.value > max.value
         {
-            let [first, second] =
-                [at, of].map(|origin| origin.map(|origin| origin.span).unwrap_or_default());
-            let low = min.to_string();
-            let high = max.to_string();
             let diagnostic = invalid_schema::reversed_limits(
-                ("min_items", &low, first),
-                ("max_items", &high, second),
+                ("min_items", &min.value.to_string(), min.span()),
+                ("max_items", &max.value.to_string(), max.span()),
             );
             self.fault(reading.file, diagnostic);
         }
-        let (least, at) = match (min, required) {
-            (Some((min, at)), None) => (min, at),
-            (Some((min, at)), Some(_)) if min > 0 => (min, at),
-            (_, Some(required)) => (1, Some(required)),
-            (None, None) => (0, None),
-        };
-        (least, max.map(|(max, _)| max), (at, max.and_then(|(_, of)| of)))
+
+        let mut min = min.unwrap_or(Located { value: 0, origin: None });
+        if min.value == 0
+            && let Some(required) = reading.flag(found, "required")
+        {
+            min = Located { value: 1, origin: Some(reading.origin(required)) };
+        }
+        BlockLimits { min, max }
+    }
+
+    /// Returns the value of `min_items` or `max_items`, which must be a whole number.
+    fn block_count(
+        &mut self,
+        reading: &Reading<'_>,
+        found: &BodyContents<'_, '_>,
+        name: &str,
+    ) -> Option<Located<usize>> {
+        let number = reading.number(found, name)?;
+        let count = number.value.as_index();
+        // The check against the schema language has already reported a negative number.
+        if count.is_none() && !number.value.is_negative() {
+            self.fault(reading.file, invalid_schema::not_whole(number.span(), name));
+        }
+        Some(Located { value: count?, origin: number.origin })
     }
 }
 
 fn unconstrained(name: String) -> LabelRule {
     LabelRule { name, pattern: None, permitted: None, description: None }
 }
-
-/// Kind of value of attributes in schema documents. Their types are checked separately.
-pub(super) const ANY: Value = Value::Any;

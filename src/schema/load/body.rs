@@ -25,7 +25,7 @@ pub(super) struct RawBody {
     /// Variants of each `one_of` block.
     one_ofs: Vec<Vec<RawVariant>>,
     /// Names of siblings that rules refer to. They are checked after all items have been read.
-    pub(super) named: Vec<Located<String>>,
+    pub(super) sibling_names: Vec<Located<String>>,
     pub(super) origin: Option<Origin>,
 }
 
@@ -58,9 +58,11 @@ impl Loader<'_> {
             raw.open = true;
             return raw;
         }
+
         let language = &*LANGUAGE;
         let found = check(reading.document, body, &language.schema, language.body);
         raw.open = reading.flag(&found, "open").is_some();
+
         let mut seen: HashMap<(bool, String), Span> = HashMap::new();
         for (declared, block) in &found.blocks {
             let kind = declared.block_type.as_ref();
@@ -68,6 +70,7 @@ impl Loader<'_> {
                 raw.one_ofs.extend(self.one_of(reading, block, depth));
                 continue;
             }
+
             let Some(label) = block.labels.first() else { continue };
             let key = (kind == "block_header", label.text.to_string());
             if let Some(first) = seen.get(&key) {
@@ -75,6 +78,7 @@ impl Loader<'_> {
                 continue;
             }
             seen.insert(key, block.header);
+
             let item = if kind == "attribute" {
                 self.attribute(reading, block, &mut raw)
             } else {
@@ -105,6 +109,7 @@ impl Loader<'_> {
     ) -> Option<Vec<RawVariant>> {
         let language = &*LANGUAGE;
         let found = check(reading.document, block.body, &language.schema, language.one_of);
+
         let mut variants: Vec<RawVariant> = Vec::new();
         for block in found.blocks("variant") {
             let Some(label) = block.labels.first() else { continue };
@@ -117,12 +122,13 @@ impl Loader<'_> {
                 self.fault(reading.file, diagnostic);
                 continue;
             }
+
             let inside = check(reading.document, block.body, &language.schema, language.variant);
             let body = match inside.blocks("body").next() {
                 Some(body) => self.raw_body(reading, body.body, origin, depth + 1),
                 None => RawBody { origin: Some(origin), ..RawBody::default() },
             };
-            let description = reading.text(&inside, "description").map(|said| said.value);
+            let description = reading.text(&inside, "description").map(|text| text.value);
             let name = label.text.to_string();
             variants.push(RawVariant { name, description, origin, body });
         }
@@ -158,42 +164,44 @@ impl Loader<'_> {
             }
             forms = next;
         }
-        let variants = forms
-            .into_iter()
-            .map(|Form { variants, body }| {
-                let names: Vec<&str> = variants.iter().map(|v| v.name.as_str()).collect();
-                let said = variants.iter().filter_map(|v| v.description.clone());
-                let said: Vec<String> = said.collect();
-                Variant {
-                    name: names.join(" + ").into(),
-                    description: (!said.is_empty()).then(|| said.join(" ")),
-                    origin: variants.first().map(|variant| variant.origin),
-                    body: self.merge(file, body),
-                }
-            })
-            .collect();
+
+        let variants = forms.into_iter().map(|form| self.add_variant(file, form)).collect();
         let RawBody { items, open, groups, origin, .. } = raw;
         self.schema.add(Body { items, open, variants, groups, origin, ..Body::default() })
     }
 
+    /// Adds the body of `form` to the schema, and returns it as a single variant.
+    fn add_variant(&mut self, file: usize, form: Form<'_>) -> Variant {
+        let Form { variants, body } = form;
+        let names: Vec<&str> = variants.iter().map(|v| v.name.as_str()).collect();
+        let descriptions: Vec<_> = variants.iter().filter_map(|v| v.description.clone()).collect();
+        Variant {
+            name: names.join(" + ").into(),
+            description: (!descriptions.is_empty()).then(|| descriptions.join(" ")),
+            origin: variants.first().map(|variant| variant.origin),
+            body: self.merge(file, body),
+        }
+    }
+
     /// Reports references to unknown siblings.
     fn look_up_siblings(&mut self, file: usize, raw: &RawBody) {
-        let mut named = Vec::new();
+        let mut sibling_names = Vec::new();
         let mut known: Vec<String> = Vec::new();
         let mut open = false;
-        let mut left = vec![raw];
-        while let Some(body) = left.pop() {
+        let mut pending = vec![raw];
+        while let Some(body) = pending.pop() {
             open |= body.open;
-            named.extend(&body.named);
+            sibling_names.extend(&body.sibling_names);
             known.extend(body.items.iter().map(|item| item.key().1.to_string()));
-            left.extend(body.one_ofs.iter().flatten().map(|variant| &variant.body));
+            pending.extend(body.one_ofs.iter().flatten().map(|variant| &variant.body));
         }
         if open {
             return;
         }
+
         let siblings: Vec<&str> = known.iter().map(String::as_str).collect();
-        for said in named {
-            let (name, Some(origin)) = (said.value.as_str(), said.origin) else { continue };
+        for sibling in sibling_names {
+            let (name, Some(origin)) = (sibling.value.as_str(), sibling.origin) else { continue };
             if siblings.contains(&name) {
                 continue;
             }
@@ -208,13 +216,11 @@ fn overlaid(body: &RawBody, variant: &RawBody) -> RawBody {
     merged.items.retain(|item| variant.items.iter().all(|other| other.key() != item.key()));
     merged.items.extend(variant.items.iter().cloned());
     merged.open |= variant.open;
+
     // A group is replaced together with the attribute that declares it.
     let redeclared = |group: &Group| {
-        let declaring = group.names.first();
-        variant
-            .items
-            .iter()
-            .any(|item| !item.key().0 && Some(&**item.key().1) == declaring.map(|n| &**n))
+        let Some(declaring) = group.names.first() else { return false };
+        variant.items.iter().filter_map(Item::as_attribute).any(|other| other.name == *declaring)
     };
     merged.groups.retain(|group| !redeclared(group));
     for group in &variant.groups {
@@ -222,6 +228,7 @@ fn overlaid(body: &RawBody, variant: &RawBody) -> RawBody {
             merged.groups.push(group.clone());
         }
     }
+
     merged.one_ofs.extend(variant.one_ofs.iter().cloned());
     merged
 }

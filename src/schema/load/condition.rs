@@ -29,6 +29,7 @@ impl Loader<'_> {
         let found = check(reading.document, block.body, &language.schema, language.validation);
         let attribute = found.attribute("condition")?;
         let Located { value: message, .. } = reading.text(&found, "error_message")?;
+
         let span = attribute.value.span();
         let source = ExpressionText::of(reading.document.text(), attribute.value);
         let tree = source.as_ref().and_then(ExpressionText::tree);
@@ -36,6 +37,7 @@ impl Loader<'_> {
             self.fault(reading.file, invalid_schema::not_an_expression(span));
             return None;
         };
+
         let mut names = Names::default();
         names.visit_expr(&condition);
         if let Some((name, part)) = names.unknown_variable() {
@@ -65,11 +67,13 @@ impl Loader<'_> {
             }
             self.fault(reading.file, invalid_schema::without_self(span));
         }
+
         if let Some((reason, part)) = mismatch(&condition, &source.text, of) {
             let diagnostic = invalid_schema::not_a_condition(source.place(part), Some(&reason));
             self.fault(reading.file, diagnostic);
             return None;
         }
+
         let origin = Some(reading.origin(span));
         Some(Validation { condition, source: source.text.into_owned(), message, origin })
     }
@@ -79,58 +83,68 @@ fn is_bool(value: &Value) -> bool {
     matches!(value.clone().to_bool(), Ok(Value::Bool(_)))
 }
 
+/// The type that an operator requires.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Operand {
+    Number,
+    Bool,
+}
+
 /// Finds an operand that is always evaluated and always has the wrong type for its operator.
 /// Returns the reason and the span of the operand.
 fn mismatch(expr: &Expression, source: &str, of: &Type) -> Option<(String, Option<Span>)> {
-    let operand = |expr: &Expression, number: bool| {
+    let operand = |expr: &Expression, expected: Operand| {
         let inside = mismatch(expr, source, of);
-        inside.or_else(|| Some((unfit(expr, source, of, number)?, expr.span().map(Span::from))))
+        inside.or_else(|| Some((unfit(expr, source, of, expected)?, expr.span().map(Span::from))))
     };
+
     match expr {
         Expression::Parenthesis(inner) => mismatch(inner.inner(), source, of),
-        Expression::UnaryOp(unary) => {
-            let number = matches!(unary.operator.value(), UnaryOperator::Neg);
-            operand(&unary.expr, number)
-        }
+        Expression::UnaryOp(unary) => match unary.operator.value() {
+            UnaryOperator::Neg => operand(&unary.expr, Operand::Number),
+            UnaryOperator::Not => operand(&unary.expr, Operand::Bool),
+        },
         Expression::BinaryOp(binary) => match binary.operator.value() {
             BinaryOperator::Eq | BinaryOperator::NotEq => {
                 let sides = [&binary.lhs_expr, &binary.rhs_expr];
                 sides.into_iter().find_map(|side| mismatch(side, source, of))
             }
             // The right operand is not always evaluated.
-            BinaryOperator::And | BinaryOperator::Or => operand(&binary.lhs_expr, false),
-            _ => operand(&binary.lhs_expr, true).or_else(|| operand(&binary.rhs_expr, true)),
+            BinaryOperator::And | BinaryOperator::Or => operand(&binary.lhs_expr, Operand::Bool),
+            _ => operand(&binary.lhs_expr, Operand::Number)
+                .or_else(|| operand(&binary.rhs_expr, Operand::Number)),
         },
-        Expression::Conditional(conditional) => operand(&conditional.cond_expr, false),
+        Expression::Conditional(conditional) => operand(&conditional.cond_expr, Operand::Bool),
         _ => None,
     }
 }
 
-/// Returns why `expr` can never be a number (if `number` is set) or a boolean (otherwise).
-fn unfit(expr: &Expression, source: &str, of: &Type, number: bool) -> Option<String> {
-    let mut expr = expr;
+/// Returns why `expr` can never have the `expected` type.
+fn unfit(mut expr: &Expression, source: &str, of: &Type, expected: Operand) -> Option<String> {
     while let Expression::Parenthesis(inner) = expr {
         expr = inner.inner();
     }
+
     if let Expression::Variable(name) = expr
         && name.as_str() == "self"
     {
         let never = match of {
             Type::Any | Type::String => false,
-            Type::Number => !number,
-            Type::Bool => number,
+            Type::Number => expected != Operand::Number,
+            Type::Bool => expected != Operand::Bool,
             _ => true,
         };
-        let expected = if number { "a number" } else { "a boolean" };
+        let expected = if expected == Operand::Number { "a number" } else { "a boolean" };
         return never.then(|| format!("expected {expected}, but `self` is {}", of.noun()));
     }
+
     let mut names = Names::default();
     names.visit_expr(expr);
     if names.uses_self || !names.variables.is_empty() || !names.functions.is_empty() {
         return None;
     }
     match evaluate_with(expr, source, &[]) {
-        Constant::Known(value) if number => value.to_number().err(),
+        Constant::Known(value) if expected == Operand::Number => value.to_number().err(),
         Constant::Known(value) => value.to_bool().err(),
         Constant::NotConstant(_) | Constant::Error(_) => None,
     }

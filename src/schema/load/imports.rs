@@ -31,12 +31,12 @@ impl Loader<'_> {
         let Some(alias) = block.labels.first() else { return };
         let language = &*LANGUAGE;
         let found = check(reading.document, block.body, &language.schema, language.import);
-        let document = if self.documents[file].aliases.contains_key(&*alias.text) {
+        if self.documents[file].aliases.contains_key(&*alias.text) {
             let diagnostic = invalid_schema::duplicate(alias.span, "import", &alias.text, None);
             return self.fault(file, diagnostic);
-        } else {
-            self.imported(reading, &found, block)
-        };
+        }
+
+        let document = self.imported(reading, &found, block);
         let name = alias.text.to_string();
         if let Some(of) = document {
             self.imports.push(Import { by: file, alias: name.clone(), of });
@@ -51,15 +51,16 @@ impl Loader<'_> {
         block: &Block<'_>,
     ) -> Option<usize> {
         let file = reading.file;
-        let said = reading.text(found, "source")?;
-        let name = &said.value;
-        let span = said.origin.map_or(block.header, |origin| origin.span);
+        let source = reading.text(found, "source")?;
+        let name = &source.value;
+        let span = source.origin.map_or(block.header, |origin| origin.span);
         let Some(path) = self.path_of(file, name) else {
             self.fault(file, unresolved_schema::no_copy(span, name));
             return None;
         };
-        let place = std::fs::canonicalize(&path).unwrap_or_else(|_| path.clone());
-        if self.stack.contains(&place) {
+
+        let canonical = std::fs::canonicalize(&path).unwrap_or_else(|_| path.clone());
+        if self.stack.contains(&canonical) {
             self.fault(file, invalid_schema::import_cycle(span, name));
             return None;
         }
@@ -67,14 +68,15 @@ impl Loader<'_> {
             self.fail_import(file, span, Failure::TooDeep, None);
             return None;
         }
+
         let wanted = reading.text(found, "sha256");
-        let of = match self.known.get(&place) {
+        let of = match self.known.get(&canonical) {
             Some(of) => *of,
             None => match self.options.documents.read(&path) {
                 Ok(source) => {
                     let before = self.faults.len();
                     let of = self.document(&path, &source.text);
-                    self.faulty(file, span, of, before);
+                    self.report_imported_errors(file, span, of, before);
                     of
                 }
                 Err(error) => {
@@ -83,6 +85,7 @@ impl Loader<'_> {
                 }
             },
         };
+
         if let Some(wanted) = wanted {
             let actual = digest(&encode(&self.schema.files[of].text));
             if !wanted.value.trim().eq_ignore_ascii_case(&actual) {
@@ -104,13 +107,14 @@ impl Loader<'_> {
     }
 
     /// Reports errors in an imported document at the `import` block.
-    fn faulty(&mut self, file: usize, span: Span, of: usize, before: usize) {
+    fn report_imported_errors(&mut self, file: usize, span: Span, of: usize, before: usize) {
         let is_error =
             |(at, fault): &(usize, Diagnostic)| *at == of && fault.severity() == Severity::Error;
         let Some(position) = (before..self.faults.len()).find(|at| is_error(&self.faults[*at]))
         else {
             return;
         };
+
         let (_, fault) = &self.faults[position];
         let failure = self.import_failures.get(&position).copied();
         let in_imported = |message| Related {
@@ -124,6 +128,7 @@ impl Loader<'_> {
             (Some(Failure::Invalid), Some(original)) => original.clone(),
             _ => in_imported(fault.message.clone()),
         };
+
         // If the imports are nested too deeply, no single document is invalid.
         self.fail_import(file, span, failure.unwrap_or(Failure::Invalid), Some(cause));
     }
@@ -153,6 +158,7 @@ pub fn beside(directory: &Path, name: &str) -> PathBuf {
     if !name.contains("..") {
         return path;
     }
+
     let mut short = PathBuf::new();
     for part in path.components() {
         match part {
@@ -165,7 +171,8 @@ pub fn beside(directory: &Path, name: &str) -> PathBuf {
             part => short.push(part),
         }
     }
-    let place = |path: &Path| std::fs::canonicalize(path).ok();
+
+    let canonical = |path: &Path| std::fs::canonicalize(path).ok();
     // After a symbolic link, `..` does not lead back to the same directory.
-    if place(&short).is_some_and(|at| Some(at) == place(&path)) { short } else { path }
+    if canonical(&short).is_some_and(|at| Some(at) == canonical(&path)) { short } else { path }
 }

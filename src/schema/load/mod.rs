@@ -14,7 +14,7 @@ mod reading;
 mod refs;
 
 use super::match_body::check;
-use super::meta_schema::LANGUAGE;
+use super::meta_schema::{LANGUAGE, Language};
 use super::redact::hide;
 use super::rules::Origin;
 use super::validate::check_document;
@@ -119,9 +119,11 @@ pub fn load(path: &Path, text: &str, options: Options<'_>) -> Loaded {
         secrets: Vec::new(),
         import_failures: HashMap::new(),
     };
+
     let first = loader.document(path, text);
     loader.resolve_refs();
     loader.drop_unused(first);
+
     for (at, file) in loader.schema.files.iter().enumerate() {
         let of_file = loader.secrets.iter().filter(|(of, _)| *of == at);
         file.hide(of_file.map(|(_, span)| *span).collect());
@@ -129,6 +131,7 @@ pub fn load(path: &Path, text: &str, options: Options<'_>) -> Loaded {
     for (file, diagnostic) in &mut loader.faults {
         hide(std::slice::from_mut(diagnostic), loader.schema.files[*file].hidden());
     }
+
     let document = loader.documents.swap_remove(first);
     Loaded {
         schema: loader.schema,
@@ -194,13 +197,15 @@ impl Loader<'_> {
             ids: HashMap::new(),
             aliases: HashMap::new(),
         });
-        let place = std::fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
-        self.known.insert(place.clone(), file);
-        self.stack.push(place);
+
+        let canonical = std::fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
+        self.known.insert(canonical.clone(), file);
+        self.stack.push(canonical);
+
         if FileType::of(path).is_json {
             match json::parse(text) {
                 Ok(tree) => {
-                    self.set_twice(file, json::duplicates(text, &tree, json::Dialect::Hcl));
+                    self.report_duplicates(file, json::duplicates(text, &tree, json::Dialect::Hcl));
                     self.read(file, Document::Json { text, value: &tree.value });
                 }
                 Err(diagnostics) => self.unreadable(file, text, diagnostics),
@@ -209,7 +214,7 @@ impl Loader<'_> {
             let mut reader = Reader::default();
             let errors = reader.read(text);
             if errors.is_empty() {
-                self.set_twice(file, reader.duplicate_attributes(text));
+                self.report_duplicates(file, reader.duplicate_attributes(text));
                 let Reader { tokens, outline } = &reader;
                 self.read(file, Document::Native { text, tokens, outline });
             } else {
@@ -231,15 +236,15 @@ impl Loader<'_> {
     }
 
     /// Reports attributes and keys that are set more than once.
-    fn set_twice(&mut self, file: usize, diagnostics: Vec<Diagnostic>) {
+    fn report_duplicates(&mut self, file: usize, diagnostics: Vec<Diagnostic>) {
         let twice = diagnostics
             .into_iter()
             .filter(|diagnostic| diagnostic.lint == duplicate_attribute::NAME);
         self.faults.extend(twice.map(|diagnostic| (file, diagnostic)));
     }
 
-    fn read(&mut self, file: usize, document: Document<'_>) {
-        let language = &*LANGUAGE;
+    /// Reports where a document does not match the schema language.
+    fn check_language(&mut self, file: usize, document: Document<'_>, language: &Language) {
         let checked = check_document(document, &language.schema, language.document);
         for mut diagnostic in checked.diagnostics {
             if diagnostic.lint == duplicate_attribute::NAME {
@@ -257,16 +262,23 @@ impl Loader<'_> {
             }
             self.faults.push((file, diagnostic));
         }
+    }
+
+    fn read(&mut self, file: usize, document: Document<'_>) {
+        let language = &*LANGUAGE;
+        self.check_language(file, document, language);
+
         let found = check(document, document.root(), &language.schema, language.document);
         let mut reading = reading::Reading { document, file, draft: Draft::D2025 };
         let newest = reading
             .text(&found, "__schema")
-            .is_some_and(|said| format!("/{}", said.value).contains("/draft/2026-09/"));
+            .is_some_and(|text| format!("/{}", text.value).contains("/draft/2026-09/"));
         if newest || self.options.strict {
             reading.draft = Draft::D2026;
         }
         self.documents[file].draft = reading.draft;
-        self.documents[file].id = reading.text(&found, "__id").map(|said| said.value);
+        self.documents[file].id = reading.text(&found, "__id").map(|text| text.value);
+
         for block in found.blocks("import") {
             self.import(&reading, block);
         }

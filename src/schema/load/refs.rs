@@ -23,33 +23,36 @@ impl Loader<'_> {
                 Err(diagnostic) => self.fault(reference.document, *diagnostic),
             }
         }
+
         // A reference can point to another reference. Cache the end of each chain, so that long
         // chains are followed only once.
         let mut ends: HashMap<BodyId, BodyId> = HashMap::new();
         for reference in &pending {
-            let mut way = vec![reference.body];
-            let mut on_way = HashSet::from([reference.body]);
+            let mut chain = vec![reference.body];
+            let mut in_chain = HashSet::from([reference.body]);
             let end = loop {
-                let at = way[way.len() - 1];
+                let at = chain[chain.len() - 1];
                 if let Some(end) = ends.get(&at) {
                     break *end;
                 }
                 let Some(next) = targets.get(&at) else { break at };
-                if on_way.insert(*next) {
-                    way.push(*next);
+                if in_chain.insert(*next) {
+                    chain.push(*next);
                     continue;
                 }
-                let circle = way.iter().position(|body| body == next).unwrap_or(0);
-                let circle: HashSet<BodyId> = way[circle..].iter().copied().collect();
-                let first = pending.iter().find(|other| circle.contains(&other.body));
+
+                let cycle = chain.iter().position(|body| body == next).unwrap_or(0);
+                let cycle: HashSet<BodyId> = chain[cycle..].iter().copied().collect();
+                let first = pending.iter().find(|other| cycle.contains(&other.body));
                 let broken = first.unwrap_or(reference);
                 let diagnostic = invalid_schema::reference_cycle(broken.span, &broken.names);
                 self.fault(broken.document, diagnostic);
                 targets.remove(&broken.body);
                 break broken.body;
             };
-            ends.extend(way.into_iter().map(|body| (body, end)));
+            ends.extend(chain.into_iter().map(|body| (body, end)));
         }
+
         let end = |id: BodyId| ends.get(&id).copied().unwrap_or(id);
         for body in self.schema.bodies_mut() {
             for item in &mut body.items {
@@ -70,6 +73,7 @@ impl Loader<'_> {
             known.sort_unstable();
             Box::new(invalid_schema::unknown_reference(span, what, name, &known))
         };
+
         let parts: Vec<&str> = names.split('.').collect();
         let (of, id) = match parts[..] {
             ["block_header", id] => (document, id),
@@ -83,6 +87,7 @@ impl Loader<'_> {
             },
             _ => return Err(invalid_schema::not_a_reference(span).into()),
         };
+
         if let Some((body, _)) = self.documents[of].ids.get(id) {
             return Ok(Some(*body));
         }
@@ -94,16 +99,14 @@ impl Loader<'_> {
     pub(super) fn drop_unused(&mut self, first: usize) {
         let Some(root) = self.documents[first].root else { return };
         let mut used = HashSet::from([root]);
-        let mut left = vec![root];
-        while let Some(id) = left.pop() {
+        let mut pending = vec![root];
+        while let Some(id) = pending.pop() {
             let body = self.schema.body(id);
             let variants = body.variants.iter().map(|variant| variant.body);
-            let blocks = body.items.iter().filter_map(|item| match item {
-                Item::Block(block) => Some(block.body),
-                Item::Attribute(_) => None,
-            });
-            left.extend(variants.chain(blocks).filter(|id| used.insert(*id)));
+            let blocks = body.items.iter().filter_map(Item::as_block).map(|block| block.body);
+            pending.extend(variants.chain(blocks).filter(|id| used.insert(*id)));
         }
+
         for (id, body) in self.schema.bodies_mut().enumerate() {
             if !used.contains(&BodyId(id)) {
                 *body = Body { origin: body.origin, ..Body::default() };

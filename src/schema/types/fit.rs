@@ -80,6 +80,7 @@ impl Type {
             let default = field.optional.then(|| Arc::new(of.null()));
             types::Field { name: field.name.as_str().into(), of, default }
         };
+
         match self {
             Self::Any => types::Type::UNKNOWN,
             Self::String => types::Type::STRING,

@@ -17,10 +17,10 @@ use crate::suggest::similar_name;
 use crate::syntax::document::{Attribute, ValueRef};
 use crate::syntax::json::JsonString;
 use crate::syntax::literal::trimmed;
+use crate::syntax::token::TokenKind;
 use crate::text::spelled;
 use crate::types::convert;
 use crate::types::{Certainty, Inferred, STANDARD_FUNCTIONS, StepBudget, ValidationScope, infer};
-use std::cmp::Ordering;
 use std::rc::Rc;
 
 /// Attribute whose value is checked.
@@ -59,11 +59,13 @@ impl<'t> Walk<'t, '_> {
         if rules.of == Type::String && !rules.has_limits() && value.is_plain_text() {
             return;
         }
+
         let span = if rules.sensitive { attribute.name.span } else { value.span() };
         let place = attribute.name.span;
         let subject = Subject { name: &declared.name, rules, place, span, value };
         // Do not reveal which part of a sensitive value is wrong.
-        let most = if rules.sensitive { 1 } else { usize::MAX };
+        let max_reports = if rules.sensitive { 1 } else { usize::MAX };
+
         let Some(known) = value_of(self.document.text(), value) else {
             if rules.constant {
                 out.push(invalid_schema::not_constant(value.span(), &declared.name));
@@ -75,34 +77,39 @@ impl<'t> Walk<'t, '_> {
                 if mismatches.is_empty() {
                     self.note_undecided(attribute.name.span, || rules.asked());
                 }
-                let mismatches = mismatches.into_iter().take(most).map(Mismatch::new);
+                let mismatches = mismatches.into_iter().take(max_reports).map(Mismatch::new);
                 out.extend(mismatches.map(|mismatch| self.wrong_type(&subject, &mismatch)));
             }
             return;
         };
+
         if known.is_null() {
             if declared.required && rules.constant {
                 out.push(invalid_schema::null(value.span(), &declared.name));
             }
             return;
         }
+
         match rules.of.fit(known) {
-            Ok(fitted) => self.fitted(&subject, &fitted, out),
+            Ok(converted) => self.check_limits(&subject, &converted, out),
             Err(mismatches) => {
-                out.extend(mismatches.iter().take(most).map(|m| self.wrong_type(&subject, m)));
+                out.extend(
+                    mismatches.iter().take(max_reports).map(|m| self.wrong_type(&subject, m)),
+                );
             }
         }
     }
 
     /// Records that the rules for the attribute at `place` could not be checked, if a variant is
     /// being checked.
-    fn note_undecided(&mut self, place: Span, asked: impl FnOnce() -> String) {
-        if self.forms > 0 {
-            self.noted.undecided.push(UndecidedRules { attribute: place, text: asked() });
+    fn note_undecided(&mut self, place: Span, rules_text: impl FnOnce() -> String) {
+        if self.variant_depth > 0 {
+            self.notes.undecided.push(UndecidedRules { attribute: place, text: rules_text() });
         }
     }
 
-    fn fitted(&mut self, subject: &Subject<'_>, value: &Value, out: &mut Vec<Diagnostic>) {
+    /// Checks a value that has the right type against the other rules.
+    fn check_limits(&mut self, subject: &Subject<'_>, value: &Value, out: &mut Vec<Diagnostic>) {
         let rules = subject.rules;
         if let Some(permitted) = &rules.permitted
             && !permitted.value.iter().any(|one| one.equals(value))
@@ -110,6 +117,7 @@ impl<'t> Walk<'t, '_> {
             out.push(self.not_permitted(subject, value, permitted));
             return;
         }
+
         if let (Some(pattern), Value::String(text)) = (&rules.pattern, value)
             && !pattern.value.is_match(text)
         {
@@ -120,9 +128,10 @@ impl<'t> Walk<'t, '_> {
                 pattern_mismatch::mismatch(span, subject.name, source, found.as_deref());
             out.push(self.schema.pointed(diagnostic, pattern.origin, "pattern defined here"));
         }
+
         out.extend(self.out_of_bounds(subject, value));
         for validation in &rules.validations {
-            match self.invalid(subject, value, validation) {
+            match self.check_condition(subject, value, validation) {
                 Outcome::Holds => {}
                 Outcome::Fails(diagnostic) => out.push(*diagnostic),
                 Outcome::Unknown => {
@@ -183,11 +192,13 @@ impl<'t> Walk<'t, '_> {
             }
             Value::Null(_) | Value::Bool(_) => return None,
         };
-        let broken = |bound: &&Located<Number>, side| measured.cmp(&bound.value) == side;
-        let low = rules.min.as_ref().filter(|bound| broken(bound, Ordering::Less));
-        let high = rules.max.as_ref().filter(|bound| broken(bound, Ordering::Greater));
-        let (bound, most) = low.map(|b| (b, false)).or(high.map(|b| (b, true)))?;
-        let side = if most { "at most" } else { "at least" };
+
+        let (bound, side) = match (&rules.min, &rules.max) {
+            (Some(min), _) if measured < min.value => (min, "at least"),
+            (_, Some(max)) if measured > max.value => (max, "at most"),
+            _ => return None,
+        };
+
         let limit = format!("{side} {}", bound.value.text().unwrap_or_default());
         let found = (!rules.sensitive).then(|| measured.text().unwrap_or_default());
         let span = subject.span;
@@ -197,7 +208,12 @@ impl<'t> Walk<'t, '_> {
     }
 
     /// Evaluates a condition.
-    fn invalid(&self, subject: &Subject<'_>, value: &Value, validation: &Validation) -> Outcome {
+    fn check_condition(
+        &self,
+        subject: &Subject<'_>,
+        value: &Value,
+        validation: &Validation,
+    ) -> Outcome {
         let Subject { name, span, rules, .. } = *subject;
         let message = &validation.message;
         let diagnostic = match evaluate_condition(validation, value) {
@@ -278,8 +294,7 @@ fn inside_quotes(value: ValueRef<'_>) -> Option<Span> {
     match value {
         ValueRef::Native(tokens) => match trimmed(tokens) {
             [open, inner, close]
-                if open.kind == crate::syntax::token::TokenKind::OpenQuote
-                    && close.kind == crate::syntax::token::TokenKind::CloseQuote =>
+                if open.kind == TokenKind::OpenQuote && close.kind == TokenKind::CloseQuote =>
             {
                 Some(inner.span)
             }

@@ -69,12 +69,12 @@ impl<'t, 's> Walk<'t, 's> {
         &self,
         declared: &'s Declared,
         found: &BodyContents<'t, 's>,
-        spot: BodyPosition<'_>,
+        position: BodyPosition<'_>,
     ) -> Diagnostic {
         let Declared { block_type, min, .. } = declared;
         let counts = (found.blocks(block_type).count(), *min);
         let example = declared.written(self.document.is_json());
-        too_few_blocks::too_few(spot.header, block_type, spot.block_type, counts, &example)
+        too_few_blocks::too_few(position.header, block_type, position.block_type, counts, &example)
     }
 
     /// Returns the diagnostic for the first block that exceeds the maximum.
@@ -84,7 +84,7 @@ impl<'t, 's> Walk<'t, 's> {
         first: Span,
         again: &Block<'t>,
         found: &BodyContents<'t, 's>,
-        spot: BodyPosition<'_>,
+        position: BodyPosition<'_>,
     ) -> Option<Diagnostic> {
         let block_type = &declared.block_type;
         let max = declared.max.unwrap_or(usize::MAX);
@@ -92,11 +92,12 @@ impl<'t, 's> Walk<'t, 's> {
         if over.next().is_none_or(|block| block.header != again.header) {
             return None;
         }
+
         let counts = (max + 1 + over.count(), max);
-        let is_copy = found.blocks(block_type).take(max).any(|block| self.alike(block, again));
+        let is_copy = found.blocks(block_type).take(max).any(|block| self.is_copy(block, again));
         let copy = if is_copy { removal(self.document, again) } else { None };
         let diagnostic =
-            too_many_blocks::too_many(again.header, block_type, spot.block_type, counts, copy)
+            too_many_blocks::too_many(again.header, block_type, position.block_type, counts, copy)
                 .related(first, "first block");
         let rule = declared.rules.as_ref().and_then(|rules| rules.max_origin.or(rules.origin));
         Some(self.schema.pointed(diagnostic, rule, "limit defined here"))
@@ -107,22 +108,21 @@ impl<'t, 's> Walk<'t, 's> {
         let mut seen: foldhash::HashMap<(&str, Vec<Cow<'t, str>>), &Block<'t>> =
             foldhash::HashMap::default();
         for (declared, block) in &found.blocks {
-            let rules = declared.rules.as_ref();
-            let Some((rules, unique)) =
-                rules.and_then(|rules| Some((rules, rules.unique_labels.as_ref()?)))
-            else {
-                continue;
-            };
+            let Some(rules) = &declared.rules else { continue };
+            let Some(unique) = &rules.unique_labels else { continue };
+
             let labels: Vec<_> = block.labels.iter().map(|label| label.text.clone()).collect();
             let Some(first) = seen.get(&(declared.block_type.as_ref(), labels.clone())).copied()
             else {
                 seen.insert((&declared.block_type, labels), block);
                 continue;
             };
+
             let shown: Vec<_> =
                 block.labels.iter().map(|label| format!("\"{}\"", spelled(&label.text))).collect();
             let shown = format!("{} {}", declared.block_type, shown.join(" "));
-            let copy = if self.alike(first, block) { removal(self.document, block) } else { None };
+            let copy =
+                if self.is_copy(first, block) { removal(self.document, block) } else { None };
             let diagnostic =
                 duplicate_labels::duplicate(shown.trim_end(), first.header, block.header, copy);
             let rule = unique.origin.or(rules.origin);
@@ -131,10 +131,11 @@ impl<'t, 's> Walk<'t, 's> {
     }
 
     /// Checks whether two blocks are identical and the second one has no comments.
-    fn alike(&self, first: &Block<'t>, second: &Block<'t>) -> bool {
+    fn is_copy(&self, first: &Block<'t>, second: &Block<'t>) -> bool {
         if first.labels.iter().map(|l| &l.text).ne(second.labels.iter().map(|l| &l.text)) {
             return false;
         }
+
         let text = self.document.text();
         match (first.body, second.body) {
             (BodyRef::Native(Some(a)), BodyRef::Native(Some(b))) => {

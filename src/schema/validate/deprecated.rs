@@ -6,7 +6,7 @@ use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::schema::match_body::{BodyContents, Fault};
-use crate::schema::{Attribute as DeclaredAttribute, Block as Declared, Body, Item, Labels};
+use crate::schema::{Attribute as DeclaredAttribute, Block as Declared, Body, Item};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, Block};
 use regex::Regex;
@@ -26,24 +26,26 @@ impl<'t, 's> Walk<'t, 's> {
         let name = &declared.name;
         let span = attribute.name.span;
         let mut diagnostic = deprecated_attribute::attribute(span, name, &advice.value);
+
         // Renaming one of two duplicates would hide the error.
-        let twice = |fault: &Fault| match fault {
+        let is_duplicate = |fault: &Fault| match fault {
             Fault::DuplicateAttribute { again, .. } => again.name.text == *name,
             _ => false,
         };
         if let Some(successor) = renamed(declared, found.declared)
             && is_replacement(&advice.value, &successor.name)
             && !found.stands(&successor.name)
-            && !found.faults.iter().any(twice)
+            && !found.faults.iter().any(is_duplicate)
         {
             let mut faults = Vec::new();
-            let from = self.noted.undecided.len();
+            let from = self.notes.undecided.len();
             self.attribute(successor, attribute, &mut faults);
-            self.noted.undecided.truncate(from);
+            self.notes.undecided.truncate(from);
             if faults.is_empty() {
                 diagnostic = diagnostic.fix(self.rename(span, &successor.name));
             }
         }
+
         out.push(self.schema.pointed(diagnostic, advice.origin, "deprecated here"));
     }
 
@@ -52,51 +54,53 @@ impl<'t, 's> Walk<'t, 's> {
         declared: &'s Declared,
         block: &Block<'t>,
         found: &BodyContents<'t, 's>,
-        spot: BodyPosition<'_>,
+        position: BodyPosition<'_>,
         out: &mut Vec<Diagnostic>,
     ) {
         let rules = declared.rules.as_ref();
         let Some(advice) = rules.and_then(|rules| rules.deprecated.as_ref()) else { return };
         let mut diagnostic =
             deprecated_block::block(block.header, &declared.block_type, &advice.value);
-        let successor = named(&advice.value, found.declared, true, &declared.block_type);
+
+        let successor =
+            mentioned_sibling(&advice.value, found.declared, true, &declared.block_type);
         if let Some(successor) = successor.and_then(|successor| found.declared.block(successor))
-            && self.can_rename(successor, block, found, spot)
+            && self.can_rename(successor, block, found, position)
             // Checked last, since `can_rename` also finds sensitive values.
             && is_replacement(&advice.value, &successor.block_type)
         {
             diagnostic = diagnostic.fix(self.rename(block.block_type.span, &successor.block_type));
         }
+
         out.push(self.schema.pointed(diagnostic, advice.origin, "deprecated here"));
     }
 
     /// Checks whether `block` would be valid as a block of type `successor` in the same body.
-    fn can_be(
+    fn is_valid_as(
         &mut self,
         successor: &'s Declared,
         block: &Block<'t>,
         found: &BodyContents<'t, 's>,
-        spot: BodyPosition<'_>,
+        position: BodyPosition<'_>,
     ) -> bool {
         let name = &successor.block_type;
         let mut faults = Vec::new();
         self.labels(successor, block, &mut faults);
-        let inside = BodyPosition::in_block(name, block, spot.depth + 1);
-        let from = self.noted.undecided.len();
+        let inside = BodyPosition::in_block(name, block, position.depth + 1);
+        let from = self.notes.undecided.len();
         // Sensitive values found here stay hidden, because the block is probably meant to be of
         // this type.
         faults.extend(self.body(block.body, successor.body, inside).iter().cloned());
-        self.noted.undecided.truncate(from);
-        let takes = match successor.labels {
-            Labels::Exactly(count) => block.labels.len() == count,
-            Labels::Optional => block.labels.len() <= 1,
-        };
+        self.notes.undecided.truncate(from);
+
+        let has_valid_labels = successor.labels.accepts(block.labels.len());
         // All blocks of the old type are renamed, so they are counted together.
         let others = found.blocks(name).count();
         let same = found.blocks(&block.block_type.text).count();
-        if !takes || successor.max.is_some_and(|max| others + same > max) {
+        if !has_valid_labels || successor.max.is_some_and(|max| others + same > max) {
             return false;
         }
+
         let same = |other: &Block<'t>| labels_of(other).eq(labels_of(block));
         if has_unique_labels(successor) && found.blocks(name).any(same) {
             return false;
@@ -111,27 +115,31 @@ impl<'t, 's> Walk<'t, 's> {
         successor: &'s Declared,
         block: &Block<'t>,
         found: &BodyContents<'t, 's>,
-        spot: BodyPosition<'_>,
+        position: BodyPosition<'_>,
     ) -> bool {
         if !self.document.is_json() {
-            return self.can_be(successor, block, found, spot);
+            return self.is_valid_as(successor, block, found, position);
         }
+
         let key = (block.block_type.span, std::ptr::from_ref(successor).addr());
         if let Some(known) = self.renames.get(&key) {
             return *known;
         }
+
         let shares = |other: &&Block<'t>| other.block_type.span == block.block_type.span;
         let same: Vec<&Block<'t>> = found.blocks(&block.block_type.text).filter(shares).collect();
         let unique = has_unique_labels(successor);
         let mut labels = HashSet::new();
         let mut distinct = |block| labels.insert(labels_of(block).collect::<Vec<_>>());
+
         // Check all blocks even after a failure, to find their sensitive values.
-        let mut can = found.blocks(&successor.block_type).next().is_none();
+        let mut is_valid = found.blocks(&successor.block_type).next().is_none();
         for block in same {
-            can &= self.can_be(successor, block, found, spot) && (!unique || distinct(block));
+            is_valid &=
+                self.is_valid_as(successor, block, found, position) && (!unique || distinct(block));
         }
-        self.renames.insert(key, can);
-        can
+        self.renames.insert(key, is_valid);
+        is_valid
     }
 
     fn rename(&self, span: Span, successor: &str) -> Fix {
@@ -156,7 +164,7 @@ pub(super) fn renamed<'s>(
     body: &'s Body,
 ) -> Option<&'s DeclaredAttribute> {
     let advice = declared.rules.as_ref()?.deprecated.as_ref()?;
-    body.attribute(named(&advice.value, body, false, &declared.name)?)
+    body.attribute(mentioned_sibling(&advice.value, body, false, &declared.name)?)
 }
 
 /// Checks whether a deprecation `message` states that `name` is the replacement, without a negation
@@ -177,6 +185,7 @@ fn is_replacement(message: &str, name: &str) -> bool {
         ["not", "never", "cannot", "if", "unless", "when", "for", "or"].contains(&&*word)
             || word.ends_with("n't")
     };
+
     message.split(". ").flat_map(|sentence| sentence.split(';')).any(|sentence| {
         let words: Vec<&str> = sentence.split_whitespace().collect();
         !words.iter().any(restricts)
@@ -185,7 +194,7 @@ fn is_replacement(message: &str, name: &str) -> bool {
 }
 
 /// Returns the only sibling that `words` mentions, ignoring `own` and deprecated siblings.
-fn named<'s>(words: &str, body: &'s Body, block: bool, own: &str) -> Option<&'s str> {
+fn mentioned_sibling<'s>(words: &str, body: &'s Body, block: bool, own: &str) -> Option<&'s str> {
     let of_name = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
     let mut found = None;
     for word in words.split(|c| !of_name(c)).filter(|word| !word.is_empty() && *word != own) {

@@ -25,54 +25,55 @@ impl<'t> Walk<'t, '_> {
         let [only] = &rules.permitted.as_ref()?.value[..] else { return None };
         let value = literal(only).filter(|_| !rules.sensitive)?;
         let name = &declared.name;
-        let edit = match (self.document, body) {
-            (Document::Native { text, tokens, outline }, BodyRef::Native(block)) => {
-                let end = line_break(text);
-                let line = format!("{name} = {value}{end}");
-                match block {
-                    None => {
-                        let gap = if text.is_empty() || text.ends_with('\n') { "" } else { end };
-                        Edit::insert(text.len(), format!("{gap}{line}"))
-                    }
-                    Some(index) => {
-                        let item = outline.item(index);
-                        let brace = tokens[item.brace?].span.end as usize;
-                        let close = tokens.get(item.end.checked_sub(1)?)?.span.start as usize;
-                        let inside = text.get(brace..close)?;
-                        let indent = "  ".repeat(depth);
-                        let outer = "  ".repeat(depth.saturating_sub(1));
-                        match inside.rfind('\n') {
-                            // The closing brace is on its own line.
-                            Some(at) if inside[at..].trim().is_empty() => {
-                                Edit::insert(brace + at + 1, format!("{indent}{line}"))
-                            }
-                            _ if inside.trim().is_empty() => Edit::replace(
-                                Span::new(brace, close),
-                                format!("{end}{indent}{line}{outer}"),
-                            ),
-                            _ => return None,
-                        }
-                    }
-                }
+
+        match self.document {
+            Document::Native { .. } => {
+                let attribute = format!("{name} = {value}");
+                let edit = self.native_insertion(&attribute, body, depth)?;
+                Some(missing_attribute::addition(&attribute, edit))
             }
-            (Document::Json { .. }, BodyRef::Json(object)) => {
-                let properties = object.as_object()?;
-                let value = serde_json::to_string(&json_literal(only)?).ok()?;
-                match properties.last() {
-                    Some(last) => {
-                        Edit::insert(last.span().end as usize, format!(", \"{name}\": {value}"))
-                    }
-                    None => Edit::replace(object.span, format!("{{ \"{name}\": {value} }}")),
-                }
+            Document::Json { .. } => {
+                let property = format!("\"{name}\": {}", json_literal(only)?);
+                Some(missing_attribute::addition(&property, json_insertion(&property, body)?))
             }
-            _ => return None,
-        };
-        let spelled = match self.document {
-            Document::Native { .. } => format!("{name} = {value}"),
-            Document::Json { .. } => format!("\"{name}\": {}", json_literal(only)?),
-        };
-        Some(missing_attribute::addition(&spelled, edit))
+        }
     }
+
+    /// Returns the edit that adds `attribute` as the last line of a native body.
+    fn native_insertion(&self, attribute: &str, body: BodyRef<'t>, depth: usize) -> Option<Edit> {
+        let Document::Native { text, tokens, outline } = self.document else { return None };
+        let BodyRef::Native(block) = body else { return None };
+        let end = line_break(text);
+        let Some(index) = block else {
+            let gap = if text.is_empty() || text.ends_with('\n') { "" } else { end };
+            return Some(Edit::insert(text.len(), format!("{gap}{attribute}{end}")));
+        };
+
+        let item = outline.item(index);
+        let brace = tokens[item.brace?].span.end as usize;
+        let close = tokens.get(item.end.checked_sub(1)?)?.span.start as usize;
+        let inside = text.get(brace..close)?;
+
+        let line = format!("{}{attribute}{end}", "  ".repeat(depth));
+        match inside.rfind('\n') {
+            // The closing brace is on its own line.
+            Some(at) if inside[at..].trim().is_empty() => Some(Edit::insert(brace + at + 1, line)),
+            _ if inside.trim().is_empty() => {
+                let outer = "  ".repeat(depth.saturating_sub(1));
+                Some(Edit::replace(Span::new(brace, close), format!("{end}{line}{outer}")))
+            }
+            _ => None,
+        }
+    }
+}
+
+/// Returns the edit that adds `property` at the end of a JSON body.
+fn json_insertion(property: &str, body: BodyRef<'_>) -> Option<Edit> {
+    let BodyRef::Json(object) = body else { return None };
+    Some(match object.as_object()?.last() {
+        Some(last) => Edit::insert(last.span().end as usize, format!(", {property}")),
+        None => Edit::replace(object.span, format!("{{ {property} }}")),
+    })
 }
 
 /// Returns the line ending of `text`.
@@ -138,16 +139,16 @@ pub(super) fn same_tokens(document: Document<'_>, first: usize, second: usize) -
 
 /// Checks whether two JSON values in `text` are the same except for whitespace.
 pub(super) fn same_json(text: &str, first: &Value, second: &Value) -> bool {
-    let mut left = vec![(first, second)];
-    while let Some((one, two)) = left.pop() {
+    let mut pending = vec![(first, second)];
+    while let Some((one, two)) = pending.pop() {
         let same = match (&one.kind, &two.kind) {
             (Kind::Object(one), Kind::Object(two)) => {
-                left.extend(one.iter().zip(two).map(|(one, two)| (&one.value, &two.value)));
+                pending.extend(one.iter().zip(two).map(|(one, two)| (&one.value, &two.value)));
                 let name = |property: &Property| property.name.raw(text);
                 one.iter().map(name).eq(two.iter().map(name))
             }
             (Kind::Array(one), Kind::Array(two)) => {
-                left.extend(one.iter().zip(two));
+                pending.extend(one.iter().zip(two));
                 one.len() == two.len()
             }
             _ => one.spelling(text) == two.spelling(text),
@@ -170,6 +171,7 @@ pub(super) fn removal(document: Document<'_>, block: &Block<'_>) -> Option<Edit>
             return json_removal(text, span).map(Edit::delete);
         }
     };
+
     let start = block.span.start as usize;
     let end = block.span.end as usize;
     let line = text[..start].rfind('\n').map_or(0, |at| at + 1);
@@ -177,6 +179,7 @@ pub(super) fn removal(document: Document<'_>, block: &Block<'_>) -> Option<Edit>
     if !text[line..start].trim().is_empty() || !text[end..rest].trim().is_empty() {
         return None;
     }
+
     // Keep only one of the blank lines around the block.
     let before = text[..line].strip_suffix('\n').filter(|text| text.ends_with('\n'));
     let line = before.map_or(line, str::len);
@@ -186,7 +189,7 @@ pub(super) fn removal(document: Document<'_>, block: &Block<'_>) -> Option<Edit>
 /// Returns the span of the largest part of a JSON document that contains only `block`: its property
 /// or array element, or an enclosing one.
 fn whole_json(root: &Value, block: &Block<'_>) -> Option<Span> {
-    let holds = |span: Span| span.start <= block.span.start && block.span.end <= span.end;
+    let holds = |span: Span| span.covers(block.span);
     let mut value = root;
     // Outermost part that contains only this block, within the property of its type.
     let mut alone: Option<Span> = None;
@@ -207,6 +210,7 @@ fn whole_json(root: &Value, block: &Block<'_>) -> Option<Span> {
             let element = elements.iter().find(|element| holds(element.span))?;
             (element.span, element, elements.len() > 1)
         };
+
         if in_type && (many || alone.is_none()) {
             alone = Some(part);
         }

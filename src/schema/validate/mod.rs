@@ -43,7 +43,7 @@ pub struct Checked {
 pub fn check_document(document: Document<'_>, schema: &Schema, root: BodyId) -> Checked {
     let mut walk = Walk::new(document, schema);
     let diagnostics = walk.body(document.root(), root, BodyPosition::top_level(document));
-    let mut sensitive = walk.noted.sensitive;
+    let mut sensitive = walk.notes.sensitive;
     sensitive.sort_unstable();
     sensitive.dedup();
     Checked { diagnostics: Rc::unwrap_or_clone(diagnostics), sensitive, has_schema: true }
@@ -63,6 +63,7 @@ pub(super) fn check_built_in<'t>(
         blocks: Vec::new(),
     };
     let mut walk = Walk { language: Some(language), ..Walk::new(document, schema) };
+
     Rc::unwrap_or_clone(match block {
         Some(block) => {
             walk.body(block.body, id, BodyPosition::in_block(&block.block_type.text, block, 1))
@@ -109,11 +110,11 @@ struct Walk<'t, 's> {
     document: Document<'t>,
     schema: &'s Schema,
     language: Option<Language<'t, 's>>,
-    noted: Noted,
+    notes: Notes,
     /// Results for bodies that have been checked, since several variants can check the same body.
-    done: foldhash::HashMap<Key, (Rc<Vec<Diagnostic>>, Noted)>,
+    done: foldhash::HashMap<Key, (Rc<Vec<Diagnostic>>, Notes)>,
     /// Number of enclosing bodies with variants that are being checked.
-    forms: usize,
+    variant_depth: usize,
     /// Whether the name of a JSON property, given by its span, can be changed to another block
     /// type.
     renames: foldhash::HashMap<(Span, usize), bool>,
@@ -121,7 +122,7 @@ struct Walk<'t, 's> {
 
 /// Additional results of a check.
 #[derive(Default)]
-struct Noted {
+struct Notes {
     /// Spans of sensitive values.
     sensitive: Vec<Span>,
     /// Rules that could not be checked in variants, because a value is unknown.
@@ -136,14 +137,14 @@ struct UndecidedRules {
     text: String,
 }
 
-/// The numbers of results in [`Noted`] at some time.
+/// The numbers of results in [`Notes`] at some time.
 #[derive(Clone, Copy)]
 struct Checkpoint {
     sensitive: usize,
     undecided: usize,
 }
 
-impl Noted {
+impl Notes {
     fn checkpoint(&self) -> Checkpoint {
         Checkpoint { sensitive: self.sensitive.len(), undecided: self.undecided.len() }
     }
@@ -164,8 +165,8 @@ impl Noted {
 
 impl<'t, 's> Walk<'t, 's> {
     fn new(document: Document<'t>, schema: &'s Schema) -> Self {
-        let (noted, done, renames) = Default::default();
-        Self { document, schema, language: None, noted, done, forms: 0, renames }
+        let (notes, done, renames) = Default::default();
+        Self { document, schema, language: None, notes, done, variant_depth: 0, renames }
     }
 
     /// Checks a body and all nested blocks.
@@ -173,29 +174,31 @@ impl<'t, 's> Walk<'t, 's> {
         &mut self,
         body: BodyRef<'t>,
         id: BodyId,
-        spot: BodyPosition<'_>,
+        position: BodyPosition<'_>,
     ) -> Rc<Vec<Diagnostic>> {
         let key = match body {
             BodyRef::Native(index) => (index.map_or(0, |index| index + 1), id),
             BodyRef::Json(value) => (std::ptr::from_ref(value).addr(), id),
         };
-        if let Some((known, noted)) = self.done.get(&key) {
-            self.noted.extend(noted);
+        if let Some((known, notes)) = self.done.get(&key) {
+            self.notes.extend(notes);
             return Rc::clone(known);
         }
-        let from = self.noted.checkpoint();
+
+        let from = self.notes.checkpoint();
         let declared = self.schema.body(id);
-        let found = if spot.depth > MAX_DEPTH {
+        let found = if position.depth > MAX_DEPTH {
             self.hide_body(body);
-            vec![nesting_too_deep::too_deep(spot.header, MAX_DEPTH)]
+            vec![nesting_too_deep::too_deep(position.header, MAX_DEPTH)]
         } else if declared.variants.is_empty() {
-            self.plain_body(body, id, spot)
+            self.plain_body(body, id, position)
         } else {
-            self.variants(body, declared, spot)
+            self.variants(body, declared, position)
         };
+
         let found = Rc::new(found);
-        if spot.depth > 0 && self.forms > 0 {
-            self.done.insert(key, (Rc::clone(&found), self.noted.since(from)));
+        if position.depth > 0 && self.variant_depth > 0 {
+            self.done.insert(key, (Rc::clone(&found), self.notes.since(from)));
         }
         found
     }
@@ -204,33 +207,37 @@ impl<'t, 's> Walk<'t, 's> {
         &mut self,
         body: BodyRef<'t>,
         id: BodyId,
-        spot: BodyPosition<'_>,
+        position: BodyPosition<'_>,
     ) -> Vec<Diagnostic> {
         let found = match_body::check(self.document, body, self.schema, id);
         let mut out = Vec::new();
         self.hide(&found);
+
         let unknown = |f: &Fault| matches!(f, Fault::UnknownAttribute(_) | Fault::UnknownBlock(_));
         let full = if found.faults.iter().any(unknown) { found.full() } else { Vec::new() };
         for fault in &found.faults {
-            out.extend(self.fault(fault, body, (&found, &full), spot));
+            out.extend(self.fault(fault, body, (&found, &full), position));
         }
+
         for (declared, attribute) in &found.attributes {
             self.attribute(declared, attribute, &mut out);
             self.deprecated_attribute(declared, attribute, &found, &mut out);
         }
-        self.siblings(&found, spot, &mut out);
+        self.siblings(&found, position, &mut out);
         self.duplicates(&found, &mut out);
         if let Some(Language { rules, path, blocks, .. }) = &self.language {
             rules(&Visited { path, block: blocks.last(), contents: &found }, &mut out);
         }
+
         // Several JSON blocks can share a label.
-        let mut told: HashSet<Span> = HashSet::new();
+        let mut reported: HashSet<Span> = HashSet::new();
         for (declared, block) in &found.blocks {
             let mut labels = Vec::new();
             self.labels(declared, block, &mut labels);
-            out.extend(labels.into_iter().filter(|diagnostic| told.insert(diagnostic.span)));
-            self.deprecated_block(declared, block, &found, spot, &mut out);
-            let inside = BodyPosition::in_block(&declared.block_type, block, spot.depth + 1);
+            out.extend(labels.into_iter().filter(|diagnostic| reported.insert(diagnostic.span)));
+            self.deprecated_block(declared, block, &found, position, &mut out);
+
+            let inside = BodyPosition::in_block(&declared.block_type, block, position.depth + 1);
             if let Some(language) = &mut self.language {
                 language.path.push(&declared.block_type);
                 language.blocks.push(block.clone());
@@ -250,13 +257,14 @@ impl<'t, 's> Walk<'t, 's> {
         fault: &Fault<'t, 's>,
         body: BodyRef<'t>,
         (found, full): (&BodyContents<'t, 's>, &[&'s str]),
-        spot: BodyPosition<'_>,
+        position: BodyPosition<'_>,
     ) -> Option<Diagnostic> {
-        let BodyPosition { block_type, header, depth } = spot;
+        let BodyPosition { block_type, header, depth } = position;
         let quoted = self.document.is_json();
         let body_schema = found.declared;
         let schema = self.schema;
         let place = FaultContext { block_type, header, body: body_schema, schema, full, quoted };
+
         let (diagnostic, rule, label) = match fault {
             Fault::UnknownAttribute(attribute)
                 if depth == 0 && OWN_ATTRIBUTES.contains(&&*attribute.name.text) =>
@@ -268,11 +276,11 @@ impl<'t, 's> Walk<'t, 's> {
             Fault::DuplicateAttribute { .. } if !quoted => return None,
             Fault::DuplicateAttribute { .. } => return Some(fault.diagnostic(place)),
             Fault::TooManyBlocks { declared, first, again } => {
-                return self.too_many(declared, *first, again, found, spot);
+                return self.too_many(declared, *first, again, found, position);
             }
             Fault::TooFewBlocks(declared) => {
                 let rule = declared.rules.as_ref().and_then(|rules| rules.min_origin);
-                (self.too_few(declared, found, spot), rule, "required here")
+                (self.too_few(declared, found, position), rule, "required here")
             }
             Fault::MissingAttribute(declared) => {
                 let rule = declared.rules.as_ref().and_then(|rules| rules.origin);
@@ -301,6 +309,7 @@ impl<'t, 's> Walk<'t, 's> {
                 (fault.diagnostic(place), found.declared.origin, label)
             }
         };
+
         let mut diagnostic = self.schema.pointed(diagnostic, rule, label);
         diagnostic.code = None;
         let is_excused = self

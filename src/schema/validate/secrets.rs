@@ -16,9 +16,9 @@ impl<'t> Walk<'t, '_> {
     /// Records the sensitive values in a body, except those in declared blocks.
     pub(super) fn hide(&mut self, found: &BodyContents<'t, '_>) {
         for (declared, attribute) in &found.attributes {
-            let leads_to_one = || renamed(declared, found.declared).is_some_and(is_sensitive);
-            if is_sensitive(declared) || leads_to_one() {
-                self.noted.sensitive.push(attribute.value.span());
+            let successor = || renamed(declared, found.declared);
+            if declared.is_sensitive() || successor().is_some_and(Attribute::is_sensitive) {
+                self.notes.sensitive.push(attribute.value.span());
             }
         }
         for fault in &found.faults {
@@ -32,12 +32,12 @@ impl<'t> Walk<'t, '_> {
             | Fault::DuplicateAttribute { again: attribute, .. } => {
                 let name = &attribute.name.text;
                 if self.is_secret(body, name) || self.names_secrets(attribute.value) {
-                    self.noted.sensitive.push(attribute.value.span());
+                    self.notes.sensitive.push(attribute.value.span());
                 }
             }
             Fault::NotAnAttribute(attribute, declared) => {
                 if self.holds_secrets(declared.body) {
-                    self.noted.sensitive.push(attribute.value.span());
+                    self.notes.sensitive.push(attribute.value.span());
                 }
             }
             Fault::NotABlock(block, _) | Fault::UnknownBlock(block) => {
@@ -66,13 +66,14 @@ impl<'t> Walk<'t, '_> {
         if !self.schema.has_secrets() {
             return;
         }
+
         match (self.document, body) {
-            (_, BodyRef::Json(value)) => self.noted.sensitive.push(value.span),
+            (_, BodyRef::Json(value)) => self.notes.sensitive.push(value.span),
             (Document::Native { tokens, outline, .. }, BodyRef::Native(Some(index))) => {
                 let item = outline.item(index);
                 let inside = item.brace.and_then(|brace| tokens.get(brace + 1..item.end));
                 if let Some([first, .., last]) = inside {
-                    self.noted.sensitive.push(first.span.to(last.span));
+                    self.notes.sensitive.push(first.span.to(last.span));
                 }
             }
             _ => {}
@@ -82,10 +83,10 @@ impl<'t> Walk<'t, '_> {
     /// Hides the content of a block, including its labels, which can be a value in the wrong form.
     fn hide_inside(&mut self, block: &Block<'t>) {
         match block.body {
-            BodyRef::Json(value) => self.noted.sensitive.push(value.span),
+            BodyRef::Json(value) => self.notes.sensitive.push(value.span),
             BodyRef::Native(_) => {
                 let start = block.block_type.span.end;
-                self.noted.sensitive.push(Span { start, end: block.span.end });
+                self.notes.sensitive.push(Span { start, end: block.span.end });
             }
         }
     }
@@ -102,7 +103,7 @@ impl<'t> Walk<'t, '_> {
                     let secrets = secrets.get_or_insert_with(|| self.schema.secret_names());
                     if resembles_any(tokens[item.name].text(text), secrets) {
                         let value = ValueRef::Native(&tokens[item.inside(tokens)]);
-                        self.noted.sensitive.push(value.span());
+                        self.notes.sensitive.push(value.span());
                     }
                 }
             }
@@ -123,14 +124,14 @@ impl<'t> Walk<'t, '_> {
 
     fn hide_named_in(&mut self, value: &Value) {
         let secrets = self.schema.secret_names();
-        let mut left = if secrets.is_empty() { Vec::new() } else { vec![value] };
-        while let Some(value) = left.pop() {
-            left.extend(value.as_array().unwrap_or_default());
+        let mut pending = if secrets.is_empty() { Vec::new() } else { vec![value] };
+        while let Some(value) = pending.pop() {
+            pending.extend(value.as_array().unwrap_or_default());
             for property in value.as_object().unwrap_or_default() {
                 if resembles_any(&property.name.value(self.document.text()), &secrets) {
-                    self.noted.sensitive.push(property.value.span);
+                    self.notes.sensitive.push(property.value.span);
                 } else {
-                    left.push(&property.value);
+                    pending.push(&property.value);
                 }
             }
         }
@@ -143,6 +144,7 @@ impl<'t> Walk<'t, '_> {
         if secrets.is_empty() {
             return false;
         }
+
         let blocks = body.items.iter().filter_map(|item| match item {
             Item::Block(block) if self.holds_secrets(block.body) => Some(block.block_type.as_ref()),
             _ => None,
@@ -153,25 +155,21 @@ impl<'t> Walk<'t, '_> {
     /// Checks whether a body or its nested blocks declare a sensitive attribute.
     fn holds_secrets(&self, id: BodyId) -> bool {
         let mut seen = HashSet::from([id]);
-        let mut left = vec![id];
-        while let Some(id) = left.pop() {
+        let mut pending = vec![id];
+        while let Some(id) = pending.pop() {
             let body = self.schema.body(id);
             let variants = body.variants.iter().map(|variant| variant.body);
-            left.extend(variants.filter(|id| seen.insert(*id)));
+            pending.extend(variants.filter(|id| seen.insert(*id)));
             for item in &body.items {
                 match item {
-                    Item::Attribute(attribute) if is_sensitive(attribute) => return true,
-                    Item::Block(block) if seen.insert(block.body) => left.push(block.body),
+                    Item::Attribute(attribute) if attribute.is_sensitive() => return true,
+                    Item::Block(block) if seen.insert(block.body) => pending.push(block.body),
                     _ => {}
                 }
             }
         }
         false
     }
-}
-
-fn is_sensitive(attribute: &Attribute) -> bool {
-    attribute.rules.as_ref().is_some_and(|rules| rules.sensitive)
 }
 
 /// Checks whether `name` is equal or similar to one of `secrets`.

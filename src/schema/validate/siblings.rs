@@ -12,29 +12,30 @@ impl<'t, 's> Walk<'t, 's> {
     pub(super) fn siblings(
         &self,
         found: &BodyContents<'t, 's>,
-        spot: BodyPosition<'_>,
+        position: BodyPosition<'_>,
         out: &mut Vec<Diagnostic>,
     ) {
-        let mut told: HashSet<(&str, &str)> = HashSet::new();
+        let mut reported: HashSet<(&str, &str)> = HashSet::new();
         for (declared, attribute) in &found.attributes {
             let Some(rules) = &declared.rules else { continue };
             let name = declared.name.as_ref();
             let span = attribute.name.span;
+
             for other in &rules.conflicts_with {
-                let (Some(place), other_name) = (set(found, &other.value), other.value.as_str())
-                else {
-                    continue;
-                };
-                if other_name == name || told.contains(&(other_name, name)) {
+                let other_name = other.value.as_str();
+                let Some(place) = name_span(found, other_name) else { continue };
+                if other_name == name || reported.contains(&(other_name, name)) {
                     continue;
                 }
-                told.insert((name, other_name));
+                reported.insert((name, other_name));
+
                 let mut names = [(name, span), (other_name, place)]
                     .map(|(name, span)| Name { text: name.into(), span });
                 names.sort_by_key(|name| name.span);
                 let diagnostic = conflicting_attributes::conflict(&names[0], &names[1]);
                 out.push(self.schema.pointed(diagnostic, other.origin, "conflict defined here"));
             }
+
             for other in &rules.required_with {
                 if found.stands(&other.value) {
                     continue;
@@ -43,21 +44,22 @@ impl<'t, 's> Walk<'t, 's> {
                 out.push(self.schema.pointed(diagnostic, other.origin, "required here"));
             }
         }
-        self.groups(found, spot, out);
+
+        self.groups(found, position, out);
     }
 
     fn groups(
         &self,
         found: &BodyContents<'t, 's>,
-        spot: BodyPosition<'_>,
+        position: BodyPosition<'_>,
         out: &mut Vec<Diagnostic>,
     ) {
         for group in &found.declared.groups {
             let places: Vec<Span> =
-                group.names.iter().filter_map(|name| set(found, name)).collect();
+                group.names.iter().filter_map(|name| name_span(found, name)).collect();
             let diagnostic = match &places[..] {
                 [] if group.names.iter().any(|name| found.stands(name)) => continue,
-                [] => attribute_group::missing(spot.header, &group.names, spot.block_type),
+                [] => attribute_group::missing(position.header, &group.names, position.block_type),
                 [one, .., other] if group.exactly_one => {
                     attribute_group::several(*one.min(other), *one.max(other), &group.names)
                 }
@@ -69,7 +71,7 @@ impl<'t, 's> Walk<'t, 's> {
 }
 
 /// Returns the span of the name of an attribute or block, if it is set.
-fn set(found: &BodyContents<'_, '_>, name: &str) -> Option<Span> {
+fn name_span(found: &BodyContents<'_, '_>, name: &str) -> Option<Span> {
     let attribute = found.attribute(name).map(|attribute| attribute.name.span);
     attribute.or_else(|| found.blocks(name).next().map(|block| block.block_type.span))
 }

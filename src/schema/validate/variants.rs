@@ -14,27 +14,29 @@ impl<'t, 's> Walk<'t, 's> {
         &mut self,
         body: BodyRef<'t>,
         declared: &'s Body,
-        spot: BodyPosition<'_>,
+        position: BodyPosition<'_>,
     ) -> Vec<Diagnostic> {
-        let mut tried: Vec<Tried<'s>> = Vec::new();
+        let mut tried: Vec<Attempt<'s>> = Vec::new();
         for variant in &declared.variants {
-            let from = self.noted.undecided.len();
-            self.forms += 1;
-            let diagnostics = self.body(body, variant.body, spot);
-            self.forms -= 1;
-            let mut undecided = self.noted.undecided[from..].to_vec();
+            let from = self.notes.undecided.len();
+            self.variant_depth += 1;
+            let diagnostics = self.body(body, variant.body, position);
+            self.variant_depth -= 1;
+            let mut undecided = self.notes.undecided[from..].to_vec();
             undecided.sort_unstable();
-            tried.push(Tried { name: &variant.name, diagnostics, undecided });
+            tried.push(Attempt { name: &variant.name, diagnostics, undecided });
         }
-        let fitting: Vec<&Tried> =
-            tried.iter().filter(|tried| tried.diagnostics.iter().all(is_advice)).collect();
-        let names = |tried: &[&Tried<'s>]| tried.iter().map(|tried| tried.name).collect::<Vec<_>>();
-        let BodyPosition { block_type, header, .. } = spot;
+
+        let fitting: Vec<&Attempt> =
+            tried.iter().filter(|tried| tried.diagnostics.iter().all(is_deprecation)).collect();
+        let names =
+            |tried: &[&Attempt<'s>]| tried.iter().map(|tried| tried.name).collect::<Vec<_>>();
+        let BodyPosition { block_type, header, .. } = position;
         match &fitting[..] {
             [only] => only.diagnostics.to_vec(),
             [] => {
-                let errors = |tried: &&Tried| {
-                    tried.diagnostics.iter().filter(|diagnostic| !is_advice(diagnostic)).count()
+                let errors = |tried: &&Attempt| {
+                    tried.diagnostics.iter().filter(|found| !is_deprecation(found)).count()
                 };
                 let closest = tried.iter().min_by_key(errors);
                 let names = names(&tried.iter().collect::<Vec<_>>());
@@ -45,13 +47,13 @@ impl<'t, 's> Walk<'t, 's> {
                 out.extend(closest.iter().flat_map(|closest| closest.diagnostics.iter().cloned()));
                 out
             }
-            [first, others @ ..] if !are_alike(&fitting) => {
+            [first, others @ ..] if !are_ambiguous(&fitting) => {
                 // An unknown value could decide between the variants. Report only what applies to
                 // all of them.
                 first
                     .diagnostics
                     .iter()
-                    .filter_map(|diagnostic| of_all(diagnostic, others))
+                    .filter_map(|diagnostic| common_diagnostic(diagnostic, others))
                     .collect()
             }
             several => {
@@ -66,7 +68,7 @@ impl<'t, 's> Walk<'t, 's> {
 }
 
 /// Result of checking a variant.
-struct Tried<'s> {
+struct Attempt<'s> {
     name: &'s str,
     diagnostics: Rc<Vec<Diagnostic>>,
     /// Rules that could not be checked because a value is unknown, sorted.
@@ -75,29 +77,28 @@ struct Tried<'s> {
 
 /// Checks whether two matching variants have the same unchecked rules. Such variants either both
 /// match or both fail, whatever the unknown values are.
-fn are_alike(fitting: &[&Tried<'_>]) -> bool {
+fn are_ambiguous(fitting: &[&Attempt<'_>]) -> bool {
     let mut seen = HashSet::new();
     fitting.iter().any(|tried| !seen.insert(&tried.undecided))
 }
 
 /// Returns the diagnostic if all `others` report it too, regardless of the schema rule that it
 /// refers to. The fix is only kept if it is the same for all.
-fn of_all(diagnostic: &Diagnostic, others: &[&Tried<'_>]) -> Option<Diagnostic> {
-    let mut of_all = diagnostic.clone();
+fn common_diagnostic(diagnostic: &Diagnostic, others: &[&Attempt<'_>]) -> Option<Diagnostic> {
+    let mut common = diagnostic.clone();
     for other in others {
-        let said = |of: &&Diagnostic| {
+        let is_same = |of: &&Diagnostic| {
             (of.lint, of.span, &of.message)
                 == (diagnostic.lint, diagnostic.span, &diagnostic.message)
         };
-        let said = other.diagnostics.iter().find(said)?;
-        if said.fix != diagnostic.fix {
-            of_all.fix = None;
+        if other.diagnostics.iter().find(is_same)?.fix != diagnostic.fix {
+            common.fix = None;
         }
     }
-    Some(of_all)
+    Some(common)
 }
 
 /// Checks whether a diagnostic is only a deprecation, so that the file is still valid.
-fn is_advice(diagnostic: &Diagnostic) -> bool {
+fn is_deprecation(diagnostic: &Diagnostic) -> bool {
     [deprecated_block::NAME, deprecated_attribute::NAME].contains(&diagnostic.lint)
 }

@@ -65,6 +65,7 @@ pub(crate) fn strings<'t>(text: &'t str, value: &'t Value) -> impl Iterator<Item
                 left.push((None, value));
                 return Some(StringIn::Key(key));
             }
+
             match &value.kind {
                 Kind::String(string) => return Some(StringIn::Value(string)),
                 Kind::Array(elements) => {

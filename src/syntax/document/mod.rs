@@ -242,6 +242,7 @@ impl<'t> Document<'t> {
             }
             ValueRef::Native(tokens) => tokens,
         };
+
         let Some(tree) = self.expression(value) else { return Some(Vec::new()) };
         let text = self.text();
         let part = |range| {
@@ -249,6 +250,7 @@ impl<'t> Document<'t> {
             let position = |offset| tokens.partition_point(|token| token.span.start < offset);
             tokens.get(position(span.start)..position(span.end)).map(ValueRef::Native)
         };
+
         let entries = tree.as_object()?.iter().filter_map(|(key, value)| {
             let key = part(key.span()?)?;
             let written = Name { text: text[key.span().range()].into(), span: key.span() };
@@ -306,10 +308,12 @@ pub(crate) fn native_item<'t>(
     let name = Name { text: Cow::Borrowed(token.text(text)), span: token.span };
     let last = tokens[item.end.max(item.name + 1) - 1];
     let span = token.span.to(last.span);
+
     if !item.is_block() {
         let value = ValueRef::Native(&tokens[item.inside(tokens)]);
         return Item::Attribute(Attribute { name, span, value });
     }
+
     let labels =
         if item.labels().is_empty() { Vec::new() } else { labels(text, &tokens[item.labels()]) };
     let header = labels.last().map_or(name.span, |label| name.span.to(label.span));

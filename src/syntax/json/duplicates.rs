@@ -25,17 +25,17 @@ pub fn duplicates(text: &str, document: &Document, dialect: Dialect) -> Vec<Diag
     let mut diagnostics = Vec::new();
     let mut seen = HashMap::new();
     // Values that are still to be checked, and whether they are certainly bodies.
-    let mut left = vec![(&document.value, true)];
-    while let Some((value, body)) = left.pop() {
+    let mut pending = vec![(&document.value, true)];
+    while let Some((value, is_body)) = pending.pop() {
         match &value.kind {
             Kind::Object(_) => {
-                object(text, value, body, &mut seen, &mut diagnostics);
+                object(text, value, is_body, &mut seen, &mut diagnostics);
                 let inside = value.as_object().unwrap_or_default().iter().map(|p| &p.value);
                 let bodies = dialect == Dialect::Rootform;
-                left.extend(inside.filter(|v| !v.is_scalar()).map(|v| (v, bodies)));
+                pending.extend(inside.filter(|v| !v.is_scalar()).map(|v| (v, bodies)));
             }
             Kind::Array(elements) => {
-                left.extend(elements.iter().filter(|v| !v.is_scalar()).map(|v| (v, body)));
+                pending.extend(elements.iter().filter(|v| !v.is_scalar()).map(|v| (v, is_body)));
             }
             _ => {}
         }
@@ -47,7 +47,7 @@ pub fn duplicates(text: &str, document: &Document, dialect: Dialect) -> Vec<Diag
 fn object<'t>(
     text: &'t str,
     value: &Value,
-    body: bool,
+    is_body: bool,
     seen: &mut HashMap<Cow<'t, str>, Span>,
     diagnostics: &mut Vec<Diagnostic>,
 ) {
@@ -55,6 +55,7 @@ fn object<'t>(
     if properties.len() < 2 {
         return;
     }
+
     seen.clear();
     for property in properties.iter().filter(|property| is_attribute(&property.value)) {
         let name = property.name.value(text);
@@ -62,7 +63,7 @@ fn object<'t>(
             continue;
         }
         match seen.get(&name) {
-            Some(&first) => diagnostics.push(duplicate(&name, body, first, property.name.span)),
+            Some(&first) => diagnostics.push(duplicate(&name, is_body, first, property.name.span)),
             None => {
                 seen.insert(name, property.name.span);
             }
@@ -79,9 +80,9 @@ fn is_attribute(value: &Value) -> bool {
     }
 }
 
-fn duplicate(name: &str, body: bool, first: Span, again: Span) -> Diagnostic {
+fn duplicate(name: &str, is_body: bool, first: Span, again: Span) -> Diagnostic {
     let name: String = name.escape_debug().take(60).collect();
-    if body {
+    if is_body {
         duplicate_attribute::duplicate(&name, first, again)
     } else {
         duplicate_object_key::duplicate(&name, first, again)

@@ -12,6 +12,7 @@ pub(super) fn diagnostic(text: &str, mark: usize, error: &serde_json::Error) -> 
     // `serde_json` has read everything before this offset. Usually, the last byte is the unexpected
     // one.
     let read = mark + lines.map(str::len).sum::<usize>() + error.column();
+
     let reason = error.to_string();
     let reason = reason.split(" at line ").next().unwrap_or_default();
     let span = match reason {
@@ -26,6 +27,7 @@ pub(super) fn diagnostic(text: &str, mark: usize, error: &serde_json::Error) -> 
         }
         _ => word_around(text, read - 1),
     };
+
     let expected = match reason {
         "EOF while parsing a list" => "`]`",
         "EOF while parsing an object" => "`}`",
@@ -40,21 +42,26 @@ pub(super) fn diagnostic(text: &str, mark: usize, error: &serde_json::Error) -> 
             .filter(|rest| rest.starts_with('`'))
             .unwrap_or("a value"),
     };
+
     let found = &text[span.range()];
-    let first = found.chars().next();
-    let shown = match first {
-        None => "the end of the file".to_owned(),
-        Some('\n' | '\r') => "the end of the line".to_owned(),
-        Some(c) if c.is_whitespace() || is_unseen(c) => format!("U+{:04X}", u32::from(c)),
-        Some(_) => format!("`{}`", spelled(found)),
-    };
-    let error = syntax_error::error(span, format!("expected {expected}, found {shown}"));
+    let error =
+        syntax_error::error(span, format!("expected {expected}, found {}", describe(found)));
     let before = text[..span.start as usize].trim_end();
-    match first {
+    match found.chars().next() {
         Some('}' | ']') if before.ends_with(',') => error.help("remove the comma before it"),
         Some('\'') => error.help("use double quotes"),
         Some('/' | '#') => error.help("JSON has no comments; remove it or add a `\"//\"` property"),
         _ => error,
+    }
+}
+
+/// Describes the unexpected text `found` for a message.
+fn describe(found: &str) -> String {
+    match found.chars().next() {
+        None => "the end of the file".to_owned(),
+        Some('\n' | '\r') => "the end of the line".to_owned(),
+        Some(c) if c.is_whitespace() || is_unseen(c) => format!("U+{:04X}", u32::from(c)),
+        Some(_) => format!("`{}`", spelled(found)),
     }
 }
 

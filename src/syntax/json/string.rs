@@ -31,6 +31,7 @@ impl JsonString {
         if !self.escaped {
             return Cow::Borrowed(raw);
         }
+
         let mut value = String::with_capacity(raw.len());
         for piece in pieces(raw) {
             match piece {
@@ -91,6 +92,7 @@ impl Decoded<'_> {
         let Some((escape, len)) = before.checked_sub(1).and_then(|i| self.escapes.get(i)) else {
             return (self.start + at) as usize;
         };
+
         let past = escape.decoded + u32::from(escape.width);
         if at < past {
             escape.source as usize
@@ -124,12 +126,14 @@ fn pieces(raw: &str) -> impl Iterator<Item = Piece<'_>> {
         if rest.is_empty() {
             return None;
         }
+
         let plain = rest.find('\\').unwrap_or(rest.len());
         if plain > 0 {
             let (head, tail) = rest.split_at(plain);
             rest = tail;
             return Some(Piece::Plain(head));
         }
+
         let (char, len) = escape(rest);
         rest = rest.get(len..).unwrap_or_default();
         Some(Piece::Escape(char, len))
@@ -155,12 +159,15 @@ fn unicode(rest: &str) -> (char, usize) {
     if let Some(char) = char::from_u32(unit) {
         return (char, 6);
     }
+
     // A surrogate: the first half of a pair, or a lone one.
-    let pair = rest.get(6..).and_then(self::unit).and_then(|low| {
-        let both = unit < 0xDC00 && (0xDC00..0xE000).contains(&low);
-        both.then(|| char::from_u32(0x1_0000 + ((unit - 0xD800) << 10) + (low - 0xDC00)))?
-    });
-    pair.map_or((char::REPLACEMENT_CHARACTER, 6), |char| (char, 12))
+    if unit < 0xDC00
+        && let Some(low @ 0xDC00..0xE000) = rest.get(6..).and_then(self::unit)
+        && let Some(char) = char::from_u32(0x1_0000 + ((unit - 0xD800) << 10) + (low - 0xDC00))
+    {
+        return (char, 12);
+    }
+    (char::REPLACEMENT_CHARACTER, 6)
 }
 
 /// Parses the code unit of the `\uXXXX` at the start of `rest`.

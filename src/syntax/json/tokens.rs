@@ -17,6 +17,7 @@ pub(crate) fn visit_tokens(text: &str, mut visit: impl FnMut(Span)) -> Result<()
     if let Err(error) = serde_json::from_str::<IgnoredAny>(json) {
         return Err(conflict::explain(text, vec![error::diagnostic(text, mark, &error)]));
     }
+
     let bytes = text.as_bytes();
     let mut start = mark;
     let mut depth = 0;
@@ -33,6 +34,7 @@ pub(crate) fn visit_tokens(text: &str, mut visit: impl FnMut(Span)) -> Result<()
                 start + bytes[start..].iter().take_while(|b| in_scalar(b)).count()
             }
         };
+
         let span = Span::new(start, end);
         match first {
             b'{' | b'[' if depth == MAX_DEPTH => {

@@ -125,6 +125,7 @@ impl Drop for Value {
         if flat {
             return;
         }
+
         let mut left = vec![mem::replace(&mut self.kind, Kind::Null)];
         while let Some(mut kind) = left.pop() {
             match &mut kind {

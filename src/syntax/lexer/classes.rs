@@ -81,12 +81,14 @@ pub(super) static CLASSES: [Class; 256] = {
     table[b'\t' as usize] = Class::Blank;
     table[b'_' as usize] = Class::Letter;
     table[b'"' as usize] = Class::Quote;
+
     let mut letter = 0;
     while letter < 26 {
         table[(b'a' + letter) as usize] = Class::Letter;
         table[(b'A' + letter) as usize] = Class::Letter;
         letter += 1;
     }
+
     table[b'\n' as usize] = Class::Alone(T::Newline);
     table[b'[' as usize] = Class::Alone(T::OpenBracket);
     table[b']' as usize] = Class::Alone(T::CloseBracket);

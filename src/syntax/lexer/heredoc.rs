@@ -21,6 +21,7 @@ impl Lexer<'_> {
         if end == marker || line_break == 0 {
             return self.emit_bytes(TokenKind::Less, 1);
         }
+
         self.modes.push(Mode::Heredoc(Span::new(marker, end)));
         self.emit(TokenKind::OpenHeredoc, end + line_break);
     }
@@ -37,6 +38,7 @@ impl Lexer<'_> {
                 self.modes.pop();
                 return self.emit(TokenKind::CloseHeredoc, close);
             }
+
             let Some(n) = memchr3(b'\n', b'$', b'%', &self.bytes[end..]) else {
                 return self.emit(TokenKind::HeredocText, self.bytes.len());
             };
@@ -66,6 +68,7 @@ impl Lexer<'_> {
         if !plain && self.bytes.get(start + blanks).is_none_or(u8::is_ascii_graphic) {
             return None;
         }
+
         let line = &rest[..memchr(b'\n', rest.as_bytes())?];
         (line.trim() == marker).then(|| start + line.strip_suffix('\r').unwrap_or(line).len())
     }

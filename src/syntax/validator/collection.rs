@@ -41,6 +41,7 @@ impl<E: Events> Checker<'_, E> {
             self.pop();
             return Ok(State::After);
         }
+
         let key = self.at;
         if self.item_begins_at_margin(key) && self.margin_is_top_level() {
             // Recovery starts at the end of the previous line, so that it finds this block.
@@ -48,16 +49,17 @@ impl<E: Events> Checker<'_, E> {
             let brace = self.stack.last().map_or(0, |open| open.token);
             return Err(self.never_closed(brace));
         }
+
         self.turn_into(Frame::ObjectKey);
         let state = self.operand()?;
-        self.spelled_out_key(key);
+        self.literal_key(key);
         self.computed_key(key);
         Ok(state)
     }
 
     /// Reports the key that starts at token `key` to the events if it is a name, a number or a
     /// plain string, with or without parentheses.
-    fn spelled_out_key(&mut self, key: usize) {
+    fn literal_key(&mut self, key: usize) {
         let token = |n: usize| self.tokens.get(n).map(|t| t.kind);
         let past = |mut n: usize, skip: fn(T) -> bool| {
             while token(n).is_some_and(skip) {
@@ -65,6 +67,7 @@ impl<E: Events> Checker<'_, E> {
             }
             n
         };
+
         let literal = match token(key) {
             Some(T::OpenParen) => past(key, |kind| kind == T::OpenParen || is_trivia(kind)),
             _ => key,
@@ -75,6 +78,7 @@ impl<E: Events> Checker<'_, E> {
             (Some(T::OpenQuote), Some(T::QuotedText), Some(T::CloseQuote)) => 3,
             _ => return,
         };
+
         let mut end = literal + length;
         for _ in (key..literal).filter(|n| token(*n) == Some(T::OpenParen)) {
             end = past(end, is_trivia) + 1;
@@ -82,6 +86,7 @@ impl<E: Events> Checker<'_, E> {
                 return;
             }
         }
+
         let after = past(end, |kind| kind == T::BlockComment);
         if matches!(token(after), Some(T::Equal | T::Colon)) {
             self.events.object_key(key..end, literal..literal + length);
@@ -169,6 +174,7 @@ impl<E: Events> Checker<'_, E> {
         if comma {
             return Ok(State::Operand);
         }
+
         let begins_value = matches!(
             self.peek(),
             Some(
@@ -260,6 +266,7 @@ impl<E: Events> Checker<'_, E> {
             self.pop();
             return Ok(State::After);
         }
+
         if !object && self.peek() == Some(T::FatArrow) {
             self.errors.push(messages::arrow_in_tuple(self.here()));
             self.at += 1;

@@ -11,9 +11,8 @@ use crate::syntax::token::TokenKind as T;
 impl<E: Events> Checker<'_, E> {
     /// Checks an operand with its unary operators.
     pub(super) fn operand(&mut self) -> Step {
-        let token = self.at;
         let Some(kind) = self.peek() else { return Err(self.not_a_value()) };
-        let token = token.max(self.at);
+        let token = self.at;
         match kind {
             T::Minus | T::Bang => {
                 self.at += 1;
@@ -58,6 +57,7 @@ impl<E: Events> Checker<'_, E> {
         if text.bytes().all(|b| b.is_ascii_digit()) {
             return;
         }
+
         let (mantissa, exponent) = match text.find(['e', 'E']) {
             Some(n) => (&text[..n], Some(&text[n + 1..])),
             None => (text, None),
@@ -113,6 +113,7 @@ impl<E: Events> Checker<'_, E> {
                 None => return self.close_frame(),
             }
         };
+
         match kind {
             T::OpenBracket => self.index(),
             T::Question => {
@@ -128,6 +129,7 @@ impl<E: Events> Checker<'_, E> {
                 if let Some(diagnostic) = self.unclosed_before(self.at - 1) {
                     return Err(diagnostic);
                 }
+
                 let inside = self.stack.last().map(|open| open.frame);
                 let equal = self.here();
                 self.at += 1;

@@ -23,6 +23,7 @@ impl<E: Events> Checker<'_, E> {
                     if !self.eat(T::Equal) {
                         return self.block(name);
                     }
+
                     self.events.open_attribute(name);
                     if !self.short_value() {
                         self.push(Frame::Attribute, name, true);
@@ -101,6 +102,7 @@ impl<E: Events> Checker<'_, E> {
                 _ => return Err(self.not_a_block_header(name)),
             }
         }
+
         let brace = self.at;
         self.at += 1;
         self.events.open_block(name, brace);
@@ -188,11 +190,11 @@ impl<E: Events> Checker<'_, E> {
     fn end_of_document(&mut self) -> State {
         // A heredoc that is not closed includes the `}` of the blocks around it, and is already
         // reported.
-        let swallowed = self
+        let ends_in_heredoc = self
             .tokens
             .last()
             .is_some_and(|token| matches!(token.kind, T::OpenHeredoc | T::HeredocText));
-        if let Some(open) = self.stack.last().copied().filter(|_| !swallowed) {
+        if let Some(open) = self.stack.last().copied().filter(|_| !ends_in_heredoc) {
             let diagnostic = self.unclosed_block(open.token);
             self.errors.push(*diagnostic);
         }

@@ -155,21 +155,22 @@ impl<E: Events> Checker<'_, E> {
     /// Returns the error for a name at token `name` that starts neither an attribute nor a block.
     pub(super) fn not_a_block_header(&mut self, name: usize) -> Box<Diagnostic> {
         let word = self.tokens[name].text(self.text).to_owned();
-        let labels = self.tokens[name + 1..self.at].iter().any(|t| !t.kind.is_comment());
+        let header = &self.tokens[name + 1..self.at];
+        let has_labels = header.iter().any(|t| !t.kind.is_comment());
         let kind = self.peek();
+
         // A single string after the name is either the label of a block whose body follows, or a
         // value.
-        let string = self.tokens[name + 1..self.at].first().is_some_and(|t| t.kind == T::OpenQuote)
-            && self.tokens[name + 1..self.at].iter().filter(|t| t.kind == T::OpenQuote).count()
-                == 1;
-        let ends = kind.is_none_or(T::ends_line);
-        if string && ends && !self.body_follows(name) {
+        let has_one_string = header.first().is_some_and(|t| t.kind == T::OpenQuote)
+            && header.iter().filter(|t| t.kind == T::OpenQuote).count() == 1;
+        if has_one_string && kind.is_none_or(T::ends_line) && !self.body_follows(name) {
             let diagnostic = self.expected(&format!("`=` or `{{` after `{word}`"));
             return Box::new(diagnostic.help(format!(
                 "write `{word} = \"…\"` for an attribute or `{word} \"…\" {{ … }}` for a block"
             )));
         }
-        if labels {
+
+        if has_labels {
             let diagnostic = self.expected(&format!("`{{` to open block `{word}`"));
             let help = match kind {
                 Some(T::Newline | T::LineComment) => {
@@ -186,6 +187,7 @@ impl<E: Events> Checker<'_, E> {
             };
             return self.with_foreign_help(diagnostic, &help);
         }
+
         let diagnostic = self.expected(&format!("`=` or `{{` after `{word}`"));
         let help = match kind {
             Some(T::Colon | T::EqualEqual) => format!("write `{word} = …`"),
@@ -237,6 +239,7 @@ impl<E: Events> Checker<'_, E> {
             .map_or(0, |n| n + 1);
         let header = self.tokens[line_start..brace].iter().find(|t| !t.kind.is_comment());
         let word = header.map_or("", |t| t.text(self.text)).to_owned();
+
         Box::new(
             error(self.tokens[brace].span, format!("block `{word}` is never closed"))
                 .related(Span::at(self.text.trim_end().len()), "the file ends here")

@@ -5,7 +5,8 @@ use super::{Checker, Events, Frame, State, Step};
 use crate::diagnostic::Diagnostic;
 use crate::messages::syntax_error::error;
 use crate::span::Span;
-use crate::syntax::token::{Token, TokenKind as T};
+use crate::syntax::literal::is_trivia;
+use crate::syntax::token::TokenKind as T;
 
 /// Maximum number of tokens to look ahead. Without a limit, each mistake could scan the rest of the
 /// file.
@@ -21,6 +22,7 @@ impl<E: Events> Checker<'_, E> {
         if !begins_line || !self.is_item(name) {
             return None;
         }
+
         let open = self.stack.iter().rev().find(|o| o.frame != Frame::Conditional)?;
         let bracket = open.token;
         let close = match kind(bracket)? {
@@ -28,6 +30,7 @@ impl<E: Events> Checker<'_, E> {
             T::OpenBracket => T::CloseBracket,
             _ => return None,
         };
+
         let mut depth = 0_usize;
         for token in self.tokens[bracket + 1..].iter().take(LOOK_AHEAD) {
             match token.kind {
@@ -42,6 +45,7 @@ impl<E: Events> Checker<'_, E> {
                 _ => {}
             }
         }
+
         self.at = name - 1;
         Some(self.never_closed(bracket))
     }
@@ -52,6 +56,7 @@ impl<E: Events> Checker<'_, E> {
         if kinds.next() != Some(T::Identifier) {
             return false;
         }
+
         let labels = [T::Identifier, T::OpenQuote, T::QuotedText, T::CloseQuote];
         match kinds.find(|kind| !labels.contains(kind)) {
             Some(T::Equal) => self.tokens[name + 1].kind == T::Equal,
@@ -66,6 +71,7 @@ impl<E: Events> Checker<'_, E> {
             Some(Frame::Call) => T::CloseParen,
             _ => return Err(self.not_a_value()),
         };
+
         let diagnostic = self.not_a_value();
         self.errors.push(*diagnostic);
         while self.eat(T::Comma) {}
@@ -84,6 +90,7 @@ impl<E: Events> Checker<'_, E> {
         if breaks == 0 || self.tokens.get(brace).is_none_or(|t| t.kind != T::OpenBrace) {
             return false;
         }
+
         let block_type = self.tokens[name].text(self.text);
         let message = format!("`{{` must be on the same line as `{block_type}`");
         self.errors.push(
@@ -102,19 +109,16 @@ impl<E: Events> Checker<'_, E> {
             let indent = &self.text[line..start];
             indent.chars().all(|c| matches!(c, ' ' | '\t')).then_some(indent.len())
         };
-        let blank = |token: &Token| token.kind.is_comment() || token.kind == T::Newline;
-        let next = self.tokens[self.at..].iter().position(|token| !blank(token));
-        let deeper = next.map(|next| (column(name), column(self.at + next)));
-        matches!(deeper, Some((Some(header), Some(body))) if body > header)
+
+        let next = self.tokens[self.at..].iter().position(|token| !is_trivia(token.kind));
+        let Some(next) = next else { return false };
+        matches!((column(name), column(self.at + next)), (Some(header), Some(body)) if body > header)
     }
 
     /// Whether the last label, which is not closed, ends with the `{` of its block.
     pub(super) fn label_holds_brace(&self) -> bool {
-        self.at
-            .checked_sub(1)
-            .map(|at| self.tokens[at])
-            .filter(|last| last.kind == T::QuotedText)
-            .is_some_and(|last| last.text(self.text).trim_end().ends_with('{'))
+        let [.., last] = self.tokens[..self.at] else { return false };
+        last.kind == T::QuotedText && last.text(self.text).trim_end().ends_with('{')
     }
 
     /// Reports a `<<` that does not start a heredoc because of spaces or quotes around its marker.
@@ -129,12 +133,14 @@ impl<E: Events> Checker<'_, E> {
             .find(|t| matches!(t.kind, T::Identifier | T::QuotedText));
         let Some(marker) = marker.filter(|_| opens) else { return Err(self.not_a_value()) };
         let marker = marker.text(self.text);
+
         let end = (line_end + 1..self.tokens.len()).take(LOOK_AHEAD).find(|&n| {
             self.tokens[n].text(self.text) == marker
                 && self.tokens[n - 1].kind.ends_line()
                 && self.tokens.get(n + 1).is_none_or(|t| t.kind.ends_line())
         });
         let Some(end) = end else { return Err(self.not_a_value()) };
+
         let span = self.tokens[start].span.to(self.tokens[line_end - 1].span);
         self.errors.push(error(span, "invalid heredoc marker").help(format!(
             "write `<<{marker}` without spaces or quotes, followed by a line break"

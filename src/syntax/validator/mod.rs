@@ -224,6 +224,7 @@ impl<'a, E: Events> Checker<'a, E> {
                 self.errors.push(*diagnostic);
                 self.recover()
             });
+
             if self.stack.len() > MAX_NESTING {
                 let span = self.tokens[self.stack[MAX_NESTING].token].span;
                 self.errors.push(nesting_too_deep::too_deep(span, MAX_NESTING));
@@ -234,6 +235,7 @@ impl<'a, E: Events> Checker<'a, E> {
                 break;
             }
         }
+
         while self.pop().is_some() {}
         self.errors.sort_by_key(|error| error.span);
         self.errors
@@ -277,7 +279,7 @@ impl<'a, E: Events> Checker<'a, E> {
         self.tokens.get(self.at).map_or(Span::at(self.text.len()), |t| t.span)
     }
 
-    /// Opens `frame`, which starts with token `token`.
+    /// Opens `frame`, which starts with token `token`. `line_breaks` is whether they are significant in it.
     fn push(&mut self, frame: Frame, token: usize, line_breaks: bool) {
         if frame == Frame::ObjectKey {
             self.events.open_object();

@@ -13,6 +13,7 @@ impl<E: Events> Checker<'_, E> {
         if self.attribute_begins_line(self.at) && self.leave_brackets() {
             return State::Item;
         }
+
         let mut depth = 0_usize;
         while let Some(token) = self.tokens.get(self.at).copied() {
             match token.kind {
@@ -50,6 +51,7 @@ impl<E: Events> Checker<'_, E> {
             }
             self.at += 1;
         }
+
         // Constructs that are still open at the end have the same cause.
         while self.pop().is_some() {}
         State::End
@@ -70,12 +72,14 @@ impl<E: Events> Checker<'_, E> {
                 return Some(State::Item);
             }
         }
+
         if depth > 0 {
             return None;
         }
         if self.attribute_begins_line(self.at + 1) && self.leave_brackets() {
             return Some(State::Item);
         }
+
         match self.innermost() {
             Some(Frame::ObjectKey | Frame::ObjectValue) => {
                 self.unwind_to(|f| matches!(f, Frame::ObjectKey | Frame::ObjectValue));
@@ -156,6 +160,7 @@ impl<E: Events> Checker<'_, E> {
         {
             return false;
         }
+
         for token in &self.tokens[at + 1..] {
             match token.kind {
                 T::Identifier | T::OpenQuote | T::QuotedText | T::CloseQuote | T::BlockComment => {}
@@ -168,35 +173,9 @@ impl<E: Events> Checker<'_, E> {
 
     /// Consumes the closing token here if it closes an open construct.
     fn close_at(&mut self, kind: T) -> Option<State> {
-        let fits = |frame: Frame| match kind {
-            T::CloseParen => matches!(frame, Frame::Paren | Frame::Call),
-            T::CloseBracket => matches!(
-                frame,
-                Frame::Tuple
-                    | Frame::Index
-                    | Frame::ForCollection(false)
-                    | Frame::ForValue(false)
-                    | Frame::ForCondition(false)
-            ),
-            T::CloseBrace => matches!(
-                frame,
-                Frame::Block
-                    | Frame::OneLineAttribute
-                    | Frame::ObjectKey
-                    | Frame::ObjectValue
-                    | Frame::ForCollection(true)
-                    | Frame::ForKey
-                    | Frame::ForValue(true)
-                    | Frame::ForCondition(true)
-            ),
-            T::CloseSequence => {
-                matches!(frame, Frame::Interpolation | Frame::DirectiveIf | Frame::DirectiveFor)
-            }
-            T::CloseQuote => frame == Frame::Quoted,
-            _ => frame == Frame::Heredoc,
-        };
-        let found = self.stack.iter().rposition(|o| fits(o.frame))?;
+        let found = self.stack.iter().rposition(|o| is_closed_by(o.frame, kind))?;
         let frame = self.stack[found].frame;
+
         // A bracket cannot close anything outside of the block or the template that contains it.
         let barrier = self.stack[found + 1..]
             .iter()
@@ -208,6 +187,7 @@ impl<E: Events> Checker<'_, E> {
         if frame == Frame::Block && !self.tokens[self.at - 1].kind.ends_line() {
             return None;
         }
+
         while self.stack.len() > found + 1 {
             self.pop();
         }
@@ -222,6 +202,7 @@ impl<E: Events> Checker<'_, E> {
             }
             _ => {}
         }
+
         self.pop();
         self.at += 1;
         Some(match frame {
@@ -257,5 +238,25 @@ impl<E: Events> Checker<'_, E> {
             }
             self.at += 1;
         }
+    }
+}
+
+/// Checks whether a closing token of this `kind` is the one that `frame` ends with.
+fn is_closed_by(frame: Frame, kind: T) -> bool {
+    match frame {
+        Frame::Paren | Frame::Call => kind == T::CloseParen,
+        Frame::Tuple | Frame::Index => kind == T::CloseBracket,
+        Frame::Block
+        | Frame::OneLineAttribute
+        | Frame::ObjectKey
+        | Frame::ObjectValue
+        | Frame::ForKey => kind == T::CloseBrace,
+        Frame::ForCollection(object) | Frame::ForValue(object) | Frame::ForCondition(object) => {
+            kind == if object { T::CloseBrace } else { T::CloseBracket }
+        }
+        Frame::Interpolation | Frame::DirectiveIf | Frame::DirectiveFor => kind == T::CloseSequence,
+        Frame::Quoted => kind == T::CloseQuote,
+        Frame::Heredoc => kind == T::CloseHeredoc,
+        _ => false,
     }
 }

@@ -36,6 +36,7 @@ impl<E: Events> Checker<'_, E> {
                     self.pop();
                     return Ok(State::Text);
                 }
+
                 if close == T::CloseHeredoc {
                     self.stray_carriage_returns(self.here());
                 }
@@ -44,24 +45,25 @@ impl<E: Events> Checker<'_, E> {
                 Ok(State::After)
             }
             _ => {
-                let template = self
-                    .stack
-                    .iter()
-                    .rposition(|o| matches!(o.frame, Frame::Quoted | Frame::Heredoc));
-                let (token, heredoc) = template.map_or((open.token, false), |n| {
-                    (self.stack[n].token, self.stack[n].frame == Frame::Heredoc)
-                });
-                while self.stack.len() > template.unwrap_or(0) {
-                    self.pop();
-                }
-                let diagnostic = if heredoc {
-                    self.unclosed_heredoc(token)
-                } else {
-                    self.unclosed_string(token)
-                };
-                self.errors.push(*diagnostic);
+                self.close_unclosed_template(open.token);
                 Ok(State::After)
             }
+        }
+    }
+
+    /// Reports the innermost template as unclosed, and closes it. `token` starts the innermost frame.
+    fn close_unclosed_template(&mut self, token: usize) {
+        let template =
+            self.stack.iter().rposition(|o| matches!(o.frame, Frame::Quoted | Frame::Heredoc));
+        let diagnostic = match template.map(|n| self.stack[n]) {
+            Some(open) if open.frame == Frame::Heredoc => self.unclosed_heredoc(open.token),
+            Some(open) => self.unclosed_string(open.token),
+            None => self.unclosed_string(token),
+        };
+        self.errors.push(*diagnostic);
+
+        while self.stack.len() > template.unwrap_or(0) {
+            self.pop();
         }
     }
 
@@ -105,8 +107,8 @@ impl<E: Events> Checker<'_, E> {
         while let Some(n) = text[rest..].find('\\') {
             let start = rest + n;
             let escape = &text[start..];
-            let (length, fault) = escape_at(escape);
-            if fault.is_some() {
+            let (length, is_valid) = escape_at(escape);
+            if !is_valid {
                 let at = span.start as usize + start;
                 let span = Span::new(at, at + length);
                 self.errors.push(messages::bad_escape(span, &escape[..length]));
@@ -134,6 +136,7 @@ impl<E: Events> Checker<'_, E> {
         let outer = std::mem::replace(&mut self.line_breaks, false);
         let word = self.peek_word().map(str::to_owned);
         let inside = self.stack.last().map(|o| o.frame);
+
         let step = match (word.as_deref(), inside) {
             (Some("if"), _) => {
                 self.at += 1;
@@ -171,6 +174,7 @@ impl<E: Events> Checker<'_, E> {
             }
             _ => Err(self.unknown_directive()),
         };
+
         let step = match step {
             Ok(state) if self.eat(T::CloseSequence) => Ok(state),
             Ok(_) => Err(self.more_in_directive(word.as_deref().unwrap_or_default())),
@@ -192,6 +196,7 @@ impl<E: Events> Checker<'_, E> {
         if !self.eat(T::CloseSequence) {
             return Err(self.more_in_sequence());
         }
+
         let token = self.pop().map_or(0, |open| open.token);
         match frame {
             Frame::DirectiveIf => self.push(Frame::If, token, self.line_breaks),
@@ -202,29 +207,24 @@ impl<E: Events> Checker<'_, E> {
     }
 }
 
-/// Returns the length in bytes of the escape at the start of `text`, and its error if it is
-/// invalid.
-fn escape_at(text: &str) -> (usize, Option<&'static str>) {
+/// Returns the length in bytes of the escape at the start of `text`, and whether it is valid.
+fn escape_at(text: &str) -> (usize, bool) {
     // A line break in a string is reported separately.
     let Some(c) = text[1..].chars().next().filter(|c| !matches!(c, '\n' | '\r')) else {
-        return (1, Some("expected a character after the backslash"));
+        return (1, false);
     };
     let digits = match c {
-        'n' | 'r' | 't' | '"' | '\\' => return (2, None),
+        'n' | 'r' | 't' | '"' | '\\' => return (2, true),
         'u' => 4,
         'U' => 8,
-        _ => return (1 + c.len_utf8(), Some("unknown escape sequence")),
+        _ => return (1 + c.len_utf8(), false),
     };
+
     let found = text[2..].bytes().take(digits).take_while(u8::is_ascii_hexdigit).count();
     let length = 2 + found;
     if found < digits {
-        let fault = if digits == 4 {
-            "expected 4 hexadecimal digits"
-        } else {
-            "expected 8 hexadecimal digits"
-        };
-        return (length, Some(fault));
+        return (length, false);
     }
     let value = u32::from_str_radix(&text[2..length], 16).ok().and_then(char::from_u32);
-    (length, value.is_none().then_some("this character does not exist"))
+    (length, value.is_some())
 }

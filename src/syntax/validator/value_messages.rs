@@ -11,6 +11,7 @@ impl<E: Events> Checker<'_, E> {
         if self.peek().is_none() {
             return self.never_closed(open);
         }
+
         let diagnostic = self.expected("`}` after the expression");
         let diagnostic = diagnostic.related(self.tokens[open].span, "opened here");
         let help = match self.peek() {
@@ -38,6 +39,7 @@ impl<E: Events> Checker<'_, E> {
         if self.peek().is_none() {
             return self.never_closed(open);
         }
+
         let opener = self.tokens[open];
         let close = closing(opener.kind);
         let diagnostic = self.expected(&format!("`{close}`"));
@@ -54,6 +56,7 @@ impl<E: Events> Checker<'_, E> {
             let open = self.stack.last().map_or(0, |o| o.token);
             return self.never_closed(open);
         }
+
         let diagnostic = self.expected("`=` or `:` after the key");
         let help = match self.peek() {
             Some(T::FatArrow) => "write `key = value`; `=>` is only used in `for` expressions",
@@ -109,6 +112,7 @@ impl<E: Events> Checker<'_, E> {
         {
             return self.never_closed(open.token);
         }
+
         let diagnostic = self.expected("a value");
         let help = match self.peek() {
             Some(T::Newline | T::LineComment) => {
@@ -140,6 +144,7 @@ impl<E: Events> Checker<'_, E> {
             let diagnostic = self.expected("an operator or the end of the value");
             return Err(self.with_foreign_help(diagnostic, "remove the character"));
         }
+
         let diagnostic = error(self.here(), format!("unknown operator `{text}`"));
         let diagnostic = self.with_foreign_help(diagnostic, "");
         self.errors.push(*diagnostic);

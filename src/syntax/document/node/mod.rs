@@ -78,6 +78,7 @@ impl<'t> Document<'t> {
         let Self::Native { tokens, outline, .. } = self else {
             return Some(self.top_level().attribute_around(span)?.0);
         };
+
         let token = tokens.partition_point(|token| token.span.end <= span.start);
         let position = outline.last_starting_by(token)? as u32;
         let node = self.node(FileId::FIRST, NodeId { position, label_count: 0 })?;

@@ -41,6 +41,7 @@ impl<'t> JsonNode<'t> {
                 _ => return None,
             };
         }
+
         let names = &properties[properties.len().checked_sub(label_count + 1)?..];
         let labels = [names.get(1).copied(), names.get(2).copied()];
         Some(Self { root, key: names[0], labels, property: names[label_count], value })

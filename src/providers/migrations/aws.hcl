@@ -921,9 +921,10 @@ release "6.0.0" {
   }
 
   migration "stack-region" {
-    blocks = ["resource.aws_cloudformation_stack_set_instance"]
-    from   = "region"
-    to     = "stack_set_instance_region"
+    blocks  = ["resource.aws_cloudformation_stack_set_instance"]
+    from    = "region"
+    to      = "stack_set_instance_region"
+    by_hand = "check that the plan does not replace the instance, which deletes its stack"
   }
 
   migration "connection-region" {
@@ -974,15 +975,11 @@ release "6.0.0" {
     to     = "associated_gateway_id"
   }
 
-  # In version 5, removing the old argument replaces the association.
   migration "association-target" {
-    blocks = ["resource.aws_ssm_association"]
-    from   = "instance_id"
-    to     = "targets.values"
-    where  = length(self.targets) == 0
-    value  = [old]
-    needs  = "not-empty"
-    adds   = ["targets.key = \"InstanceIds\""]
+    blocks  = ["resource.aws_ssm_association"]
+    from    = "instance_id"
+    to      = "targets"
+    by_hand = "write a block with the key `InstanceIds`; in version 5, this replaces the association"
   }
 
   migration "redshift-logging" {

@@ -115,6 +115,8 @@ release "3.99.0" {
     from  = "win32_status"
     to    = "win32_status_code"
     needs = "not-empty"
+
+    example = "win32_status = \"5\""
   }
 }
 
@@ -184,28 +186,6 @@ release "3.112.0" {
     to     = "bgp_route_propagation_enabled"
     value  = !old
   }
-
-  migration "batched-operations" {
-    blocks = [
-      "resource.azurerm_servicebus_queue",
-      "resource.azurerm_servicebus_subscription",
-      "resource.azurerm_servicebus_topic",
-    ]
-    from = "enable_batched_operations"
-    to   = "batched_operations_enabled"
-  }
-
-  migration "express" {
-    blocks = ["resource.azurerm_servicebus_queue", "resource.azurerm_servicebus_topic"]
-    from   = "enable_express"
-    to     = "express_enabled"
-  }
-
-  migration "partitioning" {
-    blocks = ["resource.azurerm_servicebus_queue", "resource.azurerm_servicebus_topic"]
-    from   = "enable_partitioning"
-    to     = "partitioning_enabled"
-  }
 }
 
 release "3.114.0" {
@@ -268,19 +248,6 @@ release "4.0.0" {
     }
 
     resource_example = "log_analytics_workspace_id = var.text\nenabled_log { category = \"a\" }"
-  }
-
-  migration "aad-log" {
-    blocks = ["resource.azurerm_monitor_aad_diagnostic_setting"]
-    from   = "log"
-    to     = "enabled_log"
-    keep   = ["category", "retention_policy"]
-    item "enabled" {
-      only = [true]
-      to   = null
-    }
-
-    resource_example = "log_analytics_workspace_id = var.text"
   }
 
   migration "disabled-retention" {
@@ -572,14 +539,6 @@ release "4.0.0" {
     from      = "registries"
     to        = "registry"
     unchecked = "added after 3.62.1"
-  }
-
-  migration "deployment-sku" {
-    blocks = ["resource.azurerm_cognitive_deployment"]
-    from   = "scale"
-    to     = "sku"
-    keep   = ["capacity", "family", "size", "tier"]
-    item "type" { to = "name" }
   }
 
   migration "operational-default-retention-duration" {
@@ -1133,6 +1092,44 @@ release "4.0.0" {
     blocks  = ["resource.azurerm_virtual_machine_scale_set"]
     by_hand = "import it as `azurerm_linux_virtual_machine_scale_set` or `azurerm_windows_virtual_machine_scale_set`"
   }
+
+  # In version 3, the default of the old argument still applies to a queue.
+  migration "batched-operations" {
+    blocks = [
+      "resource.azurerm_servicebus_queue",
+      "resource.azurerm_servicebus_subscription",
+      "resource.azurerm_servicebus_topic",
+    ]
+    from = "enable_batched_operations"
+    to   = "batched_operations_enabled"
+  }
+
+  # In version 3, the default of the old argument still applies to a queue.
+  migration "express" {
+    blocks = ["resource.azurerm_servicebus_queue", "resource.azurerm_servicebus_topic"]
+    from   = "enable_express"
+    to     = "express_enabled"
+  }
+
+  # In version 3, removing the old argument replaces a partitioned queue.
+  migration "partitioning" {
+    blocks = ["resource.azurerm_servicebus_queue", "resource.azurerm_servicebus_topic"]
+    from   = "enable_partitioning"
+    to     = "partitioning_enabled"
+  }
+}
+
+release "4.0.1" {
+  source = "https://github.com/hashicorp/terraform-provider-azurerm/blob/main/CHANGELOG-v4.md"
+
+  # 4.0.0 does not read `sku`.
+  migration "deployment-sku" {
+    blocks = ["resource.azurerm_cognitive_deployment"]
+    from   = "scale"
+    to     = "sku"
+    keep   = ["capacity", "family", "size", "tier"]
+    item "type" { to = "name" }
+  }
 }
 
 release "4.12.0" {
@@ -1143,6 +1140,32 @@ release "4.12.0" {
     from    = ["namespace_name", "resource_group_name"]
     to      = "namespace_id"
     by_hand = "replace both `namespace_name` and `resource_group_name` with the `id` of the namespace"
+  }
+
+  # 4.0.0 requires `retention_policy`. This release leaves a disabled one out of the state.
+  migration "aad-log" {
+    blocks = ["resource.azurerm_monitor_aad_diagnostic_setting"]
+    from   = "log"
+    to     = "enabled_log"
+    keep   = ["category"]
+    help   = "write an `enabled_log` block only for each category that is enabled"
+    item "enabled" {
+      only = [true]
+      to   = null
+    }
+    item "retention_policy" {
+      to = null
+      item "enabled" {
+        only = [false]
+        to   = null
+      }
+      item "days" {
+        only = [0]
+        to   = null
+      }
+    }
+
+    resource_example = "log_analytics_workspace_id = var.text"
   }
 }
 

@@ -14,10 +14,11 @@ release "2.7.0" {
 release "2.38.0" {
   source = "https://github.com/hashicorp/terraform-provider-kubernetes/blob/main/CHANGELOG.md"
 
+  # An empty block still causes the warning, because the argument has a default.
   migration "manifest-experiment" {
-    blocks = ["provider.kubernetes.experiments"]
-    from   = "manifest_resource"
-    to     = null
+    blocks  = ["provider.kubernetes.experiments"]
+    from    = "manifest_resource"
+    by_hand = "remove the whole `experiments` block"
   }
 
   migration "manifest-wait" {

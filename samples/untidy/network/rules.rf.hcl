@@ -1,0 +1,6 @@
+rule subnet {
+  as = "${rf.concept.subnet}"
+  match {
+      type="aws_subnet"
+  }
+}

@@ -127,6 +127,7 @@ release "3.103.0" {
     blocks = ["resource.azurerm_subnet", "data.azurerm_subnet"]
     from   = "private_endpoint_network_policies_enabled"
     to     = "private_endpoint_network_policies"
+    needs  = "not-null"
     value  = old ? "Enabled" : "Disabled"
 
     resource_example = "address_prefixes = [\"10.0.0.0/24\"]"
@@ -136,6 +137,7 @@ release "3.103.0" {
     blocks = ["resource.azurerm_subnet", "data.azurerm_subnet"]
     from   = "enforce_private_link_endpoint_network_policies"
     to     = "private_endpoint_network_policies"
+    needs  = "not-null"
     value  = old ? "Disabled" : "Enabled"
 
     resource_example = "address_prefixes = [\"10.0.0.0/24\"]"
@@ -333,6 +335,7 @@ release "4.0.0" {
     blocks = ["resource.azurerm_kubernetes_cluster"]
     from   = "node_os_channel_upgrade"
     to     = "node_os_upgrade_channel"
+    needs  = "not-null"
 
     resource_example = "dns_prefix = \"a\"\nidentity { type = \"SystemAssigned\" }"
   }

@@ -82,6 +82,7 @@ release "5.41.0" {
     blocks = ["resource.google_project"]
     from   = "skip_delete"
     to     = "deletion_policy"
+    needs  = "not-null"
     value  = old ? "ABANDON" : "DELETE"
   }
 
@@ -89,6 +90,7 @@ release "5.41.0" {
     blocks = ["resource.google_container_cluster.*.monitoring_config.advanced_datapath_observability_config"]
     from   = "relay_mode"
     to     = "enable_relay"
+    needs  = "not-null"
     only   = ["DISABLED"]
     value  = false
     help   = "`enable_relay = true` does not create a load balancer for the relay; define your own"
@@ -109,6 +111,7 @@ release "6.0.0" {
     where  = self.age == null || self.age == 0
     from   = "no_age"
     to     = "send_age_if_zero"
+    needs  = "not-null"
     value  = !old
   }
 
@@ -116,6 +119,7 @@ release "6.0.0" {
     blocks = ["resource.google_storage_bucket.*.lifecycle_rule.condition"]
     from   = "no_age"
     to     = "send_age_if_zero"
+    needs  = "not-null"
     only   = [false]
     value  = true
     help   = "`no_age = true` ignored `age`; remove both to keep the rule unchanged"

@@ -91,7 +91,7 @@ pub(super) enum Command {
     Environments(environments::EnvironmentsArgs),
     /// List the Terraform providers in use, and the schemas that check them
     Providers(providers::ProvidersArgs),
-    /// Update Rootform files from before language 0.1.0
+    /// Upgrade a provider, or Rootform files from before language 0.1.0
     #[command(after_help = STATUSES, after_long_help = format!("{}\n\n{STATUSES}", migrate::EXAMPLES))]
     Migrate(migrate::MigrateArgs),
     /// Draw a Rootform dialect

@@ -93,7 +93,7 @@ impl Member {
                 attribute.rules = Some(Box::new(rules));
             }
             Item::Block(block) => {
-                block.rules = Some(Box::new(BlockRules { description, ..BlockRules::default() }))
+                block.rules = Some(Box::new(BlockRules { description, ..BlockRules::default() }));
             }
         }
         item

@@ -1,4 +1,4 @@
-rule subnet {
+rule "subnet" {
   as = "${rf.concept.subnet}"
   match {
       type="aws_subnet"

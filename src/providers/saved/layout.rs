@@ -63,7 +63,7 @@ fn remove_descriptions(value: &mut Value) {
         }
         // A list that starts with a word is a type, whose fields can have any name.
         Value::Array(items) if !items.first().is_some_and(Value::is_string) => {
-            items.iter_mut().for_each(remove_descriptions)
+            items.iter_mut().for_each(remove_descriptions);
         }
         _ => {}
     }

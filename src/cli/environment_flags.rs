@@ -1,12 +1,15 @@
 //! `--var-file`, `--var` and `--workspace`, which describe one environment.
 
 use crate::config::terraform::InlineVariable;
+use crate::db::ParsedFile;
+use crate::languages::FileType;
 use crate::source::Source;
+use crate::source::text::LineIndex;
 use crate::terraform::declared::{Environment, ValueSource};
 use clap::builder::NonEmptyStringValueParser;
 use clap::{ArgMatches, Args};
 use std::collections::BTreeMap;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 #[derive(Args, Debug)]
 pub(super) struct EnvironmentFlags {
@@ -32,7 +35,7 @@ impl EnvironmentFlags {
         for (position, path) in
             matches.indices_of("var_file").unwrap_or_default().zip(&self.var_file)
         {
-            Source::read(path).map_err(|error| format!("invalid `--var-file`: {error}"))?;
+            check_file(path).map_err(|error| format!("invalid `--var-file`: {error}"))?;
             by_position.insert(position, ValueSource::File(path.clone()));
         }
         for (position, text) in matches.indices_of("var").unwrap_or_default().zip(&self.var) {
@@ -53,6 +56,17 @@ impl EnvironmentFlags {
             has_secret_variables: true,
         }))
     }
+}
+
+/// Fails if a file cannot be read as HCL. It need not be among the checked files, which would report that.
+fn check_file(path: &Path) -> Result<(), String> {
+    let source = Source::read(path).map_err(|error| error.to_string())?;
+    let parsed = ParsedFile::new(source.text.into(), FileType::of(path));
+
+    // The message of a syntax error can quote a secret.
+    let Some(error) = parsed.errors().next() else { return Ok(()) };
+    let line = LineIndex::new(&parsed.text).position(error.span.start).line;
+    Err(format!("`{}` has a syntax error in line {line}", path.display()))
 }
 
 pub(super) fn parse_variable(assignment: &str) -> Option<InlineVariable> {

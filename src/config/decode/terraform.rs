@@ -76,7 +76,8 @@ impl Decoder<'_> {
         let Located { value: text, span } = self.string("version", value)?;
         let version = Version::parse(&text).filter(|_| text.contains('.'));
         if version.is_none() {
-            self.report(span, invalid("version", &text, ""), "name one release, such as `1.12`");
+            let message = invalid("version", &text, "expected two or three numbers");
+            self.report(span, message, "name one release, such as `1.12`");
         } else if pin.is_none() && !self.awaits_extended {
             self.report(
                 span,
@@ -169,7 +170,7 @@ impl Decoder<'_> {
             if path.is_empty() || path.contains(['*', '\\']) {
                 self.report(
                     *span,
-                    invalid("path", path, ""),
+                    invalid("path", path, "expected neither `*` nor `\\`"),
                     "name one file, with `/` between directories",
                 );
             }

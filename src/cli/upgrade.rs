@@ -161,6 +161,6 @@ fn print_summary(
         .iter()
         .map(|upgrade| format!("{} {}", upgrade.address, upgrade.version))
         .collect();
-    let versions = versions.join(" and ");
+    let versions = versions.join(", ");
     output.note(&format!("next, raise the constraints to {versions}, run `terraform init -upgrade`, and read the plan"));
 }

@@ -100,6 +100,11 @@ impl<'a> Fixer<'a> {
         let change = &migration.change;
         let rewriter = Rewriter::new(setting.parent, Some(self.context));
         let (Some(schema), Some(parent)) = (subject.schema, subject.parent_member()) else {
+            // A path leads into a block, which a call cannot have.
+            let is_nested = change.paths(&setting.name).iter().any(|path| path.contains('.'));
+            if is_nested && subject.block.is("module") {
+                return None;
+            }
             return rewriter.in_place(setting, Rule { change, is_required: false });
         };
 

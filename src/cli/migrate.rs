@@ -83,6 +83,7 @@ pub(super) fn run(args: &MigrateArgs) -> Status {
 fn migrate(project: &mut Project, args: &MigrateArgs, output: &mut Output) -> Status {
     let migration = with_progress(project, Project::migrate);
     let mut status = report_problems(project.problems(), output);
+
     let mut migrated = 0;
     for file in &migration.files {
         let Migrated { renamed_from, change } = file;
@@ -92,29 +93,20 @@ fn migrate(project: &mut Project, args: &MigrateArgs, output: &mut Output) -> St
                 Some(from) => renamed(from, change, output.diff_style()),
                 None => unified(change, output.diff_style()),
             });
-            continue;
-        }
-        if let Err(error) = project.write_migrated(file) {
+        } else if let Err(error) = project.write_migrated(file) {
             output.error(&error.to_string());
             status = Status::Io;
-            continue;
+        } else {
+            migrated += 1;
+            print_name(file, output);
         }
-        migrated += 1;
-        if let Some(from) = renamed_from {
-            output.print(listed_name(from));
-            output.print(" -> ");
-        }
-        output.print(listed_name(&change.path));
-        output.print("\n");
     }
-    for Conflict { from, existing } in &migration.conflicts {
-        let reason = match existing {
-            Some(existing) => format!("`{}` exists; merge the two files", existing.display()),
-            None => "a symlink refers to it; rename both by hand".to_owned(),
-        };
-        output.error(&format!("cannot rename `{}`: {reason}", from.display()));
+
+    for conflict in &migration.conflicts {
+        report_conflict(conflict, output);
         status = status.max(Status::Diagnostics);
     }
+
     let errors = report_remaining(project, output, |level, _| level == Level::Deny).errors;
     let files = match migration.files.len() {
         0 => "no files to migrate".to_owned(),
@@ -128,6 +120,23 @@ fn migrate(project: &mut Project, args: &MigrateArgs, output: &mut Output) -> St
     let errors = counted(errors, "error");
     output.print_error(&format!("{files}; {errors} to fix by hand\n"));
     status.max(Status::Diagnostics)
+}
+
+fn print_name(Migrated { renamed_from, change }: &Migrated, output: &mut Output) {
+    if let Some(from) = renamed_from {
+        output.print(listed_name(from));
+        output.print(" -> ");
+    }
+    output.print(listed_name(&change.path));
+    output.print("\n");
+}
+
+fn report_conflict(Conflict { from, existing }: &Conflict, output: &mut Output) {
+    let reason = match existing {
+        Some(existing) => format!("`{}` exists; merge the two files", existing.display()),
+        None => "a symlink refers to it; rename both by hand".to_owned(),
+    };
+    output.error(&format!("cannot rename `{}`: {reason}", from.display()));
 }
 
 /// Reports the wanted ones of the diagnostics that remain, and counts them.

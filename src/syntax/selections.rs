@@ -108,7 +108,7 @@ impl<'a> Finder<'a> {
     fn read(&mut self, expression: &Expression) -> Selection {
         match unwrapped(expression) {
             Expression::Variable(name)
-                if self.loop_variables.iter().any(|it| it == name.as_str()) =>
+                if self.loop_variables.iter().any(|variable| variable == name.as_str()) =>
             {
                 Selection::default()
             }

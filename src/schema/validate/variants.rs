@@ -16,37 +16,14 @@ impl<'t, 's> Walk<'t, 's> {
         declared: &'s Body,
         position: BodyPosition<'_>,
     ) -> Vec<Diagnostic> {
-        let mut tried: Vec<Attempt<'s>> = Vec::new();
-        for variant in &declared.variants {
-            let from = self.notes.undecided.len();
-            self.variant_depth += 1;
-            let diagnostics = self.body(body, variant.body, position);
-            self.variant_depth -= 1;
-            let mut undecided = self.notes.undecided[from..].to_vec();
-            undecided.sort_unstable();
-            tried.push(Attempt { name: &variant.name, diagnostics, undecided });
-        }
-
+        let tried = self.try_variants(body, declared, position);
         let fitting: Vec<&Attempt> =
             tried.iter().filter(|tried| tried.diagnostics.iter().all(is_deprecation)).collect();
-        let names =
-            |tried: &[&Attempt<'s>]| tried.iter().map(|tried| tried.name).collect::<Vec<_>>();
+
         let BodyPosition { block_type, header, .. } = position;
         match &fitting[..] {
             [only] => only.diagnostics.to_vec(),
-            [] => {
-                let errors = |tried: &&Attempt| {
-                    tried.diagnostics.iter().filter(|found| !is_deprecation(found)).count()
-                };
-                let closest = tried.iter().min_by_key(errors);
-                let names = names(&tried.iter().collect::<Vec<_>>());
-                let name = closest.map(|closest| closest.name);
-                let diagnostic = no_matching_variant::none(header, block_type, &names, name);
-                let rule = declared.variants.first().and_then(|variant| variant.origin);
-                let mut out = vec![self.schema.pointed(diagnostic, rule, "first variant")];
-                out.extend(closest.iter().flat_map(|closest| closest.diagnostics.iter().cloned()));
-                out
-            }
+            [] => self.no_variant_fits(&tried, declared, position),
             [first, others @ ..] if !are_ambiguous(&fitting) => {
                 // An unknown value could decide between the variants. Report only what applies to
                 // all of them.
@@ -57,13 +34,57 @@ impl<'t, 's> Walk<'t, 's> {
                     .collect()
             }
             several => {
-                let names = names(several);
+                let names: Vec<_> = several.iter().map(|tried| tried.name).collect();
                 let diagnostic = no_matching_variant::several(header, block_type, &names);
                 let rule = declared.variants.iter().find(|variant| names.contains(&&*variant.name));
                 let rule = rule.and_then(|variant| variant.origin);
                 vec![self.schema.pointed(diagnostic, rule, "first matching variant")]
             }
         }
+    }
+
+    /// Checks a body against each of its variants.
+    fn try_variants(
+        &mut self,
+        body: BodyRef<'t>,
+        declared: &'s Body,
+        position: BodyPosition<'_>,
+    ) -> Vec<Attempt<'s>> {
+        let mut tried = Vec::new();
+        for variant in &declared.variants {
+            let from = self.notes.undecided.len();
+            self.variant_depth += 1;
+            let diagnostics = self.body(body, variant.body, position);
+            self.variant_depth -= 1;
+
+            let mut undecided = self.notes.undecided[from..].to_vec();
+            undecided.sort_unstable();
+            tried.push(Attempt { name: &variant.name, diagnostics, undecided });
+        }
+        tried
+    }
+
+    /// Reports that no variant fits, followed by the mistakes for the one with the fewest.
+    fn no_variant_fits(
+        &self,
+        tried: &[Attempt<'s>],
+        declared: &Body,
+        position: BodyPosition<'_>,
+    ) -> Vec<Diagnostic> {
+        let error_count = |tried: &&Attempt| {
+            tried.diagnostics.iter().filter(|found| !is_deprecation(found)).count()
+        };
+        let closest = tried.iter().min_by_key(error_count);
+
+        let names: Vec<_> = tried.iter().map(|tried| tried.name).collect();
+        let closest_name = closest.map(|closest| closest.name);
+        let diagnostic =
+            no_matching_variant::none(position.header, position.block_type, &names, closest_name);
+
+        let rule = declared.variants.first().and_then(|variant| variant.origin);
+        let mut out = vec![self.schema.pointed(diagnostic, rule, "first variant")];
+        out.extend(closest.iter().flat_map(|closest| closest.diagnostics.iter().cloned()));
+        out
     }
 }
 

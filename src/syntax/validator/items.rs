@@ -1,6 +1,7 @@
 //! Bodies: attributes, blocks, one-line blocks.
 
 use super::{Checker, Events, Frame, State, Step};
+use crate::diagnostic::Diagnostic;
 use crate::syntax::token::{Token, TokenKind as T};
 
 impl<E: Events> Checker<'_, E> {
@@ -84,28 +85,35 @@ impl<E: Events> Checker<'_, E> {
                         if !self.label_holds_brace() {
                             return Err(diagnostic);
                         }
-                        self.errors.push(*diagnostic);
-                        self.events.open_block(name, self.at - 1);
-                        self.push(Frame::Block, self.at - 1, true);
-                        return Ok(State::Item);
+                        return Ok(self.enter_broken_block(name, self.at - 1, *diagnostic));
                     }
                 }
                 Some(T::OpenBrace) => break,
                 Some(T::Newline) if self.brace_on_next_line(name) => break,
                 Some(T::Newline | T::LineComment) if self.body_follows(name) => {
                     let diagnostic = self.not_a_block_header(name);
-                    self.errors.push(*diagnostic);
-                    self.events.open_block(name, self.at);
-                    self.push(Frame::Block, self.at, true);
-                    return Ok(State::Item);
+                    return Ok(self.enter_broken_block(name, self.at, *diagnostic));
                 }
                 _ => return Err(self.not_a_block_header(name)),
             }
         }
+        self.body_start(name)
+    }
 
+    /// Reports a mistake in the header of a block, and goes on in its body as if that started at `brace`.
+    fn enter_broken_block(&mut self, name: usize, brace: usize, error: Diagnostic) -> State {
+        self.errors.push(error);
+        self.events.open_block(name, brace);
+        self.push(Frame::Block, brace, true);
+        State::Item
+    }
+
+    /// Reads the `{` of a block, and the start of the attribute in a block of one line.
+    fn body_start(&mut self, name: usize) -> Step {
         let brace = self.at;
         self.at += 1;
         self.events.open_block(name, brace);
+
         match self.peek() {
             None | Some(T::Newline | T::LineComment) => {
                 self.push(Frame::Block, brace, true);

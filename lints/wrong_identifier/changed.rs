@@ -4,35 +4,49 @@ use super::NAME;
 use crate::analysis::migration::{Migration, of_provider};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::edit::{Edit, Fix};
-use crate::lint::migration::{Match, ValueReferences, is_fixable_block, matches_in};
+use crate::lint::migration::{Match, ValueReferences, is_fixable_block, matches_among};
+use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::SchemaFit;
 
-/// The start of the types that such migrations are about, for each provider. Other modules need not read any.
-const TYPES: [&str; 2] = ["aws_db_instance", "azuread_"];
+/// The start of the types that such migrations are about, for each provider, and their old attributes.
+const TYPES: [(&str, &[&str]); 2] = [
+    ("aws_db_instance", &["id"]),
+    ("azuread_", &["id", "object_id", "service_principal_object_id"]),
+];
 
 pub(super) fn check(context: &ModuleContext<'_>) {
-    for start in TYPES {
-        let has_type = |found: &&Declaration| {
-            found.resource().is_some() && found.symbol.full_name().starts_with(start)
+    let resources =
+        || context.module.declarations.iter().filter(|found| found.resource().is_some());
+
+    for (start, attributes) in TYPES {
+        let has_type = |found: &Declaration| found.symbol.full_name().starts_with(start);
+        let Some(resource) = resources().find(|found| has_type(found)) else { continue };
+
+        // Reading the migrations costs more than the check of a small module, and few blocks need them.
+        let may_read = |block: &Node<'_>| {
+            block.text(block.extent()).contains(start)
+                && attributes.iter().any(|name| block.has_name_in_code(name))
         };
-        if let Some(resource) = context.module.declarations.iter().find(has_type)
+        let blocks: Vec<_> =
+            resources().flat_map(|found| context.sources().nodes(found)).filter(may_read).collect();
+        if !blocks.is_empty()
             && let Some(schema_fit) = context.typing().schema_fit(resource)
         {
-            check_provider(schema_fit, context);
+            check_provider(schema_fit, blocks, context);
         }
     }
 }
 
-fn check_provider(schema_fit: &SchemaFit, context: &ModuleContext<'_>) {
+fn check_provider<'a>(schema_fit: &SchemaFit, blocks: Vec<Node<'a>>, context: &ModuleContext<'a>) {
     let provider = &schema_fit.provider;
     let Some(oldest) = provider.oldest_release() else { return };
     let applies =
         |migration: &&Migration| migration.identifier().is_some() && migration.since <= *oldest;
     let migrations: Vec<_> = of_provider(provider.address()).iter().filter(applies).collect();
 
-    for Match { migration, setting, .. } in matches_in(context, &migrations) {
+    for Match { migration, setting, .. } in matches_among(blocks, context, &migrations) {
         let (Some(other), &[argument]) = (migration.identifier(), &setting.items[..]) else {
             continue;
         };
@@ -69,11 +83,13 @@ mod tests {
     #[test]
     fn all_types_of_migrations_are_listed() {
         let migrations = FILES.iter().flat_map(|file| of_provider(file.address));
-        for name in migrations.filter_map(Migration::identifier).flat_map(|other| &other.types) {
-            assert!(
-                TYPES.iter().any(|start| name.trim_start_matches("data.").starts_with(start)),
-                "{name}"
-            );
+        for other in migrations.filter_map(Migration::identifier) {
+            for name in other.types.iter().map(|name| name.trim_start_matches("data.")) {
+                let lists = |(start, attributes): &(&str, &[&str])| {
+                    name.starts_with(start) && attributes.contains(&&*other.from)
+                };
+                assert!(TYPES.iter().any(lists), "{name}.{}", other.from);
+            }
         }
     }
 }

@@ -15,6 +15,6 @@ mod terraform;
 mod to_attribute;
 
 pub(crate) use other_attribute::ValueReferences;
-pub(crate) use own::{Match, check_file, matches_in, own_diagnostics};
+pub(crate) use own::{Match, check_file, matches_among, matches_in, own_diagnostics};
 pub(crate) use setting::name_of;
 pub(crate) use terraform::{is_fixable_block, offer_fixes};

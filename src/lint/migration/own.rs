@@ -8,12 +8,11 @@ use crate::analysis::custom::{BlockSchema, Condition, Header, KnownBlock, Record
 use crate::analysis::migration::Migration;
 use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::edit::{Fix, are_disjoint};
-use crate::id::{FileId, Id};
 use crate::languages::FileType;
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::providers::Member;
 use crate::schema::built_in::BuiltIn;
-use crate::syntax::document::{Document, Items, Node};
+use crate::syntax::document::{Document, Node};
 use crate::terraform::grammar;
 use crate::terraform::pass::{ModuleContext, is_written_by_hand};
 use foldhash::HashSet;
@@ -48,8 +47,8 @@ struct Search<'s, 'a> {
 }
 
 impl<'a> Search<'_, 'a> {
-    fn visit(&mut self, items: Items<'a>, schema: BlockSchema<'a>) {
-        for KnownBlock { node: block, mut schema, .. } in nested(items.iter(), schema, &|_| true) {
+    fn visit(&mut self, items: &mut dyn Iterator<Item = Node<'a>>, schema: BlockSchema<'a>) {
+        for KnownBlock { node: block, mut schema, .. } in nested(items, schema, &|_| true) {
             if self.headers.is_empty()
                 && let Some(module) = self.module
                 && let Some(declaration) = module.declaration_at(block.file, block.header())
@@ -69,7 +68,7 @@ impl<'a> Search<'_, 'a> {
 
             let mut patterns = self.migrations.iter().flat_map(|migration| &migration.blocks);
             if patterns.any(|pattern| pattern.leads_through(&self.headers)) {
-                self.visit(block.items(), schema);
+                self.visit(&mut block.items().iter(), schema);
             }
             self.headers.pop();
         }
@@ -85,12 +84,27 @@ pub(crate) fn matches_in<'a>(
         return Vec::new();
     }
 
+    let sources = context.sources();
+    matches_among(
+        context.module.file_ids().flat_map(|file| sources.top_level(file)),
+        context,
+        migrations,
+    )
+}
+
+/// Like [`matches_in`], for some of the top-level items.
+pub(crate) fn matches_among<'a>(
+    items: impl IntoIterator<Item = Node<'a>>,
+    context: &ModuleContext<'a>,
+    migrations: &[&'a Migration],
+) -> Vec<Match<'a>> {
     let mut search =
         Search { migrations, module: Some(context), headers: Vec::new(), found: Vec::new() };
-    for (id, file) in FileId::enumerate(&context.module.files).filter(|(_, file)| file.is_own()) {
-        if let Some(document) = context.sources().valid_document(id) {
+    for item in items {
+        let file = &context.module.files[item.file];
+        if file.is_own() && !file.is_broken() {
             let schema = BlockSchema::of(grammar::of_file(&file.path).map(BuiltIn::root));
-            search.visit(document.top_level_of_file(id), schema);
+            search.visit(&mut std::iter::once(item), schema);
         }
     }
     search.found
@@ -124,7 +138,7 @@ pub(crate) fn check_file(
 ) -> Vec<Diagnostic> {
     let migrations = &for_language(migrations, language);
     let mut search = Search { migrations, module: None, headers: Vec::new(), found: Vec::new() };
-    search.visit(document.top_level(), schema);
+    search.visit(&mut document.top_level().iter(), schema);
 
     let can_rewrite = is_written_by_hand(document);
     let mut all = Vec::new();

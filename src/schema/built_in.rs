@@ -3,7 +3,7 @@
 //! A newer version of a tool can define more names. An unknown name is therefore only an error if it
 //! is similar to a known one or belongs elsewhere, and otherwise a warning.
 
-use super::load::{Options, load};
+use super::load::{Author, Options, load_from};
 use super::match_body::{BodyContents, Fault, names};
 use super::validate::check_built_in;
 use super::{Body, BodyId, Schema};
@@ -47,7 +47,7 @@ impl BuiltIn {
         let (schema, root) = self.loaded.get_or_init(|| {
             let documents = &Documents::default();
             let options = Options { strict: false, local: &|_| None, documents };
-            let mut loaded = load(Path::new(""), self.text, options);
+            let mut loaded = load_from(Author::BuiltIn, Path::new(""), self.text, options);
             assert!(loaded.faults.is_empty(), "{:?}", loaded.faults);
 
             // Diagnostics must not point to a file that users do not have.

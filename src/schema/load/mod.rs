@@ -106,7 +106,20 @@ pub struct Options<'a> {
 /// Loads the document `text`. Imports are resolved relative to `path`, which does not have to
 /// exist.
 pub fn load(path: &Path, text: &str, options: Options<'_>) -> Loaded {
+    load_from(Author::User, path, text, options)
+}
+
+/// The source of a document.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Author {
+    User,
+    /// A test checks such a document against the schema language, so that no run has to.
+    BuiltIn,
+}
+
+pub(super) fn load_from(author: Author, path: &Path, text: &str, options: Options<'_>) -> Loaded {
     let mut loader = Loader {
+        author,
         options,
         schema: Schema::default(),
         faults: Vec::new(),
@@ -166,6 +179,7 @@ struct Pending {
 }
 
 struct Loader<'a> {
+    author: Author,
     options: Options<'a>,
     schema: Schema,
     faults: Vec<(usize, Diagnostic)>,
@@ -266,7 +280,9 @@ impl Loader<'_> {
 
     fn read(&mut self, file: usize, document: Document<'_>) {
         let language = &*LANGUAGE;
-        self.check_language(file, document, language);
+        if self.author == Author::User {
+            self.check_language(file, document, language);
+        }
 
         let found = check(document, document.root(), &language.schema, language.document);
         let mut reading = reading::Reading { document, file, draft: Draft::D2025 };

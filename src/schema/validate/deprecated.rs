@@ -9,8 +9,8 @@ use crate::schema::match_body::{BodyContents, Fault};
 use crate::schema::{Attribute as DeclaredAttribute, Block as Declared, Body, Item};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, Block};
+use foldhash::HashSet;
 use regex::Regex;
-use std::collections::HashSet;
 use std::sync::LazyLock;
 
 impl<'t, 's> Walk<'t, 's> {
@@ -129,7 +129,7 @@ impl<'t, 's> Walk<'t, 's> {
         let shares = |other: &&Block<'t>| other.block_type.span == block.block_type.span;
         let same: Vec<&Block<'t>> = found.blocks(&block.block_type.text).filter(shares).collect();
         let unique = has_unique_labels(successor);
-        let mut labels = HashSet::new();
+        let mut labels = HashSet::default();
         let mut distinct = |block| labels.insert(labels_of(block).collect::<Vec<_>>());
 
         // Check all blocks even after a failure, to find their sensitive values.

@@ -19,7 +19,7 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::nesting_too_deep;
 use crate::span::Span;
 use crate::syntax::document::{Block, BodyRef, Document};
-use std::collections::HashSet;
+use foldhash::HashSet;
 use std::rc::Rc;
 
 /// Maximum nesting depth of blocks that are checked, because the check is recursive.
@@ -230,7 +230,7 @@ impl<'t, 's> Walk<'t, 's> {
         }
 
         // Several JSON blocks can share a label.
-        let mut reported: HashSet<Span> = HashSet::new();
+        let mut reported: HashSet<Span> = HashSet::default();
         for (declared, block) in &found.blocks {
             let mut labels = Vec::new();
             self.labels(declared, block, &mut labels);

@@ -5,7 +5,7 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::{attribute_group, conflicting_attributes, missing_companion};
 use crate::schema::match_body::BodyContents;
 use crate::span::{Name, Span};
-use std::collections::HashSet;
+use foldhash::HashSet;
 
 impl<'t, 's> Walk<'t, 's> {
     /// Reports conflicting attributes, and missing attributes that others require.
@@ -15,7 +15,7 @@ impl<'t, 's> Walk<'t, 's> {
         position: BodyPosition<'_>,
         out: &mut Vec<Diagnostic>,
     ) {
-        let mut reported: HashSet<(&str, &str)> = HashSet::new();
+        let mut reported: HashSet<(&str, &str)> = HashSet::default();
         for (declared, attribute) in &found.attributes {
             let Some(rules) = &declared.rules else { continue };
             let name = declared.name.as_ref();

@@ -1,6 +1,7 @@
 //! Checks the structure of the sources: top-level modules only import from the layers below them, and
 //! the messages of a lint stay in its directory.
 
+use crate::helpers::program::TestDir;
 use regex::Regex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -8,6 +9,10 @@ use std::path::{Path, PathBuf};
 
 /// Returns the source files below `directory`, without those of unit tests.
 fn sources(directory: &Path) -> Vec<PathBuf> {
+    files_with_suffix(directory, ".rs")
+}
+
+fn files_with_suffix(directory: &Path, suffix: &str) -> Vec<PathBuf> {
     let mut found = Vec::new();
     for entry in fs::read_dir(directory).expect("a directory") {
         let path = entry.expect("an entry").path();
@@ -15,8 +20,8 @@ fn sources(directory: &Path) -> Vec<PathBuf> {
             continue;
         }
         if path.is_dir() {
-            found.extend(sources(&path));
-        } else if path.extension().is_some_and(|extension| extension == "rs") {
+            found.extend(files_with_suffix(&path, suffix));
+        } else if path.to_string_lossy().ends_with(suffix) {
             found.push(path);
         }
     }
@@ -138,5 +143,19 @@ fn messages_import_only_basic_modules() {
                 assert!(is_basic, "{} imports `{}`", path.display(), &found[1]);
             }
         }
+    }
+}
+
+/// The program loads them without checking them against the schema language.
+#[test]
+fn built_in_schemas_are_valid() {
+    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
+    let schemas = files_with_suffix(&source, ".schema.hcl");
+    assert!(schemas.len() >= 10, "{schemas:?}");
+
+    for path in schemas {
+        let dir = TestDir::new(&[("a.schema.hcl", &fs::read_to_string(&path).unwrap())]);
+        let found = dir.rf(&["lint", "--select", "invalid-schema", "a.schema.hcl"]).out;
+        assert_eq!(found, "", "{}", path.display());
     }
 }

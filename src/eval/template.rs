@@ -46,7 +46,7 @@ impl Evaluator<'_> {
         match part {
             Part::Literal(text) => {
                 self.pay(1 + text.len(), span)?;
-                Ok(Value::String(text.clone()))
+                Ok(Value::String(text.to_string()))
             }
             Part::Interpolation(expr) => {
                 let text = self.converted(expr, Value::to_string_value)?;

@@ -9,11 +9,13 @@ use hcl_edit::expr::Expression;
 use hcl_edit::template::{
     Directive, Element, ForDirective, HeredocTemplate, IfDirective, Strip, Template,
 };
+use smallvec::{SmallVec, smallvec};
+use std::borrow::Cow;
 use std::ops::Range;
 
 /// Part of a template, with unescaped and stripped literals.
 pub(crate) enum Part<'t> {
-    Literal(String),
+    Literal(Cow<'t, str>),
     Interpolation(&'t Expression),
     If { directive: &'t IfDirective, yes: Vec<Part<'t>>, no: Option<Vec<Part<'t>>> },
     For { directive: &'t ForDirective, body: Vec<Part<'t>> },
@@ -21,10 +23,19 @@ pub(crate) enum Part<'t> {
 
 /// Source of the literals of a template.
 #[derive(Clone, Copy)]
-struct Literals<'s> {
+struct Literals<'s, 't> {
     /// Returns the source of the literal with a span.
-    source: &'s dyn Fn(Range<usize>) -> &'s str,
-    in_heredoc: bool,
+    source: &'s dyn Fn(Range<usize>) -> &'t str,
+    form: Form,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Form {
+    Quoted,
+    /// A heredoc or a file.
+    Heredoc,
+    /// A `<<-` heredoc.
+    Indented,
 }
 
 /// The strip markers (`~`) of the tags that open and close a template or an element.
@@ -39,34 +50,36 @@ impl Markers {
 }
 
 /// Returns the parts of a template in quotes that was parsed from `text`.
-pub(crate) fn quoted_parts<'t>(template: &'t Template, text: &str) -> Vec<Part<'t>> {
+pub(crate) fn quoted_parts<'t>(template: &'t Template, text: &'t str) -> Vec<Part<'t>> {
     let source = &|range| text.get(range).unwrap_or_default();
-    parts(template, Literals { source, in_heredoc: false }, Markers::NONE)
+    parts(template, Literals { source, form: Form::Quoted }, Markers::NONE)
 }
 
 /// Returns the parts of a template file. `source` returns the source of the literal with a span.
-pub(crate) fn file_parts<'t, 's>(
+pub(crate) fn file_parts<'t>(
     template: &'t Template,
-    source: &'s dyn Fn(Range<usize>) -> &'s str,
+    source: &dyn Fn(Range<usize>) -> &'t str,
 ) -> Vec<Part<'t>> {
-    parts(template, Literals { source, in_heredoc: true }, Markers::NONE)
+    parts(template, Literals { source, form: Form::Heredoc }, Markers::NONE)
 }
 
 /// Returns the parts of a heredoc that was parsed from `text`.
-pub(crate) fn heredoc_parts<'t>(heredoc: &'t HeredocTemplate, text: &str) -> Vec<Part<'t>> {
-    let mut parts = file_parts(&heredoc.template, &|range| text.get(range).unwrap_or_default());
-
-    let source = heredoc.span().and_then(|range| text.get(range)).unwrap_or_default();
-    if source.starts_with("<<-") {
-        let mut found = Indent { line_start: true, least: None };
-        found.measure(&parts);
-        Indent { line_start: true, ..found }.remove(&mut parts);
+pub(crate) fn heredoc_parts<'t>(heredoc: &'t HeredocTemplate, text: &'t str) -> Vec<Part<'t>> {
+    let source = &|range| text.get(range).unwrap_or_default();
+    if !source(heredoc.span().unwrap_or_default()).starts_with("<<-") {
+        return file_parts(&heredoc.template, source);
     }
+
+    let mut parts =
+        parts(&heredoc.template, Literals { source, form: Form::Indented }, Markers::NONE);
+    let mut found = Indent { line_start: true, least: None };
+    found.measure(&parts);
+    Indent { line_start: true, ..found }.remove(&mut parts);
     parts
 }
 
 /// Returns the parts of a template, which is between tags with the markers `outer`.
-fn parts<'t>(template: &'t Template, literals: Literals<'_>, outer: Markers) -> Vec<Part<'t>> {
+fn parts<'t>(template: &'t Template, literals: Literals<'_, 't>, outer: Markers) -> Vec<Part<'t>> {
     let elements: Vec<&Element> = template.iter().collect();
     let mut parts = Vec::with_capacity(elements.len());
     for (at, element) in elements.iter().enumerate() {
@@ -78,12 +91,8 @@ fn parts<'t>(template: &'t Template, literals: Literals<'_>, outer: Markers) -> 
                 let end = after.map_or(outer.close, |element| markers(element).open).strip_start();
 
                 let raw = literal.span().map(literals.source).unwrap_or_default();
-                let texts = if literals.in_heredoc {
-                    raw.split_inclusive('\n').map(unescape_heredoc).collect()
-                } else {
-                    vec![unescape(raw).into_owned()]
-                };
-                parts.extend(stripped(texts, start, end).into_iter().map(Part::Literal));
+                let texts = stripped(unescaped(raw, literals.form, start || end), start, end);
+                parts.extend(texts.into_iter().map(Part::Literal));
             }
             Element::Interpolation(interpolation) => {
                 parts.push(Part::Interpolation(&interpolation.expr));
@@ -94,7 +103,7 @@ fn parts<'t>(template: &'t Template, literals: Literals<'_>, outer: Markers) -> 
     parts
 }
 
-fn directive_part<'t>(directive: &'t Directive, literals: Literals<'_>) -> Part<'t> {
+fn directive_part<'t>(directive: &'t Directive, literals: Literals<'_, 't>) -> Part<'t> {
     match directive {
         Directive::If(directive) => {
             let open = &directive.if_expr;
@@ -135,25 +144,45 @@ fn markers(element: &Element) -> Markers {
     }
 }
 
-/// Removes whitespace from the start of the first text and the end of the last one. In heredocs,
-/// each line is a separate text, so a strip marker removes at most one line break.
-fn stripped(mut texts: Vec<String>, start: bool, end: bool) -> Vec<String> {
+/// The texts of one literal.
+type Texts<'t> = SmallVec<[Cow<'t, str>; 1]>;
+
+/// Returns the texts of a literal. In a heredoc, each line is a text of its own, so that a strip marker removes
+/// at most one line break. Lines are only split if that or their indentation matters.
+fn unescaped(raw: &str, form: Form, is_stripped: bool) -> Texts<'_> {
+    match form {
+        Form::Quoted => smallvec![unescape(raw)],
+        Form::Heredoc if !is_stripped => smallvec![unescape_heredoc(raw)],
+        Form::Heredoc | Form::Indented => raw.split_inclusive('\n').map(unescape_heredoc).collect(),
+    }
+}
+
+/// Removes whitespace from the start of the first text and the end of the last one.
+fn stripped(mut texts: Texts<'_>, start: bool, end: bool) -> Texts<'_> {
     if start && let Some(first) = texts.first_mut() {
-        *first = first.trim_start().to_owned();
+        narrow(first, str::trim_start);
     }
     if end && let Some(last) = texts.last_mut() {
-        *last = last.trim_end().to_owned();
+        narrow(last, str::trim_end);
     }
     texts
 }
 
+/// Replaces a text with a part of it, without copying a borrowed one.
+fn narrow(text: &mut Cow<'_, str>, part: impl Fn(&str) -> &str) {
+    match text {
+        Cow::Borrowed(borrowed) => *borrowed = part(borrowed),
+        Cow::Owned(owned) => *owned = part(owned).to_owned(),
+    }
+}
+
 /// Returns the text of a heredoc literal. Heredocs have no escapes except `$${` and `%%{`.
-fn unescape_heredoc(raw: &str) -> String {
-    let is_escape = |brace: usize| raw[..brace].ends_with("$$") || raw[..brace].ends_with("%%");
-    if memchr::memchr_iter(b'{', raw.as_bytes()).any(is_escape) {
-        raw.replace("$${", "${").replace("%%{", "%{")
+fn unescape_heredoc(raw: &str) -> Cow<'_, str> {
+    let is_escape = |at: usize| raw[at..].starts_with("$${") || raw[at..].starts_with("%%{");
+    if memchr::memchr2_iter(b'$', b'%', raw.as_bytes()).any(is_escape) {
+        raw.replace("$${", "${").replace("%%{", "%{").into()
     } else {
-        raw.to_owned()
+        raw.into()
     }
 }
 
@@ -211,7 +240,7 @@ impl Indent {
                     let cut = self.line_start && !is_blank_line(text);
                     self.line_start = text.ends_with('\n');
                     if cut {
-                        *text = text.chars().skip(least).collect();
+                        narrow(text, |line| without_first_chars(line, least));
                     }
                 }
                 Part::Interpolation(_) => self.line_start = false,
@@ -232,6 +261,10 @@ impl Indent {
             }
         }
     }
+}
+
+fn without_first_chars(text: &str, count: usize) -> &str {
+    text.char_indices().nth(count).map_or("", |(start, _)| &text[start..])
 }
 
 fn is_blank_line(text: &str) -> bool {

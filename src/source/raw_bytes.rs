@@ -40,14 +40,24 @@ fn first_in_code(text: &str, offsets: &[usize]) -> Option<usize> {
 /// Decodes `bytes` with escapes. Fails with the offset of the first byte outside of comments that
 /// would need one.
 pub(super) fn decode(bytes: &[u8]) -> Result<String, usize> {
+    // Most binary files are recognized at once: no comment can have started before their first invalid byte.
+    if let Some(first) = bytes.utf8_chunks().next()
+        && !first.invalid().is_empty()
+        && !first.valid().contains(['#', '/'])
+        && candidates(first.valid()).is_empty()
+    {
+        return Err(first.valid().len());
+    }
+
     let mut text = String::with_capacity(bytes.len());
     for chunk in bytes.utf8_chunks() {
-        for c in chunk.valid().chars() {
-            match byte_of(c) {
-                Some(_) => text.extend(c.encode_utf8(&mut [0; LENGTH]).bytes().map(escape_of)),
-                None => text.push(c),
-            }
+        let (valid, mut copied) = (chunk.valid(), 0);
+        for start in candidates(valid) {
+            text.push_str(&valid[copied..start]);
+            copied = start + LENGTH;
+            text.extend(valid[start..copied].bytes().map(escape_of));
         }
+        text.push_str(&valid[copied..]);
         text.extend(chunk.invalid().iter().copied().map(escape_of));
     }
     let offsets = candidates(&text);

@@ -327,8 +327,14 @@ pub(crate) fn may_be_source(path: &Path, files: Files<'_>) -> bool {
     let is_block =
         |name: &str| similar_name(name, &blocks).is_some_and(|block| !is_plural_of(name, block));
 
-    // The first key usually decides, without parsing.
-    text.split('"').nth(1).is_some_and(|first| blocks.contains(&first))
+    // The first key that is not that of a comment usually decides, without parsing.
+    let first_key = match text.splitn(7, '"').collect::<Vec<&str>>()[..] {
+        [_, "//", colon, _comment, _, key, ..] if colon.trim() == ":" => key,
+        [_, key, ..] => key,
+        _ => "",
+    };
+
+    blocks.contains(&first_key)
         || ParsedFile::read_once(Arc::clone(&text), FileType::of(path), |file| {
             file.valid_document().is_none_or(|document| {
                 document.top_level().iter().any(|item| is_block(&item.name()))

@@ -68,7 +68,7 @@ pub(crate) struct InstanceId {
 /// The reports about a module, with one for each mistake.
 #[derive(Default)]
 pub(crate) struct Reporter {
-    reports: IndexMap<(Place, String), Finding>,
+    reports: IndexMap<(Place, String), Finding, foldhash::fast::RandomState>,
     first_at: HashMap<Place, First>,
 }
 

@@ -283,6 +283,12 @@ impl Primitive<'_> {
             return None;
         }
 
+        // Some values are whole documents, which take long to count.
+        let size = f64::from(self.text.len() as u32);
+        if limits.max.is_none_or(|max| size <= max) && limits.min.is_none_or(|min| size >= min) {
+            return None;
+        }
+
         // If the unit is not known, the value has to break the limit both in bytes and in characters.
         // Unknown parts can only make it longer.
         let bytes: usize = known_parts(self.text).map(str::len).sum();

@@ -151,6 +151,10 @@ impl Plans {
 
         let typing = files.get::<Typing>(directory);
         let found = sources::scenarios_of(&typing, purpose, files);
+        if purpose == Purpose::Proof && !found.is_complete {
+            return Self::default();
+        }
+
         let sources = Sources::new(&module, files);
         let passes = files.engine().passes(&mut module.files.iter().map(|file| &*file.path), files);
 

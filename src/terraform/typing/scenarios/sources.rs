@@ -83,6 +83,8 @@ impl FoundScenarios {
         for caller in evaluated_callers(module, files) {
             let caller_scenarios = match purpose {
                 Purpose::Mistakes | Purpose::Outputs => ScenarioResults::of(&caller, files),
+                // The proof has already failed.
+                Purpose::Proof if !self.is_complete => return,
                 Purpose::Proof => {
                     let for_proof = files.get::<ProofScenarios>(&caller);
                     self.is_complete &= for_proof.is_exhaustive;

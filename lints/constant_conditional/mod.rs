@@ -79,20 +79,16 @@ fn native(
     out: &mut Vec<Diagnostic>,
 ) {
     let Document::Native { text, tokens, outline } = document else { return };
-    if memchr::memchr2(b'?', b'%', text.as_bytes()).is_none() {
-        return;
-    }
-    let mut question = tokens
-        .iter()
-        .enumerate()
-        .filter(|(_, t)| matches!(t.kind, TokenKind::Question | TokenKind::OpenDirective));
+    let mut question = outline
+        .words(tokens)
+        .filter(|at| matches!(tokens[*at].kind, TokenKind::Question | TokenKind::OpenDirective));
     let mut next = question.next();
     for index in 0..outline.len() {
         let item = outline.item(index);
-        while next.is_some_and(|(at, _)| at < item.name) {
+        while next.is_some_and(|at| at < item.name) {
             next = question.next();
         }
-        let Some((at, _)) = next else { return };
+        let Some(at) = next else { return };
         let name = tokens[item.name].text(text);
         if item.is_block() || at >= item.end || !wanted(name) {
             continue;

@@ -11,8 +11,6 @@ use crate::syntax::parse::unwrapped;
 use crate::types::Collection;
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression};
 use hcl_edit::visit::{Visit, visit_binary_op};
-use memchr::memmem::Finder;
-use std::sync::LazyLock;
 
 declare_lint! {
     name: "empty-collection-comparison",
@@ -23,8 +21,10 @@ declare_lint! {
     passes: [UnitPass(check)],
 }
 
+pub(crate) const OPERATORS: &[&str] = &["==", "!="];
+
 fn check(context: &UnitContext<'_>) {
-    context.visit_values(may_compare, |file, tree| {
+    context.visit_values(OPERATORS, |file, tree| {
         find_comparisons(tree.expression(), |comparison| {
             if let Some(diagnostic) = check_comparison(context, file, tree, &comparison) {
                 context.report(file, diagnostic);
@@ -91,18 +91,6 @@ pub(crate) fn never_equal(
         Edit::replace(literal, "0"),
     ];
     diagnostic.fix(Fix::risky("compare the length with 0", edits))
-}
-
-/// Returns whether `source` has `==` or `!=` next to a bracket of any kind or a comment. Otherwise it cannot
-/// contain a comparison with `[]` or `{}`, and need not be parsed.
-pub(crate) fn may_compare(source: &str) -> bool {
-    static OPERATORS: LazyLock<[Finder<'_>; 2]> = LazyLock::new(|| ["==", "!="].map(Finder::new));
-
-    let mut starts = OPERATORS.iter().flat_map(|operator| operator.find_iter(source.as_bytes()));
-    starts.any(|start| {
-        source[..start].trim_end().ends_with([']', '}', ')', '/'])
-            || source[start + 2..].trim_start().starts_with(['[', '{', '(', '/', '#'])
-    })
 }
 
 /// A comparison of an `operand` with the `literal` `[]` or `{}`.

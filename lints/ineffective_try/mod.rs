@@ -15,7 +15,6 @@ use hcl_edit::expr::{Expression, ForIntro, FuncCall, Traversal, TraversalOperato
 use hcl_edit::template::ForTemplateExpr;
 use hcl_edit::visit::{Visit, visit_for_intro, visit_for_template_expr, visit_func_call};
 use hcl_edit::{Decorated, Ident};
-use memchr::memmem::Finder;
 
 declare_lint! {
     name: "ineffective-try",
@@ -33,16 +32,12 @@ fn check(context: &ModuleContext<'_>) {
         return;
     }
 
-    let function = Finder::new("try");
     for (file, _) in context.module.configuration() {
         let Some(document) = context.sources().valid_document(file) else { continue };
-        document.visit_trees(
-            |source| function.find(source.as_bytes()).is_some(),
-            |tree| {
-                TryCalls { context, file, tree, loop_variables: Vec::new() }
-                    .visit_expr(tree.expression());
-            },
-        );
+        document.visit_trees_with(&["try"], |tree| {
+            TryCalls { context, file, tree, loop_variables: Vec::new() }
+                .visit_expr(tree.expression());
+        });
     }
 }
 

@@ -15,7 +15,6 @@ use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::literal::{group, is_trivia, span_of, wrapped};
 use crate::syntax::token::{Token, TokenKind as T};
-use crate::text::file_contains;
 use edits::{Place, innermost, unwrapping};
 
 declare_lint! {
@@ -38,14 +37,13 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
     }
 
     let Document::Native { text, tokens, .. } = document else { return };
-    if !file_contains(text, "\"${") {
-        return;
-    }
 
     let mut next = 0;
-    while next < tokens.len() {
-        let (before, rest) = tokens.split_at(next);
-        next += 1;
+    for interpolation in document.words(T::OpenInterpolation) {
+        let Some(quote) = interpolation.checked_sub(1).filter(|quote| *quote >= next) else {
+            continue;
+        };
+        let (before, rest) = tokens.split_at(quote);
         let Some(wrapper) = leading_wrapper(rest) else { continue };
         let after = &rest[wrapper.len()..];
 

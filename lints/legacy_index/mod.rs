@@ -14,7 +14,6 @@ use crate::syntax::json;
 use crate::syntax::literal::{is_trivia, span_of};
 use crate::syntax::template::{JsonTemplate, is_template};
 use crate::syntax::token::{Token, TokenKind as T};
-use crate::text::file_contains;
 use std::cell::LazyCell;
 
 declare_lint! {
@@ -30,7 +29,7 @@ declare_lint! {
 /// reported by `invalid-reference`.
 fn in_rootform(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     let Document::Native { text, tokens, .. } = source.document else { return };
-    if !has_index(text, tokens) {
+    if !has_index(source.document, tokens) {
         return;
     }
 
@@ -53,7 +52,19 @@ fn in_other(document: Document<'_>, language: &Language, out: &mut Vec<Diagnosti
     }
 
     match document {
-        Document::Native { text, tokens, .. } => in_native(text, tokens, language, out),
+        Document::Native { text, tokens, .. } => {
+            if has_index(document, tokens) {
+                in_native(text, tokens, language, out);
+            }
+            if language.semantics == Semantics::Terraform {
+                for star in document
+                    .words(T::Star)
+                    .filter(|star| tokens[..*star].last().is_some_and(|dot| dot.kind == T::Dot))
+                {
+                    out.extend(check_splat(span_of(&tokens[star - 1..=star]), &tokens[star + 1..]));
+                }
+            }
+        }
         Document::Json { text, value } => in_json(text, value, out),
     }
 }
@@ -70,14 +81,6 @@ fn in_native(text: &str, tokens: &[Token], language: &Language, out: &mut Vec<Di
             || traversal_up_to(text, tokens, span).is_some_and(language.is_placeholder)
     };
     out.extend(found.into_iter().filter(|diagnostic| !is_in_placeholder(diagnostic.span)));
-
-    if language.semantics == Semantics::Terraform && file_contains(text, ".*") {
-        for (at, pair) in tokens.windows(2).enumerate() {
-            if pair[0].kind == T::Dot && pair[1].kind == T::Star {
-                out.extend(check_splat(span_of(pair), &tokens[at + pair.len()..]));
-            }
-        }
-    }
 }
 
 /// Checks the splat operator `.*` at `span`. `after` starts with the token after the `*`.
@@ -228,12 +231,10 @@ impl Indexes {
 }
 
 /// Checks whether any number follows a dot. This is a fast path, as most files have no such index.
-fn has_index(text: &str, tokens: &[Token]) -> bool {
-    let bytes = text.as_bytes();
-    memchr::memchr_iter(b'.', bytes).any(|dot| {
-        let token = || tokens.partition_point(|token| (token.span.start as usize) < dot);
-        !bytes.get(dot + 1).is_some_and(u8::is_ascii_alphabetic)
-            && number_after_dot(tokens, token()).is_some()
+fn has_index(document: Document<'_>, tokens: &[Token]) -> bool {
+    document.words(T::Number).any(|number| {
+        let before = tokens[..number].iter().rfind(|token| !is_trivia(token.kind));
+        before.is_some_and(|token| token.kind == T::Dot)
     })
 }
 

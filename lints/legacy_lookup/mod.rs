@@ -11,7 +11,6 @@ use crate::syntax::token::TokenKind;
 use crate::types::{Collection, Marks};
 use hcl_edit::expr::{Expression, FuncCall, ObjectKey, TraversalOperator};
 use hcl_edit::visit::{Visit, visit_func_call, visit_object_key};
-use memchr::memmem;
 use std::ops::Range;
 
 declare_lint! {
@@ -25,14 +24,10 @@ declare_lint! {
 }
 
 fn check(context: &UnitContext<'_>) {
-    let name = memmem::Finder::new("lookup");
-    context.visit_values(
-        |source| name.find(source.as_bytes()).is_some(),
-        |file, tree| {
-            Lookups { context, file, tree, is_in_try: false, key_start: None }
-                .visit_expr(tree.expression());
-        },
-    );
+    context.visit_values(&["lookup"], |file, tree| {
+        Lookups { context, file, tree, is_in_try: false, key_start: None }
+            .visit_expr(tree.expression());
+    });
 }
 
 /// Visitor that reports the calls.

@@ -7,7 +7,7 @@ use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::parse::{key_name, unwrapped};
-use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::token::TokenKind;
 use crate::terraform::model::{Role, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::types::{Shape, Type};
@@ -37,9 +37,8 @@ fn check(context: &ModuleContext<'_>) {
 
         // By the start of each attribute, the numbers in it that become strings.
         let mut converted: HashMap<u32, HashSet<Span>> = HashMap::default();
-        for number in
-            tokens.iter().filter(|token| has_leading_zero(token, text)).map(|token| token.span)
-        {
+        let numbers = document.words(TokenKind::Number).map(|at| tokens[at].span);
+        for number in numbers.filter(|number| has_leading_zero(&text[number.range()])) {
             let Some(attribute) = document.attribute_at(number) else { continue };
             // A file mode such as `0644` means the same without its zero.
             if is_file_mode(&text[number.range()], &attribute.name()) {
@@ -64,9 +63,8 @@ fn check(context: &ModuleContext<'_>) {
     }
 }
 
-fn has_leading_zero(token: &Token, text: &str) -> bool {
-    token.kind == TokenKind::Number
-        && matches!(token.text(text).as_bytes(), [b'0', rest @ ..] if !rest.is_empty() && rest.iter().all(u8::is_ascii_digit))
+fn has_leading_zero(number: &str) -> bool {
+    number.len() > 1 && number.starts_with('0') && number.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 fn is_file_mode(digits: &str, attribute: &str) -> bool {

@@ -11,8 +11,6 @@ use crate::syntax::parse::unwrapped;
 use crate::types::{Collection, Marks, Type};
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression};
 use hcl_edit::visit::{Visit, visit_binary_op};
-use memchr::memmem::Finder;
-use std::sync::LazyLock;
 
 declare_lint! {
     name: "mismatched-comparison",
@@ -24,15 +22,9 @@ declare_lint! {
 }
 
 fn check(context: &UnitContext<'_>) {
-    context.visit_values(may_compare, |file, tree| {
+    context.visit_values(&["==", "!="], |file, tree| {
         Comparisons { context, file, tree }.visit_expr(tree.expression());
     });
-}
-
-/// Checks quickly whether a text has `==` or `!=`.
-fn may_compare(source: &str) -> bool {
-    static OPERATORS: LazyLock<[Finder<'_>; 2]> = LazyLock::new(|| ["==", "!="].map(Finder::new));
-    OPERATORS.iter().any(|operator| operator.find(source.as_bytes()).is_some())
 }
 
 /// A visitor that checks the comparisons in the value of one attribute.

@@ -3,12 +3,11 @@
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::span::Span;
-use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::parse::key_name;
 use crate::terraform::ignore_changes::may_cover;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::text::file_contains;
 use hcl_edit::expr::{Expression, FuncCall, ObjectKey, ObjectValue};
 use hcl_edit::visit::{Visit, visit_expr, visit_object_item};
 
@@ -43,8 +42,14 @@ const EXEMPT_ITEMS: [&str; 6] =
     ["connection", "keepers", "lifecycle", "provisioner", "triggers", "triggers_replace"];
 
 fn check(context: &ModuleContext<'_>) {
-    let may_call = |text: &str| FUNCTIONS.iter().any(|(name, _)| file_contains(text, name));
-    if !context.module.configuration().any(|(file, _)| may_call(context.sources().text(file))) {
+    let has_call = |document: Document<'_>| {
+        let mut is_found = false;
+        document.visit_trees_with(&FUNCTIONS.map(|(name, _)| name), |_| is_found = true);
+        is_found
+    };
+    let mut documents =
+        context.module.file_ids().filter_map(|file| context.sources().valid_document(file));
+    if !documents.any(has_call) {
         return;
     }
 

@@ -210,20 +210,16 @@ fn check_calls(
         require(features::PROVIDER_FUNCTIONS, feature, file, call.namespace, context);
     }
 
-    document.visit_trees(
-        |source| missing.iter().any(|(_, name)| source.contains(name)),
-        |tree| {
-            let mut calls = Calls(|call: &FuncCall| {
-                let called = &call.name.name;
-                if let Some((since, name)) =
-                    missing.iter().find(|(_, name)| called.as_str() == *name)
-                {
-                    require(*since, &format!("`{name}`"), file, tree.span_of(call), context);
-                }
-            });
-            calls.visit_expr(tree.expression());
-        },
-    );
+    let names: Vec<&str> = missing.iter().map(|(_, name)| *name).collect();
+    document.visit_trees_with(&names, |tree| {
+        let mut calls = Calls(|call: &FuncCall| {
+            let called = &call.name.name;
+            if let Some((since, name)) = missing.iter().find(|(_, name)| called.as_str() == *name) {
+                require(*since, &format!("`{name}`"), file, tree.span_of(call), context);
+            }
+        });
+        calls.visit_expr(tree.expression());
+    });
 }
 
 /// Visitor that passes each call without a namespace to a function.

@@ -99,17 +99,10 @@ impl Uses {
         for (file, _) in context.module.configuration() {
             let mut pending: Vec<Node<'_>> = context.sources().top_level(file).collect();
             while let Some(item) = pending.pop() {
-                if !item.has_name_in_code("var") && !item.has_name_in_code("local") {
-                    continue;
-                }
-                if item.is_json() {
-                    return None;
-                }
-
-                if item.is_block() {
+                if item.is_block() && !item.is_json() {
                     pending.extend(item.items().iter());
-                } else {
-                    let tree = &item.tree()?;
+                } else if item.has_name_in_code("var") || item.has_name_in_code("local") {
+                    let tree = &item.tree().filter(|_| !item.is_json())?;
                     let usage = usage_of_attribute(item, context);
                     Search { context, file, tree, usage, uses: &mut uses }
                         .visit_expr(tree.expression());

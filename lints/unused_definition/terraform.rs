@@ -49,6 +49,9 @@ pub(super) fn check(context: &ModuleContext<'_>) {
 fn used_symbols<'m>(module: &'m Module, references: &'m References) -> Option<HashSet<&'m Symbol>> {
     let mut used = HashSet::with_capacity(module.declarations.len());
     used.extend(references.all().map(|(_, reference)| &reference.symbol));
+    if used.iter().all(|symbol: &&Symbol| module.symbol(&symbol.address).is_some()) {
+        return Some(used);
+    }
 
     // A misspelled reference is reported instead of the definition.
     let mut budget = Budget::default();

@@ -67,16 +67,17 @@ impl UnitContext<'_> {
         file.document.attribute_at(span)
     }
 
-    /// Calls `visit` with the index of the file and the tree of each value whose source `is_wanted` accepts.
+    /// Calls `visit` with the index of the file and the tree of each value that has one of the `words`: the
+    /// name of a called function, or an operator.
     pub(crate) fn visit_values(
         &self,
-        is_wanted: impl Fn(&str) -> bool,
+        words: &[&str],
         mut visit: impl FnMut(FileId, &ValueTree<'_>),
     ) {
         for file in self.files {
             // Some strings in JSON are plain text, even if they look like templates.
             let plain_texts = literal_values(file.document, file.path);
-            file.document.visit_trees(&is_wanted, |tree| {
+            file.document.visit_trees_with(words, |tree| {
                 if plain_texts.around(tree.span_of(tree.expression())).is_none() {
                     visit(file.index, tree);
                 }

@@ -133,6 +133,7 @@ pub const fn is_trivia(kind: TokenKind) -> bool {
 }
 
 /// Removes comments and line breaks from both ends.
+#[inline]
 pub fn trimmed(tokens: &[Token]) -> &[Token] {
     let start = tokens.iter().position(|t| !is_trivia(t.kind)).unwrap_or(tokens.len());
     let end = tokens.iter().rposition(|t| !is_trivia(t.kind)).map_or(start, |n| n + 1);

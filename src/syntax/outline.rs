@@ -3,7 +3,7 @@
 //! It is built during the syntax check, without copying text or parsing expressions. It is enough
 //! to move, align or compare items.
 
-use super::literal::span_of;
+use super::literal::{is_trivia, span_of};
 use super::recent_trees;
 use super::token::{Token, TokenKind};
 use super::validator::Events;
@@ -19,6 +19,8 @@ pub struct Outline {
     open: Vec<usize>,
     /// The trees of the values that were needed so far, by the index of their attribute.
     values: OnceLock<Box<[Tree]>>,
+    /// See [`Self::words`].
+    words: OnceLock<Box<[u32]>>,
 }
 
 type Tree = OnceLock<Option<Arc<Expression>>>;
@@ -71,6 +73,7 @@ impl Outline {
         self.items.clear();
         self.open.clear();
         self.values.take();
+        self.words.take();
     }
 
     /// Returns the items without spare capacity.
@@ -130,6 +133,12 @@ impl Outline {
         values[index].get_or_init(|| recent_trees::expression(source())).as_deref()
     }
 
+    /// Returns the indexes of the tokens that lints look for, which are a few in a hundred: the names of called
+    /// functions, operators, numbers, and the starts of interpolations and directives.
+    pub(crate) fn words(&self, tokens: &[Token]) -> impl Iterator<Item = usize> {
+        self.words.get_or_init(|| find_words(tokens)).iter().map(|index| *index as usize)
+    }
+
     /// Returns the index of the attribute whose whole value is `value`.
     pub(crate) fn attribute_of(&self, value: &[Token], tokens: &[Token]) -> Option<usize> {
         let span = span_of(value);
@@ -151,6 +160,33 @@ impl Outline {
             item.next = next;
         }
     }
+}
+
+fn find_words(tokens: &[Token]) -> Box<[u32]> {
+    use TokenKind as T;
+
+    let is_wanted = |kind: T| {
+        matches!(
+            kind,
+            T::OpenParen
+                | T::Number
+                | T::OpenInterpolation
+                | T::OpenDirective
+                | T::DoubleColon
+                | T::Question
+        ) || kind.is_binary_operator()
+    };
+    let name_before = |index: usize| {
+        let before = tokens[..index].iter().rposition(|token| !is_trivia(token.kind))?;
+        (tokens[before].kind == T::Identifier).then_some(before)
+    };
+
+    let mut words = Vec::new();
+    for (index, token) in tokens.iter().enumerate().filter(|(_, token)| is_wanted(token.kind)) {
+        let word = if token.kind == T::OpenParen { name_before(index) } else { Some(index) };
+        words.extend(word.map(|word| word as u32));
+    }
+    words.into()
 }
 
 /// Builds an [`Outline`] during the syntax check.

@@ -1,6 +1,8 @@
 //! A cache for what is parsed from texts that tend to repeat.
 
 use foldhash::HashMap;
+use foldhash::fast::FixedState;
+use std::hash::BuildHasher;
 use std::mem;
 use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
 
@@ -10,7 +12,13 @@ const GENERATION_SIZE: usize = 512 << 10;
 /// Maximum size in bytes of a text that is kept.
 const MAX_TEXT_SIZE: usize = GENERATION_SIZE / 8;
 
-type Generation<T> = HashMap<Box<str>, T>;
+/// By the hash of the text, so that a long text is hashed once. Of two with the same hash, the later one is kept.
+type Generation<T> = HashMap<u64, Entry<T>>;
+
+struct Entry<T> {
+    text: Box<str>,
+    result: T,
+}
 
 /// Results by their texts, for all threads. One that is not used for a whole generation is dropped.
 pub(crate) struct Recent<T>(LazyLock<Mutex<Generations<T>>>);
@@ -38,13 +46,14 @@ impl<T: Clone> Recent<T> {
         if text.len() > MAX_TEXT_SIZE {
             return parse(text);
         }
-        if let Some(result) = self.lock().get(text) {
+        let hash = FixedState::default().hash_one(text);
+        if let Some(result) = self.lock().get(hash, text) {
             return Some(result);
         }
 
         let result = parse(text)?;
         // Other threads do not have to wait while the expired results are freed.
-        let expired = self.lock().insert(text.into(), result.clone());
+        let expired = self.lock().insert(hash, Entry { text: text.into(), result: result.clone() });
         drop(expired);
         Some(result)
     }
@@ -55,26 +64,25 @@ impl<T: Clone> Recent<T> {
 }
 
 impl<T: Clone> Generations<T> {
-    fn get(&mut self, text: &str) -> Option<T> {
-        if let Some(result) = self.current.get(text) {
-            return Some(result.clone());
+    fn get(&mut self, hash: u64, text: &str) -> Option<T> {
+        if let Some(used_again) = self.previous.remove(&hash) {
+            self.size += used_again.text.len();
+            self.current.insert(hash, used_again);
         }
 
-        let (text, result) = self.previous.remove_entry(text)?;
-        self.size += text.len();
-        self.current.insert(text, result.clone());
-        Some(result)
+        let entry = self.current.get(&hash)?;
+        (*entry.text == *text).then(|| entry.result.clone())
     }
 
     /// Adds a result. Returns those that are no longer kept.
-    fn insert(&mut self, text: Box<str>, result: T) -> Option<Generation<T>> {
+    fn insert(&mut self, hash: u64, entry: Entry<T>) -> Option<Generation<T>> {
         let expired = (self.size > GENERATION_SIZE).then(|| {
             self.size = 0;
             mem::replace(&mut self.previous, mem::take(&mut self.current))
         });
 
-        self.size += text.len();
-        self.current.insert(text, result);
+        self.size += entry.text.len();
+        self.current.insert(hash, entry);
         expired
     }
 }
@@ -85,8 +93,17 @@ mod tests {
 
     /// Adds enough other texts to start a new generation.
     fn fill(recent: &Recent<u8>, filler: &str) {
-        recent.lock().insert(filler.repeat(GENERATION_SIZE).into(), 0);
-        recent.lock().insert(filler.into(), 0);
+        for size in [GENERATION_SIZE, 1] {
+            recent.lock().insert(0, Entry { text: filler.repeat(size).into(), result: 0 });
+        }
+    }
+
+    #[test]
+    fn text_with_the_same_hash_does_not_get_the_result() {
+        let recent = Recent::new();
+        recent.lock().insert(7, Entry { text: "a".into(), result: 1 });
+        assert_eq!(recent.lock().get(7, "a"), Some(1));
+        assert_eq!(recent.lock().get(7, "b"), None);
     }
 
     #[test]

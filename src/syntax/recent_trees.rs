@@ -4,8 +4,8 @@
 //! modules and environments are copies of each other. Spans in a tree start at its value, so one tree
 //! serves all of them.
 
-use super::parse;
 use super::recent::Recent;
+use super::{parse, repeated_keys};
 use hcl_edit::expr::Expression;
 use std::sync::Arc;
 
@@ -13,4 +13,10 @@ use std::sync::Arc;
 pub(crate) fn expression(text: &str) -> Option<Arc<Expression>> {
     static TREES: Recent<Arc<Expression>> = Recent::new();
     TREES.get(text, |text| parse::expression(text).map(Arc::new))
+}
+
+/// The same for [`repeated_keys::parse`]. The outline does not keep such a tree, and each scenario asks for it.
+pub(super) fn with_repeated_keys(text: &str) -> Option<Arc<Expression>> {
+    static TREES: Recent<Arc<Expression>> = Recent::new();
+    TREES.get(text, |text| repeated_keys::parse(text).map(Arc::new))
 }

@@ -177,6 +177,7 @@ pub struct Token {
 
 impl Token {
     /// Returns the text of the token. `source` must be the text that was lexed.
+    #[inline]
     pub fn text(self, source: &str) -> &str {
         &source[self.span.range()]
     }

@@ -5,7 +5,6 @@ use crate::syntax::document::Document;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
-use crate::text::file_contains;
 
 /// The start of a call of a provider's function.
 pub(crate) struct ProviderCall {
@@ -17,11 +16,9 @@ pub(crate) struct ProviderCall {
 
 /// Returns the calls in a document.
 pub(crate) fn provider_calls(document: Document<'_>) -> Vec<ProviderCall> {
-    if !file_contains(document.text(), "::") {
-        return Vec::new();
-    }
     if let Document::Native { text, tokens, .. } = document {
-        return calls_in(text, tokens, |span| span);
+        let has_namespace = document.words(TokenKind::DoubleColon).next().is_some();
+        return if has_namespace { calls_in(text, tokens, |span| span) } else { Vec::new() };
     }
 
     let mut calls = Vec::new();

@@ -198,6 +198,17 @@ impl<'t> Document<'t> {
         self.is_json() || contains_rare(self.text(), written)
     }
 
+    /// Returns the [words](Outline::words) of a kind in native syntax, as indexes of tokens.
+    pub(crate) fn words(self, kind: TokenKind) -> impl Iterator<Item = usize> {
+        let native = match self {
+            Self::Native { tokens, outline, .. } => {
+                Some(outline.words(tokens).filter(move |at| tokens[*at].kind == kind))
+            }
+            Self::Json { .. } => None,
+        };
+        native.into_iter().flatten()
+    }
+
     /// Returns the tree of the whole value of an attribute in native syntax, which is parsed at most
     /// once. Its offsets start at [`ValueRef::span`].
     pub(crate) fn expression(self, value: ValueRef<'_>) -> Option<&'t Expression> {

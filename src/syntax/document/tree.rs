@@ -5,9 +5,10 @@ use crate::span::Span;
 use crate::syntax::json::{Decoded, JsonString};
 use crate::syntax::literal::span_of;
 use crate::syntax::template::{JsonTemplate, is_template};
-use crate::syntax::{parse, repeated_keys};
+use crate::syntax::{parse, recent_trees};
 use hcl_edit::expr::Expression;
 use std::borrow::Cow;
+use std::sync::Arc;
 
 /// A parsed value.
 pub(crate) struct ValueTree<'t> {
@@ -18,7 +19,7 @@ pub(crate) struct ValueTree<'t> {
 enum Parsed<'t> {
     /// The outline keeps it.
     Cached(&'t Expression),
-    Owned(Box<Expression>),
+    Shared(Arc<Expression>),
 }
 
 /// The text that a tree was parsed from.
@@ -44,8 +45,11 @@ impl Origin<'_> {
 impl<'t> ValueTree<'t> {
     fn parse(origin: Origin<'t>) -> Option<Self> {
         let source = origin.source();
-        let expression = parse::expression(source).or_else(|| repeated_keys::parse(source))?;
-        Some(Self { expression: Parsed::Owned(Box::new(expression)), origin })
+        let expression = match parse::expression(source) {
+            Some(expression) => Arc::new(expression),
+            None => recent_trees::with_repeated_keys(source)?,
+        };
+        Some(Self { expression: Parsed::Shared(expression), origin })
     }
 
     /// Returns the tree of the value at `span` of the file `text`. Parses it unless it is `cached`.
@@ -84,7 +88,7 @@ impl<'t> ValueTree<'t> {
     pub(crate) fn expression(&self) -> &Expression {
         match &self.expression {
             Parsed::Cached(expression) => expression,
-            Parsed::Owned(expression) => expression,
+            Parsed::Shared(expression) => expression,
         }
     }
 
@@ -144,6 +148,30 @@ impl<'t> Document<'t> {
                 ValueTree::native(self.text(), span, None)
             }
             None => self.tree(value),
+        }
+    }
+
+    /// Visits the trees of the values that call one of the functions or use one of the operators in `words`.
+    /// In JSON, it also visits other templates that contain their text.
+    pub(crate) fn visit_trees_with(self, words: &[&str], mut visit: impl FnMut(&ValueTree<'t>)) {
+        let Self::Native { text, tokens, outline } = self else {
+            self.visit_trees(|source| words.iter().any(|word| source.contains(word)), visit);
+            return;
+        };
+
+        let mut visited_end = 0;
+        for word in outline.words(tokens) {
+            if word >= visited_end
+                && words.contains(&tokens[word].text(text))
+                && let Some(index) = outline.last_starting_by(word)
+                && !outline.item(index).is_block()
+            {
+                let attribute = outline.item(index);
+                let span = span_of(&tokens[attribute.inside(tokens)]);
+                ValueTree::native(text, span, outline.expression(index, text, tokens))
+                    .inspect(&mut visit);
+                visited_end = attribute.end;
+            }
         }
     }
 

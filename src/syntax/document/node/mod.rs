@@ -296,14 +296,16 @@ impl<'t> Node<'t> {
     /// Checks whether an item has an identifier outside of its strings and comments. In JSON, where
     /// expressions are in strings, any occurrence counts. It is only for skipping work.
     pub(crate) fn has_name_in_code(self, name: &str) -> bool {
-        if !self.text(self.extent()).contains(name) {
-            return false;
-        }
-        let Syntax::Native(node) = self.syntax else { return true };
+        let Syntax::Native(node) = self.syntax else {
+            return self.text(self.extent()).contains(name);
+        };
 
         let item = node.item();
-        let mut tokens = node.tokens[item.name..item.end].iter();
-        tokens.any(|token| token.kind == TokenKind::Identifier && token.text(self.text) == name)
+        node.tokens[item.name..item.end].iter().any(|token| {
+            token.kind == TokenKind::Identifier
+                && token.span.len() == name.len()
+                && token.text(self.text) == name
+        })
     }
 
     /// Returns the value if it is a string without interpolations. The span includes the quotes.

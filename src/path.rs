@@ -1,9 +1,10 @@
 //! Paths and URLs, without access to the file system.
 
 use std::borrow::Borrow;
+use std::cmp::Ordering;
 use std::ffi::OsStr;
 use std::ops::Deref;
-use std::path::{Component, Path, PathBuf};
+use std::path::{Component, Path, PathBuf, is_separator};
 use std::sync::Arc;
 
 /// A path whose copies share their memory. It is compared as text, which is faster than by components.
@@ -101,6 +102,34 @@ pub(crate) fn is_same_path(a: &Path, b: &Path) -> bool {
     a.as_os_str() == b.as_os_str()
 }
 
+/// Like [`Path::starts_with`] for two [`absolute`] paths, but much faster.
+pub(crate) fn is_within(path: &Path, directory: &Path) -> bool {
+    let is_boundary = |byte: Option<&u8>| byte.is_none_or(|byte| is_separator((*byte).into()));
+
+    let start = directory.as_os_str().as_encoded_bytes();
+    match path.as_os_str().as_encoded_bytes().strip_prefix(start) {
+        Some(rest) => is_boundary(rest.first()) || is_boundary(start.last()),
+        // The letter of a drive can be in either case.
+        None => cfg!(windows) && path.starts_with(directory),
+    }
+}
+
+/// Compares paths byte by byte, with separators before all other bytes. This keeps the files of a
+/// directory together, before those of directories whose names start with its name.
+pub fn by_path(a: &Path, b: &Path) -> Ordering {
+    let a = a.as_os_str().as_encoded_bytes();
+    let b = b.as_os_str().as_encoded_bytes();
+    let rank = |byte: u8| if is_separator(byte.into()) { 0 } else { u16::from(byte) + 1 };
+
+    // Paths often have a long common start, which is skipped 8 bytes at a time.
+    let words = a.as_chunks::<8>().0.iter().zip(b.as_chunks::<8>().0);
+    let same = 8 * words.take_while(|(a, b)| a == b).count();
+    match a[same..].iter().zip(&b[same..]).find(|(a, b)| a != b) {
+        Some((&a, &b)) => rank(a).cmp(&rank(b)),
+        None => a.len().cmp(&b.len()),
+    }
+}
+
 /// Like [`Path::file_name`], but faster.
 pub(crate) fn file_name(path: &Path) -> Option<&OsStr> {
     split_plain(path).map(|(_, name)| name).or_else(|| path.file_name())
@@ -117,6 +146,16 @@ pub fn is_url(name: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_whole_names_are_compared() {
+        let paths = ["", "/", "/a", "/a/b", "/ab", "/a/bc", "/b"].map(Path::new);
+        for path in paths {
+            for directory in paths {
+                assert_eq!(is_within(path, directory), path.starts_with(directory));
+            }
+        }
+    }
 
     #[test]
     fn plain_path_is_not_changed() {

@@ -28,7 +28,7 @@ use crate::span::Span;
 use crate::syntax::document::Document;
 use std::any::Any;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use symbols::Symbols;
 
 /// Groups the files of a language into units and checks them. A unit is identified by a path,
@@ -121,6 +121,8 @@ pub(crate) struct SingleFile<'a> {
     /// The path of the file, if it is to be checked against the grammar of its language. It is `None` if the
     /// user has a schema for the file, which replaces the grammar, and after syntax errors.
     pub(crate) grammar_path: Option<&'a Path>,
+    /// See [`ParsedFile::grammar_errors`].
+    pub(crate) grammar_errors: &'a OnceLock<Vec<Diagnostic>>,
     pub(crate) passes: &'a Passes,
 }
 

@@ -9,7 +9,7 @@ use crate::diagnostic::Diagnostic;
 use crate::languages::{Family, Language};
 use crate::span::Span;
 use crate::syntax::document::Document;
-use std::any::Any;
+use std::any::{Any, TypeId};
 use std::panic::RefUnwindSafe;
 use std::path::Path;
 use std::sync::Arc;
@@ -40,6 +40,8 @@ pub(crate) struct EnabledPass {
     pub(crate) option_entries: &'static [OptionEntry],
     pub(crate) is_self_contained: bool,
     pub(crate) pass: &'static dyn Pass,
+    /// The type of `pass`. It is compared for each file, and asking `pass` for it is slow.
+    pub(crate) pass_type: TypeId,
 }
 
 /// The enabled passes and custom lints for a file or a unit, with their options.
@@ -82,7 +84,8 @@ fn counts_errors(files: Files<'_>) -> bool {
 impl Passes {
     /// Returns the passes of one type.
     pub(crate) fn of_type<P: Pass>(&self) -> impl Iterator<Item = (&EnabledPass, &'static P)> {
-        self.enabled.iter().filter_map(|enabled| {
+        let wanted = self.enabled.iter().filter(|enabled| enabled.pass_type == TypeId::of::<P>());
+        wanted.filter_map(|enabled| {
             let pass: &'static dyn Any = enabled.pass;
             Some((enabled, pass.downcast_ref()?))
         })

@@ -2,7 +2,7 @@
 
 use super::file_index::{Call, Definition, Details, EmptyComparison, FileIndex, Requirement};
 use crate::db::ParsedFile;
-use crate::lints::empty_collection_comparison::{find_comparisons, may_compare};
+use crate::lints::empty_collection_comparison::{OPERATORS, find_comparisons};
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::terraform::model::{
@@ -100,7 +100,7 @@ fn comparisons(document: Document<'_>, references: &FileReferences) -> Vec<Empty
     let variables: HashMap<_, _> =
         variables.map(|reference| (reference.span, &reference.symbol.address)).collect();
     let mut found = Vec::new();
-    document.visit_trees(may_compare, |tree| {
+    document.visit_trees_with(OPERATORS, |tree| {
         find_comparisons(tree.expression(), |comparison| {
             let operand = tree.span_of(comparison.operand);
             let literal = tree.span_of(comparison.literal);

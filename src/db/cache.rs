@@ -2,11 +2,9 @@
 
 use super::{Files, Workspace};
 use crate::path::SharedPath;
-use foldhash::fast::FixedState;
 use foldhash::{HashMap, HashSet};
 use smallvec::SmallVec;
 use std::any::{Any, TypeId};
-use std::hash::BuildHasher;
 use std::mem;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
@@ -15,7 +13,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 /// A value that is computed for a path, such as the index of a file or the module in a directory.
 ///
 /// Other threads wait while it is computed. It must therefore not depend on itself, and must not
-/// use the thread pool.
+/// use the thread pool; see [`Files::in_parallel`].
 pub(crate) trait Derived: Send + Sync + Sized + 'static {
     /// Comparison of an old and a new value. With it, a change that leaves the value as it was does
     /// not affect the values that have read it.
@@ -23,6 +21,9 @@ pub(crate) trait Derived: Send + Sync + Sized + 'static {
     /// It is then computed again while other values are still outdated. So it must not read its own kind
     /// on the strength of one of them, which could lead back to itself.
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = None;
+
+    /// Whether the value only depends on the name and the text of a file, so that equal files can share it.
+    const IS_SHARED: bool = false;
 
     /// Checks whether the value is large, and only needed while its unit is checked. [`Files::release`]
     /// frees it, and it is computed again if it is needed after that. Other values must not keep it.
@@ -34,8 +35,8 @@ pub(crate) trait Derived: Send + Sync + Sized + 'static {
     fn derive(path: &Path, files: Files<'_>) -> Self;
 }
 
-/// Number of separately locked parts of the cache.
-const SHARDS: usize = 32;
+/// Number of separately locked parts of the cache. It is a prime, so that a remainder depends on all bytes.
+const SHARDS: usize = 31;
 
 /// The nodes of each path.
 type Shard = HashMap<SharedPath, SmallVec<[Arc<Node>; 4]>>;
@@ -44,11 +45,10 @@ type Shard = HashMap<SharedPath, SmallVec<[Arc<Node>; 4]>>;
 /// is the same.
 type Confirm = fn(&Node, &Workspace) -> Option<Arc<Node>>;
 
-type Value = dyn Any + Send + Sync;
+pub(super) type Value = dyn Any + Send + Sync;
 
 /// What the cache has to know of an implementation of [`Derived`].
 struct Kind {
-    id: fn() -> TypeId,
     is_temporary: fn(&Value) -> bool,
     confirm: Option<Confirm>,
 }
@@ -57,7 +57,6 @@ impl Kind {
     fn of<T: Derived>() -> &'static Self {
         const {
             &Self {
-                id: TypeId::of::<T>,
                 is_temporary: |value| value.downcast_ref().is_some_and(T::is_temporary),
                 confirm: if T::IS_SAME.is_some() { Some(confirm::<T>) } else { None },
             }
@@ -71,6 +70,7 @@ pub(super) struct Cache([Mutex<Shard>; SHARDS]);
 
 /// A derived value with its readers.
 pub(super) struct Node {
+    value_type: TypeId,
     kind: &'static Kind,
     path: SharedPath,
     /// It is locked while it is computed.
@@ -88,13 +88,19 @@ impl Node {
     }
 
     pub(super) fn is<T: Derived>(&self) -> bool {
-        (self.kind.id)() == TypeId::of::<T>()
+        self.value_type == TypeId::of::<T>()
     }
 
     fn value<T: Derived>(self: &Arc<Self>, workspace: &Workspace) -> Arc<T> {
         let files = Files { workspace, reader: Some(self) };
         let mut value = lock(&self.value);
-        let value = value.get_or_insert_with(|| Arc::new(T::derive(self.path(), files)));
+        let value = value.get_or_insert_with(|| {
+            if T::IS_SHARED {
+                files.derive_shared::<T>(self.path())
+            } else {
+                Arc::new(T::derive(self.path(), files))
+            }
+        });
         Arc::clone(value).downcast().expect("a node has the value of its kind")
     }
 
@@ -170,14 +176,15 @@ impl Cache {
     fn shard(&self, path: &Path) -> MutexGuard<'_, Shard> {
         // The map hashes the whole path. Its length and its end are enough to spread the paths, and faster.
         let bytes = path.as_os_str().as_encoded_bytes();
-        let hash = FixedState::default().hash_one((bytes.len(), bytes.last_chunk::<8>()));
-        lock(&self.0[hash as usize % SHARDS])
+        let end = bytes.last_chunk().map_or(0, |end| u64::from_le_bytes(*end));
+        lock(&self.0[(bytes.len() + end as usize % SHARDS) % SHARDS])
     }
 
     /// Returns the node of a value. `new_key` returns the path for the first node that has it.
     fn node<T: Derived>(&self, path: &Path, new_key: impl FnOnce() -> SharedPath) -> Arc<Node> {
         let create = |path| {
             Arc::new(Node {
+                value_type: TypeId::of::<T>(),
                 kind: Kind::of::<T>(),
                 path,
                 value: Mutex::default(),

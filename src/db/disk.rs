@@ -31,7 +31,7 @@ pub(crate) struct Listing {
     /// Whether it is another repository or belongs to a build tool or package manager.
     pub(crate) is_foreign: bool,
     /// Whether it has one of the [`IGNORE_FILES`], which few directories do.
-    pub(super) has_ignore_file: bool,
+    pub(crate) has_ignore_file: bool,
     /// Whether it has a file such as `.terraform-version`.
     pub(crate) has_version_file: bool,
 }
@@ -173,7 +173,7 @@ impl Listing {
     }
 
     /// Like [`Self::entry`], but also finds a hidden one.
-    pub(super) fn any_entry(&self, path: &Path) -> Option<&Entry> {
+    pub(crate) fn any_entry(&self, path: &Path) -> Option<&Entry> {
         self.entry(path).or_else(|| self.hidden.iter().find(|entry| entry.path == path))
     }
 }

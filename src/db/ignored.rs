@@ -3,6 +3,7 @@
 use super::git_excludes::GitExcludes;
 use super::{Derived, Files, Listing, SMALL_FILE, Storage, parent};
 use crate::source::absolute;
+use crate::text::contains_rare;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use std::path::Path;
 use std::sync::Arc;
@@ -122,9 +123,7 @@ impl Files<'_> {
         let listing = self.get::<Listing>(parent(path));
         let target = listing.any_entry(path).and_then(|entry| entry.target.as_deref());
         [path].into_iter().chain(target).any(|path| {
-            self.is_ignored(path, false)
-                || self.is_excluded(path)
-                || path.iter().any(|name| name == ".git")
+            self.is_ignored(path, false) || self.is_excluded(path) || is_in_git_directory(path)
         })
     }
 
@@ -135,4 +134,9 @@ impl Files<'_> {
     pub(crate) fn is_ignored(self, path: &Path, is_directory: bool) -> bool {
         path.parent().is_some_and(|above| self.get::<IgnoreRules>(above).ignore(path, is_directory))
     }
+}
+
+fn is_in_git_directory(path: &Path) -> bool {
+    // The first search is a fast path.
+    contains_rare(&path.to_string_lossy(), ".git") && path.iter().any(|name| name == ".git")
 }

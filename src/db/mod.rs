@@ -8,8 +8,10 @@
 mod all_entries;
 mod cache;
 mod disk;
+mod equal_files;
 mod git_excludes;
 mod ignored;
+mod parallel;
 mod parsed;
 mod repository;
 #[cfg(test)]
@@ -19,6 +21,7 @@ mod watch;
 pub(crate) use all_entries::AllEntries;
 pub(crate) use cache::Derived;
 pub(crate) use disk::{Entry, EntryKind, Listing, SMALL_FILE, Text};
+pub(crate) use parallel::STACK_SIZE;
 pub(crate) use parsed::ParsedFile;
 pub(crate) use repository::Tree;
 pub(crate) use watch::Stamps;
@@ -29,6 +32,7 @@ use crate::schema::find::Schemas;
 use crate::source::Documents;
 use cache::{Cache, Node};
 use disk::Size;
+use equal_files::EqualFiles;
 use foldhash::HashMap;
 use indexmap::IndexMap;
 use repository::{RepositoryRoot, Resolved};
@@ -64,6 +68,8 @@ pub(crate) struct Workspace {
     pub(crate) stamps: Option<Stamps>,
     /// Whether [`Files::release`] frees anything.
     pub(crate) frees_units: bool,
+    /// The number of threads; 0 uses all cores.
+    pub(crate) threads: usize,
     /// Options of the run, at most one of each type.
     options: AssertUnwindSafe<Vec<Arc<dyn Any + Send + Sync>>>,
     /// In the order of the requests, which is nearly sorted.
@@ -71,6 +77,7 @@ pub(crate) struct Workspace {
     /// Entries that replace those on the disk, by directory. `None` hides an entry.
     overlay: HashMap<PathBuf, BTreeMap<PathBuf, Option<EntryKind>>>,
     cache: AssertUnwindSafe<Cache>,
+    equal_files: AssertUnwindSafe<EqualFiles>,
     outdated: AssertUnwindSafe<Vec<Arc<Node>>>,
 }
 
@@ -104,10 +111,12 @@ impl Workspace {
             named_directories: Vec::new(),
             stamps: None,
             frees_units: false,
+            threads: 0,
             options: AssertUnwindSafe::default(),
             requested: IndexMap::default(),
             overlay: HashMap::default(),
             cache: AssertUnwindSafe::default(),
+            equal_files: AssertUnwindSafe(EqualFiles::new()),
             outdated: AssertUnwindSafe::default(),
         }
     }

@@ -14,7 +14,7 @@ use crate::types::TemplateFile;
 use std::cell::Cell;
 use std::mem;
 use std::path::Path;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// A file with its tokens and outline. Values are parsed on demand; see [`Document::expression`].
 pub(crate) struct ParsedFile {
@@ -28,6 +28,8 @@ pub(crate) struct ParsedFile {
     pub(crate) native: Option<Reader>,
     /// The tree, if it is valid JSON.
     pub(crate) json: Option<json::Document>,
+    /// The result of its check against the grammar of its language, which equal files share.
+    pub(crate) grammar_errors: OnceLock<Vec<Diagnostic>>,
 }
 
 thread_local! {
@@ -35,6 +37,8 @@ thread_local! {
 }
 
 impl Derived for ParsedFile {
+    const IS_SHARED: bool = true;
+
     fn is_temporary(&self) -> bool {
         true
     }
@@ -56,7 +60,14 @@ impl Derived for TemplateFile {
 
 impl ParsedFile {
     fn unparsed(text: Arc<str>, file_type: FileType) -> Self {
-        Self { file_type, text, diagnostics: Vec::new(), native: None, json: None }
+        Self {
+            file_type,
+            text,
+            diagnostics: Vec::new(),
+            native: None,
+            json: None,
+            grammar_errors: OnceLock::new(),
+        }
     }
 
     /// Parses the text of a file whose name implies `file_type`.

@@ -2,12 +2,14 @@
 
 use super::{Derived, Entry, EntryKind, Files, Listing, Storage, parent};
 use crate::languages::FileType;
+use crate::path::{by_path, file_name, is_within, split_plain};
 use crate::source::{Source, absolute};
 use foldhash::HashMap;
 use ignore::WalkBuilder;
-use std::fs;
+use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::{fs, mem};
 
 /// The directories whose files belong to other projects.
 const DIRECTORIES_OF_TOOLS: [&str; 5] =
@@ -38,11 +40,13 @@ impl Derived for Resolved {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        let Some((directory, name)) = path.parent().zip(path.file_name()) else {
+        let Some((directory, name)) =
+            split_plain(path).or_else(|| path.parent().zip(path.file_name()))
+        else {
             return Self(Some((path.to_owned(), EntryKind::Directory)));
         };
         // The user has chosen these, so symlinks in them are part of the name.
-        if files.workspace.boundaries.iter().any(|boundary| boundary.starts_with(path)) {
+        if files.workspace.boundaries.iter().any(|boundary| is_within(boundary, path)) {
             return Self(Some((path.to_owned(), EntryKind::Directory)));
         }
         match &files.get::<Self>(directory).0 {
@@ -77,33 +81,29 @@ pub(crate) struct Tree {
 
 impl Derived for Tree {
     fn derive(root: &Path, files: Files<'_>) -> Self {
-        let mut tree = Self { directories: Vec::new(), links: HashMap::default() };
-        let mut left = vec![root.to_owned()];
-        while let Some(directory) = left.pop() {
-            let listing = files.get::<Listing>(&directory);
-            if listing.is_foreign && directory != root {
-                continue;
-            }
-            for Entry { path, kind, target, .. } in listing.entries.iter().rev() {
-                match (kind, target) {
-                    (EntryKind::Directory, None) if !path.ends_with("node_modules") => {
-                        left.push(path.clone());
-                    }
-                    (EntryKind::File, Some(target)) => {
-                        tree.links.entry(target.clone()).or_default().push(path.clone());
-                    }
-                    _ => {}
-                }
-            }
-            if listing.entries.iter().any(|entry| entry.file_type.is_some()) {
-                tree.directories.push((directory, listing));
+        let is_searched =
+            |name: &OsStr| name != "node_modules" && !name.as_encoded_bytes().starts_with(b".");
+        let mut directories = files.listings_below(root, is_searched);
+
+        let mut links: HashMap<_, Vec<_>> = HashMap::default();
+        for entry in directories.iter().flat_map(|(_, listing)| listing.entries.iter().rev()) {
+            if let Entry { path, kind: EntryKind::File, target: Some(target), .. } = entry {
+                links.entry(target.clone()).or_default().push(path.clone());
             }
         }
-        tree
+
+        directories
+            .retain(|(_, listing)| listing.entries.iter().any(|entry| entry.file_type.is_some()));
+        Self { directories, links }
     }
 }
 
 impl Tree {
+    /// Returns the value of each directory, in their order.
+    pub(crate) fn get_all<T: Derived>(&self, files: Files<'_>) -> Vec<Arc<T>> {
+        files.in_parallel(&self.directories, |(directory, _)| files.get(directory))
+    }
+
     /// Returns all HCL files.
     pub(crate) fn files(&self) -> impl Iterator<Item = &Entry> {
         let entries = self.directories.iter().flat_map(|(_, listing)| &listing.entries);
@@ -123,7 +123,7 @@ impl Files<'_> {
     /// Returns `directory` and those above it, up to the root of its repository.
     pub(crate) fn ancestors(self, directory: &Path) -> impl Iterator<Item = &Path> {
         let root = self.repository(directory);
-        directory.ancestors().take_while(move |above| above.starts_with(&root))
+        directory.ancestors().take_while(move |above| is_within(above, &root))
     }
 
     /// Checks whether `directory` contains a `.git`.
@@ -139,26 +139,40 @@ impl Files<'_> {
     /// Returns the [scripts](Listing::scripts) of the repository that contains `directory`. Unlike
     /// [`Self::tree`], this also searches hidden directories, such as `.github`.
     pub(crate) fn scripts(self, directory: &Path) -> Vec<PathBuf> {
-        let root = self.repository(directory);
-        let mut scripts = Vec::new();
-        let mut left = vec![root.clone()];
-        while let Some(directory) = left.pop() {
-            let listing = self.get::<Listing>(&directory);
-            if listing.is_foreign && directory != root {
-                continue;
-            }
-            scripts.extend_from_slice(&listing.scripts);
+        let is_searched = |name: &OsStr| !DIRECTORIES_OF_TOOLS.iter().any(|other| name == *other);
+        let listings = self.listings_below(&self.repository(directory), is_searched);
+        listings.iter().flat_map(|(_, listing)| listing.scripts.clone()).collect()
+    }
 
-            for entry in listing.entries.iter().chain(&listing.hidden) {
-                let is_searched = entry.kind == EntryKind::Directory
-                    && entry.target.is_none()
-                    && !DIRECTORIES_OF_TOOLS.iter().any(|name| entry.path.ends_with(name));
-                if is_searched {
-                    left.push(entry.path.clone());
+    /// Lists `root` and the directories below it whose names `is_searched` accepts, in the order of their
+    /// paths. Skips symlinks and other projects.
+    fn listings_below(
+        self,
+        root: &Path,
+        is_searched: fn(&OsStr) -> bool,
+    ) -> Vec<(PathBuf, Arc<Listing>)> {
+        let is_entered = |entry: &&Entry| {
+            entry.kind == EntryKind::Directory
+                && entry.target.is_none()
+                && file_name(&entry.path).is_some_and(is_searched)
+        };
+
+        // The directories of one level are read in parallel.
+        let mut found = Vec::new();
+        let mut level = vec![root.to_owned()];
+        while !level.is_empty() {
+            let listings = self.get_all::<Listing>(&level);
+            for (directory, listing) in mem::take(&mut level).into_iter().zip(listings) {
+                if !listing.is_foreign || directory == root {
+                    let entries = listing.entries.iter().chain(&listing.hidden);
+                    level.extend(entries.filter(is_entered).map(|entry| entry.path.clone()));
+                    found.push((directory, listing));
                 }
             }
         }
-        scripts
+
+        found.sort_by(|(a, _), (b, _)| by_path(a, b));
+        found
     }
 
     /// Returns all paths of the file at `path`: the one without symlinks, then the symlinks to it.
@@ -201,7 +215,7 @@ impl Files<'_> {
     /// symlinks. Everything outside of the repository is [`EntryKind::Unreadable`].
     pub(crate) fn locate(self, from: &Path, path: &Path) -> Option<(PathBuf, EntryKind)> {
         let path = absolute(from, path);
-        if self.storage() == Storage::Excerpt || !path.starts_with(self.repository(from)) {
+        if self.storage() == Storage::Excerpt || !is_within(&path, &self.repository(from)) {
             return Some((path, EntryKind::Unreadable));
         }
         self.get::<Resolved>(&path).0.clone()

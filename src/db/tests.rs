@@ -23,12 +23,17 @@ impl Derived for Total {
     }
 }
 
-#[test]
-fn only_values_that_depend_on_a_change_are_discarded() {
+fn in_memory() -> Workspace {
     let documents = Arc::<Documents>::default();
     let finder = ConfigFinder::new(ConfigChoice::None, Arc::clone(&documents), |_| Vec::new());
     let mut workspace = Workspace::new(documents, finder, Schemas::default());
     workspace.storage = Storage::Memory;
+    workspace
+}
+
+#[test]
+fn only_values_that_depend_on_a_change_are_discarded() {
+    let mut workspace = in_memory();
     let mut set = |path: &str, text| {
         workspace.set_text(Path::new(path), text);
         let discarded = workspace.apply_changes::<Total>().len();
@@ -49,4 +54,21 @@ fn parent_and_name_agree_with_the_standard_library() {
         assert_eq!(super::parent(path).as_os_str(), path.parent().unwrap_or(path).as_os_str());
         assert_eq!(crate::path::file_name(path), path.file_name());
     }
+}
+
+#[test]
+fn files_share_their_syntax_while_they_are_equal() {
+    let mut workspace = in_memory();
+    let mut is_shared_with = |path: &str, text| {
+        workspace.set_text(Path::new(path), Some(text));
+        workspace.apply_changes::<Total>();
+        let syntax = |path: &str| workspace.files().get::<ParsedFile>(Path::new(path));
+        assert_eq!(*syntax(path).text, *text);
+        Arc::ptr_eq(&syntax("/a/main.tf"), &syntax(path))
+    };
+
+    assert!(is_shared_with("/a/main.tf", "a = 1"));
+    assert!(is_shared_with("/b/main.tf", "a = 1"));
+    assert!(!is_shared_with("/b/other.tf", "a = 1"));
+    assert!(!is_shared_with("/b/main.tf", "a = 2"));
 }

@@ -133,17 +133,19 @@ impl FileType {
     /// Returns the type of the file at `path`. An unknown name is treated as HCL, in JSON if it
     /// ends with `.json`.
     pub fn of(path: &Path) -> Self {
-        let name = path.file_name().unwrap_or_default().as_encoded_bytes();
-        let unknown = if name.ends_with(b".json") { Self::HCL_JSON } else { Self::HCL };
-        Self::recognize(path).unwrap_or(unknown)
+        let is_json =
+            || path.file_name().unwrap_or_default().as_encoded_bytes().ends_with(b".json");
+        Self::recognize(path).unwrap_or_else(|| if is_json() { Self::HCL_JSON } else { Self::HCL })
     }
 
     /// Returns the type of the file at `path`, or `None` if no language has files with this name.
     pub fn recognize(path: &Path) -> Option<Self> {
         let name = crate::path::file_name(path)?.as_encoded_bytes();
-        let matches = |pattern: &&str| match pattern.strip_prefix('*') {
-            Some(end) => name.ends_with(end.as_bytes()),
-            None => name == pattern.as_bytes(),
+        let matches = |pattern: &&str| match pattern.as_bytes() {
+            // The last byte rules out most patterns.
+            [.., last] if Some(last) != name.last() => false,
+            [b'*', end @ ..] => name.ends_with(end),
+            whole => name == whole,
         };
         let is_json = name.ends_with(b".json");
         let names =

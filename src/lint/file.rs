@@ -111,6 +111,7 @@ impl FileChecker<'_> {
                 file_type: file.file_type,
                 syntax_errors: &syntax_errors,
                 grammar_path,
+                grammar_errors: &file.grammar_errors,
                 passes: self.passes,
             };
             analyzer.check_file(&single, report);

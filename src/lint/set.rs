@@ -4,6 +4,7 @@ use super::Declaration;
 use crate::analysis::{EnabledPass, Options, Passes};
 use crate::languages::Family;
 use crate::lints::{self, CATALOGUE};
+use std::any::Any;
 
 /// A set of lints, with one bit for each, in the order of [`lints::ALL`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -81,6 +82,7 @@ impl LintSet {
                 option_entries: lint.options,
                 is_self_contained: lint.is_self_contained,
                 pass,
+                pass_type: (pass as &dyn Any).type_id(),
             }));
             if lint.reported_for.is_some() {
                 passes.built_in.push(lint.languages);

@@ -6,7 +6,6 @@ use super::checked::CheckedFile;
 use super::discover::FileEntry;
 use super::file::{File, Purpose};
 use super::{Project, analyzers};
-use crate::analysis::Analyzer;
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
 use crate::diagnostic::Diagnostic;
@@ -17,6 +16,7 @@ use crate::terraform::model::modules_with_inputs;
 use foldhash::{HashMap, HashSet};
 use std::any::Any;
 use std::collections::BTreeSet;
+use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::ptr;
 
@@ -78,7 +78,11 @@ impl Project {
         let mut roots: Vec<_> = paths.iter().map(|path| files.repository(parent(path))).collect();
         roots.dedup();
 
-        let (discovered, links) = self.discover(&roots);
+        // Only the directories that lead to the paths are searched.
+        let on_the_way: HashSet<&OsStr> =
+            paths.iter().flat_map(|path| path.ancestors()).map(Path::as_os_str).collect();
+        let (discovered, links) =
+            self.discover_in(&roots, &|directory| on_the_way.contains(directory.as_os_str()));
         let discovered_paths: HashSet<_> =
             discovered.files.into_iter().chain(links).map(|entry| entry.path).collect();
 
@@ -129,11 +133,11 @@ struct Unit {
 }
 
 /// All units in the repositories that contain the changed files, with their dependencies.
-#[derive(Default)]
 struct Graph {
     units: Vec<Unit>,
-    /// Maps a path to the indexes of the units that have it as their own path, a member or a dependency.
-    dependents: HashMap<PathBuf, Vec<usize>>,
+    /// Maps a path to the indexes of the units that have it as their own path, a member or a dependency. A
+    /// `PathBuf` is slower to hash.
+    dependents: HashMap<OsString, Vec<usize>>,
 }
 
 impl Graph {
@@ -143,25 +147,29 @@ impl Graph {
         let trees: Vec<_> = roots.iter().map(|root| files.tree(root)).collect();
         let all = trees.iter().flat_map(|tree| tree.files()).map(|entry| &*entry.path);
 
-        let mut graph = Self::default();
         let mut seen = HashSet::default();
+        let mut found = Vec::new();
         for path in all.chain(changed.iter().copied()) {
             let Some(analyzer) = analyzers::of(path, files) else { continue };
             let Some(unit) = analyzer.unit_of(path, files) else { continue };
-            if seen.insert((Any::type_id(analyzer), unit.clone())) {
-                graph.add(analyzer, unit, files);
+            if seen.insert((Any::type_id(analyzer), unit.clone().into_os_string())) {
+                found.push((analyzer, unit));
             }
         }
-        graph
-    }
 
-    fn add(&mut self, analyzer: &dyn Analyzer, path: PathBuf, files: Files<'_>) {
-        let members = analyzer.members(&path, files);
-        let dependencies = analyzer.dependencies(&path, files);
-        for needed in members.iter().chain([&path]).chain(&dependencies) {
-            self.dependents.entry(needed.clone()).or_default().push(self.units.len());
+        let units = files.in_parallel(&found, |(analyzer, path)| Unit {
+            path: path.clone(),
+            members: analyzer.members(path, files),
+            dependencies: analyzer.dependencies(path, files),
+        });
+
+        let mut dependents: HashMap<_, Vec<_>> = HashMap::default();
+        for (at, Unit { path, members, dependencies }) in units.iter().enumerate() {
+            for needed in members.iter().chain([path]).chain(dependencies) {
+                dependents.entry(needed.into()).or_default().push(at);
+            }
         }
-        self.units.push(Unit { path, members, dependencies });
+        Self { units, dependents }
     }
 
     /// Returns the paths of the `changed` files and of their units, and those of the units that read one
@@ -198,7 +206,7 @@ impl Graph {
         let mut seen = HashSet::default();
         let mut units = Vec::new();
         while let Some(path) = pending.pop() {
-            for &at in self.dependents.get(&path).into_iter().flatten() {
+            for &at in self.dependents.get(path.as_os_str()).into_iter().flatten() {
                 if seen.insert(at) {
                     pending.push(self.units[at].path.clone());
                     units.push(&self.units[at]);

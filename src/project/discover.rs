@@ -2,16 +2,17 @@
 //! refer to, with their types and configurations, and a list of problems. The files are not
 //! read.
 
+pub use crate::path::by_path;
+
 use super::discovery_error::{Problem, ProblemKind};
 use super::duplicates::{ResolvedFile, deduplicate};
 use super::walk::{FoundFile, OutsideFile, Root, walk};
 use crate::config::{Config, ConfigFinder};
 use crate::languages::{FileType, is_template, needs_content};
 use crate::source::Source;
-use std::cmp::Ordering;
 use std::collections::{BTreeMap, HashMap};
 use std::ffi::OsStr;
-use std::path::{Component, Path, PathBuf, is_separator};
+use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
 use std::{fs, io};
 
@@ -84,12 +85,17 @@ pub struct Discovered {
 /// Symlinks are followed, and cycles are ignored. A file that is found by several paths is listed
 /// once, with a path without symlinks if possible, then the shortest, then the first.
 pub fn discover(paths: &[PathBuf], options: &Options<'_>) -> Discovered {
-    discover_with(paths, options, &|_, _| false).0
+    discover_with(paths, options, Bounds { may_leave: &|_, _| false, is_entered: &|_| true }).0
 }
 
-/// Function that checks whether a file may be read through a symlink that leaves the searched
-/// directory.
-pub(super) type MayLeave<'a> = &'a (dyn Fn(&Path, FileType) -> bool + Sync);
+/// The decisions on where a search goes.
+#[derive(Clone, Copy)]
+pub(super) struct Bounds<'a> {
+    /// Checks whether a file may be read through a symlink that leaves the searched directory.
+    pub(super) may_leave: &'a (dyn Fn(&Path, FileType) -> bool + Sync),
+    /// Checks whether a directory below a given one is searched.
+    pub(super) is_entered: &'a (dyn Fn(&Path) -> bool + Sync),
+}
 
 /// Directories whose content a tool has downloaded or generated. Some tools refuse changes of it.
 const TOOL_DIRECTORIES: [&str; 6] = [
@@ -145,7 +151,7 @@ pub(super) fn selected_type_with(
 pub(super) fn discover_with(
     paths: &[PathBuf],
     options: &Options<'_>,
-    may_leave: MayLeave<'_>,
+    bounds: Bounds<'_>,
 ) -> (Discovered, Vec<FileEntry>) {
     let here = [PathBuf::from(".")];
     let paths = if paths.is_empty() { &here } else { paths };
@@ -154,23 +160,7 @@ pub(super) fn discover_with(
     for (argument, path) in paths.iter().enumerate() {
         search.add_argument(argument, path);
     }
-    search.finish(may_leave)
-}
-
-/// Compares paths byte by byte, with separators before all other bytes. This keeps the files of a
-/// directory together, before those of directories whose names start with its name.
-pub fn by_path(a: &Path, b: &Path) -> Ordering {
-    let a = a.as_os_str().as_encoded_bytes();
-    let b = b.as_os_str().as_encoded_bytes();
-    let rank = |byte: u8| if is_separator(byte.into()) { 0 } else { u16::from(byte) + 1 };
-
-    // Paths often have a long common start, which is skipped 8 bytes at a time.
-    let words = a.as_chunks::<8>().0.iter().zip(b.as_chunks::<8>().0);
-    let same = 8 * words.take_while(|(a, b)| a == b).count();
-    match a[same..].iter().zip(&b[same..]).find(|(a, b)| a != b) {
-        Some((&a, &b)) => rank(a).cmp(&rank(b)),
-        None => a.len().cmp(&b.len()),
-    }
+    search.finish(bounds)
 }
 
 /// A search that collects the given paths, and then walks the directories among them.
@@ -295,8 +285,8 @@ impl<'a> Search<'a> {
     }
 
     /// Walks the roots, and returns the result of [`discover_with`].
-    fn finish(self, may_leave: MayLeave<'_>) -> (Discovered, Vec<FileEntry>) {
-        let walked = walk(&self.roots, self.options, may_leave);
+    fn finish(self, bounds: Bounds<'_>) -> (Discovered, Vec<FileEntry>) {
+        let walked = walk(&self.roots, self.options, bounds);
 
         let mut problems = self.problems;
         problems.extend(walked.problems);

@@ -1,7 +1,7 @@
 //! The list of files of a project: filling it from a search of its paths, adding single files, and
 //! clearing it.
 
-use super::discover::{self, Discovered, FileEntry, LeavesOut, discover_with};
+use super::discover::{self, Bounds, Discovered, FileEntry, LeavesOut, discover_with};
 use super::discovery_error::ProblemKind;
 use super::file::{File, Purpose, State};
 use super::{Overrides, Problem, Project, SearchedDirectory};
@@ -103,6 +103,15 @@ impl Project {
 
     /// Returns the files that `paths` refer to, and their further paths through symlinks.
     pub(super) fn discover(&self, paths: &[PathBuf]) -> (Discovered, Vec<FileEntry>) {
+        self.discover_in(paths, &|_| true)
+    }
+
+    /// Like [`Self::discover`], but only searches the subdirectories that `is_entered` accepts.
+    pub(super) fn discover_in(
+        &self,
+        paths: &[PathBuf],
+        is_entered: &(dyn Fn(&Path) -> bool + Sync),
+    ) -> (Discovered, Vec<FileEntry>) {
         let leaves_out = if self.options.overrides.no_ignore {
             LeavesOut::Excluded
         } else {
@@ -116,8 +125,11 @@ impl Project {
             let found = self.workspace.files().locate(parent(&path), &path);
             !is_confined(file_type) && matches!(found, Some((_, EntryKind::File)))
         };
-        let (mut found, links) =
-            discover_with(paths, &self.discover_options(leaves_out), &may_leave);
+        let (mut found, links) = discover_with(
+            paths,
+            &self.discover_options(leaves_out),
+            Bounds { may_leave: &may_leave, is_entered },
+        );
 
         let files = self.workspace.files();
         found.problems.retain(|problem| !self.is_expected_in_checkout(problem));

@@ -62,7 +62,7 @@ pub(crate) use symbols::FileEdits;
 pub use symbols::FileOccurrences;
 
 use crate::config::ConfigError;
-use crate::db::{Workspace, parent};
+use crate::db::{STACK_SIZE, Workspace, parent};
 use crate::path::SharedPath;
 use crate::syntax::other_format::OtherFormat;
 use file::{File, State};
@@ -79,9 +79,6 @@ const MAX_SEQUENTIAL_ITEMS: usize = 8;
 
 /// Maximum number of items that a thread takes at once.
 const MAX_ITEMS_PER_JOB: usize = 128;
-
-/// Size of the stack of each thread, which is that of the main thread on most systems.
-const STACK_SIZE: usize = 8 << 20;
 
 /// A set of HCL files and the results of checking them.
 pub struct Project {
@@ -207,9 +204,10 @@ impl Project {
     }
 
     /// Frees the memory in the background, so that a program that is about to end does not wait.
-    pub(crate) fn close(mut self: Box<Self>) {
-        if let Some(pool) = self.threads.take().flatten() {
-            pool.spawn(|| drop(self));
+    pub(crate) fn close(self: Box<Self>) {
+        if self.files.len() > MAX_SEQUENTIAL_ITEMS {
+            // If no thread can be started, it is freed here.
+            let _ = std::thread::Builder::new().stack_size(STACK_SIZE).spawn(|| drop(self));
         }
     }
 

@@ -166,6 +166,7 @@ impl Project {
 
         let mut workspace = Workspace::new(documents, finder, schemas);
         workspace.boundaries = boundaries;
+        workspace.threads = overrides.threads;
         workspace.set_option(overrides.lints.clone());
         workspace.set_option(options.clone());
         super::analyzers::install(&mut workspace);

@@ -264,7 +264,9 @@ mod tests {
 
     #[test]
     fn the_syntax_of_a_module_is_freed() {
-        assert!(is_freed::<ParsedFile>("main.tf", "locals {\n  a = [1]\n}\n", false));
+        // That of a small file stays for a while, since an equal file may follow.
+        let text = format!("locals {{\n  a = [{}]\n}}\n", "1, ".repeat(30_000));
+        assert!(is_freed::<ParsedFile>("main.tf", &text, false));
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! Queries about the configuration: the effective settings of a file, and the custom lints.
 
-use super::discover::{self, LeavesOut, belongs_to_tool, is_skipped};
+use super::discover::{self, Bounds, LeavesOut, belongs_to_tool, is_skipped};
 use super::file::State;
 use super::{Project, RunOptions};
 use crate::analysis::custom::CustomLint;
@@ -121,7 +121,11 @@ impl Project {
             |path: &Path| path.iter().any(|name| name.as_encoded_bytes().starts_with(b"."));
         let search_with_ignored = || {
             let options = self.discover_options(LeavesOut::Excluded);
-            discover::discover_with(std::slice::from_ref(&start), &options, &|_, _| true)
+            discover::discover_with(
+                std::slice::from_ref(&start),
+                &options,
+                Bounds { may_leave: &|_, _| true, is_entered: &|_| true },
+            )
         };
         Some(if finder.excludes(&absolute) {
             "`exclude` matches it or one of its directories"

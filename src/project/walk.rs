@@ -1,7 +1,7 @@
 //! Parallel search of directories for sources, with excluded files and symlinks. Named files,
 //! duplicates and sorting are handled by [`super::discover`].
 
-use super::discover::{LeavesOut, MayLeave, Options, selected_type};
+use super::discover::{Bounds, LeavesOut, Options, selected_type};
 use super::discovery_error::{Problem, ProblemKind};
 use super::ignore_files::IgnoreFiles;
 use crate::config::Config;
@@ -72,7 +72,7 @@ struct SymlinkedFile {
 }
 
 /// Searches all `roots`.
-pub(super) fn walk(roots: &[Root], options: &Options<'_>, may_leave: MayLeave<'_>) -> WalkResult {
+pub(super) fn walk(roots: &[Root], options: &Options<'_>, bounds: Bounds<'_>) -> WalkResult {
     let uses_ignore_files = options.leaves_out == LeavesOut::IgnoredAndExcluded;
     let ignore_files = IgnoreFiles::default();
     let mut walked_roots = roots
@@ -105,7 +105,7 @@ pub(super) fn walk(roots: &[Root], options: &Options<'_>, may_leave: MayLeave<'_
         roots,
         root_indexes,
         options,
-        may_leave,
+        bounds,
         has_links: AtomicBool::new(false),
         links: RwLock::default(),
         result: Mutex::default(),
@@ -123,7 +123,7 @@ struct SharedState<'a> {
     /// The indexes of the roots by their paths.
     root_indexes: HashMap<&'a Path, usize>,
     options: &'a Options<'a>,
-    may_leave: MayLeave<'a>,
+    bounds: Bounds<'a>,
     /// Whether `links` is not empty. Avoids locking it if there are no symlinks.
     has_links: AtomicBool,
     /// The symlinks to directories, with their targets. A symlink is added before any entry behind
@@ -206,8 +206,11 @@ impl Visitor<'_, '_> {
     /// Records an entry if it is a source, and tells the walker to skip it if it is excluded.
     fn visit_entry(&mut self, entry: &DirEntry) -> WalkState {
         let Some(kind) = entry.file_type() else { return WalkState::Continue };
-        let root = self.root_of(entry.path(), entry.depth());
+        if kind.is_dir() && !(self.shared.bounds.is_entered)(entry.path()) {
+            return WalkState::Skip;
+        }
 
+        let root = self.root_of(entry.path(), entry.depth());
         let uses_exclude = self.shared.options.leaves_out != LeavesOut::Nothing;
         let name = file_name(entry.path()).unwrap_or_default();
         if uses_exclude && self.directory_of(root, entry.path()).excludes(name) {
@@ -250,7 +253,7 @@ impl Visitor<'_, '_> {
         // A source that a symlink leads to outside of the root is skipped, unless `may_leave` allows it.
         if let Some(SymlinkedFile { link, target }) = &symlinked
             && !target.starts_with(&self.shared.roots[root].canonical)
-            && !(self.shared.may_leave)(&path, file_type)
+            && !(self.shared.bounds.may_leave)(&path, file_type)
         {
             let link = link.clone();
             let target = target.clone();

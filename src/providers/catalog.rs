@@ -10,9 +10,10 @@ use crate::config::FILE_NAME;
 use crate::db::{Derived, Files, Text};
 use crate::source::is_outside;
 use crate::version::Constraint;
+use foldhash::HashMap;
 use std::fmt;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 
 /// Options of the command line.
 #[derive(Default)]
@@ -95,7 +96,11 @@ pub(crate) struct Catalog {
     has_builtin: bool,
     /// Why an export cannot be read. Nothing is checked then.
     pub(crate) error: Option<String>,
+    /// The choices among built-in schemas. Most modules of a repository have the same constraints.
+    choices: Mutex<HashMap<(String, Vec<Constraint>), Choice>>,
 }
+
+type Choice = Result<Arc<Provider>, NoSchema>;
 
 impl Derived for Catalog {
     /// `directory` is that of the configuration, which is empty for the defaults.
@@ -126,6 +131,7 @@ impl Derived for Catalog {
             upgrades: options.upgrades.clone(),
             has_builtin: settings.builtin_providers && !options.no_builtin,
             error,
+            choices: Mutex::default(),
         }
     }
 }
@@ -149,7 +155,7 @@ impl Catalog {
         directory: &Path,
         files: Files<'_>,
         uses: impl FnOnce() -> Vec<Constraint>,
-    ) -> Result<Arc<Provider>, NoSchema> {
+    ) -> Choice {
         let upgrade = self.upgrade(address);
         match self.fixed.iter().rfind(|provider| provider.address() == address) {
             _ if self.error.is_some() => return Err(NoSchema::BrokenExport),
@@ -161,9 +167,17 @@ impl Catalog {
         let candidates = saved.candidates(address, self.has_builtin || upgrade.is_some(), files);
         match upgrade {
             Some(upgrade) => choose(address, &candidates, &[Constraint::exactly(&upgrade.version)]),
-            None if !candidates.is_empty() => choose(address, &candidates, &uses()),
-            None if is_built_in(address) => Err(NoSchema::Disabled),
-            None => Err(NoSchema::Provider),
+            None if candidates.is_empty() && is_built_in(address) => Err(NoSchema::Disabled),
+            None if candidates.is_empty() => Err(NoSchema::Provider),
+            None if saved.0.is_empty() => {
+                let key = (address.to_owned(), uses());
+                let mut choices = self.choices.lock().unwrap_or_else(PoisonError::into_inner);
+                choices
+                    .entry(key)
+                    .or_insert_with_key(|(_, uses)| choose(address, &candidates, uses))
+                    .clone()
+            }
+            None => choose(address, &candidates, &uses()),
         }
     }
 }

@@ -5,8 +5,8 @@ use super::declared::Environments;
 use super::deployment::orchestrator;
 use super::editor::{follow, owning_module};
 use super::model::{
-    Argument, Call, FileDefinitions, FileReferences, Module, Role, SymbolKind, callers,
-    hidden_value_files,
+    Argument, Call, CallingFiles, FileDefinitions, FileReferences, Module, Role, SymbolKind,
+    callers, hidden_value_files,
 };
 use super::scripts::Scripts;
 use crate::db::{Derived, Files, Listing};
@@ -212,6 +212,12 @@ impl Derived for Assignments {
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let mut assignments = Self::default();
+        for path in &files.get::<CallingFiles>(directory).0 {
+            if Role::of_file(path).is_configuration() {
+                assignments.add_unresolved_calls(directory, path, files);
+            }
+        }
+
         for entry in &files.get::<Listing>(directory).entries {
             let Some(file_type) = entry.file_type else { continue };
             if file_type.language.name != FileType::TERRAFORM.language.name {
@@ -219,7 +225,7 @@ impl Derived for Assignments {
             }
 
             if file_type.semantics() == Semantics::Terraform {
-                assignments.add_file(directory, &entry.path, files);
+                assignments.add_values(&entry.path, files);
             } else {
                 assignments.unread.push(entry.path.clone());
             }
@@ -229,11 +235,10 @@ impl Derived for Assignments {
 }
 
 impl Assignments {
-    fn add_file(&mut self, directory: &Path, path: &Path, files: Files<'_>) {
+    /// Adds the assignments in a file of values or a test.
+    fn add_values(&mut self, path: &Path, files: Files<'_>) {
         match Role::of_file(path) {
-            Role::Terraform | Role::OpenTofu | Role::Override => {
-                self.add_unresolved_calls(directory, path, files);
-            }
+            Role::Terraform | Role::OpenTofu | Role::Override => {}
             Role::Values | Role::Test if files.get::<FileDefinitions>(path).is_broken() => {
                 self.unread.push(path.to_owned());
             }
@@ -252,10 +257,6 @@ impl Assignments {
 
     /// Adds the calls whose source is computed, leads nowhere, or may be a remote copy of this repository.
     fn add_unresolved_calls(&mut self, directory: &Path, path: &Path, files: Files<'_>) {
-        if !files.may_contain(path, "module") {
-            return;
-        }
-
         let file = files.get::<FileDefinitions>(path);
         for call in file.definitions.iter().filter_map(|definition| definition.call()) {
             if let Some(receiver) = Receiver::of_call(call, directory, files) {
@@ -289,8 +290,8 @@ struct RepositoryAssignments {
 impl Derived for RepositoryAssignments {
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let mut merged = Self::default();
-        for (directory, _) in &files.tree(root).directories {
-            let Assignments { named, unread } = &*files.get(directory);
+        for assignments in files.tree(root).get_all(files) {
+            let Assignments { named, unread } = &*assignments;
             for (name, receiver) in named {
                 merged.by_name.entry(name.clone()).or_default().push(receiver.clone());
             }

@@ -19,10 +19,13 @@ const OWN_DIRECTORY: [&str; 4] = ["path.module", "path.root", "path.cwd", "get_t
 
 /// Checks whether a file of the repository renders the file at `path`. Searches the repository.
 pub(super) fn is_rendered(path: &Path, files: Files<'_>) -> bool {
-    files.get::<Templates>(&files.repository(parent(path))).paths.is_match(path)
+    let Some(extension) = path.extension() else { return false };
+    let pattern = files.repository(parent(path)).join("*").with_extension(extension);
+    files.get::<Templates>(&pattern).paths.is_match(path)
 }
 
-/// The templates of a repository.
+/// The templates of a repository with one extension, for a path such as `ROOT/*.tf`. Hardly any file names a `*.tf`
+/// file, so most need no more than a search for that.
 struct Templates {
     /// The patterns in `paths`, which are kept because a `GlobSet` cannot be compared.
     globs: Vec<String>,
@@ -32,11 +35,15 @@ struct Templates {
 impl Derived for Templates {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(|old, new| old.globs == new.globs);
 
-    fn derive(root: &Path, files: Files<'_>) -> Self {
-        let mut globs = Vec::new();
-        for (directory, _) in &files.tree(root).directories {
-            globs.extend_from_slice(&files.get::<RenderedFrom>(directory).globs);
-        }
+    fn derive(pattern: &Path, files: Files<'_>) -> Self {
+        let name = pattern.file_name().unwrap_or_default();
+        let tree = files.tree(parent(pattern));
+        let by_directory = files.in_parallel(&tree.directories, |(directory, _)| {
+            files.get::<RenderedFrom>(&directory.join(name))
+        });
+
+        let mut globs: Vec<String> =
+            by_directory.iter().flat_map(|found| found.globs.clone()).collect();
         globs.sort();
         globs.dedup();
 
@@ -46,7 +53,7 @@ impl Derived for Templates {
     }
 }
 
-/// The templates that the files in one directory render.
+/// Like [`Templates`], for those that the files in one directory render.
 #[derive(PartialEq, Eq)]
 struct RenderedFrom {
     globs: Vec<String>,
@@ -55,9 +62,14 @@ struct RenderedFrom {
 impl Derived for RenderedFrom {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
-    fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let mut texts = texts_with_known_language(directory, files);
-        if !texts.iter().any(|text| file_contains(text, "template")) {
+    fn derive(pattern: &Path, files: Files<'_>) -> Self {
+        let directory = parent(pattern);
+        let path_end = format!(".{}\"", pattern.extension().unwrap_or_default().display());
+
+        let texts = texts_with_known_language(directory, files);
+        let mut with_path = texts.clone();
+        with_path.retain(|text| file_contains(text, &path_end));
+        if with_path.is_empty() || !texts.iter().any(|text| file_contains(text, "template")) {
             return Self { globs: Vec::new() };
         }
 
@@ -68,9 +80,9 @@ impl Derived for RenderedFrom {
         } else {
             &["templatefile"]
         };
-        texts.retain(|text| functions.iter().any(|name| file_contains(text, name)));
+        with_path.retain(|text| functions.iter().any(|name| file_contains(text, name)));
 
-        Self { globs: globs_of_calls(directory, &texts, functions) }
+        Self { globs: globs_of_calls(directory, &with_path, functions) }
     }
 }
 

@@ -13,9 +13,10 @@ use crate::diagnostic::{Diagnostic, UnitDiagnostic};
 use crate::languages::Family;
 use crate::omission::Omissions;
 use crate::span::Span;
-use crate::terraform::model::{Module, ModuleFile, References, Sources};
+use crate::terraform::deployment::orchestrator;
+use crate::terraform::model::{Module, References, Sources};
 use crate::terraform::pass::Analysis;
-use crate::terraform::typing::{Interface, evaluated_callers};
+use crate::terraform::typing::{Interface, ScenarioResults, evaluated_callers};
 use std::path::Path;
 use std::sync::Arc;
 
@@ -29,8 +30,6 @@ pub(super) struct CheckedModule {
     pub(super) secrets: Option<Vec<Vec<Span>>>,
     /// The lints that nothing outside of the module can refute.
     self_contained: Vec<&'static str>,
-    /// Whether the types of the module were inferred, without files that Terragrunt adds.
-    has_own_types: bool,
 }
 
 impl Derived for CheckedModule {
@@ -47,9 +46,8 @@ impl Derived for CheckedModule {
         for file in own.files.iter().filter(|file| files.is_requested(&file.path)) {
             files.engine().file_report(&file.path, files);
         }
-        if checked.has_own_types && !own.has_backend() {
-            // A module without a backend may have callers. Its interface is cached now, or they would have
-            // to infer the types again.
+        if checked.secrets.is_some() && may_need_interface(&own, files) {
+            // It is cached now, or others would have to infer the types again.
             Interface::of(directory, files);
         }
         own.release(files);
@@ -88,7 +86,6 @@ impl CheckedModule {
             omissions: Omissions::default(),
             secrets: None,
             self_contained: passes.self_contained(),
-            has_own_types: false,
         };
         if module.files.is_empty() {
             return checked;
@@ -103,7 +100,6 @@ impl CheckedModule {
         }
         if let Some(typing) = analysis.typing_if_inferred() {
             checked.secrets = Some(typing.secrets.clone());
-            checked.has_own_types = module.files.iter().all(ModuleFile::is_own);
         }
         checked
     }
@@ -121,6 +117,15 @@ impl CheckedModule {
     fn diagnostics(&self) -> impl Iterator<Item = &Diagnostic> {
         self.members.iter().flat_map(|member| &member.diagnostics)
     }
+}
+
+/// Checks whether a caller, a Terragrunt unit, a test or a file of values may ask for the interface of a module.
+fn may_need_interface(module: &Module, files: Files<'_>) -> bool {
+    !module.has_backend()
+        || module.files.iter().any(|file| !file.role.is_configuration())
+        || ScenarioResults::of(&module.directory, files).has_other_files()
+        || (module.has_variables()
+            && !orchestrator(files).deployments_of(&module.directory, files).is_empty())
 }
 
 /// Checks the requested callers of a module before the module itself. The module is evaluated with the

@@ -51,7 +51,8 @@ impl Analyzer for Terraform {
 
     fn check_file(&self, file: &SingleFile<'_>, report: &mut FileReport) {
         if let Some(path) = file.grammar_path {
-            report.diagnostics.extend(grammar::check_blocks(file.document, path));
+            let check = || grammar::check_blocks(file.document, path);
+            report.diagnostics.extend_from_slice(file.grammar_errors.get_or_init(check));
         }
     }
 

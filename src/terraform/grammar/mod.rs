@@ -12,6 +12,7 @@ mod requirements;
 use super::Role;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{duplicate_labels, missing_attribute, syntax_error, unknown_block};
+use crate::path::file_name;
 use crate::schema::Item;
 use crate::schema::built_in::{BuiltIn, Visited, from_table};
 use crate::span::Span;
@@ -35,7 +36,7 @@ const BYTE_ORDER_MARK: char = '\u{feff}';
 
 /// Returns the extension of a file without `.json` or `.hcl`, such as `tftest` for `a.tftest.hcl`.
 fn file_kind(path: &Path) -> &str {
-    let name = path.file_name().unwrap_or_default().to_str().unwrap_or_default();
+    let name = file_name(path).unwrap_or_default().to_str().unwrap_or_default();
     name.rsplit('.').find(|part| !matches!(*part, "json" | "hcl")).unwrap_or_default()
 }
 

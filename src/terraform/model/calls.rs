@@ -1,8 +1,7 @@
 //! The call graph: which directory a `module` block runs, and which modules call a directory.
 
-use super::files::terraform_files;
-use super::{Declaration, FileDefinitions, Module, SymbolKind, installed};
-use crate::db::{Derived, Files, Listing};
+use super::{CallingFiles, Declaration, FileDefinitions, Module, SymbolKind, installed};
+use crate::db::{Derived, Files};
 use crate::omission::NOT_INSTALLED;
 use crate::path::is_same_path;
 use crate::terraform::declared::takes_inputs;
@@ -84,14 +83,11 @@ impl Derived for LocalCalls {
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         // A local source starts with a dot, as in `source = "./network"`, or with an escape for one.
-        let may_call = |path: &&Path| {
-            files.may_contain(path, "module")
-                && (files.may_contain(path, "\".") || files.may_contain(path, "\"\\u"))
-        };
+        let may_call =
+            |path: &&PathBuf| files.may_contain(path, "\".") || files.may_contain(path, "\"\\u");
 
         let mut called = Vec::new();
-        let listing = files.get::<Listing>(directory);
-        for path in terraform_files(&listing).filter(may_call) {
+        for path in files.get::<CallingFiles>(directory).0.iter().filter(may_call) {
             let file = files.get::<FileDefinitions>(path);
             let paths =
                 file.definitions.iter().filter_map(|definition| definition.source()?.local_path());
@@ -126,8 +122,11 @@ struct CallGraph {
 impl Derived for CallGraph {
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let mut callers: HashMap<PathBuf, Vec<PathBuf>> = HashMap::default();
-        for (directory, _) in &files.tree(root).directories {
-            for called in local_calls(directory, files).iter() {
+        let tree = files.tree(root);
+        for ((directory, _), calls) in
+            tree.directories.iter().zip(tree.get_all::<LocalCalls>(files))
+        {
+            for called in calls.0.iter() {
                 callers.entry(called.clone()).or_default().push(directory.clone());
             }
         }
@@ -143,12 +142,13 @@ pub(crate) fn reachable(
     next: impl Fn(&Path) -> Directories,
 ) -> impl Iterator<Item = PathBuf> {
     let mut queue = VecDeque::from([start.to_owned()]);
-    let mut seen = HashSet::from_iter([start.to_owned()]);
+    // Texts are hashed much faster than paths.
+    let mut seen = HashSet::from_iter([start.as_os_str().to_owned()]);
 
     iter::from_fn(move || {
         let directory = queue.pop_front()?;
         for neighbor in next(&directory).iter() {
-            if seen.insert(neighbor.clone()) {
+            if seen.insert(neighbor.clone().into()) {
                 queue.push_back(neighbor.clone());
             }
         }

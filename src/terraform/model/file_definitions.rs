@@ -93,6 +93,8 @@ impl RequiredProvider {
 }
 
 impl Derived for FileDefinitions {
+    const IS_SHARED: bool = true;
+
     fn derive(path: &Path, files: Files<'_>) -> Self {
         Self::of_file(&files.get(path), path)
     }

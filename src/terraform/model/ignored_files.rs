@@ -86,7 +86,8 @@ impl Derived for IgnoredFiles {
             _ => Vec::new(),
         };
 
-        if let Some(path) = files.file(directory, ".gitignore")
+        if files.get::<Listing>(directory).has_ignore_file
+            && let Some(path) = files.file(directory, ".gitignore")
             && let Some(text) = files.text_up_to(&path, SMALL_FILE)
         {
             let lines = text.lines().map(str::trim_end);

@@ -5,7 +5,7 @@
 
 use super::calls::Directories;
 use super::{ModuleSource, callers, reachable};
-use crate::db::{Derived, Files, SMALL_FILE};
+use crate::db::{Derived, Files, Listing, SMALL_FILE};
 use crate::source::absolute;
 use crate::version::{Constraint, Version};
 use foldhash::HashMap;
@@ -56,6 +56,14 @@ struct Manifest {
 
 impl Derived for Manifest {
     fn derive(root: &Path, files: Files<'_>) -> Self {
+        // The listing is already known, and shows that most modules were never initialized.
+        let usual = absolute(root, DEFAULT_DATA_DIRECTORY.as_ref());
+        if files.option::<DataDirectory>().is_none()
+            && files.get::<Listing>(root).any_entry(&usual).is_none()
+        {
+            return Self::default();
+        }
+
         data_directories(files)
             .find_map(|data| Self::read(root, absolute(root, data), files))
             .unwrap_or_default()

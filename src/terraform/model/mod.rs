@@ -5,6 +5,7 @@
 //! freed after the module is checked.
 
 mod absence;
+mod calling_files;
 mod calls;
 mod definition;
 mod file_definitions;
@@ -23,6 +24,7 @@ mod symbol;
 mod value_files;
 
 pub(crate) use absence::Absence;
+pub(crate) use calling_files::CallingFiles;
 pub(crate) use calls::{
     called_directories, callers, has_finite_calls, local_calls, modules_with_inputs, reachable,
     runs,

@@ -66,6 +66,17 @@ fn is_in_registry(source: &str) -> bool {
     }
 }
 
+/// Returns the text after the `//` of a remote source, unless that is the `//` of a scheme such as `https://`.
+pub(super) fn subdirectory_in(source: &str) -> Option<&str> {
+    let location = source.split('?').next()?;
+    if !location.contains("//") {
+        return None;
+    }
+
+    let address = location.split_once("://").map_or(location, |(_, address)| address);
+    Some(address.split_once("//")?.1)
+}
+
 impl ModuleSource {
     pub(crate) fn new(Place { name: text, span }: Place) -> Self {
         Self { kind: SourceKind::of(&text), text, span }
@@ -85,14 +96,7 @@ impl ModuleSource {
 
     /// Returns the directory in a remote package, which follows `//`.
     pub(crate) fn subdirectory(&self) -> Option<&str> {
-        if self.kind == SourceKind::Local {
-            return None;
-        }
-
-        // The `//` of a scheme such as `https://` does not start a directory.
-        let location = self.text.split('?').next()?;
-        let address = location.split_once("://").map_or(location, |(_, address)| address);
-        Some(address.split_once("//")?.1)
+        if self.kind == SourceKind::Local { None } else { subdirectory_in(&self.text) }
     }
 
     /// Returns the value of a parameter after the `?`.

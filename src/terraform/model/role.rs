@@ -1,5 +1,6 @@
 //! The role of a file in its module, such as configuration or test. Its name determines it.
 
+use crate::path::file_name;
 use std::path::Path;
 
 /// Role of a file in its module.
@@ -32,7 +33,7 @@ impl Role {
 
     /// Returns the role of the file at `path`, and its name without extensions.
     pub fn of(path: &Path) -> (Self, &str) {
-        let name = path.file_name().unwrap_or_default().to_str().unwrap_or_default();
+        let name = file_name(path).unwrap_or_default().to_str().unwrap_or_default();
         let native = name.strip_suffix(".json").unwrap_or(name);
 
         let (role, stem) = if let Some(stem) = native.strip_suffix(".tf") {

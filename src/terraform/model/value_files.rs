@@ -103,12 +103,13 @@ pub(crate) fn is_placeholder(text: &str) -> bool {
     let is_shell_variable =
         text.strip_prefix('$').is_some_and(|name| name.starts_with(char::is_uppercase));
     let is_instruction = text == "TODO" || text.starts_with("REPLACE_");
-    if PLACEHOLDER_MARKS.iter().any(has_marks) || is_shell_variable || is_instruction {
+    // Most texts have no mark, and `contains` is much faster than `split_once`.
+    let mut marks = PLACEHOLDER_MARKS.iter().filter(|(start, _)| text.contains(start));
+    if marks.any(has_marks) || is_shell_variable || is_instruction {
         return true;
     }
 
-    // 16 characters are enough for the longest placeholder word.
-    let letters = text.chars().filter(char::is_ascii_alphanumeric).take(16);
-    let start: String = letters.map(|letter| letter.to_ascii_lowercase()).collect();
-    PLACEHOLDER_WORDS.iter().any(|word| start.starts_with(word))
+    let letters =
+        || text.bytes().filter(u8::is_ascii_alphanumeric).map(|letter| letter.to_ascii_lowercase());
+    PLACEHOLDER_WORDS.iter().any(|word| letters().take(word.len()).eq(word.bytes()))
 }

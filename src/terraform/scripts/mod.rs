@@ -27,12 +27,13 @@ impl Derived for Scripts {
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let mut all = Self::default();
-        for path in files.scripts(root) {
-            let Script { names, copied } = &*files.get(&path);
-            all.names.extend(names);
+        let paths = files.scripts(root);
+        for (path, script) in paths.iter().zip(files.get_all::<Script>(&paths)) {
+            all.names.extend(&script.names);
 
-            let directory = parent(&path);
-            all.copied.extend(copied.iter().map(|source| (directory.to_owned(), source.clone())));
+            let directory = parent(path);
+            all.copied
+                .extend(script.copied.iter().map(|source| (directory.to_owned(), source.clone())));
         }
         all
     }

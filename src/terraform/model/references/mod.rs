@@ -38,6 +38,8 @@ pub(crate) struct FileReferences {
 }
 
 impl Derived for FileReferences {
+    const IS_SHARED: bool = true;
+
     fn is_temporary(&self) -> bool {
         true
     }

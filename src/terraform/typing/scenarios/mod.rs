@@ -124,6 +124,11 @@ impl ScenarioResults {
         self.checked_files.get(path).map(Vec::as_slice)
     }
 
+    /// Checks whether any file of values in another directory is checked against the module.
+    pub(crate) fn has_other_files(&self) -> bool {
+        !self.checked_files.is_empty()
+    }
+
     /// Checks whether a mistake is reported at a place.
     pub(crate) fn has_mistake_at(&self, file: FileId, span: Span) -> bool {
         self.findings.iter().any(|finding| finding.overlaps(file, span))

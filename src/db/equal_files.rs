@@ -1,0 +1,47 @@
+//! Shares values between files with the same name and text.
+//!
+//! Where each team or environment starts from a copy of a template, a third of the files repeat a recent one.
+
+use super::cache::{Value, lock};
+use super::{Derived, Files};
+use crate::path::file_name;
+use crate::syntax::recent::Recent;
+use smallvec::SmallVec;
+use std::ffi::OsString;
+use std::path::Path;
+use std::sync::{Arc, Mutex};
+
+/// The files with each recent text.
+pub(super) type EqualFiles = Recent<Arc<Group>>;
+
+/// The files that have one text, and the name of the first file with it.
+pub(super) struct Group {
+    name: OsString,
+    /// At most one of each type.
+    values: Mutex<SmallVec<[Arc<Value>; 3]>>,
+}
+
+impl Files<'_> {
+    /// Computes a [shared](Derived::IS_SHARED) value, unless an equal file already has it.
+    pub(super) fn derive_shared<T: Derived>(self, path: &Path) -> Arc<Value> {
+        let Some(group) = self.group_of(path) else { return Arc::new(T::derive(path, self)) };
+        if let Some(known) = lock(&group.values).iter().find(|value| value.is::<T>()) {
+            return Arc::clone(known);
+        }
+
+        // It is computed without the lock, since it can need another value of the group.
+        let value: Arc<Value> = Arc::new(T::derive(path, self));
+        lock(&group.values).push(Arc::clone(&value));
+        value
+    }
+
+    fn group_of(self, path: &Path) -> Option<Arc<Group>> {
+        let name = file_name(path)?;
+        let new_group =
+            |_: &str| Some(Arc::new(Group { name: name.into(), values: Mutex::default() }));
+        self.workspace
+            .equal_files
+            .get(&self.text(path)?, new_group)
+            .filter(|group| group.name == name)
+    }
+}

@@ -1,0 +1,105 @@
+//! Finds the files that may call a module of their own repository, without parsing them.
+//!
+//! Who calls a module is a question about the whole repository, and most calls in a large one are of remote packages.
+
+use super::files::terraform_files;
+use super::module_source::subdirectory_in;
+use crate::db::{Derived, Files, Listing};
+use memchr::memmem::Finder;
+use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
+
+const KEYWORD: &str = "module";
+
+/// The files in a directory that may have a call whose source is local, computed or a part of a remote package.
+#[derive(PartialEq, Eq)]
+pub(crate) struct CallingFiles(pub(crate) Vec<PathBuf>);
+
+impl Derived for CallingFiles {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let may_call = |path: &&Path| {
+            if path.as_os_str().as_encoded_bytes().ends_with(b".json") {
+                files.may_contain(path, KEYWORD)
+            } else {
+                files.text(path).is_some_and(|text| may_call_own_module(&text))
+            }
+        };
+        Self(
+            terraform_files(&files.get::<Listing>(directory))
+                .filter(may_call)
+                .map(Path::to_owned)
+                .collect(),
+        )
+    }
+}
+
+fn may_call_own_module(text: &str) -> bool {
+    static FINDER: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(KEYWORD));
+
+    FINDER.find_iter(text.as_bytes()).any(|start| {
+        let before = text[..start].trim_end_matches([' ', '\t']);
+        let after = &text[start + KEYWORD.len()..];
+        let is_in_prose = before.ends_with(|c: char| c.is_alphanumeric() || "_-#".contains(c));
+        let may_have_label = after.starts_with([' ', '\t', '"', '/']);
+        !is_in_prose && may_have_label && !usual_source(after).is_some_and(is_whole_package)
+    })
+}
+
+/// Returns the source of a call if it is a plain string in the first line of the body. `text` follows the keyword.
+fn usual_source(text: &str) -> Option<&str> {
+    let is_empty = |line: &str| line.is_empty() || line.starts_with('#') || line.starts_with("//");
+
+    let mut lines = text.lines().map(str::trim);
+    lines.next().filter(|header| header.ends_with('{') && !header.contains(['#', '/', '}']))?;
+
+    let attribute = lines.find(|line| !is_empty(line))?;
+    let value = attribute.strip_prefix("source")?.trim_start().strip_prefix('=')?.trim_start();
+    let (source, rest) = value.strip_prefix('"')?.split_once('"')?;
+    (is_empty(rest.trim_start()) && !source.contains(['\\', '$', '%'])).then_some(source)
+}
+
+fn is_whole_package(source: &str) -> bool {
+    !source.starts_with('.') && subdirectory_in(source).is_none()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::db::ParsedFile;
+    use crate::languages::FileType;
+    use crate::terraform::model::{Call, FileDefinitions};
+    use proptest::prelude::*;
+    use proptest::sample::select;
+
+    #[test]
+    fn calls_of_whole_packages_are_skipped() {
+        let text = "# The module for queues.\nmodule \"a\" {\n\n  # A comment.\n  source = \"git::https://example.com/a?ref=1\" # b\n  \
+                    b = module.b.id\n}\n";
+        assert!(!may_call_own_module(text));
+    }
+
+    proptest! {
+        #[test]
+        fn no_other_call_is_skipped(
+            before in select(&["", "\u{feff}", "a {}\n", "/* a */ ", "# module\n", "a = b\r\n  "]),
+            header in select(&[" \"a\" {\n", "\"a\"{\r\n", " a {\n", "/* a */ a { # {\n", " a { ", " a {} # {\n"]),
+            first in select(&["", "count = 1\n", "# a\n", "/*\nsource = \"a/b/c\"\n*/\n", "sources = \"a/b/c\"\n"]),
+            source in select(&[
+                "\"a/b/c\"", "\"./a\"", "\"..\"", "\"a/b/c//d\"", "\"https://a//b\"", "\"\\u002e/a\"", "\"${a}\"", "a",
+                "\"a/b/c\" == a ? \"./a\" : b", "(\"./a\")", "<<E\n./a\nE",
+            ]),
+        ) {
+            let text = format!("{before}module{header}{first}source = {source}\n}}\n");
+            let parsed = ParsedFile::new(text.as_str().into(), FileType::TERRAFORM);
+            let file = FileDefinitions::of_file(&parsed, "main.tf".as_ref());
+
+            let may_be_own = |call: &Call| {
+                call.source.as_ref().is_none_or(|source| source.local_path().is_some() || source.subdirectory().is_some())
+            };
+            let has_own_call = file.definitions.iter().filter_map(|found| found.call()).any(may_be_own);
+            prop_assert!(!has_own_call || may_call_own_module(&text), "{text}");
+        }
+    }
+}

@@ -22,8 +22,8 @@ use std::sync::Arc;
 /// A parsed template.
 pub(crate) struct TemplateFile {
     text: Arc<str>,
-    /// The text as a heredoc.
-    wrapped: JsonTemplate,
+    /// The offset of the text in the heredoc, which is not kept.
+    start_in_heredoc: u32,
     /// The heredoc without its literal text.
     excerpt: Excerpt,
     /// Whether it consists of one interpolation, whose value is then the result.
@@ -116,7 +116,8 @@ impl TemplateFile {
             None => Ok(None),
         };
         let is_one_interpolation = only_interpolation.is_some();
-        Self { text, wrapped, excerpt, is_one_interpolation, tree }
+        let start_in_heredoc = wrapped.tokens.first().map_or(0, |opening| opening.span.end);
+        Self { text, start_in_heredoc, excerpt, is_one_interpolation, tree }
     }
 
     /// Infers the result of the template from its `tree`. The spans of the problems are in the heredoc.
@@ -135,9 +136,13 @@ impl TemplateFile {
 
     /// Returns the text in the file that a literal in the excerpt stands for.
     fn literal_text(&self, literal: Range<usize>) -> &str {
-        let Range { start, end } = self.wrapped.range(self.span_in_heredoc(literal.into()));
-        // The heredoc adds a line break after the text of the file, which `min` leaves out.
-        self.text.get(start..end.min(self.text.len())).unwrap_or_default()
+        let Span { start, end } = self.span_in_heredoc(literal.into());
+        self.text.get(self.offset_in_file(start)..self.offset_in_file(end)).unwrap_or_default()
+    }
+
+    /// Converts an offset in the heredoc, which adds a line before and after the text of the file.
+    fn offset_in_file(&self, in_heredoc: u32) -> usize {
+        (in_heredoc.saturating_sub(self.start_in_heredoc) as usize).min(self.text.len())
     }
 
     /// Returns whether the template has neither a tree nor a syntax error, so that it is not
@@ -161,7 +166,7 @@ impl TemplateFile {
 
     /// Returns `LINE:COLUMN` in the file for a span in the heredoc.
     pub(super) fn line_and_column(&self, span: Span) -> String {
-        let before = self.text.get(..self.wrapped.range(span).start).unwrap_or(&self.text);
+        let before = self.text.get(..self.offset_in_file(span.start)).unwrap_or(&self.text);
         let line = before.matches('\n').count() + 1;
         let column = before.chars().rev().take_while(|c| *c != '\n').count() + 1;
         format!("{line}:{column}")

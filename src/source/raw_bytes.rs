@@ -110,3 +110,21 @@ impl Escapes {
         if self.is_empty() { output } else { output.replace(|c| byte_of(c).is_some(), "\u{fffd}") }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn error_is_at_the_first_byte_outside_of_comments() {
+        for (bytes, offset) in [
+            (&b"\xfe\xed # \xfe"[..], 0),
+            (b"a = \"\xe9\"", 5),
+            (b"# \xe9\na = \"\xe9\"", 9),
+            (b"/* \xe9 */ \xe9", 8),
+            (b"\xee\xbe\x80 \xe9", 0),
+        ] {
+            assert_eq!(decode(bytes), Err(offset), "{bytes:?}");
+        }
+    }
+}

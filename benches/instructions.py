@@ -1,4 +1,4 @@
-"""Counts instructions with callgrind. Run by instructions.sh, which says how.
+"""Counts instructions with Valgrind. Run by instructions.sh, which says how.
 
 usage: instructions.py PROGRAM BASELINE [--update]
 """
@@ -11,9 +11,16 @@ import sys
 import tempfile
 import tomllib
 
+import repository
+import server
+
 # More than so much of a count is a regression, or worth a new baseline. Hash tables have other
 # seeds in every run, and so other counts by a little.
 TOLERANCE_PERCENT = 3
+TEAMS = 150
+KEYS = 60
+# Counts without a profile, and without the simulation of caches, which is much faster than callgrind.
+COUNTER = ["valgrind", "--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=/dev/null"]
 SAMPLES = ["samples/rootform/aws/messaging.rf.json", "samples/rootform/kubernetes/custom-resources.rf.json"]
 
 
@@ -44,6 +51,9 @@ def inputs(root):
             path = root / "j" / str(index) / os.path.basename(sample)
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_text(pathlib.Path(sample).read_text())
+    teams = str(root / "t")
+    changed = os.path.relpath(repository.write_repository(root / "t", TEAMS), teams)
+    repository.write(root / "s/main.tf", repository.SETTINGS + repository.LOGS)
     # Outside of a repository, `rf` would also list the directories above, whatever they contain.
     for directory in list(root.iterdir()):
         (directory / ".git").mkdir()
@@ -58,19 +68,44 @@ def inputs(root):
         "lint-plain": (["lint", "-j1", "."], plain, 0),
         "lint-rootform": (["lint", "-j1", "."], rootform, 0),
         "fix-rootform": (["lint", "--fix", "--diff", "-j1", "."], fixable, 1),
+        "lint-one-file": (["lint", "-j1", "main.tf"], str(root / "s"), 0),
+        "lint-repository": (["lint", "--format", "concise", "-j1", "."], teams, 0),
+        "hook": (["check", "--affected", "-j1", changed], teams, 0),
     }
+
+
+def environment(home: str) -> dict[str, str]:
+    """The allocator searches all environment variables for each of its options, and idle threads spin."""
+    return {"PATH": os.environ["PATH"], "HOME": home, "RAYON_NUM_THREADS": "1"}
+
+
+def total(log: str) -> int:
+    return int(re.findall(r"I +refs: +([\d,]+)", log)[0].replace(",", ""))
 
 
 def count(program, args, directory, status):
     """The instructions of one run."""
-    command = ["valgrind", "--tool=callgrind", "--callgrind-out-file=/dev/null", program, *args]
-    # The allocator searches all environment variables for each of its options.
-    environment = {"PATH": os.environ["PATH"], "HOME": directory}
-    done = subprocess.run(command, cwd=directory, env=environment, capture_output=True, text=True)
-    found = re.search(r"Collected : (\d+)", done.stderr)
-    if found is None or done.returncode != status:
+    command = [*COUNTER, program, *args]
+    done = subprocess.run(command, cwd=directory, env=environment(directory), capture_output=True, text=True)
+    if done.returncode != status:
         sys.exit(f"`rf {' '.join(args)}` ended with {done.returncode}:\n{done.stderr}")
-    return int(found[1])
+    return total(done.stderr)
+
+
+def count_key(program: str, root: pathlib.Path) -> int:
+    """The instructions of the language server for a key: the difference between two sessions."""
+    path = repository.write_repository(root / "editor", TEAMS)
+    (root / "editor/.git").mkdir()
+
+    log = root / "editor.log"
+    variables = [f"{name}={value}" for name, value in environment(str(root)).items()]
+    command = ["env", "-i", *variables, *COUNTER, f"--log-file={log}", program]
+
+    totals = []
+    for keys in (KEYS, 2 * KEYS):
+        server.measure(command, root / "editor", path, keys, server.TYPED_TERRAFORM)
+        totals.append(total(log.read_text()))
+    return (totals[1] - totals[0]) // KEYS
 
 
 def compiler():
@@ -109,6 +144,7 @@ def main():
     with tempfile.TemporaryDirectory() as folder:
         work = inputs(pathlib.Path(folder))
         counts = {name: count(program, *of) for name, of in work.items()}
+        counts["editor-key"] = count_key(program, pathlib.Path(folder))
     if options == ["--update"]:
         update(path, counts)
     elif not compare(baseline["counts"], counts):

@@ -12,4 +12,4 @@ if ! command -v valgrind > /dev/null; then
   exit 0
 fi
 cargo build --quiet --release --locked
-exec python3 benches/instructions.py target/release/rf benches/instructions.toml "$@"
+exec python3 -B benches/instructions.py target/release/rf benches/instructions.toml "$@"

@@ -23,13 +23,14 @@ import time
 
 HERE = pathlib.Path(__file__).parent
 TYPED = '\nrule "typed" {\n  match {\n    type = "acme_typed"\n  }\n\n  as = concept.subnett\n}\n'
+TYPED_TERRAFORM = '\noutput "typed" {\n  value = var.v1\n}\n# A comment keeps the file valid.\n'
 LIMITS = {"median": 100, "95th percentile": 250}
 
 
 class Client:
-    def __init__(self, program):
+    def __init__(self, command):
         pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
-        self.server = subprocess.Popen([program, "lsp"], **pipes)
+        self.server = subprocess.Popen([*command, "lsp"], **pipes)
         self.last_id = 0
 
     def send(self, method, params, **more):
@@ -61,10 +62,10 @@ class Client:
                     return
 
 
-def measure(program, directory, path, keys, typed=TYPED):
+def measure(command, directory, path, keys, typed=TYPED):
     """Return the milliseconds between each key and its diagnostics, and those until the first."""
     text, uri = path.read_text(), path.as_uri()
-    client = Client(program)
+    client = Client(command)
     folder = {"uri": pathlib.Path(directory).as_uri(), "name": "root"}
     start = time.perf_counter()
     client.request("initialize", {"capabilities": {}, "processId": os.getpid(),
@@ -110,8 +111,7 @@ def median_in_modules(program: str, modules: int, keys: int) -> float:
             module.mkdir()
             (module / "variables.tf").write_text(variables)
             (module / "main.tf").write_text(calls if number else "")
-        typed = '\noutput "typed" {\n  value = var.v1\n}\n# A comment keeps the file valid.\n'
-        times, _ = measure(program, directory, pathlib.Path(directory, "1", "main.tf"), keys, typed)
+        times, _ = measure([program], directory, pathlib.Path(directory, "1", "main.tf"), keys, TYPED_TERRAFORM)
     return statistics.median(times)
 
 
@@ -133,7 +133,7 @@ def main():
         subprocess.run([sys.executable, HERE / "generate.py", directory, "--files", str(args.files), *kind],
                        check=True)
         path = min(pathlib.Path(directory).glob("**/unit-*"))
-        times, opened = measure(args.rf, directory, path, args.keys)
+        times, opened = measure([args.rf], directory, path, args.keys)
     found = {"median": statistics.median(times),
              "95th percentile": statistics.quantiles(times, n=20)[-1]}
     print(f"{args.files} files opened: {opened:.0f} ms until the first diagnostics")

@@ -6,6 +6,8 @@ use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{duplicate_attribute, duplicate_object_key};
 use crate::schema::redact::hide;
 use crate::span::Span;
+use foldhash::HashMap;
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 /// Appends the diagnostics that the check of a unit found in a file to `all`, the other diagnostics of the
@@ -42,7 +44,13 @@ impl Filter<'_> {
     /// Returns the diagnostics that are reported, with those about unused suppressions.
     pub(crate) fn apply(&self, mut diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
         let is_wanted = |found: &Diagnostic| (self.is_wanted)(found.lint);
-        let has_run = |name: &str| (self.is_wanted)(name) && (self.is_conclusive)(name);
+
+        // An answer can take a search of all diagnostics, and each unused suppression asks for one.
+        let answers: RefCell<HashMap<String, bool>> = RefCell::default();
+        let has_run = |name: &str| {
+            let ask = || (self.is_wanted)(name) && (self.is_conclusive)(name);
+            *answers.borrow_mut().entry(name.to_owned()).or_insert_with(ask)
+        };
 
         diagnostics.retain(is_wanted);
         let (mut kept, unused) = self.directives.suppress(diagnostics, has_run);

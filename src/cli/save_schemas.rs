@@ -52,7 +52,7 @@ pub(super) fn run(export: &Path, args: &FileArgs, output: &mut Output) -> Status
 /// Returns the providers in the export at `path`, or in standard input for `-`.
 fn read(path: &Path) -> Result<BTreeMap<String, String>, String> {
     let shown = path.display();
-    let bytes = if path == "-" {
+    let bytes = if path == Path::new("-") {
         Source::read_stdin_bytes(path).map_err(|error| error.to_string())?
     } else {
         std::fs::read(path)

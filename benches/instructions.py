@@ -17,6 +17,8 @@ import server
 # More than so much of a count is a regression, or worth a new baseline. Hash tables have other
 # seeds in every run, and so other counts by a little.
 TOLERANCE_PERCENT = 3
+# A run ends while a thread frees its memory, and that thread gets further in some runs. So the lowest count is taken.
+RUNS = 3
 TEAMS = 150
 KEYS = 60
 # Counts without a profile, and without the simulation of caches, which is much faster than callgrind.
@@ -143,7 +145,7 @@ def main():
         return
     with tempfile.TemporaryDirectory() as folder:
         work = inputs(pathlib.Path(folder))
-        counts = {name: count(program, *of) for name, of in work.items()}
+        counts = {name: min(count(program, *of) for _ in range(RUNS)) for name, of in work.items()}
         counts["editor-key"] = count_key(program, pathlib.Path(folder))
     if options == ["--update"]:
         update(path, counts)

@@ -1,11 +1,11 @@
 // Renders the list of lints and the page of each lint.
 
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 
 /**
  * @typedef {Record<"name" | "group" | "level" | "scope" | "fix" | "summary", string> & {codes: string[], languages: string[]}} Metadata
- * @typedef {Metadata & {path: string, page: string}} Lint
+ * @typedef {Metadata & {path: string, page: string, hasExample: boolean}} Lint
  */
 
 /** @param {string[]} args */
@@ -32,7 +32,9 @@ export function readLints() {
   return all.map((lint) => {
     const path = `lints/${lint.name.replaceAll("-", "_")}/page.md`;
     const page = readFileSync(path, "utf8");
-    return { ...lint, scope: lint.languages.join(", ").replace("with a schema", "HCL with a schema"), path, page };
+    const scope = lint.languages.join(", ").replace("with a schema", "HCL with a schema");
+    // The playground cannot show a lint that needs flags on the command line.
+    return { ...lint, scope, path, page, hasExample: !existsSync(path.replace("page.md", "flags")) };
   });
 }
 
@@ -50,7 +52,7 @@ export function lintPage(lint, hasPlayground) {
   // Only the program knows the defaults of options.
   const options = rf("explain", lint.name).split("\n## Options\n")[1];
   let text = lint.page.split("\n## Options\n")[0].replace("\n", `\n\n${badges(lint)}\n`);
-  if (hasPlayground) {
+  if (hasPlayground && lint.hasExample) {
     // mdBook drops the query of a link in Markdown.
     const link = `<a href="../../docs/playground.html?example=${lint.name}">Try it in the playground</a>`;
     text = text.replace(/\n## Example\n.*?(?=\n## )/s, (section) => `${section}\n${link}\n`);

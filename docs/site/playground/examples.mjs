@@ -102,5 +102,6 @@ function exampleOf(lint, check) {
  */
 export function readExamples(lints, check) {
   const inMenu = Object.keys(TITLES).map((name) => [name, withConfig(readFiles(`docs/site/playground/examples/${name}`))]);
-  return Object.fromEntries([...inMenu, ...lints.map((lint) => [lint.name, exampleOf(lint, check)])]);
+  const ofLints = lints.filter((lint) => lint.hasExample).map((lint) => [lint.name, exampleOf(lint, check)]);
+  return Object.fromEntries([...inMenu, ...ofLints]);
 }

@@ -83,7 +83,7 @@ test("the examples of the menu have errors, and the results of the program", () 
 });
 
 test("the example of each lint shows that lint in its first file, and can be shared", async () => {
-  for (const { name } of lints) {
+  for (const { name } of lints.filter((lint) => lint.hasExample)) {
     const files = examples[name];
     assert.ok(check(files).problems.some(({ lint, file }) => lint === name && file === files[0].name), name);
     assert.deepEqual(await fromFragment(await toFragment(files)), files);

@@ -46,8 +46,9 @@ visit("each tool has the lints that its test cases expect", LIST, async (page) =
   for (const tool of ["nomad", "packer", "bake", "terragrunt"]) {
     await page.getByLabel("Language", { exact: true }).selectOption(tool);
     const listed = await shown(page);
-    const cases = await readFile(new URL(`tests/it/tools/${tool}.txt`, ROOT), "utf8");
-    for (const name of cases.match(/(?<=^\w+ )[a-z-]+/gm)) {
+    const path = tool === "terragrunt" ? "terragrunt/units.md" : `tools/${tool}.md`;
+    const cases = await readFile(new URL(`tests/cases/${path}`, ROOT), "utf8");
+    for (const name of cases.match(/(?<=# (error|warning)\[)[a-z-]+/g)) {
       assert.ok(listed.includes(name), `add ${tool} to the languages of ${name}`);
     }
   }

@@ -49,6 +49,8 @@ pub(super) fn check(context: &ModuleContext<'_>) {
 fn used_symbols<'m>(module: &'m Module, references: &'m References) -> Option<HashSet<&'m Symbol>> {
     let mut used = HashSet::with_capacity(module.declarations.len());
     used.extend(references.all().map(|(_, reference)| &reference.symbol));
+
+    // Fast path: there are far fewer symbols than references, and usually all are defined.
     if used.iter().all(|symbol: &&Symbol| module.symbol(&symbol.address).is_some()) {
         return Some(used);
     }

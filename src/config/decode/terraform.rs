@@ -67,7 +67,7 @@ impl Decoder<'_> {
         let mut pin = inherited;
         if let Some(value) = table.get_ref().get("tool") {
             let tool = self.tool(value)?;
-            // An inherited version says nothing about the other tool.
+            // An inherited version does not apply to the other tool.
             pin.take_if(|pin| pin.tool != tool);
             pin.get_or_insert(Pin { tool, version: None, location: location(value.span().into()) });
         }

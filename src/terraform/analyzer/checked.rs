@@ -46,7 +46,8 @@ impl Derived for CheckedModule {
         for file in own.files.iter().filter(|file| files.is_requested(&file.path)) {
             files.engine().file_report(&file.path, files);
         }
-        if checked.secrets.is_some() && may_need_interface(&own, files) {
+        let has_inferred_types = checked.secrets.is_some();
+        if has_inferred_types && may_need_interface(&own, files) {
             // It is cached now, or others would have to infer the types again.
             Interface::of(directory, files);
         }

@@ -12,53 +12,61 @@ use crate::report::{FileReport, Format, Reporter};
 use crate::source::raw_bytes::encode;
 use std::path::Path;
 
-/// How a file that is not formatted is reported.
+/// What happens to a file that is not formatted.
 #[derive(Clone, Copy)]
 struct OnChange {
     shows_name: bool,
+    shows_diff: bool,
+    writes_file: bool,
     status: Status,
+}
+
+impl OnChange {
+    /// Combines the flags of `rf fmt` with those of `terraform fmt`.
+    fn new(args: &FmtArgs, terraform: TerraformFlags) -> Self {
+        let checks = args.check || terraform.check == Some(true);
+        // Unlike `--diff`, the `-diff` of Terraform also writes the files.
+        let only_checks = checks || args.diff;
+
+        Self {
+            shows_name: !args.quiet && terraform.list.unwrap_or(checks || !args.diff),
+            shows_diff: args.diff || terraform.diff == Some(true),
+            writes_file: !only_checks && terraform.write != Some(false),
+            status: if only_checks { Status::Diagnostics } else { Status::Success },
+        }
+    }
+
+    fn mode(self) -> FormatMode {
+        if self.shows_diff {
+            FormatMode::Diff
+        } else if self.writes_file {
+            FormatMode::Write
+        } else {
+            FormatMode::Check
+        }
+    }
+
+    /// Returns whether the output for standard input is its formatted text, and not a report.
+    fn prints_text(self) -> bool {
+        !self.shows_diff && self.status == Status::Success
+    }
 }
 
 /// Runs the command.
 pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
-    let mut output =
-        Output::new(if terraform.no_color == Some(true) { Color::Never } else { args.files.color });
-
-    let check = args.check || terraform.check == Some(true);
-    let diff = args.diff || terraform.diff == Some(true);
-    // Unlike `--diff`, the `-diff` of Terraform also writes the files.
-    let writes = !check && !args.diff && terraform.write != Some(false);
-    let on_change = OnChange {
-        shows_name: !args.quiet && terraform.list.unwrap_or(check || !args.diff),
-        status: if check || args.diff { Status::Diagnostics } else { Status::Success },
-    };
-    let mode = match (diff, writes) {
-        (true, _) => FormatMode::Diff,
-        (false, false) => FormatMode::Check,
-        (false, true) => FormatMode::Write,
-    };
+    let color = if terraform.no_color == Some(true) { Color::Never } else { args.files.color };
+    let mut output = Output::new(color);
+    let on_change = OnChange::new(args, terraform);
 
     let options = files::options(&args.files);
     let status = match files::open(&args.files, Paths::Requested, options, &mut output) {
-        Ok(Input::Files(mut project)) => {
-            let status = if project.problems().is_empty() { Status::Success } else { Status::Io };
-            let mut outcomes = with_progress(&mut project, |project| project.format_files(mode));
-            if diff && writes {
-                // Each file is reported once: changes by the first pass, and failures by the second.
-                outcomes.retain(|outcome| matches!(outcome, Ok(FormatOutcome::Diff(_))));
-                let written = project.format_files(FormatMode::Write).into_iter();
-                outcomes.extend(
-                    written.filter(|outcome| !matches!(outcome, Ok(FormatOutcome::Changed(_)))),
-                );
-            }
-            status.max(report(outcomes, on_change, &mut output))
+        Ok(Input::Files(mut project)) => format_files(&mut project, on_change, &mut output),
+        Ok(Input::Stdin(project)) if on_change.prints_text() => format_stdin(&project, &mut output),
+        Ok(Input::Stdin(project)) => {
+            report(project.format_files(on_change.mode()), on_change, &mut output)
         }
-        Ok(Input::Stdin(project)) if check || diff => {
-            report(project.format_files(mode), on_change, &mut output)
-        }
-        Ok(Input::Stdin(project)) => format_stdin(&project, &mut output),
         Ok(Input::Excluded(bytes)) => {
-            if !check && !diff {
+            if on_change.prints_text() {
                 output.print_content(&bytes);
             }
             Status::Success
@@ -67,6 +75,20 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
         Err(status) => status,
     };
     output.finish(status)
+}
+
+fn format_files(project: &mut Project, on_change: OnChange, output: &mut Output) -> Status {
+    let status = if project.problems().is_empty() { Status::Success } else { Status::Io };
+    let mut outcomes = with_progress(project, |project| project.format_files(on_change.mode()));
+
+    if on_change.shows_diff && on_change.writes_file {
+        // Each file is reported once: changes by the first pass, and failures by the second.
+        outcomes.retain(|outcome| matches!(outcome, Ok(FormatOutcome::Diff(_))));
+        let written = project.format_files(FormatMode::Write).into_iter();
+        outcomes
+            .extend(written.filter(|outcome| !matches!(outcome, Ok(FormatOutcome::Changed(_)))));
+    }
+    status.max(report(outcomes, on_change, output))
 }
 
 fn report(

@@ -12,7 +12,13 @@ use crate::project::{Overrides, Project};
 use crate::source::sentence;
 use crate::source::temp_file::write_whole;
 use std::io::{ErrorKind, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
+
+/// The configuration of `tflint` in the current directory.
+struct Conversion {
+    path: PathBuf,
+    result: Result<Converted, String>,
+}
 
 /// Runs the command, in the current directory.
 pub(super) fn run(args: &InitArgs) -> Status {
@@ -22,23 +28,10 @@ pub(super) fn run(args: &InitArgs) -> Status {
         return output.finish(Status::Success);
     }
 
-    let converted = tflint::file_in(Path::new("")).map(|path| (tflint::convert(&path), path));
-    let levels = match &converted {
-        Some((Ok(Converted { levels, .. }), path)) => {
-            format!("# Converted from `{}`.\n{levels}", path.display())
-        }
-        _ => String::new(),
-    };
-
+    let conversion = tflint::file_in(Path::new(""))
+        .map(|path| Conversion { result: tflint::convert(&path), path });
     let above = configuration_above();
-    let mut text = match &above {
-        Some(path) => extending(path, &levels),
-        None if levels.is_empty() => EXAMPLE.to_owned(),
-        None => EXAMPLE.replacen("\n[link]", &format!("\n{levels}\n[link]"), 1),
-    };
-    if let Some((Ok(Converted { environment, .. }), _)) = &converted {
-        text += environment;
-    }
+    let text = configuration_text(above.as_deref(), conversion.as_ref());
 
     let written = write_whole(Path::new(FILE_NAME), false, |f| f.write_all(text.as_bytes()));
     let status = match written {
@@ -46,14 +39,10 @@ pub(super) fn run(args: &InitArgs) -> Status {
             if let Some(path) = above {
                 output.note(&format!("the new configuration extends `{path}`"));
             }
-            if let Some((result, path)) = converted {
-                report_conversion(&path, result, &mut output);
+            if let Some(conversion) = conversion {
+                report_conversion(conversion, &mut output);
             }
-            if let Ok(project) = Project::open(&[], Overrides::default()) {
-                for path in tflint::unconverted(&project) {
-                    output.warning(&tflint::not_used(&path));
-                }
-            }
+            warn_of_unconverted(&mut output);
             output.print(format!("{FILE_NAME}\n"));
             Status::Success
         }
@@ -68,8 +57,26 @@ pub(super) fn run(args: &InitArgs) -> Status {
     output.finish(status)
 }
 
-/// Reports what was taken from the configuration of `tflint` at `path`.
-fn report_conversion(path: &Path, result: Result<Converted, String>, output: &mut Output) {
+/// Returns the text of the new configuration. `above` is the path of the one that it extends.
+fn configuration_text(above: Option<&str>, conversion: Option<&Conversion>) -> String {
+    let (levels, environment) = match conversion {
+        Some(Conversion { path, result: Ok(Converted { levels, environment, .. }) }) => {
+            (format!("# Converted from `{}`.\n{levels}", path.display()), environment.as_str())
+        }
+        _ => (String::new(), ""),
+    };
+
+    let settings = match above {
+        Some(path) => extending(path, &levels),
+        None if levels.is_empty() => EXAMPLE.to_owned(),
+        // In the example, `[link]` is the table after `[lints]`.
+        None => EXAMPLE.replacen("\n[link]", &format!("\n{levels}\n[link]"), 1),
+    };
+    settings + environment
+}
+
+/// Reports what was taken from the configuration of `tflint`.
+fn report_conversion(Conversion { path, result }: Conversion, output: &mut Output) {
     match result {
         Ok(Converted { skipped, .. }) => {
             output.note(&format!("converted `{}`", path.display()));
@@ -81,6 +88,14 @@ fn report_conversion(path: &Path, result: Result<Converted, String>, output: &mu
             output.warning(&format!("cannot convert `{}`: {reason}", path.display()));
             output.note(&format!("wrote the defaults; to try again, remove `{FILE_NAME}`"));
         }
+    }
+}
+
+/// Warns of the other configurations of `tflint` in the project, which have no effect on `rf`.
+fn warn_of_unconverted(output: &mut Output) {
+    let Ok(project) = Project::open(&[], Overrides::default()) else { return };
+    for path in tflint::unconverted(&project) {
+        output.warning(&tflint::not_used(&path));
     }
 }
 

@@ -222,8 +222,7 @@ fn first_input<'w, 'p>(
 
 /// Resolves the symlinks in `path`, as far as it exists.
 fn place(path: &Path) -> PathBuf {
-    let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty());
-    let parent = fs::canonicalize(parent.unwrap_or(Path::new(".")));
+    let parent = fs::canonicalize(directory_of(path));
     fs::canonicalize(path).unwrap_or_else(|_| match (parent, path.file_name()) {
         (Ok(parent), Some(name)) => parent.join(name),
         _ => path.to_owned(),

@@ -4,9 +4,10 @@
 
 use super::xml::escaped;
 use super::{FileReport, Root};
+use crate::diagnostic::Diagnostic;
 use crate::lint::Level;
 use crate::messages::skipped_file::NAME as SKIPPED;
-use crate::source::text::LineIndex;
+use crate::source::text::{LineIndex, Position};
 use foldhash::HashMap;
 use std::fmt::Write as _;
 
@@ -23,60 +24,78 @@ pub(super) fn end(any: bool) -> String {
 
 /// Appends the test suite for `report`.
 pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
-    let index = LineIndex::new(report.text);
-    let plain = root.path(report.path);
-    let path = escaped(&plain);
-    let count = report.diagnostics().len();
-    // Writing to a string cannot fail.
+    let plain_path = root.path(report.path);
+    let path = escaped(&plain_path);
     if let [(Level::Warn, diagnostic)] = report.diagnostics()
         && diagnostic.lint == SKIPPED
     {
-        let _ = writeln!(
-            out,
-            "  <testsuite name=\"{path}\" tests=\"1\" failures=\"0\" errors=\"0\" skipped=\"1\">\n    \
-             <testcase name=\"{SKIPPED} ({path})\" classname=\"{path}\" file=\"{path}\">\n      \
-             <skipped message=\"{}\"/>\n    </testcase>\n  </testsuite>",
-            escaped(&diagnostic.message),
-        );
-        return;
+        return write_skipped_suite(&path, diagnostic, out);
     }
 
+    // Writing to a string cannot fail.
+    let count = report.diagnostics().len();
     let _ = writeln!(
         out,
         "  <testsuite name=\"{path}\" tests=\"{count}\" failures=\"{count}\" errors=\"0\">"
     );
-    let mut names: HashMap<String, usize> = HashMap::default();
+
+    let index = LineIndex::new(report.text);
+    let mut names = HashMap::default();
     for (level, diagnostic) in report.diagnostics() {
-        let at = index.position(diagnostic.span.start);
-        let code = diagnostic.code.map(|code| format!(" ({code})")).unwrap_or_default();
-        let word = level.word();
-        let mut name = format!("{} ({path}:{}:{})", escaped(diagnostic.lint), at.line, at.column);
-        // GitLab only shows the first of several tests with one name.
-        let repeats = names.entry(name.clone()).or_default();
-        *repeats += 1;
-        if *repeats > 1 {
-            let _ = write!(name, " #{repeats}");
-        }
+        let position = index.position(diagnostic.span.start);
+        let Position { line, column } = position;
+        let name = format!("{} ({path}:{line}:{column})", escaped(diagnostic.lint));
+        let name = unique(name, &mut names);
 
         let _ = writeln!(
             out,
-            "    <testcase name=\"{name}\" classname=\"{path}\" file=\"{path}\" line=\"{}\">",
-            at.line,
+            "    <testcase name=\"{name}\" classname=\"{path}\" file=\"{path}\" line=\"{line}\">"
         );
-
-        let mut body = format!(
-            "{plain}:{}:{}: {word}[{}] {}{code}",
-            at.line, at.column, diagnostic.lint, diagnostic.message
-        );
-        if let Some(help) = super::advice(diagnostic) {
-            let _ = write!(body, "\nhelp: {help}");
-        }
-        let message = escaped(&format!("{}{code}", diagnostic.message));
-        let _ = writeln!(
-            out,
-            "      <failure type=\"{word}\" message=\"{message}\">{}</failure>\n    </testcase>",
-            escaped(&body).replace("&#10;", "\n"),
-        );
+        write_failure(&plain_path, position, *level, diagnostic, out);
+        out.push_str("    </testcase>\n");
     }
     out.push_str("  </testsuite>\n");
+}
+
+/// Appends the suite of a file that was not checked. `path` is escaped.
+fn write_skipped_suite(path: &str, reason: &Diagnostic, out: &mut String) {
+    let _ = writeln!(
+        out,
+        "  <testsuite name=\"{path}\" tests=\"1\" failures=\"0\" errors=\"0\" skipped=\"1\">\n    \
+         <testcase name=\"{SKIPPED} ({path})\" classname=\"{path}\" file=\"{path}\">\n      \
+         <skipped message=\"{}\"/>\n    </testcase>\n  </testsuite>",
+        escaped(&reason.message),
+    );
+}
+
+/// Numbers a name that was used before, since GitLab only shows the first of several tests with one name.
+fn unique(name: String, uses: &mut HashMap<String, usize>) -> String {
+    let count = uses.entry(name.clone()).or_default();
+    *count += 1;
+    if *count == 1 { name } else { format!("{name} #{count}") }
+}
+
+/// Appends the `failure` element of a diagnostic. `path` is not escaped.
+fn write_failure(
+    path: &str,
+    Position { line, column }: Position,
+    level: Level,
+    diagnostic: &Diagnostic,
+    out: &mut String,
+) {
+    let level = level.word();
+    let code = diagnostic.code.map(|code| format!(" ({code})")).unwrap_or_default();
+    let message = format!("{}{code}", diagnostic.message);
+
+    let mut body = format!("{path}:{line}:{column}: {level}[{}] {message}", diagnostic.lint);
+    if let Some(help) = super::advice(diagnostic) {
+        let _ = write!(body, "\nhelp: {help}");
+    }
+
+    let _ = writeln!(
+        out,
+        "      <failure type=\"{level}\" message=\"{}\">{}</failure>",
+        escaped(&message),
+        escaped(&body).replace("&#10;", "\n"),
+    );
 }

@@ -1,12 +1,12 @@
 //! Messages that are not diagnostics of lints, such as errors in the configuration or files that
 //! cannot be written. They have the same format as diagnostics, but without the name of a lint.
 
-use super::snippet::{Origins, Spot};
+use super::snippet::{Origins, ShownFile, Spot, last_line_of};
 use super::{Style, escape, logs};
 use crate::lint::Level;
 use crate::source::text::LineIndex;
 use crate::span::Span;
-use annotate_snippets::{Group, Level as Severity};
+use annotate_snippets::{AnnotationKind, Group, Level as Severity};
 
 /// A place in a text that a message refers to.
 #[derive(Clone, Copy, Debug)]
@@ -47,15 +47,16 @@ fn render(
     let severity = if level == Level::Deny { Severity::ERROR } else { Severity::WARNING };
     let mut group = Group::with_title(severity.primary_title(escape::line(sentence)));
 
-    let index = place.map(|place| LineIndex::new(place.text));
-    let last_line =
-        place.zip(index.as_ref()).map(|(place, index)| index.position(place.span.end).line);
-    let mut origins = Origins::new(style, last_line.unwrap_or(1));
-    if let Some((place, index)) = place.zip(index.as_ref()) {
+    let origins = if let Some(place) = place {
+        let file = ShownFile { path: place.path, index: &LineIndex::new(place.text), hidden: &[] };
         let spots = [Spot { span: place.span, label: place.label }];
-        group =
-            group.elements(origins.snippets(place.path, (place.text, &[]), index, &spots, true));
-    }
+
+        let mut origins = Origins::new(style, last_line_of(&spots, file.index));
+        group = group.elements(origins.snippets(file, &spots, AnnotationKind::Primary));
+        origins
+    } else {
+        Origins::new(style, 1)
+    };
     if let Some(help) = help {
         let words = escape::wrapped(help, origins.prose_width());
         group = group.element(Severity::HELP.message(words));

@@ -23,6 +23,20 @@ pub(super) struct Spot<'a> {
     pub(super) label: &'a str,
 }
 
+/// A file from which snippets are shown.
+#[derive(Clone, Copy)]
+pub(super) struct ShownFile<'a> {
+    pub(super) path: &'a str,
+    pub(super) index: &'a LineIndex<'a>,
+    /// The spans of secrets, whose text is replaced.
+    pub(super) hidden: &'a [Span],
+}
+
+/// Returns the number of the last line in which one of `spots` ends.
+pub(super) fn last_line_of(spots: &[Spot<'_>], index: &LineIndex) -> u32 {
+    spots.iter().map(|spot| index.position(spot.span.end).line).max().unwrap_or(1)
+}
+
 /// The origins of the snippets in a message, `path:line:column`.
 pub(super) struct Origins {
     style: Style,
@@ -48,38 +62,34 @@ impl Origins {
         self.source_width().saturating_sub("help: ".len())
     }
 
-    /// Returns the snippets for `spots` in one text. If `primary` is set, the first spot is the
-    /// main one of the message. Spots near the first are in the same snippet. Values at `hidden`
-    /// spans are replaced.
+    /// Returns the snippets for `spots` in one file. The first spot is annotated as `first_kind`, and the
+    /// others as context. Spots near the first are in the same snippet.
     pub(super) fn snippets(
         &mut self,
-        path: &str,
-        (text, hidden): (&str, &[Span]),
-        index: &LineIndex,
+        file: ShownFile<'_>,
         spots: &[Spot<'_>],
-        primary: bool,
+        first_kind: AnnotationKind,
     ) -> Vec<Snippet<'static, Annotation<'static>>> {
         let Some(first) = spots.first() else { return Vec::new() };
-        let line = index.position(first.span.start).line;
-        let (near, far): (Vec<_>, Vec<_>) = spots
-            .iter()
-            .partition(|spot| index.position(spot.span.start).line.abs_diff(line) <= MAX_DISTANCE);
+        let line_of = |spot: &Spot<'_>| file.index.position(spot.span.start).line;
+        let first_line = line_of(first);
+        let (near, far): (Vec<_>, Vec<_>) =
+            spots.iter().partition(|spot| line_of(spot).abs_diff(first_line) <= MAX_DISTANCE);
 
-        let mut snippets = vec![self.snippet(path, (text, hidden), index, &near, primary)];
+        let mut snippets = vec![self.snippet(file, &near, first_kind)];
         for spot in far {
-            snippets.push(self.snippet(path, (text, hidden), index, &[spot], false));
+            snippets.push(self.snippet(file, &[spot], AnnotationKind::Context));
         }
         snippets
     }
 
     fn snippet(
         &mut self,
-        path: &str,
-        (text, hidden): (&str, &[Span]),
-        index: &LineIndex,
+        ShownFile { path, index, hidden }: ShownFile<'_>,
         spots: &[&Spot<'_>],
-        primary: bool,
+        first_kind: AnnotationKind,
     ) -> Snippet<'static, Annotation<'static>> {
+        let text = index.text();
         let labels: Vec<String> = spots.iter().map(|spot| escape::line(spot.label)).collect();
         let marks: Vec<Mark> = spots
             .iter()
@@ -104,8 +114,7 @@ impl Origins {
         let origin = self.origin(format!("{}:{line}:{column}", escape::line(path)));
         let annotations =
             excerpt.ranges.iter().zip(labels).enumerate().map(|(at, (range, label))| {
-                let primary = primary && at == 0;
-                let kind = if primary { AnnotationKind::Primary } else { AnnotationKind::Context };
+                let kind = if at == 0 { first_kind } else { AnnotationKind::Context };
                 kind.span(range.clone()).label((!label.is_empty()).then_some(label))
             });
         Snippet::source(excerpt.source.clone())
@@ -144,8 +153,7 @@ impl Origins {
 /// Returns the lines of a text that contain the ranges of `patches`, and the position of the ranges
 /// in them. The lines are at most `width` cells wide after the patches were applied.
 pub(super) fn lines_of(
-    index: &LineIndex,
-    hidden: &[Span],
+    ShownFile { index, hidden, .. }: ShownFile<'_>,
     patches: &[(Range<usize>, String)],
     width: usize,
 ) -> Excerpt {

@@ -4,10 +4,8 @@
 //! changes invisible characters, or its lines are too long to be shown completely.
 
 use super::escape;
-use super::snippet::lines_of;
+use super::snippet::{ShownFile, lines_of};
 use crate::edit::{Edit, Fix, Safety};
-use crate::source::text::LineIndex;
-use crate::span::Span;
 use annotate_snippets::{Patch, Snippet};
 use std::ops::Range;
 
@@ -29,10 +27,10 @@ pub(super) fn title(fix: &Fix) -> String {
 /// Returns the patch for `fix`, with lines of at most `width` cells, if it can be shown.
 pub(super) fn patch(
     fix: &Fix,
-    (text, hidden): (&str, &[Span]),
-    index: &LineIndex,
+    file: ShownFile<'_>,
     width: usize,
 ) -> Option<Snippet<'static, Patch<'static>>> {
+    let text = file.index.text();
     let mut edits: Vec<(Range<usize>, String)> = fix
         .edits
         .iter()
@@ -44,7 +42,7 @@ pub(super) fn patch(
         return None;
     }
 
-    let excerpt = lines_of(index, hidden, &edits, width);
+    let excerpt = lines_of(file, &edits, width);
     let whole = edits.iter().zip(&excerpt.ranges).all(|((range, _), shown)| {
         excerpt.source.get(shown.clone()) == Some(&shown_lines(&text[range.clone()]))
     });
@@ -55,7 +53,7 @@ pub(super) fn patch(
     let patches = excerpt.ranges.iter().zip(&edits);
     Some(
         Snippet::source(excerpt.source.clone())
-            .line_start(index.position(excerpt.start as u32).line as usize)
+            .line_start(file.index.position(excerpt.start as u32).line as usize)
             .patches(patches.map(|(range, (_, new))| Patch::new(range.clone(), shown_lines(new)))),
     )
 }

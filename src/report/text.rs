@@ -2,12 +2,12 @@
 //! first diagnostic of a lint, how to read more about it.
 
 use super::related::RelatedLines;
-use super::snippet::{Origins, Spot};
+use super::snippet::{Origins, ShownFile, Spot, last_line_of};
 use super::{FileReport, NotedLints, Style, escape, suggestion};
 use crate::diagnostic::{Diagnostic, Related, RelatedFile};
 use crate::lint::Level;
 use crate::source::text::LineIndex;
-use annotate_snippets::{Group, Level as Severity};
+use annotate_snippets::{Annotation, AnnotationKind, Group, Level as Severity, Snippet};
 use std::sync::Arc;
 
 /// Appends the diagnostics of `report`, each followed by an empty line.
@@ -17,77 +17,102 @@ pub(super) fn render(
     seen: &mut NotedLints,
     out: &mut String,
 ) {
-    let index = LineIndex::new(report.text);
-    let lines = RelatedLines::new(report);
+    let renderer = FileRenderer {
+        file: ShownFile {
+            path: report.path,
+            index: &LineIndex::new(report.text),
+            hidden: &report.hidden,
+        },
+        related_lines: RelatedLines::new(report),
+        style,
+    };
+
     for (level, diagnostic) in report.diagnostics() {
         let note = seen
             .first(diagnostic.lint)
             .then(|| format!("run `rf explain {}` for details", diagnostic.lint));
-        render_one(report, (&index, &lines), *level, diagnostic, note, style, out);
+        renderer.render(*level, diagnostic, note, out);
         out.push('\n');
     }
 }
 
-fn render_one(
-    report: &FileReport<'_>,
-    (index, lines): (&LineIndex, &RelatedLines<'_>),
-    level: Level,
-    diagnostic: &Diagnostic,
-    note: Option<String>,
+/// Renders the diagnostics of one file.
+struct FileRenderer<'a> {
+    file: ShownFile<'a>,
+    related_lines: RelatedLines<'a>,
     style: Style,
-    out: &mut String,
-) {
-    let mut spots = vec![Spot { span: diagnostic.span, label: &diagnostic.label }];
-    let here = diagnostic.related.iter().filter(|related| related.file.is_none());
-    spots.extend(here.map(|related| Spot { span: related.span, label: &related.message }));
-    let elsewhere = by_file(&diagnostic.related);
-    let others: Vec<&LineIndex> = elsewhere.iter().map(|(file, _)| lines.of(file)).collect();
+}
 
-    let ends = spots.iter().map(|spot| index.position(spot.span.end).line);
-    let other_ends = elsewhere.iter().zip(&others).flat_map(|((_, spots), index)| {
-        spots.iter().map(|spot| index.position(spot.span.end).line)
-    });
-    let last_line = ends.chain(other_ends).max().unwrap_or(1);
-    let mut origins = Origins::new(style, last_line);
+impl FileRenderer<'_> {
+    fn render(
+        &self,
+        level: Level,
+        diagnostic: &Diagnostic,
+        note: Option<String>,
+        out: &mut String,
+    ) {
+        let (origins, snippets) = self.snippets(diagnostic);
+        let severity = if level == Level::Deny { Severity::ERROR } else { Severity::WARNING };
+        let title = severity.primary_title(title(diagnostic)).id(diagnostic.lint);
+        let mut group = Group::with_title(title).elements(snippets);
 
-    let severity = if level == Level::Deny { Severity::ERROR } else { Severity::WARNING };
-    let mut snippets =
-        origins.snippets(report.path, (report.text, &report.hidden), index, &spots, true);
-    for ((file, spots), index) in elsewhere.iter().zip(&others) {
-        let path = file.path.to_string_lossy();
-        snippets.extend(origins.snippets(&path, (&file.text, file.hidden()), index, spots, false));
-    }
-
-    let mut group =
-        Group::with_title(severity.primary_title(title(diagnostic)).id(diagnostic.lint))
-            .elements(snippets);
-    for line in diagnostic.message.lines().skip(1) {
-        group = group.element(Severity::NOTE.no_name().message(escape::line(line)));
-    }
-    if let Some(help) = &diagnostic.help {
-        let words = escape::wrapped(help, origins.prose_width());
-        group = group.element(Severity::HELP.message(words));
-    }
-
-    let mut fixed = None;
-    if let Some(fix) = &diagnostic.fix {
-        let words = suggestion::title(fix);
-        if let Some(patch) =
-            suggestion::patch(fix, (report.text, &report.hidden), index, origins.source_width())
-        {
-            let words = escape::wrapped(&words, style.width.saturating_sub("help: ".len()));
-            fixed = Some(Severity::HELP.secondary_title(words).element(patch));
-        } else {
-            let words = escape::wrapped(&words, origins.prose_width());
+        for line in diagnostic.message.lines().skip(1) {
+            group = group.element(Severity::NOTE.no_name().message(escape::line(line)));
+        }
+        if let Some(help) = &diagnostic.help {
+            let words = escape::wrapped(help, origins.prose_width());
             group = group.element(Severity::HELP.message(words));
         }
+
+        // A fix that can be shown as a patch gets a group of its own, below the notes.
+        let mut patch_group = None;
+        if let Some(fix) = &diagnostic.fix {
+            let words = suggestion::title(fix);
+            if let Some(patch) = suggestion::patch(fix, self.file, origins.source_width()) {
+                let words =
+                    escape::wrapped(&words, self.style.width.saturating_sub("help: ".len()));
+                patch_group = Some(Severity::HELP.secondary_title(words).element(patch));
+            } else {
+                let words = escape::wrapped(&words, origins.prose_width());
+                group = group.element(Severity::HELP.message(words));
+            }
+        }
+
+        if let Some(note) = note {
+            group = group.element(Severity::NOTE.message(note));
+        }
+        let groups: Vec<Group<'_>> = std::iter::once(group).chain(patch_group).collect();
+        origins.render(&groups, out);
     }
 
-    if let Some(note) = note {
-        group = group.element(Severity::NOTE.message(note));
+    /// Returns the source at a diagnostic, followed by that at its related places in other files.
+    fn snippets(
+        &self,
+        diagnostic: &Diagnostic,
+    ) -> (Origins, Vec<Snippet<'static, Annotation<'static>>>) {
+        let mut spots = vec![Spot { span: diagnostic.span, label: &diagnostic.label }];
+        let here = diagnostic.related.iter().filter(|related| related.file.is_none());
+        spots.extend(here.map(|related| Spot { span: related.span, label: &related.message }));
+        let elsewhere = by_file(&diagnostic.related);
+
+        // The line numbers of all files have the same width.
+        let mut last_line = last_line_of(&spots, self.file.index);
+        for (related, spots) in &elsewhere {
+            last_line = last_line.max(last_line_of(spots, self.related_lines.of(related)));
+        }
+        let mut origins = Origins::new(self.style, last_line);
+
+        let mut snippets = origins.snippets(self.file, &spots, AnnotationKind::Primary);
+        for (related, spots) in &elsewhere {
+            let file = ShownFile {
+                path: &related.path.to_string_lossy(),
+                index: self.related_lines.of(related),
+                hidden: related.hidden(),
+            };
+            snippets.extend(origins.snippets(file, spots, AnnotationKind::Context));
+        }
+        (origins, snippets)
     }
-    let groups: Vec<Group<'_>> = std::iter::once(group).chain(fixed).collect();
-    origins.render(&groups, out);
 }
 
 /// Returns the first line of the message, with its code.

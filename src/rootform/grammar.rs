@@ -49,7 +49,7 @@ fn structure() -> Structure {
     ]);
     let dialect = body(vec![
         required("version", Static),
-        block("provider", 1, 0, None, versioned),
+        block("provider", LABELED, Occurs::Any, versioned),
     ]);
     let definition = body(vec![
         optional("description", Static),
@@ -70,41 +70,26 @@ fn structure() -> Structure {
         required("by", OneOrList(Box::new(Traversal))),
         required("strategy", Enum(&["exact", "dot-ancestor", "last-segment"])),
     ]);
-    let emission = |with_as: bool| {
-        let mut items = Vec::new();
-        if with_as {
-            items.push(optional("as", Reference));
-        }
-        items.extend([
-            required("to", Reference),
-            required("via", Traversal),
-            required("on_null", Enum(&["absent", "indeterminate"])),
-            required("on_empty", Enum(&["absent", "indeterminate"])),
-            optional("external", Enum(&["deny", "allow"])),
-            optional("disclose", Enum(&["none", "record", "report"])),
-            optional("prefix", Static),
-            block("match", 0, 0, Some(1), fact_match),
-        ]);
-        items
-    };
-    let fact = body(emission(true));
-    let contribution = body(emission(false));
+    let mut fact = vec![optional("as", Reference)];
+    fact.extend(emission_items(fact_match));
+    let fact = body(fact);
+    let contribution = body(emission_items(fact_match));
     let member = body(vec![
         required("via", Traversal),
-        block("match", 0, 1, Some(1), instance_match),
+        block("match", UNLABELED, Occurs::Once, instance_match),
     ]);
     let composition = body(vec![
-        block("member", 1, 1, None, member),
+        block("member", LABELED, Occurs::AtLeastOnce, member),
     ]);
     let rule = body(vec![
-        block("match", 0, 1, Some(1), instance_match),
+        block("match", UNLABELED, Occurs::Once, instance_match),
         optional("as", Reference),
-        block("identity", 0, 0, Some(1), identity),
-        block("endpoint", 0, 0, Some(1), endpoint),
-        emissions("context", Labels::Optional, false, fact),
-        emissions("relation", Labels::Optional, true, fact),
-        emissions("contribution", Labels::Exactly(0), true, contribution),
-        block("composition", 0, 0, Some(1), composition),
+        block("identity", UNLABELED, Occurs::AtMostOnce, identity),
+        block("endpoint", UNLABELED, Occurs::AtMostOnce, endpoint),
+        block("context", Labels::Optional, Occurs::Any, fact),
+        block("relation", Labels::Optional, Occurs::AmongPrevious, fact),
+        block("contribution", UNLABELED, Occurs::AmongPrevious, contribution),
+        block("composition", UNLABELED, Occurs::AtMostOnce, composition),
     ]);
     let target = body(vec![
         optional("concept", Reference),
@@ -112,20 +97,34 @@ fn structure() -> Structure {
         optional("dialects", list(Static)),
     ]);
     let policy = body(vec![
-        block("target", 0, 1, Some(1), target),
+        block("target", UNLABELED, Occurs::Once, target),
         required("assert", Assertion),
         required("message", Static),
     ]);
     let file = body(vec![
-        block("dialect", 1, 0, Some(1), dialect),
-        block("concept", 1, 0, None, definition),
-        block("context", 1, 0, None, definition),
-        block("relation", 1, 0, None, definition),
-        block("rule", 1, 0, None, rule),
-        block("policy_pack", 1, 0, Some(1), versioned),
-        block("policy", 1, 0, None, policy),
+        block("dialect", LABELED, Occurs::AtMostOnce, dialect),
+        block("concept", LABELED, Occurs::Any, definition),
+        block("context", LABELED, Occurs::Any, definition),
+        block("relation", LABELED, Occurs::Any, definition),
+        block("rule", LABELED, Occurs::Any, rule),
+        block("policy_pack", LABELED, Occurs::AtMostOnce, versioned),
+        block("policy", LABELED, Occurs::Any, policy),
     ]);
     Structure { schema, file }
+}
+
+/// Returns the items that all kinds of emissions have.
+fn emission_items(fact_match: BodyId) -> Vec<Item> {
+    vec![
+        required("to", Reference),
+        required("via", Traversal),
+        required("on_null", Enum(&["absent", "indeterminate"])),
+        required("on_empty", Enum(&["absent", "indeterminate"])),
+        optional("external", Enum(&["deny", "allow"])),
+        optional("disclose", Enum(&["none", "record", "report"])),
+        optional("prefix", Static),
+        block("match", UNLABELED, Occurs::AtMostOnce, fact_match),
+    ]
 }
 
 fn required(name: &'static str, value: Value) -> Item {
@@ -140,36 +139,34 @@ fn list(value: Value) -> Value {
     List(Box::new(value))
 }
 
-fn block(
-    block_type: &'static str,
-    labels: usize,
-    min: usize,
-    max: Option<usize>,
-    body: BodyId,
-) -> Item {
-    Item::Block(Block {
-        block_type: block_type.into(),
-        labels: Labels::Exactly(labels),
-        min,
-        max,
-        mixed_with_previous: false,
-        body,
-        rules: None,
-    })
+const UNLABELED: Labels = Labels::Exactly(0);
+const LABELED: Labels = Labels::Exactly(1);
+
+/// How often a type of block occurs in a body.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Occurs {
+    Once,
+    AtMostOnce,
+    AtLeastOnce,
+    Any,
+    /// Like `Any`, and in any order with the blocks of the previous type.
+    AmongPrevious,
 }
 
-fn emissions(
-    block_type: &'static str,
-    labels: Labels,
-    mixed_with_previous: bool,
-    body: BodyId,
-) -> Item {
+fn block(block_type: &'static str, labels: Labels, occurs: Occurs, body: BodyId) -> Item {
+    let (min, max) = match occurs {
+        Occurs::Once => (1, Some(1)),
+        Occurs::AtMostOnce => (0, Some(1)),
+        Occurs::AtLeastOnce => (1, None),
+        Occurs::Any | Occurs::AmongPrevious => (0, None),
+    };
+
     Item::Block(Block {
         block_type: block_type.into(),
         labels,
-        min: 0,
-        max: None,
-        mixed_with_previous,
+        min,
+        max,
+        mixed_with_previous: occurs == Occurs::AmongPrevious,
         body,
         rules: None,
     })

@@ -149,10 +149,10 @@ impl<'e, 't> Review<'e, 't> {
         }
 
         // Operands of `||` are negated and handled like those of `&&`, so that one set of rules is
-        // enough. `dual` marks the cases that differ.
-        let dual = binary.operator == Operator::Or;
-        let scope = if dual { scope.negated() } else { scope.clone() };
-        let mut group = Group { expr, operator: binary.operator, dual, part, entries: Vec::new() };
+        // enough. `is_or` marks the cases that differ.
+        let is_or = binary.operator == Operator::Or;
+        let scope = if is_or { scope.negated() } else { scope.clone() };
+        let mut group = Group { expr, operator: binary.operator, is_or, part, entries: Vec::new() };
         let mut nested = Vec::new();
         for member in parts {
             let found = verdict(member.core);
@@ -166,10 +166,10 @@ impl<'e, 't> Review<'e, 't> {
             }
 
             if let Some((subject, verdict)) = found {
-                let is_negated = member.negated != dual;
+                let is_negated = member.negated != is_or;
                 let verdict = if is_negated { verdict.negated() } else { verdict };
                 let term = Term { expr: member.core, negated: member.negated };
-                group.entries.push((Entry { subject, verdict, term, is_negated: dual }, *member));
+                group.entries.push((Entry { subject, verdict, term, is_negated: is_or }, *member));
             }
             if member.is_compound() {
                 nested.push(*member);
@@ -201,7 +201,7 @@ impl<'e, 't> Review<'e, 't> {
                     inner.holding.push(entry.clone());
                 }
             }
-            let inner = if group.dual == member.negated { inner } else { inner.negated() };
+            let inner = if group.is_or == member.negated { inner } else { inner.negated() };
             self.condition(member.core, Some(member.part), &inner);
         }
     }
@@ -239,7 +239,7 @@ struct Group<'e, 't> {
     expr: &'e Expr<'t>,
     operator: Operator,
     /// Whether the operator is `||`, so that the entries are negated.
-    dual: bool,
+    is_or: bool,
     part: Option<Part<'e, 't>>,
     entries: Vec<(Entry<'e, 't>, Member<'e, 't>)>,
 }
@@ -259,7 +259,7 @@ impl<'e, 't> Group<'e, 't> {
             for (entry, _) in &self.entries {
                 if let Some(by) = scope.failing_about(entry).find(|by| by.absorbs(entry)) {
                     // The two are joined by the other operator.
-                    let operator = if self.dual { Operator::And } else { Operator::Or };
+                    let operator = if self.is_or { Operator::And } else { Operator::Or };
                     found.push(Observation::Implied { part, by: by.term, operator });
                     return None;
                 }
@@ -296,30 +296,17 @@ impl<'e, 't> Group<'e, 't> {
         found: &mut Vec<Observation<'e, 't>>,
         reported: &mut [bool],
     ) -> bool {
-        let entries = about.iter().map(|n| &self.entries[*n].0);
+        if self.is_or && self.never_true_in_scope(about, scope, found, reported) {
+            return true;
+        }
+
         let mut all: Vec<&Entry> = Vec::with_capacity(about.len());
-        if self.dual {
-            // Look for an operand of `||` that is never true in this scope.
-            for n in about {
-                let entry = &self.entries[*n].0;
-                let opposite = scope.failing_about(entry).find(|by| {
-                    by.is_negated && by.verdict.fails.intersection(&entry.verdict.fails).is_empty()
-                });
-                if let Some(by) = opposite {
-                    reported[*n] = true;
-                    found.push(Observation::Never { of: vec![by.term, entry.term] });
-                }
-            }
-            if about.iter().any(|n| reported[*n]) {
-                return true;
-            }
-        } else {
+        if !self.is_or {
             let inherited = scope.holding_about(&self.entries[about[0]].0);
             all.extend(inherited.filter(|entry| !entry.is_negated));
         }
-
         let inherited = all.len();
-        all.extend(entries);
+        all.extend(about.iter().map(|n| &self.entries[*n].0));
         if all.len() < 2 || !self.is_contradiction(&all) {
             return false;
         }
@@ -333,7 +320,7 @@ impl<'e, 't> Group<'e, 't> {
             None => all.iter().map(|entry| entry.term).collect(),
         };
 
-        found.push(if self.dual {
+        found.push(if self.is_or {
             Observation::Always { whole: self.expr, of }
         } else {
             Observation::Never { of }
@@ -344,6 +331,28 @@ impl<'e, 't> Group<'e, 't> {
         true
     }
 
+    /// Reports the operands of `||` among `about` that are never true in this scope. Returns whether
+    /// there are any.
+    fn never_true_in_scope(
+        &self,
+        about: &[usize],
+        scope: &Scope<'e, 't>,
+        found: &mut Vec<Observation<'e, 't>>,
+        reported: &mut [bool],
+    ) -> bool {
+        for &n in about {
+            let entry = &self.entries[n].0;
+            let opposite = scope.failing_about(entry).find(|by| {
+                by.is_negated && by.verdict.fails.intersection(&entry.verdict.fails).is_empty()
+            });
+            if let Some(by) = opposite {
+                reported[n] = true;
+                found.push(Observation::Never { of: vec![by.term, entry.term] });
+            }
+        }
+        about.iter().any(|n| reported[*n])
+    }
+
     fn is_contradiction(&self, entries: &[&Entry]) -> bool {
         let Some((first, rest)) = entries.split_first() else { return false };
         let mut verdict = first.verdict.clone();
@@ -352,7 +361,7 @@ impl<'e, 't> Group<'e, 't> {
             verdict = verdict.and(&entry.verdict);
             known = known.union(&entry.verdict.known());
         }
-        verdict.never_holds() && (!self.dual || verdict.fails == known)
+        verdict.never_holds() && (!self.is_or || verdict.fails == known)
     }
 
     /// Reports unnecessary entries among `about`, which have the same subject.

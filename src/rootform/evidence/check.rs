@@ -233,39 +233,42 @@ impl Check<'_> {
             parent => parent,
         };
 
-        let is_object = before.layers.is_empty() && member.body().is_some();
-        Some(match (is_index, before.element().is_some()) {
-            (true, true) => unknown_path::beyond(span, parent, member.max?, name),
-            (true, false) => {
-                // After a map or an object, a name may be missing instead.
-                let index = exact.filter(|_| step.end < path.len() || before.scalar().is_some());
-                unknown_path::needless_index(span, parent, &before.noun(), index)
-            }
-            (false, true) => {
-                let dot = exact
-                    .filter(|_| member.get(name).is_some())
-                    .map(|span| span.start as usize - 1);
-                unknown_path::missing_index(span, parent, &before.noun(), dot)
-            }
-            (false, false) if !is_object => {
-                unknown_path::no_attributes(span, parent, &before.noun())
-            }
-            (false, false) => {
-                let subject = &self.evidence.subjects[read.subject];
-                let of_type = self.type_of(read);
-                let names = path[..step.end].split(['.', '[']).filter(|part| !part.ends_with(']'));
-                let names: Vec<_> = [of_type].into_iter().chain(names).collect();
-                let known = member.members().iter().map(|member| &*member.name);
-                let similar: Vec<_> = known.filter(|known| is_misspelled(name, known)).collect();
-                // A name that the schema lacks may be newer, unless it is known to be removed.
-                if similar.is_empty() && self.providers.is_uncertain(of_type) {
-                    provider.removed(subject.kind, &names)?;
-                }
+        let is_collection = before.element().is_some();
+        if is_index && is_collection {
+            return Some(unknown_path::beyond(span, parent, member.max?, name));
+        }
+        if is_index {
+            // After a map or an object, a name may be missing instead.
+            let index = exact.filter(|_| step.end < path.len() || before.scalar().is_some());
+            return Some(unknown_path::needless_index(span, parent, &before.noun(), index));
+        }
+        if is_collection {
+            let in_element = exact.filter(|_| member.get(name).is_some());
+            let dot = in_element.map(|span| span.start as usize - 1);
+            return Some(unknown_path::missing_index(span, parent, &before.noun(), dot));
+        }
+        if !before.layers.is_empty() || member.body().is_none() {
+            return Some(unknown_path::no_attributes(span, parent, &before.noun()));
+        }
 
-                let unknown = unknown_path::unknown(span, parent, name);
-                unknown_path::suggest(unknown, similar_name(name, &similar), exact)
-            }
-        })
+        let known = member.members().iter().map(|member| &*member.name);
+        let similar: Vec<_> = known.filter(|known| is_misspelled(name, known)).collect();
+        if similar.is_empty() && self.may_be_newer(read, provider, &path[..step.end]) {
+            return None;
+        }
+        let unknown = unknown_path::unknown(span, parent, name);
+        Some(unknown_path::suggest(unknown, similar_name(name, &similar), exact))
+    }
+
+    /// Checks whether a `path` that the schema lacks may be newer than the schema. It is not if the
+    /// provider is known to have removed it.
+    fn may_be_newer(&self, read: &Read, provider: &Provider, path: &str) -> bool {
+        let of_type = self.type_of(read);
+        let attributes = path.split(['.', '[']).filter(|part| !part.ends_with(']'));
+        let names: Vec<_> = [of_type].into_iter().chain(attributes).collect();
+
+        let kind = self.evidence.subjects[read.subject].kind;
+        self.providers.is_uncertain(of_type) && provider.removed(kind, &names).is_none()
     }
 
     /// Checks that the value at the end of a path fits its use.

@@ -15,55 +15,58 @@ use crate::syntax::duplicates::for_each_twice;
 use foldhash::{HashSet, HashSetExt};
 
 impl Check<'_> {
+    /// Reports references to symbols that the dialect does not have, and those in a former syntax.
     pub(super) fn references(&mut self) {
         let root = self.root;
-        let incomplete = root.incomplete;
         let mut added = HashSet::new();
 
         for (file, index) in root.files.iter().enumerate() {
-            let mut missing = index.references().filter(|key| {
+            let mut undefined = index.references().filter(|key| {
                 root.can_adopt(key)
                     && !root.names.may_define(key.kind, &key.name.name)
                     && added.insert((key.kind, &key.name.name))
             });
+            // The first fix of a file takes all definitions, so that no edits overlap.
+            let mut take_undefined = || undefined.by_ref().collect();
 
             for key in index.references() {
-                let diagnostic = match (&key.owner, &root.names.owner) {
-                    (Some(owner), _) if &*owner.name == builtins::OWNER => None,
-                    (Some(owner), Some(own)) if owner.name == *own && key.is_kind_first() => {
-                        let removal = Span { start: owner.span.start, end: key.name.span.start };
-                        let reference = format!("{}.{}", key.kind.word(), key.name.name);
-                        Some(legacy_syntax::own_kind_first(key.span, &reference, removal))
-                    }
-                    (Some(owner), Some(own))
-                        if owner.name != *own && key.is_formerly_built_in() =>
-                    {
-                        Some(legacy_syntax::former_owner(owner.span, invalid_reference::CODE))
-                    }
-                    (Some(_), Some(_)) if root.can_adopt(key) => {
-                        // The first fix of a file adds all definitions, so that no edits overlap.
-                        let definitions =
-                            self.definitions(file, &missing.by_ref().collect::<Vec<_>>());
-                        Some(legacy_syntax::formerly_shared(
-                            key.span,
-                            key.kind.word(),
-                            &key.name.name,
-                            definitions,
-                        ))
-                    }
-                    (Some(owner), Some(own)) if owner.name != *own => {
-                        let kind = key.kind.word();
-                        Some(invalid_reference::other_dialect(&owner.as_name(), own, kind))
-                    }
-                    // The owner of this dialect is unknown.
-                    (Some(_), None) => None,
-                    _ if incomplete || root.names.may_define(key.kind, &key.name.name) => None,
-                    _ => Some(self.unknown(key)),
-                };
-                if let Some(diagnostic) = diagnostic {
+                if let Some(diagnostic) = self.check_reference(file, key, &mut take_undefined) {
                     self.push(file, diagnostic);
                 }
             }
+        }
+    }
+
+    /// Checks one reference. `take_undefined` returns the symbols that a fix has to define in `file`.
+    fn check_reference<'k>(
+        &self,
+        file: usize,
+        key: &Key,
+        take_undefined: impl FnOnce() -> Vec<&'k Key>,
+    ) -> Option<Diagnostic> {
+        let Some(owner) = &key.owner else { return self.check_defined(key) };
+        if &*owner.name == builtins::OWNER {
+            return None;
+        }
+
+        // Without the name of this dialect, its symbols cannot be told from those of others.
+        let own = self.root.names.owner.as_ref()?;
+        let kind = key.kind.word();
+        let name = &key.name.name;
+
+        if owner.name == *own {
+            if !key.is_kind_first() {
+                return self.check_defined(key);
+            }
+            let removal = Span { start: owner.span.start, end: key.name.span.start };
+            Some(legacy_syntax::own_kind_first(key.span, &format!("{kind}.{name}"), removal))
+        } else if key.is_formerly_built_in() {
+            Some(legacy_syntax::former_owner(owner.span, invalid_reference::CODE))
+        } else if self.root.can_adopt(key) {
+            let definitions = self.definitions(file, &take_undefined());
+            Some(legacy_syntax::formerly_shared(key.span, kind, name, definitions))
+        } else {
+            Some(invalid_reference::other_dialect(&owner.as_name(), own, kind))
         }
     }
 
@@ -102,7 +105,12 @@ impl Check<'_> {
         Some(Edit::insert(at, keys.iter().map(definition).collect::<String>()))
     }
 
-    fn unknown(&self, key: &Key) -> Diagnostic {
+    /// Checks that a symbol of this dialect is defined.
+    fn check_defined(&self, key: &Key) -> Option<Diagnostic> {
+        if self.root.incomplete || self.root.names.may_define(key.kind, &key.name.name) {
+            return None;
+        }
+
         let kind = key.kind.word();
         let name = &key.name;
         let owner = builtins::OWNER;
@@ -114,7 +122,7 @@ impl Check<'_> {
 
         let code = key.kind.unknown_code();
         let unknown = Unknown { span: key.span, kind, name: &name.as_name(), code };
-        unknown.in_dialect(&self.root.names.of_kind(key.kind), built_in)
+        Some(unknown.in_dialect(&self.root.names.of_kind(key.kind), built_in))
     }
 }
 

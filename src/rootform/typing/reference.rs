@@ -173,15 +173,7 @@ pub(super) fn symbol<'t>(
         return None;
     };
 
-    let mut parts = owner.into_iter().chain([name]);
-    if let Some(mut diagnostic) = parts.clone().find_map(invalid_name) {
-        // Only offer the fix if the rest of the reference is valid.
-        let is_rest_valid = position.kinds().contains(&symbol_kind)
-            && (owner.is_some() || !position.in_policy())
-            && parts.all(|part| part.span == diagnostic.span || is_valid(part));
-        if !is_rest_valid {
-            diagnostic.fix_in_words();
-        }
+    if let Some(diagnostic) = invalid_part(owner, symbol_kind, name, position) {
         report.push(diagnostic);
         return None;
     }
@@ -198,12 +190,8 @@ pub(super) fn symbol<'t>(
         name: name.clone(),
     };
 
-    if owner.is_none() && position.in_policy() {
-        let owner = symbol_kind.built_in().contains(&&*name.text).then_some(builtins::OWNER);
-        report.push(
-            unqualified_reference::unqualified(expr.span, &found.written(), owner)
-                .given(Assumptions::UNKNOWN_OWNER),
-        );
+    if let Some(diagnostic) = missing_owner(&found, position) {
+        report.push(diagnostic.given(Assumptions::UNKNOWN_OWNER));
         return None;
     }
     if let Some(diagnostic) = unknown_built_in(&found, position) {
@@ -211,6 +199,37 @@ pub(super) fn symbol<'t>(
         return None;
     }
     Some(found)
+}
+
+/// Returns the diagnostic for an invalid owner or name in a reference to a symbol of `kind`.
+fn invalid_part(
+    owner: Option<&Name>,
+    kind: SymbolKind,
+    name: &Name,
+    position: Position,
+) -> Option<Diagnostic> {
+    let mut parts = owner.into_iter().chain([name]);
+    let mut diagnostic = parts.clone().find_map(invalid_name)?;
+
+    // Only offer the fix if the rest of the reference is valid.
+    let is_rest_valid = position.kinds().contains(&kind)
+        && (owner.is_some() || !position.in_policy())
+        && parts.all(|part| part.span == diagnostic.span || is_valid(part));
+    if !is_rest_valid {
+        diagnostic.fix_in_words();
+    }
+    Some(diagnostic)
+}
+
+/// Returns the diagnostic for a symbol without an owner in a policy, which has to name one.
+fn missing_owner(symbol: &Symbol, position: Position) -> Option<Diagnostic> {
+    if symbol.owner.is_some() || !position.in_policy() {
+        return None;
+    }
+
+    let is_built_in = symbol.kind.built_in().contains(&&*symbol.name.text);
+    let owner = is_built_in.then_some(builtins::OWNER);
+    Some(unqualified_reference::unqualified(symbol.span, &symbol.written(), owner))
 }
 
 /// Returns the diagnostic for the legacy order `kind.owner.name`. `owner` is the current name of

@@ -123,66 +123,93 @@ fn quick_fixes(
     found: &[(Level, Diagnostic)],
     span: Span,
 ) -> Vec<(CodeAction, Change)> {
-    let mut fixes = Vec::new();
-    let mut of_lints = BTreeMap::new();
-    let mut allows = Vec::new();
+    let mut menu = Menu { counts: count_fixes(found), ..Menu::default() };
     let mut numbers: HashMap<(&str, Span), usize> = HashMap::new();
-    // One action adds all that is missing in a block, however many diagnostics there are.
-    let mut completed = None;
-    let counts = count_fixes(found);
 
     for (level, diagnostic) in found {
-        if allows.len() >= MAX_DIAGNOSTICS {
+        let Span { start, end } = diagnostic.span;
+        if end < span.start || span.end < start {
+            continue;
+        }
+        if menu.allows.len() >= MAX_DIAGNOSTICS {
             break;
         }
 
         let number = numbers.entry((diagnostic.lint, diagnostic.span)).or_default();
-        let (lint, Span { start, end }) = (diagnostic.lint.to_owned(), diagnostic.span);
-        let this = DiagnosticId { lint, start, end, number: *number };
+        let id = DiagnosticId { lint: diagnostic.lint.to_owned(), start, end, number: *number };
         *number += 1;
-        if diagnostic.span.end < span.start || span.end < diagnostic.span.start {
-            continue;
-        }
+        menu.add(opened, *level, diagnostic, id);
+    }
 
-        let shown = opened.view.diagnostic(&opened.path, &opened.positions, *level, diagnostic);
-        let action = |title: String, is_preferred: bool| CodeAction {
+    menu.fixes.into_iter().chain(menu.of_lints.into_values()).chain(menu.allows).collect()
+}
+
+/// The quick fixes for a range, in the groups in which they are listed.
+#[derive(Default)]
+struct Menu {
+    /// The number of fixes in the whole file, by their lint and safety.
+    counts: HashMap<(&'static str, Safety), usize>,
+    fixes: Vec<(CodeAction, Change)>,
+    /// The actions that apply all fixes of a lint, by the lint and whether they include unsafe ones.
+    of_lints: BTreeMap<(&'static str, bool), (CodeAction, Change)>,
+    allows: Vec<(CodeAction, Change)>,
+    /// The last block for which an action adds what is missing. One is enough for all its diagnostics.
+    completed_block: Option<Span>,
+}
+
+impl Menu {
+    /// Adds the actions for one diagnostic.
+    fn add(
+        &mut self,
+        opened: &Opened<'_>,
+        level: Level,
+        diagnostic: &Diagnostic,
+        id: DiagnosticId,
+    ) {
+        let lint = diagnostic.lint;
+        let shown = opened.view.diagnostic(&opened.path, &opened.positions, level, diagnostic);
+        let action = |title: String| CodeAction {
             title,
             kind: Some(CodeActionKind::QuickFix),
             diagnostics: Some(vec![shown.clone()]),
-            is_preferred: is_preferred.then_some(true),
             ..CodeAction::default()
         };
 
         if let Some(fix) = &diagnostic.fix {
             let is_unsafe = fix.safety == Safety::Unsafe;
             let warning = if is_unsafe { " (may change the meaning)" } else { "" };
-            let title = format!("{}{warning}", capitalized(&fix.message));
-            fixes.push((action(title, !is_unsafe), Change::Fix(this.clone())));
-            let count = |safety| counts.get(&(diagnostic.lint, safety)).copied().unwrap_or(0);
-            let fixable = count(Safety::Safe) + if is_unsafe { count(Safety::Unsafe) } else { 0 };
-            if fixable > 1 {
-                let title = format!("Fix all `{}` in this file{warning}", diagnostic.lint);
-                let change = Change::FixLint { lint: diagnostic.lint.to_owned(), is_unsafe };
-                let key = (diagnostic.lint, is_unsafe);
-                of_lints.entry(key).or_insert_with(|| (action(title, false), change));
+            let mut fix_this = action(format!("{}{warning}", capitalized(&fix.message)));
+            fix_this.is_preferred = (!is_unsafe).then_some(true);
+            self.fixes.push((fix_this, Change::Fix(id.clone())));
+
+            if self.fixable(lint, fix.safety) > 1 {
+                self.of_lints.entry((lint, is_unsafe)).or_insert_with(|| {
+                    let fix_all = action(format!("Fix all `{lint}` in this file{warning}"));
+                    (fix_all, Change::FixLint { lint: lint.to_owned(), is_unsafe })
+                });
             }
         }
 
-        if completed != Some(diagnostic.span)
+        if self.completed_block != Some(diagnostic.span)
             && let Some(fix) = required::fix(opened, diagnostic)
         {
-            completed = Some(diagnostic.span);
-            let title = capitalized(&fix.message);
-            fixes.push((action(title, false), Change::AddRequired(this.clone())));
+            self.completed_block = Some(diagnostic.span);
+            self.fixes.push((action(capitalized(&fix.message)), Change::AddRequired(id.clone())));
         }
 
         if !is_syntax_error(diagnostic) {
-            let title = format!("Allow `{}` here", diagnostic.lint);
-            allows.push((action(title, false), Change::Allow(this)));
+            self.allows.push((action(format!("Allow `{lint}` here")), Change::Allow(id)));
         }
     }
 
-    fixes.into_iter().chain(of_lints.into_values()).chain(allows).collect()
+    /// Returns the number of fixes of `lint` that are at least as safe as `allowed`.
+    fn fixable(&self, lint: &'static str, allowed: Safety) -> usize {
+        let count = |safety| self.counts.get(&(lint, safety)).copied().unwrap_or(0);
+        match allowed {
+            Safety::Safe => count(Safety::Safe),
+            Safety::Unsafe => count(Safety::Safe) + count(Safety::Unsafe),
+        }
+    }
 }
 
 /// Counts the fixes by their lint and safety.

@@ -27,8 +27,8 @@ pub(super) fn choices(
     });
     let constants = declared.iter().flat_map(constants);
 
-    if place.levels.last().is_some_and(|level| matches!(level.kind, T::OpenQuote | T::OpenHeredoc))
-    {
+    let opening = place.levels.last().map(|level| level.kind);
+    if matches!(opening, Some(T::OpenQuote | T::OpenHeredoc)) {
         let inner = |value: String| {
             Some(Choice::plain(value.strip_prefix('"')?.strip_suffix('"')?, Kind::EnumMember))
         };
@@ -42,13 +42,11 @@ pub(super) fn choices(
 
     // References are replaced as a whole.
     let start = opened.text[..word].trim_end_matches(|c| is_word(c) || c == '.').len();
-    let is_called = opened.text[cursor.offset..].starts_with('(');
-    let call = |name: &str, label: &str| function(name, label, has_snippets && !is_called);
-    let of_plugins =
-        || editor.plugin_functions(cursor).into_iter().map(|found| call(&found.name, &found.label));
+    // A function only gets parentheses if none follow.
+    let adds_parentheses = has_snippets && !opened.text[cursor.offset..].starts_with('(');
     if opened.text[..start].ends_with("::") {
         let start = opened.text[..start].trim_end_matches(|c| is_word(c) || c == ':').len();
-        return (start, of_plugins().collect());
+        return (start, plugin_functions(place, adds_parentheses));
     }
 
     let mut choices: Vec<Choice> =
@@ -64,25 +62,48 @@ pub(super) fn choices(
         return (word, fields);
     }
 
-    let variables = loops.names(cursor.offset).chain(iterators(place)).filter(|_| start == word);
-    choices.extend(variables.map(|name| Choice::plain(name, Kind::Variable)));
-    let block = cursor.blocks.last().map_or("", |block| &block.block_type);
-    choices.extend(
-        opened.project.references_for(&opened.path, block, attribute).into_iter().map(reference),
-    );
+    let is_first_name = start == word;
+    if is_first_name {
+        let variables = loops.names(cursor.offset).chain(iterators(place));
+        choices.extend(variables.map(|name| Choice::plain(name, Kind::Variable)));
+    }
 
-    if let Some(functions) = editor.functions(cursor).filter(|_| start == word) {
-        let words = editor.roots(cursor).into_iter().chain(["false", "null", "true"]);
-        let is_new = |word: &&str| choices.iter().all(|choice| choice.label != *word);
-        let words: Vec<_> =
-            words.filter(is_new).map(|word| Choice::plain(word, Kind::Keyword)).collect();
-        choices.extend(words);
-        let mut all: Vec<&Signature> = functions.all().collect();
-        all.sort_by_key(|signature| signature.name);
-        choices.extend(all.into_iter().map(|signature| call(signature.name, signature.label)));
-        choices.extend(of_plugins());
+    let block = cursor.blocks.last().map_or("", |block| &block.block_type);
+    let references = opened.project.references_for(&opened.path, block, attribute);
+    choices.extend(references.into_iter().map(reference));
+
+    if is_first_name {
+        add_keywords_and_functions(place, adds_parentheses, &mut choices);
     }
     (start, choices)
+}
+
+/// Adds what can start an expression, if the language allows expressions at the cursor.
+fn add_keywords_and_functions(
+    place: &Place<'_>,
+    adds_parentheses: bool,
+    choices: &mut Vec<Choice>,
+) {
+    let Place { editor, cursor, .. } = place;
+    let Some(functions) = editor.functions(cursor) else { return };
+
+    let mut keywords = editor.roots(cursor);
+    keywords.extend(["false", "null", "true"]);
+    keywords.retain(|keyword| choices.iter().all(|choice| choice.label != *keyword));
+    choices.extend(keywords.into_iter().map(|keyword| Choice::plain(keyword, Kind::Keyword)));
+
+    let mut signatures: Vec<&Signature> = functions.all().collect();
+    signatures.sort_by_key(|signature| signature.name);
+    for signature in signatures {
+        choices.push(function(signature.name, signature.label, adds_parentheses));
+    }
+    choices.extend(plugin_functions(place, adds_parentheses));
+}
+
+/// Returns the functions that plugins define, such as `provider::aws::arn_parse`.
+fn plugin_functions(place: &Place<'_>, adds_parentheses: bool) -> Vec<Choice> {
+    let functions = place.editor.plugin_functions(&place.cursor);
+    functions.iter().map(|found| function(&found.name, &found.label, adds_parentheses)).collect()
 }
 
 /// Returns the iterators of the `dynamic` blocks whose `content` is around the cursor.

@@ -2,6 +2,7 @@
 
 use super::Loader;
 use super::reading::Reading;
+use crate::diagnostic::Diagnostic;
 use crate::eval::{Constant, EvalError, Value, evaluate_with};
 use crate::messages::invalid_schema;
 use crate::schema::evaluate::ExpressionText;
@@ -52,16 +53,7 @@ impl Loader<'_> {
             let diagnostic = invalid_schema::function_in_condition(source.place(*part), name);
             self.fault(reading.file, diagnostic);
         } else if !names.uses_self {
-            let invalid = match evaluate_with(&condition, &source.text, &[]) {
-                Constant::Known(value) if !is_bool(&value) => {
-                    Some(invalid_schema::not_a_condition(span, None))
-                }
-                Constant::Error(EvalError { reason, .. }) => {
-                    Some(invalid_schema::not_a_condition(span, Some(&reason)))
-                }
-                Constant::Known(_) | Constant::NotConstant(_) => None,
-            };
-            if let Some(diagnostic) = invalid {
+            if let Some(diagnostic) = check_constant(&condition, &source.text, span) {
                 self.fault(reading.file, diagnostic);
                 return None;
             }
@@ -76,6 +68,19 @@ impl Loader<'_> {
 
         let origin = Some(reading.origin(span));
         Some(Validation { condition, source: source.text.into_owned(), message, origin })
+    }
+}
+
+/// Checks that a condition which does not use `self` gives a boolean. `source` is its text.
+fn check_constant(condition: &Expression, source: &str, span: Span) -> Option<Diagnostic> {
+    match evaluate_with(condition, source, &[]) {
+        Constant::Known(value) if !is_bool(&value) => {
+            Some(invalid_schema::not_a_condition(span, None))
+        }
+        Constant::Error(EvalError { reason, .. }) => {
+            Some(invalid_schema::not_a_condition(span, Some(&reason)))
+        }
+        Constant::Known(_) | Constant::NotConstant(_) => None,
     }
 }
 

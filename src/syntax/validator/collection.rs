@@ -1,6 +1,6 @@
 //! Tuples, objects, arguments and `for` expressions.
 
-use super::{Checker, Events, Frame, State, Step, messages};
+use super::{Checker, Events, Frame, LineBreaks, State, Step, messages};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::TokenKind as T;
 
@@ -9,7 +9,7 @@ impl<E: Events> Checker<'_, E> {
     pub(super) fn tuple(&mut self) -> Step {
         let bracket = self.at;
         self.at += 1;
-        self.push(Frame::Tuple, bracket, false);
+        self.push(Frame::Tuple, bracket, LineBreaks::Ignored);
         if self.eat_word("for") {
             return self.for_intro(false);
         }
@@ -24,11 +24,11 @@ impl<E: Events> Checker<'_, E> {
     pub(super) fn object(&mut self) -> Step {
         let brace = self.at;
         self.at += 1;
-        self.push(Frame::ObjectKey, brace, false);
+        self.push(Frame::ObjectKey, brace, LineBreaks::Ignored);
         if self.eat_word("for") {
             return self.for_intro(true);
         }
-        self.line_breaks = true;
+        self.line_breaks = LineBreaks::Significant;
         Ok(State::Key)
     }
 

@@ -3,7 +3,7 @@
 //! A recognizer does not need precedence: an operand is followed by an operator and another
 //! operand, or by the next part of the innermost frame.
 
-use super::{Checker, Events, Frame, State, Step, messages};
+use super::{Checker, Events, Frame, LineBreaks, State, Step, messages};
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::syntax::token::TokenKind as T;
@@ -28,17 +28,17 @@ impl<E: Events> Checker<'_, E> {
                 if self.plain_string() {
                     return self.after();
                 }
-                self.push(Frame::Quoted, token, true);
+                self.push(Frame::Quoted, token, LineBreaks::Significant);
                 Ok(State::Text)
             }
             T::OpenHeredoc => {
                 self.at += 1;
-                self.push(Frame::Heredoc, token, true);
+                self.push(Frame::Heredoc, token, LineBreaks::Significant);
                 Ok(State::Text)
             }
             T::OpenParen => {
                 self.at += 1;
-                self.push(Frame::Paren, token, false);
+                self.push(Frame::Paren, token, LineBreaks::Ignored);
                 Ok(State::Operand)
             }
             T::OpenBracket => self.tuple(),
@@ -87,7 +87,7 @@ impl<E: Events> Checker<'_, E> {
                     }
                 }
                 Some(T::OpenParen) => {
-                    self.push(Frame::Call, self.at, false);
+                    self.push(Frame::Call, self.at, LineBreaks::Ignored);
                     self.at += 1;
                     if self.eat(T::CloseParen) {
                         self.pop();
@@ -211,7 +211,7 @@ impl<E: Events> Checker<'_, E> {
             self.push(Frame::Index, bracket, self.line_breaks);
             return Err(self.not_closed("write `[*]` for a splat"));
         }
-        self.push(Frame::Index, bracket, false);
+        self.push(Frame::Index, bracket, LineBreaks::Ignored);
         Ok(State::Operand)
     }
 

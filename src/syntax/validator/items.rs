@@ -1,6 +1,6 @@
 //! Bodies: attributes, blocks, one-line blocks.
 
-use super::{Checker, Events, Frame, State, Step};
+use super::{Checker, Events, Frame, LineBreaks, State, Step};
 use crate::diagnostic::Diagnostic;
 use crate::syntax::token::{Token, TokenKind as T};
 
@@ -8,7 +8,7 @@ impl<E: Events> Checker<'_, E> {
     /// Checks an attribute, the header of a block, or the end of the body. Attributes with a short
     /// value are checked completely, without returning to the main loop.
     pub(super) fn item(&mut self) -> Step {
-        self.line_breaks = true;
+        self.line_breaks = LineBreaks::Significant;
         loop {
             let Some(kind) = self.peek() else { return Ok(self.end_of_document()) };
             match kind {
@@ -27,7 +27,7 @@ impl<E: Events> Checker<'_, E> {
 
                     self.events.open_attribute(name);
                     if !self.short_value() {
-                        self.push(Frame::Attribute, name, true);
+                        self.push(Frame::Attribute, name, LineBreaks::Significant);
                         return Ok(State::Operand);
                     }
                     self.events.close_attribute(self.at);
@@ -104,7 +104,7 @@ impl<E: Events> Checker<'_, E> {
     fn enter_broken_block(&mut self, name: usize, brace: usize, error: Diagnostic) -> State {
         self.errors.push(error);
         self.events.open_block(name, brace);
-        self.push(Frame::Block, brace, true);
+        self.push(Frame::Block, brace, LineBreaks::Significant);
         State::Item
     }
 
@@ -116,7 +116,7 @@ impl<E: Events> Checker<'_, E> {
 
         match self.peek() {
             None | Some(T::Newline | T::LineComment) => {
-                self.push(Frame::Block, brace, true);
+                self.push(Frame::Block, brace, LineBreaks::Significant);
                 Ok(State::Item)
             }
             Some(T::CloseBrace) => {
@@ -132,7 +132,7 @@ impl<E: Events> Checker<'_, E> {
                     self.events.close_block(self.at);
                     return Err(self.not_a_one_line_block());
                 }
-                self.push(Frame::OneLineAttribute, brace, true);
+                self.push(Frame::OneLineAttribute, brace, LineBreaks::Significant);
                 self.events.open_attribute(attribute);
                 Ok(State::Operand)
             }

@@ -110,7 +110,7 @@ pub fn check(text: &str, tokens: &[Token], events: &mut impl Events) -> Vec<Diag
 /// Like [`check`], but for the tokens of the value of an attribute instead of a document.
 pub fn check_value(text: &str, tokens: &[Token], events: &mut impl Events) -> Vec<Diagnostic> {
     let mut checker = Checker::new(text, tokens, events);
-    checker.push(Frame::Attribute, 0, true);
+    checker.push(Frame::Attribute, 0, LineBreaks::Significant);
     checker.run(State::Operand)
 }
 
@@ -176,14 +176,21 @@ enum Frame {
     UnknownDirective,
 }
 
+/// Whether a line break ends an item. It does not inside most brackets.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum LineBreaks {
+    Significant,
+    Ignored,
+}
+
 /// An open frame.
 #[derive(Clone, Copy)]
 struct Open {
     frame: Frame,
     /// The token that starts it, such as a bracket or the name of an attribute.
     token: usize,
-    /// Whether line breaks are significant outside of it.
-    line_breaks: bool,
+    /// How line breaks count outside of it.
+    line_breaks: LineBreaks,
 }
 
 struct Checker<'a, E> {
@@ -191,8 +198,7 @@ struct Checker<'a, E> {
     tokens: &'a [Token],
     /// Index of the next token.
     at: usize,
-    /// Whether line breaks are significant here. They are not inside most brackets.
-    line_breaks: bool,
+    line_breaks: LineBreaks,
     stack: Vec<Open>,
     errors: Vec<Diagnostic>,
     events: &'a mut E,
@@ -202,7 +208,7 @@ impl<'a, E: Events> Checker<'a, E> {
     fn new(text: &'a str, tokens: &'a [Token], events: &'a mut E) -> Self {
         let stack = Vec::new();
         let errors = Vec::new();
-        Self { text, tokens, at: 0, line_breaks: true, stack, errors, events }
+        Self { text, tokens, at: 0, line_breaks: LineBreaks::Significant, stack, errors, events }
     }
 
     /// Runs the check, starting with `state`, and returns the errors in source order.
@@ -248,7 +254,8 @@ impl<'a, E: Events> Checker<'a, E> {
             let kind = self.tokens.get(self.at)?.kind;
             match kind {
                 TokenKind::BlockComment => {}
-                TokenKind::Newline | TokenKind::LineComment if !self.line_breaks => {}
+                TokenKind::Newline | TokenKind::LineComment
+                    if self.line_breaks == LineBreaks::Ignored => {}
                 _ => return Some(kind),
             }
             self.at += 1;
@@ -279,8 +286,8 @@ impl<'a, E: Events> Checker<'a, E> {
         self.tokens.get(self.at).map_or(Span::at(self.text.len()), |t| t.span)
     }
 
-    /// Opens `frame`, which starts with token `token`. `line_breaks` is whether they are significant in it.
-    fn push(&mut self, frame: Frame, token: usize, line_breaks: bool) {
+    /// Opens `frame`, which starts with token `token`. `line_breaks` applies inside of it.
+    fn push(&mut self, frame: Frame, token: usize, line_breaks: LineBreaks) {
         if frame == Frame::ObjectKey {
             self.events.open_object();
         }

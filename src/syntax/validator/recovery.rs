@@ -4,7 +4,7 @@
 //! the closing bracket of an open construct, at the next comma of a list, or at the next item that
 //! is not indented, whichever comes first. Nothing is reported twice.
 
-use super::{Checker, Events, Frame, State};
+use super::{Checker, Events, Frame, LineBreaks, State};
 use crate::syntax::token::TokenKind as T;
 
 impl<E: Events> Checker<'_, E> {
@@ -196,7 +196,7 @@ impl<E: Events> Checker<'_, E> {
             Frame::Block => return Some(State::Item),
             Frame::DirectiveIf | Frame::DirectiveFor => {
                 self.turn_into(if frame == Frame::DirectiveIf { Frame::If } else { Frame::For });
-                self.line_breaks = true;
+                self.line_breaks = LineBreaks::Significant;
                 self.at += 1;
                 return Some(State::Text);
             }

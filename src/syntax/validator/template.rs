@@ -1,6 +1,6 @@
 //! Quoted templates and heredocs: text, interpolations, directives, escapes.
 
-use super::{Checker, Events, Frame, State, Step, messages};
+use super::{Checker, Events, Frame, LineBreaks, State, Step, messages};
 use crate::span::Span;
 use crate::syntax::byte_scan::has_escape_or_line_break;
 use crate::syntax::token::{Token, TokenKind as T};
@@ -20,7 +20,7 @@ impl<E: Events> Checker<'_, E> {
                 Ok(State::Text)
             }
             Some(T::OpenInterpolation) => {
-                self.push(Frame::Interpolation, self.at, false);
+                self.push(Frame::Interpolation, self.at, LineBreaks::Ignored);
                 self.at += 1;
                 Ok(State::Operand)
             }
@@ -133,7 +133,7 @@ impl<E: Events> Checker<'_, E> {
     fn directive(&mut self) -> Step {
         let open = self.at;
         self.at += 1;
-        let outer = std::mem::replace(&mut self.line_breaks, false);
+        let outer = std::mem::replace(&mut self.line_breaks, LineBreaks::Ignored);
         let word = self.peek_word().map(str::to_owned);
         let inside = self.stack.last().map(|o| o.frame);
 
@@ -141,13 +141,13 @@ impl<E: Events> Checker<'_, E> {
             (Some("if"), _) => {
                 self.at += 1;
                 self.line_breaks = outer;
-                self.push(Frame::DirectiveIf, open, false);
+                self.push(Frame::DirectiveIf, open, LineBreaks::Ignored);
                 return Ok(State::Operand);
             }
             (Some("for"), _) => {
                 self.at += 1;
                 self.line_breaks = outer;
-                self.push(Frame::DirectiveFor, open, false);
+                self.push(Frame::DirectiveFor, open, LineBreaks::Ignored);
                 self.for_names()?;
                 return Ok(State::Operand);
             }

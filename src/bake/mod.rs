@@ -13,8 +13,8 @@ use crate::messages::{unknown_attribute, unknown_block, unknown_symbol};
 use crate::schema::built_in::BuiltIn;
 use crate::schema::match_body::names;
 use crate::table_checker::{
-    self, COMMON_FUNCTIONS, Call, Checker, Definer, Item, Judge, Kind, Mention, Repeats, Rules,
-    Tool, functions,
+    self, COMMON_FUNCTIONS, Call, Checker, Definer, DiagnosticFilter, Item, Kind, Mention, Repeats,
+    Rules, Tool, functions,
 };
 use crate::types::{Problem, Reference, Type};
 use others::{Others, is_default_file};
@@ -121,7 +121,7 @@ impl Rules for Bake {
         }
     }
 
-    fn judge<'a>(&self, checker: &Checker<'a>) -> Judge<'a> {
+    fn diagnostic_filter<'a>(&self, checker: &Checker<'a>) -> DiagnosticFilter<'a> {
         let called = checker.names.used(&FUNCTION);
         Box::new(move |item, found| {
             let Some(item) = item else { return Some(found) };

@@ -13,8 +13,8 @@ use crate::schema::built_in::BuiltIn;
 use crate::suggest::similar_name;
 use crate::syntax::document::Node;
 use crate::table_checker::{
-    COMMON_FUNCTIONS, Call, Checker, Item, Judge, LOCAL, Rules, Tool, VARIABLE, failure, functions,
-    is_default,
+    COMMON_FUNCTIONS, Call, Checker, DiagnosticFilter, Item, LOCAL, Rules, Tool, VARIABLE, failure,
+    functions, is_default,
 };
 use crate::types::{Collection, Problem, Reference, Type};
 use std::path::Path;
@@ -124,7 +124,7 @@ impl Rules for Nomad {
         }
     }
 
-    fn judge<'a>(&self, _: &Checker<'a>) -> Judge<'a> {
+    fn diagnostic_filter<'a>(&self, _: &Checker<'a>) -> DiagnosticFilter<'a> {
         Box::new(|item, found| {
             // An empty string selects the default.
             let is_empty_string = item.is_some_and(|item| item.node.text(found.span) == "\"\"");

@@ -16,8 +16,8 @@ use crate::schema::Body;
 use crate::schema::built_in::BuiltIn;
 use crate::span::Span;
 use crate::table_checker::{
-    self, COMMON_FUNCTIONS, Call, Checker, Definer, Item, Judge, Kind, Repeats, Rules, Tool,
-    VARIABLE, failure, functions, is_default, object,
+    self, COMMON_FUNCTIONS, Call, Checker, Definer, DiagnosticFilter, Item, Kind, Repeats, Rules,
+    Tool, VARIABLE, failure, functions, is_default, object,
 };
 use crate::types::{Problem, Reference, Type};
 use crate::version::Release;
@@ -168,7 +168,7 @@ impl Rules for Packer {
         }
     }
 
-    fn judge<'a>(&self, checker: &Checker<'a>) -> Judge<'a> {
+    fn diagnostic_filter<'a>(&self, checker: &Checker<'a>) -> DiagnosticFilter<'a> {
         let is_fragment = checker.unit.select("build").is_empty();
         let used_sources = checker.names.used(&SOURCE);
         let is_unused_source = move |block: Item<'_>| match block.labels() {

@@ -41,7 +41,7 @@ pub(crate) struct Checker<'a> {
     pub(crate) searches: Budget,
     /// The attributes that compute the names of definitions, once they are needed.
     pub(crate) name_templates: Option<Vec<Item<'a>>>,
-    /// The mistakes so far, which the [`Judge`](super::Judge) of the language has not seen yet.
+    /// The mistakes so far, which the [`DiagnosticFilter`](super::DiagnosticFilter) of the language has not seen yet.
     pub(super) found: Vec<UnitDiagnostic>,
     /// For each file, whether a schema of the user replaces the built-in one.
     has_user_schema: Vec<bool>,
@@ -139,7 +139,7 @@ impl<'a> Checker<'a> {
             return Vec::new();
         }
 
-        let judge = self.tool.rules.judge(self);
+        let filter = self.tool.rules.diagnostic_filter(self);
         let is_valid: Vec<bool> =
             self.unit.parsed.iter().map(|file| file.valid_document().is_some()).collect();
         let mut seen = HashSet::default();
@@ -149,7 +149,7 @@ impl<'a> Checker<'a> {
                 continue;
             }
             let item = self.unit.around(file, diagnostic.span);
-            let Some(diagnostic) = judge(item, diagnostic) else { continue };
+            let Some(diagnostic) = filter(item, diagnostic) else { continue };
 
             // The body of a loop is visited for each element. A wrong constant is found by the schema
             // and by inference, in different words.

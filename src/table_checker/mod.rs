@@ -72,7 +72,8 @@ impl Tool {
 
 /// Decides how a mistake is reported, given the innermost item around it. Returns `None` if the tool
 /// accepts it.
-pub(crate) type Judge<'a> = Box<dyn Fn(Option<Item<'a>>, Diagnostic) -> Option<Diagnostic> + 'a>;
+pub(crate) type DiagnosticFilter<'a> =
+    Box<dyn Fn(Option<Item<'a>>, Diagnostic) -> Option<Diagnostic> + 'a>;
 
 /// What the tables of a language cannot express.
 pub(crate) trait Rules: Sync {
@@ -140,5 +141,5 @@ pub(crate) trait Rules: Sync {
 
     /// Returns what reports the mistakes that the checks have found. The tables say what is wrong, but
     /// each tool overlooks some of it.
-    fn judge<'a>(&self, checker: &Checker<'a>) -> Judge<'a>;
+    fn diagnostic_filter<'a>(&self, checker: &Checker<'a>) -> DiagnosticFilter<'a>;
 }

@@ -33,7 +33,8 @@ use crate::messages::{invalid_label, unknown_block, unknown_symbol};
 use crate::schema::built_in::BuiltIn;
 use crate::syntax::parse::calls_any;
 use crate::table_checker::{
-    Call, Checker, Definer, Item, Judge, Kind, LOCAL, Rules, Tool, failure, functions, object,
+    Call, Checker, Definer, DiagnosticFilter, Item, Kind, LOCAL, Rules, Tool, failure, functions,
+    object,
 };
 use crate::types::{Problem, Reference, Type};
 use crate::version::Release;
@@ -228,7 +229,7 @@ impl Rules for TerragruntRules {
         }
     }
 
-    fn judge<'a>(&self, checker: &Checker<'a>) -> Judge<'a> {
+    fn diagnostic_filter<'a>(&self, checker: &Checker<'a>) -> DiagnosticFilter<'a> {
         let files = checker.files;
         let is_json = checker.unit.parsed[CHECKED_FILE].file_type.is_json;
 

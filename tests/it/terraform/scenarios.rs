@@ -122,3 +122,30 @@ fn a_run_says_when_there_are_too_many_scenarios() {
     let out = dir.rf(&["lint", "--format", "json"]).out;
     assert!(out.contains("more inputs for the module than are evaluated"), "{out}");
 }
+
+/// An input that was not evaluated could be `null`, for which `length` fails.
+#[test]
+fn a_fix_is_withheld_unless_all_callers_were_evaluated() {
+    let variable = "variable \"labels\" {\n  type = map(string)\n}\n";
+    let inner = format!("{variable}output \"is_set\" {{\n  value = var.labels != {{}}\n}}\n");
+    let call = |source: &str, labels: &str| {
+        format!("module \"m\" {{\n  source = \"../{source}\"\n  labels = {labels}\n}}\n")
+    };
+
+    for (called, callers, is_fixed) in
+        [("inner", 64, true), ("inner", 65, false), ("outer", 64, true), ("outer", 65, false)]
+    {
+        let dir = TestDir::new(&[(".git/HEAD", ""), ("inner/main.tf", &inner)]);
+        if called == "outer" {
+            dir.write("outer/main.tf", format!("{variable}{}", call("inner", "var.labels")));
+        }
+        for number in 0..callers {
+            dir.write(&format!("root{number}/main.tf"), call(called, "{ team = \"a\" }"));
+        }
+
+        dir.rf(&["lint", "--fix", "--unsafe-fixes", "--select", "empty-collection-comparison"]);
+
+        let has_length = dir.read("inner/main.tf").contains("length(var.labels)");
+        assert_eq!(has_length, is_fixed, "{callers} callers of `{called}`");
+    }
+}

@@ -32,7 +32,7 @@ runs:
 
     - id: cache
       if: steps.download.outputs.compile == 'true'
-      uses: actions/cache@v6
+      uses: actions/cache/restore@v6
       with:
         path: ${{ runner.temp }}/rf
         key: rf-${{ runner.os }}-${{ runner.arch }}-${{ steps.download.outputs.hash }}
@@ -40,6 +40,13 @@ runs:
     - if: steps.download.outputs.compile == 'true' && steps.cache.outputs.cache-hit != 'true'
       shell: bash
       run: cargo install --locked --force --path "$GITHUB_ACTION_PATH" --root "$RUNNER_TEMP/rf"
+
+    # Saved before the check, since `actions/cache` would only save it if the job passes.
+    - if: steps.download.outputs.compile == 'true' && steps.cache.outputs.cache-hit != 'true'
+      uses: actions/cache/save@v6
+      with:
+        path: ${{ runner.temp }}/rf
+        key: ${{ steps.cache.outputs.cache-primary-key }}
 
     - shell: bash
       working-directory: ${{ inputs.working-directory }}

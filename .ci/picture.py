@@ -6,13 +6,13 @@ usage: .ci/picture.py RF > docs/picture.svg
 
 import html
 import re
-import shutil
 import subprocess
 import sys
-import tempfile
 from pathlib import Path
 
-SAMPLE = Path(__file__).resolve().parent.parent / "samples/untidy/stages"
+ROOT = Path(__file__).resolve().parent.parent
+# The start of the first command of the README.
+COMMAND = re.compile(r"^cargo run -- ([^#\n]+)", re.MULTILINE)
 ESCAPE = re.compile(r"\x1b\[(\d+)m")
 RESET = "0"
 STYLES = {
@@ -29,12 +29,11 @@ MARGIN = 16
 
 
 def run(program: Path) -> list[str]:
-    """Returns the command and its output."""
-    with tempfile.TemporaryDirectory() as directory:
-        shutil.copytree(SAMPLE, directory, dirs_exist_ok=True)
-        command = [str(program), "check", "--color=always"]
-        done = subprocess.run(command, cwd=directory, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
-    return ["$ rf check", *done.stdout.decode().splitlines()]
+    """Runs the first command of the README in the checkout. Returns it with its output."""
+    arguments = COMMAND.findall((ROOT / "README.md").read_text())[0].split()
+    command = [str(program), *arguments, "--color=always"]
+    done = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
+    return [" ".join(["$ rf", *arguments]), *done.stdout.decode().splitlines()]
 
 
 def spans(line: str) -> str:

@@ -103,7 +103,7 @@ catalogue! {
     invalid_schema + messages
     unresolved_schema + messages
     // suspicious
-    constant_conditional
+    constant_conditional + messages
     constant_condition
     same_operands
     contradictory_comparisons
@@ -159,8 +159,8 @@ catalogue! {
     // limits
     near_limit
     // style
-    interpolation_only
-    redundant_parentheses
+    interpolation_only + messages
+    redundant_parentheses + messages
     double_negation
     mixed_logical_operators
     unexplained_external

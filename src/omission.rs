@@ -7,6 +7,10 @@ use std::sync::Arc;
 /// The reason for a call of a remote module that is missing.
 pub(crate) const NOT_INSTALLED: &str = "the module is not installed; run `terraform get`";
 
+/// The reason for a path that leads into a Git submodule without its files.
+pub(crate) const NOT_CHECKED_OUT: &str =
+    "its Git submodule is not checked out; run `git submodule update --init`";
+
 // The reasons, or their ends, about which `rf environments` says more.
 pub(crate) const NO_ENVIRONMENT: &str = "the module has none of its declared environments";
 pub(crate) const NO_MODULE: &str =
@@ -34,6 +38,8 @@ pub(crate) enum OmissionKind {
     Values,
     /// A custom lint that no block can match.
     CustomLint,
+    /// The format of a file that must not change.
+    Format,
 }
 
 impl OmissionKind {
@@ -49,6 +55,7 @@ impl OmissionKind {
             Self::Dialect => "dialect",
             Self::Values => "values",
             Self::CustomLint => "custom-lint",
+            Self::Format => "format",
         }
     }
 
@@ -64,6 +71,7 @@ impl OmissionKind {
             Self::Dialect => counted(count, "missing dialect"),
             Self::Values => format!("values in {}", counted(count, "place")),
             Self::CustomLint => counted(count, "custom lint"),
+            Self::Format => format!("the format of {}", counted(count, "file")),
         }
     }
 }

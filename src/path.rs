@@ -31,6 +31,11 @@ impl Borrow<OsStr> for SharedPath {
     }
 }
 
+/// Checks whether the last part of a path starts with a dot.
+pub(crate) fn is_hidden(path: impl AsRef<Path>) -> bool {
+    file_name(path.as_ref()).is_some_and(|name| name.as_encoded_bytes().starts_with(b"."))
+}
+
 /// Returns the current directory, which is empty if it is not known. A browser has none, so its files are
 /// in a fixed one.
 pub(crate) fn current_directory() -> PathBuf {

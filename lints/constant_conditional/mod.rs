@@ -1,5 +1,7 @@
 //! `constant-conditional`: a conditional with a constant condition, in any HCL-based language.
 
+pub(crate) mod messages;
+
 mod found;
 
 use crate::analysis::DocumentPass;

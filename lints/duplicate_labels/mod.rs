@@ -9,6 +9,6 @@ declare_lint! {
     group: Schema,
     summary: "block with the same labels as another one of its type",
     languages: [Terraform, Nomad, Terragrunt, WithSchema],
-    fix: Safe,
+    fix: Unsafe,
     reported_for: File,
 }

@@ -2,6 +2,8 @@
 //!
 //! Such a template is called a wrapper: `"${var.name}"` wraps the expression `var.name`.
 
+pub(crate) mod messages;
+
 mod edits;
 mod rootform;
 

@@ -8,7 +8,9 @@ use crate::lint::declare_lint;
 use crate::syntax::document::ValueTree;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
+use crate::terraform::identifiers::plain_reference;
 use crate::types::{Collection, Marks};
+use hcl_edit::Ident;
 use hcl_edit::expr::{Expression, FuncCall, ObjectKey, TraversalOperator};
 use hcl_edit::visit::{Visit, visit_func_call, visit_object_key};
 use std::ops::Range;
@@ -85,10 +87,36 @@ impl Lookups<'_, '_> {
 
         let span = self.tree.place(ranges.call.clone().into());
         let diagnostic = Diagnostic::new(NAME, span, "`lookup` without a default value");
+        if may_have_instances(map)
+            && self.context.is_single_instance(&plain_reference(map).unwrap_or_default().join("."))
+        {
+            return Some(self.with_attribute_fix(diagnostic, ranges, key));
+        }
+
         let Some(edits) = self.rewrite_as_index(ranges, map) else {
             return Some(diagnostic.help("write the key in brackets after the map"));
         };
         Some(diagnostic.fix(Fix { message: "write the key in brackets".to_owned(), safety, edits }))
+    }
+
+    /// Adds the fix for `lookup(RESOURCE, "name")`. In brackets, Terraform would take the name for the key of an instance.
+    fn with_attribute_fix(
+        &self,
+        diagnostic: Diagnostic,
+        ranges: LookupRanges,
+        key: &Expression,
+    ) -> Diagnostic {
+        let LookupRanges { call, map, .. } = ranges;
+        let delimiters = [call.start..map.start, map.end..call.end];
+        let is_replaceable =
+            self.key_start != Some(call.start) && !has_comment(&self.tree.source()[call]);
+
+        let name = key.as_str().filter(|name| is_replaceable && Ident::try_new(*name).is_ok());
+        let edits = name.map(|name| {
+            let [before, after] = delimiters.map(|range| self.tree.place(range.into()));
+            [Edit::delete(before), Edit::replace(after, format!(".{name}"))]
+        });
+        diagnostic.help("write the name of the attribute after a dot").fix_from_help(edits)
     }
 
     /// Returns `Safe` if `map[key]` certainly behaves like `lookup(map, key)`.
@@ -182,7 +210,7 @@ fn may_have_instances(expr: &Expression) -> bool {
     let Expression::Traversal(traversal) = expr else { return false };
 
     // The number of names after the root: two in `data.TYPE.NAME`, one in `TYPE.NAME` and `module.NAME`.
-    let name_count = match traversal.expr.as_variable().map(hcl_edit::Ident::as_str) {
+    let name_count = match traversal.expr.as_variable().map(Ident::as_str) {
         None | Some("var" | "local" | "each" | "self") => return false,
         Some("data" | "ephemeral" | "resource") => 2,
         Some(_) => 1,

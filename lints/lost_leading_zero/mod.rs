@@ -41,7 +41,10 @@ fn check(context: &ModuleContext<'_>) {
         for number in numbers.filter(|number| has_leading_zero(&text[number.range()])) {
             let Some(attribute) = document.attribute_at(number) else { continue };
             // A file mode such as `0644` means the same without its zero.
-            if is_file_mode(&text[number.range()], &attribute.name()) {
+            let owner =
+                context.declaration_at(file, number).filter(|owner| owner.variable().is_some());
+            let name = owner.map_or(attribute.name(), |variable| variable.symbol.name().into());
+            if is_file_mode(&text[number.range()], &name) {
                 continue;
             }
 
@@ -67,10 +70,10 @@ fn has_leading_zero(number: &str) -> bool {
     number.len() > 1 && number.starts_with('0') && number.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-fn is_file_mode(digits: &str, attribute: &str) -> bool {
+fn is_file_mode(digits: &str, name: &str) -> bool {
     let is_octal = digits.len() <= 5 && !digits.contains(['8', '9']);
     is_octal
-        && attribute.split('_').any(|word| {
+        && name.split('_').any(|word| {
             matches!(word, "chmod" | "mode" | "permission" | "permissions" | "perms" | "umask")
         })
 }

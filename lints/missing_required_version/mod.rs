@@ -29,9 +29,9 @@ fn check(context: &ModuleContext<'_>) {
     let place = if checks_all { tflint_places.first().copied() } else { first_root_block(module) };
     let Some((file, span)) = place else { return };
 
-    // A module with a `provider` block can still be a called module. It then needs no constraint if all root
-    // modules that reach it have one.
-    if !checks_all && context.all_roots(&has_constraint) {
+    // A module with a `provider` block can still be a called module. It then needs no constraint if its
+    // callers have one.
+    if !checks_all && context.is_passed_on_all_chains(&has_constraint) {
         return;
     }
 

@@ -1,5 +1,7 @@
 //! `redundant-parentheses`: parentheses that do not change the meaning of an expression.
 
+pub(crate) mod messages;
+
 use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
 use crate::lint::declare_lint;

@@ -9,6 +9,6 @@ declare_lint! {
     group: Schema,
     summary: "body with more blocks of a type than the schema allows",
     languages: [Terraform, Nomad, Packer, Terragrunt, WithSchema],
-    fix: Safe,
+    fix: Unsafe,
     reported_for: File,
 }

@@ -36,7 +36,7 @@ fn check(context: &ModuleContext<'_>) {
     for (index, file) in module.configuration() {
         for provider in &file.required_providers {
             let name = &*provider.name.name;
-            if handled.insert(name) && !is_pinned_by_roots(context, name) {
+            if handled.insert(name) && !is_pinned_by_callers(context, name) {
                 context.report(index, unpinned(name, provider.name.span).help("add a `version`"));
             }
         }
@@ -45,7 +45,7 @@ fn check(context: &ModuleContext<'_>) {
     let ignored = LazyCell::new(|| ignored_for_tflint(context));
     for (file, definition) in configuration_definitions(module) {
         let Some(name) = definition.provider_name() else { continue };
-        if handled.insert(name) && !ignored.contains(name) && !is_pinned_by_roots(context, name) {
+        if handled.insert(name) && !ignored.contains(name) && !is_pinned_by_callers(context, name) {
             let help = format!("add `{name}` with a `version` to `required_providers`");
             context.report(file, unpinned(name, definition.header).help(help));
         }
@@ -83,17 +83,18 @@ fn pinned_providers(module: &Module) -> HashSet<&str> {
     pinned
 }
 
-/// Checks whether all root modules that reach this module constrain the provider `name`. Returns `false` with
+/// Checks whether the provider `name` is constrained on each way from a root module to this one. Returns `false` with
 /// the option `modules = "all"`, which requires a constraint in every module.
-fn is_pinned_by_roots(context: &ModuleContext<'_>, name: &str) -> bool {
+fn is_pinned_by_callers(context: &ModuleContext<'_>, name: &str) -> bool {
     if context.options.text("modules") == "all" {
         return false;
     }
 
     let address = context.module.requirements.address(name);
-    let pins =
-        |root: &Module| root.requirements.demands.iter().any(|demand| demand.address == address);
-    context.all_roots(&pins)
+    let pins = |caller: &Module| {
+        caller.requirements.demands.iter().any(|demand| demand.address == address)
+    };
+    context.is_passed_on_all_chains(&pins)
 }
 
 /// Returns the providers that have a `tflint-ignore` comment at any of their uses. Any use counts, because

@@ -7,6 +7,7 @@ use crate::source::text::{indent_at, line_break};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::literal::is_trivia;
+use crate::terraform::examples::Examples;
 use crate::terraform::model::Declaration;
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::typing::{KnownInputs, known_inputs};
@@ -50,6 +51,14 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagn
 
         let Some(inputs) = &*inputs else { return };
         if !do_inputs_agree(variable, primitive, inputs, &setters) {
+            continue;
+        }
+
+        let examples = context.files().get::<Examples>(&module.directory);
+        if examples
+            .types_of(variable.symbol.name())
+            .any(|shown| Primitive::of(&shown) != Some(primitive))
+        {
             continue;
         }
 

@@ -8,6 +8,7 @@ use crate::schema::removal::removal_with_comments;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
+use crate::terraform::examples::Examples;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::scripts::{Scripts, is_in_copied_file};
@@ -50,7 +51,9 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagn
             SymbolKind::Data => data_source_has_effect(declaration, node, context),
             // A `validation` can reject inputs, and a caller fails if it sets a removed variable.
             SymbolKind::Variable => {
-                node.items().find("validation").is_some() || setters.may_set(symbol.name())
+                node.items().find("validation").is_some()
+                    || setters.may_set(symbol.name())
+                    || files.get::<Examples>(&module.directory).set(symbol.name())
             }
             // Unused provider configurations are never removed.
             _ => true,

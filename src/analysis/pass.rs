@@ -63,7 +63,7 @@ pub(crate) struct Passes {
     pub(crate) is_for_all_languages: fn(&str) -> bool,
 }
 
-/// The option of a workspace that makes analyzers look for errors even if their lints are off. It is set
+/// The option of a workspace that runs the lints which find errors, even if they are not reported. It is set
 /// before fixes are applied, since a fix must not cause an error.
 #[derive(Clone, Copy)]
 pub(crate) struct CountsErrors {
@@ -76,9 +76,11 @@ impl Derived for CountsErrors {
     }
 }
 
-fn counts_errors(files: Files<'_>) -> bool {
-    // The option applies to the whole workspace, so the path does not matter.
-    files.get::<CountsErrors>(Path::new("")).is_set
+impl CountsErrors {
+    pub(crate) fn is_set(files: Files<'_>) -> bool {
+        // The option applies to the whole workspace, so the path does not matter.
+        files.get::<Self>(Path::new("")).is_set
+    }
 }
 
 impl Passes {
@@ -93,8 +95,8 @@ impl Passes {
 
     /// Checks whether an enabled lint needs the checks that the analyzer of a language has built in:
     /// grammar, types and the like.
-    pub(crate) fn need_analysis_of(&self, language: Family, files: Files<'_>) -> bool {
-        self.built_in.iter().any(|languages| languages.contains(&language)) || counts_errors(files)
+    pub(crate) fn need_analysis_of(&self, language: Family) -> bool {
+        self.built_in.iter().any(|languages| languages.contains(&language))
     }
 
     /// Returns the names of the lints whose diagnostics do not depend on any file outside of the unit.

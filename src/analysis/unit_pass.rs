@@ -32,6 +32,11 @@ pub(crate) trait TypedUnit {
     fn is_never_null(&self, _file: FileId, _span: Span, _expression: &Expression) -> bool {
         false
     }
+
+    /// Checks whether an address is that of a resource without `count` and `for_each`, which takes no index.
+    fn is_single_instance(&self, _address: &str) -> bool {
+        false
+    }
 }
 
 /// A file of a unit that has no syntax errors.
@@ -59,6 +64,11 @@ impl UnitContext<'_> {
     /// Checks whether the expression at a span is not `null` for any known input of the unit.
     pub(crate) fn is_never_null(&self, file: FileId, span: Span, expression: &Expression) -> bool {
         self.type_at(file, span).is_never_null() || self.unit.is_never_null(file, span, expression)
+    }
+
+    /// See [`TypedUnit::is_single_instance`].
+    pub(crate) fn is_single_instance(&self, address: &str) -> bool {
+        self.unit.is_single_instance(address)
     }
 
     /// Returns the attribute that contains a span.

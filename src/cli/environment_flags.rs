@@ -3,8 +3,8 @@
 use crate::config::terraform::InlineVariable;
 use crate::db::ParsedFile;
 use crate::languages::FileType;
-use crate::source::Source;
 use crate::source::text::LineIndex;
+use crate::source::{ReadErrorKind, Source};
 use crate::terraform::declared::{Environment, ValueSource};
 use clap::builder::NonEmptyStringValueParser;
 use clap::{ArgMatches, Args};
@@ -60,7 +60,12 @@ impl EnvironmentFlags {
 
 /// Fails if a file cannot be read as HCL. It need not be among the checked files, which would report that.
 fn check_file(path: &Path) -> Result<(), String> {
-    let source = Source::read(path).map_err(|error| error.to_string())?;
+    let source = Source::read(path).map_err(|error| match error.kind {
+        ReadErrorKind::NotRegular => {
+            format!("{error}; save the values in a file, or pass them with `--var`")
+        }
+        _ => error.to_string(),
+    })?;
     let parsed = ParsedFile::new(source.text.into(), FileType::of(path));
 
     // The message of a syntax error can quote a secret.

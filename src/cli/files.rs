@@ -8,10 +8,12 @@ use crate::analysis::custom::CustomLint;
 use crate::config::{ConfigChoice, ConfigError, Globs};
 use crate::lint::Level;
 use crate::project::{
-    Fixes, OpenError, Overrides, Problem, Project, RunOptions, SkippedFile, Stdin,
+    Fixes, OpenError, Overrides, Problem, Project, RunOptions, SkippedFile, Stdin, Text,
 };
 use crate::report::unchecked::Unchecked;
 use crate::report::{self, LabeledSpan};
+use crate::source::text::strip_bom;
+use crate::syntax::comments::without_comments;
 use crate::text::quoted;
 use std::path::Path;
 use std::sync::Arc;
@@ -184,8 +186,18 @@ fn report_config_errors(errors: &[ConfigError], output: &mut Output) {
     }
 }
 
-/// Warns about the fixes that were left out because they caused errors.
-pub(super) fn report_undone(fixes: &Fixes, output: &mut Output) {
+/// Names the files that fixes have emptied, and the fixes that were left out because they caused errors.
+pub(super) fn report_leftovers(fixes: &Fixes, output: &mut Output) {
+    let has_code = |text: &Text| !without_comments(strip_bom(&text.text)).trim().is_empty();
+    for change in
+        fixes.changes.iter().filter(|change| !has_code(&change.after) && has_code(&change.before))
+    {
+        output.note(&format!(
+            "the fixes leave no code in `{}`, so you can delete it",
+            change.path.display()
+        ));
+    }
+
     for (path, lints) in &fixes.undone {
         output.warning(&format!(
             "fixes for {} in `{}` were reverted because they caused new errors",

@@ -335,7 +335,7 @@ impl Report {
                 status = Status::Io;
             }
         }
-        files::report_undone(&fixes, output);
+        files::report_leftovers(&fixes, output);
 
         let is_formatted = |change: &&Change| formatted.contains(&change.path);
         self.summary.formatted = fixes.changes.iter().filter(is_formatted).count();

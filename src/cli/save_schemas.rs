@@ -54,6 +54,10 @@ fn read(path: &Path) -> Result<BTreeMap<String, String>, String> {
     let shown = path.display();
     let bytes = if path == Path::new("-") {
         Source::read_stdin_bytes(path).map_err(|error| error.to_string())?
+    } else if may_block(path) {
+        return Err(format!(
+            "cannot read `{shown}`: it is not a regular file; use `--save -` to read standard input"
+        ));
     } else {
         std::fs::read(path)
             .map_err(|error| format!("cannot read `{shown}`: {}", sentence(&error)))?
@@ -69,6 +73,13 @@ fn read(path: &Path) -> Result<BTreeMap<String, String>, String> {
     Err(format!(
         "`{shown}` is not an export: {reason}; run `terraform providers schema -json` after `terraform init`"
     ))
+}
+
+/// Checks for a named pipe or a device. The pipe of `<(COMMAND)` is open already, like standard input.
+fn may_block(path: &Path) -> bool {
+    let is_open =
+        ["/dev/fd", "/dev/stdin", "/proc/self/fd"].iter().any(|start| path.starts_with(start));
+    !is_open && path.metadata().is_ok_and(|metadata| !metadata.is_file() && !metadata.is_dir())
 }
 
 /// Decodes UTF-8, or the UTF-16 to which PowerShell redirects. Only descriptions have other characters than ASCII,

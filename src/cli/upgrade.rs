@@ -3,7 +3,7 @@
 use super::args::FileArgs;
 use super::diff::{listed_name, unified};
 use super::files::{
-    self, Input, Paths, report_problems, report_skipped, report_undone, with_progress,
+    self, Input, Paths, report_leftovers, report_problems, report_skipped, with_progress,
 };
 use super::migrate::{MigrateArgs, report_remaining};
 use super::output::Output;
@@ -75,7 +75,7 @@ fn upgrade(project: &mut Project, args: &MigrateArgs, output: &mut Output) -> St
     }
 
     let remaining = report_remaining(project, output, is_for_upgrade);
-    report_undone(&fixes, output);
+    report_leftovers(&fixes, output);
     report_problems(&project.problems()[reported_problems..], output);
     report_unchecked(project, output);
     for note in notes {

@@ -132,8 +132,15 @@ impl ConfigFinder {
     /// Checks whether the configuration excludes the file or directory at the absolute `path`, or a
     /// directory above it.
     pub fn excludes(&self, path: &Path) -> bool {
+        self.excludes_below(path, &[])
+    }
+
+    /// Like [`Self::excludes`], but a pattern that matches one of the `starts`, or a directory above it, does not count.
+    pub(crate) fn excludes_below(&self, path: &Path, starts: &[PathBuf]) -> bool {
         let mut path = path;
-        while let Some(parent) = path.parent() {
+        while let Some(parent) = path.parent()
+            && !starts.iter().any(|start| start == path)
+        {
             let config = self.for_directory(parent);
             if !config.settings.exclude.is_empty() && config.excludes_entry(config.for_globs(path))
             {

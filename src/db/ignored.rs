@@ -1,7 +1,7 @@
 //! The files that Git ignores, and those whose values are therefore secret.
 
 use super::git_excludes::GitExcludes;
-use super::{Derived, Files, Listing, SMALL_FILE, Storage, parent};
+use super::{Derived, Files, Listing, SMALL_FILE, Storage, Workspace, parent};
 use crate::source::absolute;
 use crate::text::contains_rare;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
@@ -117,13 +117,17 @@ impl Files<'_> {
         self.is_ignored_directory(directory) || self.is_excluded(directory)
     }
 
-    /// Checks whether the values in a file are secret, because Git ignores it or the configuration excludes
-    /// it. For a symlink, its target counts too.
+    /// Checks whether the values in a file are secret, because Git ignores it, or the configuration excludes
+    /// it and the user has not named it. For a symlink, its target counts too.
     pub(crate) fn is_confidential(self, path: &Path) -> bool {
         let listing = self.get::<Listing>(parent(path));
         let target = listing.any_entry(path).and_then(|entry| entry.target.as_deref());
+        let Workspace { finder, named_exclusions, .. } = self.workspace;
+
         [path].into_iter().chain(target).any(|path| {
-            self.is_ignored(path, false) || self.is_excluded(path) || is_in_git_directory(path)
+            self.is_ignored(path, false)
+                || finder.excludes_below(path, named_exclusions)
+                || is_in_git_directory(path)
         })
     }
 

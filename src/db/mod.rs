@@ -14,6 +14,7 @@ mod ignored;
 mod parallel;
 mod parsed;
 mod repository;
+mod submodules;
 #[cfg(test)]
 mod tests;
 mod watch;
@@ -64,6 +65,8 @@ pub(crate) struct Workspace {
     pub(crate) boundaries: Vec<PathBuf>,
     /// The directories that were given by name.
     pub(crate) named_directories: Vec<PathBuf>,
+    /// The excluded paths that the user has named, so that their values are not secret.
+    pub(crate) named_exclusions: Vec<PathBuf>,
     /// The state of everything that was read, if changes on the disk have to be detected.
     pub(crate) stamps: Option<Stamps>,
     /// Whether [`Files::release`] frees anything.
@@ -109,6 +112,7 @@ impl Workspace {
             storage: Storage::Disk,
             boundaries: Vec::new(),
             named_directories: Vec::new(),
+            named_exclusions: Vec::new(),
             stamps: None,
             frees_units: false,
             threads: 0,

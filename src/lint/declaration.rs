@@ -171,8 +171,12 @@ impl std::fmt::Debug for Declaration {
 
 /// Checks whether a diagnostic is an error at the default levels.
 pub(crate) fn is_error(diagnostic: &Diagnostic) -> bool {
-    diagnostic.severity() == Severity::Error
-        && Declaration::named(diagnostic.lint).is_some_and(Declaration::finds_errors)
+    diagnostic.severity() == Severity::Error && is_of_error_lint(diagnostic)
+}
+
+/// Like [`is_error`], but also if it is a warning because it is not certain.
+pub(crate) fn is_of_error_lint(diagnostic: &Diagnostic) -> bool {
+    Declaration::named(diagnostic.lint).is_some_and(Declaration::finds_errors)
 }
 
 /// Checks whether a diagnostic means that the rest of its file may have been misread.

@@ -19,7 +19,9 @@ pub(crate) mod settings;
 mod suppression;
 
 pub use declaration::FixKind;
-pub(crate) use declaration::{Declaration, ReportedFor, declare_lint, is_error, is_syntax_error};
+pub(crate) use declaration::{
+    Declaration, ReportedFor, declare_lint, is_error, is_of_error_lint, is_syntax_error,
+};
 pub use expressions::{Visitor, visit_expressions};
 pub(crate) use file::check_file;
 pub(crate) use filter::{Filter, add_from_unit};

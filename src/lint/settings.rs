@@ -3,7 +3,7 @@
 
 use super::custom::CustomLints;
 use crate::analysis::custom::CustomLint;
-use crate::analysis::{Options, Passes};
+use crate::analysis::{CountsErrors, Options, Passes};
 use crate::config::{Config, ConfigError, FILE_NAME, LoadedConfig};
 use crate::db::{Derived, Files};
 use crate::lint::{self, Declaration, Level, LevelError, Levels, LintSet, Selection, known_names};
@@ -48,7 +48,13 @@ impl LintOverrides {
     }
 
     /// Returns the settings of the file at `path`, whose configuration is `config`.
-    fn settings(&self, config: &Config, own: &CustomLints, path: &Path) -> Settings {
+    fn settings(
+        &self,
+        config: &Config,
+        own: &CustomLints,
+        path: &Path,
+        counts_errors: bool,
+    ) -> Settings {
         let custom = &own.all;
         let path = in_current_directory(path);
         let levels = self.levels_for(config, custom, &path);
@@ -57,7 +63,9 @@ impl LintOverrides {
         let reported = LintSet::matching(|lint| {
             self.selection.lints().has(lint.name) && is_enabled(lint.name)
         });
-        let mut passes = reported.passes(Options::of(config, &path));
+        let running = reported.or(LintSet::matching(|lint| counts_errors && lint.finds_errors()));
+
+        let mut passes = running.passes(Options::of(config, &path));
         passes.migrations.clone_from(&own.migrations);
 
         // With `[[overrides]]`, a custom lint runs even if it is off for this file, because it may be on for
@@ -73,7 +81,7 @@ impl LintOverrides {
             passes.custom_names.push(CustomLint::GROUP);
         }
 
-        Settings { levels, reported, passes: Arc::new(passes) }
+        Settings { levels, reported, running, passes: Arc::new(passes) }
     }
 
     /// Returns the levels for the file at `path`. The configuration applies first, then `--select`,
@@ -108,6 +116,8 @@ pub(crate) struct Settings {
     pub(crate) levels: Levels,
     /// The built-in lints whose diagnostics are reported.
     pub(crate) reported: LintSet,
+    /// The same, and while fixes are applied also [all that find errors](CountsErrors).
+    pub(crate) running: LintSet,
     pub(crate) passes: Arc<Passes>,
 }
 
@@ -119,7 +129,7 @@ impl Derived for Settings {
 
         let default = LintOverrides::default();
         let overrides = files.option().unwrap_or(&default);
-        overrides.settings(&config, &custom, path)
+        overrides.settings(&config, &custom, path, CountsErrors::is_set(files))
     }
 }
 

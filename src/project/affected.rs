@@ -111,10 +111,9 @@ impl Project {
 fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
     let graph = Graph::new(changed, files);
 
-    let mut units = graph.transitive_dependents(graph.directly_affected(changed, files));
-    for path in changed {
-        units.extend(graph.units_with_inputs_from(path, files));
-    }
+    let mut units = graph.affected_by(changed, files);
+    units.extend(graph.transitive_dependents(graph.readers_of_all(changed, files)));
+
     units.into_iter().flat_map(|unit| unit.members.iter().cloned()).collect()
 }
 
@@ -125,15 +124,15 @@ fn may_be_read_as_data(path: &Path, files: Files<'_>) -> bool {
 }
 
 /// A node of the [`Graph`].
-struct Unit {
-    path: PathBuf,
-    members: Vec<PathBuf>,
+pub(super) struct Unit {
+    pub(super) path: PathBuf,
+    pub(super) members: Vec<PathBuf>,
     /// The units and files that it depends on.
     dependencies: Vec<PathBuf>,
 }
 
 /// All units in the repositories that contain the changed files, with their dependencies.
-struct Graph {
+pub(super) struct Graph {
     units: Vec<Unit>,
     /// Maps a path to the indexes of the units that have it as their own path, a member or a dependency. A
     /// `PathBuf` is slower to hash.
@@ -141,7 +140,7 @@ struct Graph {
 }
 
 impl Graph {
-    fn new(changed: &[&Path], files: Files<'_>) -> Self {
+    pub(super) fn new(changed: &[&Path], files: Files<'_>) -> Self {
         let roots: BTreeSet<_> =
             changed.iter().map(|path| files.repository(parent(path))).collect();
         let trees: Vec<_> = roots.iter().map(|root| files.tree(root)).collect();
@@ -172,13 +171,22 @@ impl Graph {
         Self { units, dependents }
     }
 
-    /// Returns the paths of the `changed` files and of their units, and those of the units that read one
-    /// of them as data or as configuration.
-    fn directly_affected(&self, changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> {
+    /// Returns the units that have one of the `changed` files, depend on those, or get their inputs from them. A
+    /// unit can occur several times.
+    pub(super) fn affected_by(&self, changed: &[&Path], files: Files<'_>) -> Vec<&Unit> {
         let mut paths: Vec<PathBuf> = changed.iter().flat_map(|path| files.aliases(path)).collect();
         paths.extend(
             changed.iter().filter_map(|path| analyzers::of(path, files)?.unit_of(path, files)),
         );
+
+        let mut units = self.transitive_dependents(paths);
+        units.extend(self.units_with_inputs_from(changed, files));
+        units
+    }
+
+    /// Returns the paths of the units that read one of the `changed` files as data or as configuration.
+    fn readers_of_all(&self, changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> {
+        let mut paths = Vec::new();
 
         for path in changed {
             if path.ends_with(FILE_NAME) {
@@ -216,19 +224,27 @@ impl Graph {
         units
     }
 
-    /// Returns the units that get values from the unit of the file at `path`.
-    fn units_with_inputs_from(&self, path: &Path, files: Files<'_>) -> Vec<&Unit> {
-        // A declared file of values can have any name and place.
-        let users = all_users_of(path, files);
-        let mut recipients: Vec<_> =
-            users.iter().flat_map(|user| modules_with_inputs(user, files)).collect();
+    /// Returns the units that get values from the units of the `changed` files.
+    fn units_with_inputs_from(&self, changed: &[&Path], files: Files<'_>) -> Vec<&Unit> {
+        let mut recipients = HashSet::default();
+        let mut senders = HashSet::default();
 
-        if let Some(analyzer) = analyzers::of(path, files)
-            && let Some(sender) = analyzer.unit_of(path, files)
-        {
-            recipients.extend(analyzer.units_with_inputs_from(&sender, files));
+        for path in changed {
+            // A declared file of values can have any name and place.
+            let users = all_users_of(path, files);
+            recipients.extend(users.iter().flat_map(|user| modules_with_inputs(user, files)));
+
+            if let Some(analyzer) = analyzers::of(path, files)
+                && let Some(sender) = analyzer.unit_of(path, files)
+                && senders.insert((Any::type_id(analyzer), sender.clone()))
+            {
+                recipients.extend(analyzer.units_with_inputs_from(&sender, files));
+            }
         }
-        self.units.iter().filter(|unit| recipients.contains(&unit.path)).collect()
+
+        let named = recipients.iter().filter_map(|path| self.dependents.get(path.as_os_str()));
+        let candidates = named.flatten().map(|at| &self.units[*at]);
+        candidates.filter(|unit| recipients.contains(&unit.path)).collect()
     }
 
     /// Returns the units whose check reads the file at `path`, or looks for it.

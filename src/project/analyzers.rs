@@ -69,18 +69,18 @@ impl Engine for Services {
         // The empty path is the key for the settings of files without a configuration.
         let first = all.next().unwrap_or_else(|| files.get(Path::new("")));
 
-        let mut reported = first.reported;
+        let mut running = first.running;
         let mut has_mixed_options = false;
         for settings in all.filter(|settings| !Arc::ptr_eq(settings, &first)) {
-            reported = reported.or(settings.reported);
+            running = running.or(settings.running);
             has_mixed_options |= settings.passes.options != first.passes.options;
         }
-        if reported == first.reported && !has_mixed_options {
+        if running == first.running && !has_mixed_options {
             return Arc::clone(&first.passes);
         }
 
         // A lint runs if any of the files enables it.
-        let passes = reported.passes(first.passes.options.clone());
+        let passes = running.passes(first.passes.options.clone());
         let Passes { custom, migrations, custom_names, .. } = &*first.passes;
         Arc::new(Passes {
             has_mixed_options,

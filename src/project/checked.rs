@@ -5,6 +5,7 @@
 use super::RunOptions;
 use super::format::check_formatting;
 use super::not_hcl::{Candidate, Cause, may_be_for_0_11};
+use super::pinned::is_pinned;
 use super::secrets::Secrets;
 use crate::analysis::custom::{BlockSchema, CustomCheck, Recorded};
 use crate::analysis::{Analyzer, FileReport, Summary, UnitReport};
@@ -126,7 +127,7 @@ impl SingleCheck {
 
         let checks_format = files.option::<RunOptions>().is_some_and(|run| run.checks_format);
         let unformatted = if checks_format && !is_attachment {
-            check_formatting(path, parsed, config.style_for(path), files)
+            check_formatting(path, parsed, config.style_for(path), &mut omissions, files)
         } else {
             None
         };
@@ -187,6 +188,8 @@ pub(crate) struct CheckedFile {
     pub(crate) skip_cause: Option<Cause>,
     /// Whether it has fixes and may be written for Terraform 0.11, which would reject the fixed code.
     pub(crate) may_be_for_old_terraform: bool,
+    /// Whether it has fixes and a hash pins its text.
+    pub(super) is_pinned: bool,
     /// Whether it has diagnostics from the tables of its language, and its tool is newer than these.
     pub(super) needs_newer_tool: bool,
 }
@@ -234,6 +237,9 @@ impl Derived for CheckedFile {
             && linted.analyzer.is_some_and(|analyzer| analyzer.needs_newer_tool(path, files));
         let has_fix = all().any(|found| found.fix.is_some());
         let may_be_for_old_terraform = has_fix && may_be_for_0_11(path, &linted.report, files);
+        let is_pinned = (has_fix || !linted.directives.is_empty())
+            && is_pinned(path, &linted.report.text, files);
+
         Self {
             linted,
             unit,
@@ -244,6 +250,7 @@ impl Derived for CheckedFile {
             sensitive,
             skip_cause,
             may_be_for_old_terraform,
+            is_pinned,
             needs_newer_tool,
         }
     }

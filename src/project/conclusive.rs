@@ -151,6 +151,7 @@ impl Project {
 fn limits(omission: OmissionKind, lint: &Declaration) -> bool {
     match omission {
         OmissionKind::File | OmissionKind::Names => true,
+        OmissionKind::Format => false,
         _ if lint.reads_only_names || lint.is_self_contained => false,
         // The passes of Rootform get neither schemas nor linked dialects.
         OmissionKind::Rules | OmissionKind::Dialect => lint.reported_for == Some(ReportedFor::Unit),

@@ -6,13 +6,10 @@ use super::checked::{CheckedFile, Linted};
 use super::discover::FileEntry;
 use super::skipped::Skip;
 use crate::config::Style;
-use crate::diagnostic::{Assumptions, Diagnostic, Severity};
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::edit::Safety;
 use crate::lint::{Filter, Level, add_from_unit, is_error};
-use crate::messages::{
-    invalid_index, invalid_repetition, skipped_file, unknown_attribute, wrong_type,
-    {unknown_argument, unknown_symbol},
-};
+use crate::messages::{skipped_file, unknown_argument, unknown_attribute, unknown_symbol};
 use crate::path::SharedPath;
 use crate::schema::find::{Schemas, Subject};
 use crate::span::Span;
@@ -99,6 +96,11 @@ impl File {
         Some(&self.checked()?.unit.as_ref()?.unit)
     }
 
+    /// Like [`Self::unit`], with the file itself if it has none.
+    pub(super) fn unit_or_self(&self) -> &Path {
+        self.unit().unwrap_or(&self.key)
+    }
+
     /// Returns the diagnostic for a requested file that is not formatted, if the run checks that.
     pub(super) fn unformatted(&self) -> Option<&Diagnostic> {
         if !self.is_requested() {
@@ -176,7 +178,7 @@ impl File {
         }
 
         let text = &checked.linted.report.text;
-        let is_writable = self.purpose == Purpose::Requested;
+        let is_writable = self.purpose == Purpose::Requested && !checked.is_pinned;
         let is_rejected = !self.rejected_fixes.is_empty()
             && self.rejected_fixes.contains(&FixId::of(diagnostic, text));
         if suggests_other_thing(diagnostic, text) || !is_writable || is_rejected {
@@ -195,30 +197,6 @@ impl File {
             diagnostics: vec![(level, skipped_file::skipped(&cause))],
             sensitive: &[],
         })
-    }
-
-    /// Returns the errors that the file has on its own, at any level. Fixes must not increase their
-    /// number.
-    pub(super) fn single_file_errors(&self) -> impl Iterator<Item = &Diagnostic> {
-        self.checked().into_iter().flat_map(|checked| {
-            let found = checked.linted.report.diagnostics.iter();
-            found.filter(|found| is_error(found) && !found.assumptions.meet(checked.refuted))
-        })
-    }
-
-    /// Returns the name of the lint for each warning about types. These warnings report values that are only
-    /// wrong for some inputs or versions.
-    pub(super) fn type_warning_lints(&self) -> impl Iterator<Item = &'static str> {
-        const TYPE_LINTS: [&str; 4] = [
-            invalid_index::NAME,
-            invalid_repetition::NAME,
-            unknown_attribute::NAME,
-            wrong_type::NAME,
-        ];
-
-        let found = self.checked().into_iter().flat_map(|checked| &checked.from_unit);
-        let warnings = found.filter(|found| found.severity() == Severity::Warning);
-        warnings.map(|found| found.lint).filter(|lint| TYPE_LINTS.contains(lint))
     }
 
     /// Returns the errors that the check of its unit has found in this file.
@@ -248,5 +226,7 @@ fn suggests_other_thing(diagnostic: &Diagnostic, text: &str) -> bool {
 
     let [written, suggestion] =
         [&text[edit.span.range()], &edit.text].map(|name| name.trim_matches('"'));
-    are_siblings(written, suggestion) || (may_be_one_value && is_plural_of(suggestion, written))
+    let changes_number = (may_be_one_value && is_plural_of(suggestion, written))
+        || (diagnostic.lint == unknown_argument::NAME && is_plural_of(written, suggestion));
+    are_siblings(written, suggestion) || changes_number
 }

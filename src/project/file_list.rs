@@ -22,6 +22,8 @@ impl Project {
                 self.searched.iter().map(|directory| directory.real.clone()).collect();
         }
 
+        self.note_named_exclusions();
+
         let (Discovered { files, mut problems, .. }, links) = self.discover(&self.paths);
         if self.changed.is_some() {
             problems.retain(|problem| !problem.is_expected_in_change());
@@ -42,6 +44,19 @@ impl Project {
 
         self.problems = problems;
         self.root_problems = Vec::new();
+    }
+
+    /// Records which of the paths are excluded. Whoever names one asks to see it, unlike a program that lists changes.
+    pub(super) fn note_named_exclusions(&mut self) {
+        if self.is_list_of_changes() {
+            return;
+        }
+
+        let current = [PathBuf::from(".")];
+        let paths = if self.paths.is_empty() { &current[..] } else { &self.paths };
+        let keys = paths.iter().map(|path| self.key(path));
+        self.workspace.named_exclusions =
+            keys.filter(|key| self.workspace.finder.excludes(key)).collect();
     }
 
     /// Returns the directories among the paths of the project, or the current one if it has no paths.

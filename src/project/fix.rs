@@ -2,8 +2,8 @@
 
 use super::bisection::{Batch, Bisection, FixId};
 use super::file::File;
+use super::guard::{ChangedFile, Guard};
 use super::linked_fixes::LinkedEdits;
-use super::regressions::{ErrorCounts, Regressions};
 use super::{Problem, Project};
 use crate::analysis::CountsErrors;
 use crate::config::{BlankLines, Style};
@@ -12,6 +12,7 @@ use crate::edit::{Safety, apply};
 use crate::fmt::{Formatted, Formatter};
 use crate::languages::Form;
 use crate::lint::fix::apply_fixes;
+use crate::lint::is_of_error_lint;
 use crate::messages::legacy_syntax;
 use crate::source::text::strip_bom;
 use crate::span::Span;
@@ -95,6 +96,8 @@ pub(super) type FixCounts = BTreeMap<(&'static str, Safety), usize>;
 struct PendingFix {
     /// The index of the file.
     file: usize,
+    /// The path of its unit, or of the file itself.
+    unit: PathBuf,
     before: Text,
     after: String,
     counts: FixCounts,
@@ -102,6 +105,13 @@ struct PendingFix {
     tried: Batch,
     /// If the fixes change several files, the [origin](LinkedEdits::origin) of these.
     origin: Option<usize>,
+}
+
+/// The outcome of trying a round.
+struct RoundResult {
+    kept: Vec<PendingFix>,
+    /// The fixes that were undone, by the unit under which they are bisected.
+    failed: BTreeMap<PathBuf, Batch>,
 }
 
 /// A file with fixes that were kept.
@@ -114,8 +124,8 @@ struct FixedFile {
 impl Project {
     /// Applies fixes in memory until none remains that is allowed.
     ///
-    /// After each round, the files and their source roots are checked again. If a file or its root
-    /// has more errors than before, the fixes that cause them are found and left out.
+    /// After each round, the files are checked again. If a file, its unit or a unit that depends on it has more
+    /// errors than before, the fixes that cause them are found and left out.
     pub fn fix(&mut self, allowed: Safety) -> Fixes {
         self.fix_selected(FixSelection { allowed, file: None, source: FixSource::All })
     }
@@ -140,21 +150,16 @@ impl Project {
                 rounds += 1;
             }
 
-            let causes_errors = self.apply_round(&round);
             self.mark_interdependent(&round, fixed.is_empty());
+            let RoundResult { kept, failed } = self.try_round(round, selection.source);
 
-            let mut failed = Vec::new();
-            for (fix, causes_errors) in round.into_iter().zip(causes_errors) {
-                if causes_errors && selection.source != FixSource::LegacySyntax {
-                    failed.push(fix);
-                } else {
-                    let unfixed = FixedFile { original: fix.before, fix_count: 0 };
-                    let file = fixed.entry(fix.file).or_insert(unfixed);
-                    file.fix_count += fix.counts.values().sum::<usize>();
-                }
+            for fix in kept {
+                let unfixed = FixedFile { original: fix.before, fix_count: 0 };
+                let file = fixed.entry(fix.file).or_insert(unfixed);
+                file.fix_count += fix.counts.values().sum::<usize>();
             }
 
-            for (unit, batch) in self.undo(failed) {
+            for (unit, batch) in failed {
                 for (id, at) in bisection.fail(&unit, batch) {
                     let file = &mut self.files[at];
                     undone.entry(file.entry.path.clone()).or_default().insert(id.lint);
@@ -168,32 +173,44 @@ impl Project {
         Fixes { changes: changes.collect(), undone }
     }
 
-    /// Sets the new texts and checks them. Returns for each file whether its fixes may have caused errors.
-    fn apply_round(&mut self, round: &[PendingFix]) -> Vec<bool> {
-        let before = ErrorCounts::of(&self.files);
-        for fix in round {
-            self.set_file_text(fix.file, &fix.after);
+    /// Applies a round, and undoes the fixes that may have caused errors.
+    fn try_round(&mut self, mut round: Vec<PendingFix>, source: FixSource<'_>) -> RoundResult {
+        let changed: Vec<_> = round.iter().map(|fix| self.changed_file(fix)).collect();
+        let guard = Guard::new(&changed, self);
+        self.set_texts(round.iter().map(|fix| (fix.file, &*fix.after)));
+
+        let mut failed: BTreeMap<PathBuf, Batch> = BTreeMap::new();
+        if source == FixSource::LegacySyntax {
+            return RoundResult { kept: round, failed };
         }
-        self.check();
 
-        let regressions = Regressions::between(&before, &ErrorCounts::of(&self.files));
-        let causes_errors = |fix: &PendingFix| {
-            let has_unsafe_fix = fix.counts.keys().any(|(_, safety)| *safety == Safety::Unsafe);
-            let file = &self.files[fix.file];
+        // New errors are most likely due to the fixes in their own unit.
+        let mut regressions = guard.regressions(self);
+        let undone = self.undo(&mut round, |project, fix| {
+            regressions.blame(&fix.unit, &project.changed_file(fix))
+        });
+        if !undone.is_empty() {
+            regressions = guard.regressions(self);
+        }
 
-            // An unsafe fix can insert a similar name whose type is wrong, which may be only a warning.
-            regressions.has_new_errors(fix.file, file)
-                || (has_unsafe_fix && regressions.has_new_type_warnings(file))
-        };
+        // Those that are still there come from other units, whose fixes are then searched as one batch.
+        let suspects = guard.suspects(&regressions);
+        for fix in self.undo(&mut round, |_, fix| suspects.contains(&*fix.unit)) {
+            failed.entry(PathBuf::new()).or_default().extend(fix.tried);
+        }
 
-        // Fixes in several files fail together.
-        let unit_of_origin = |fix: &PendingFix| self.files[fix.origin?].unit();
-        let failed: BTreeSet<_> =
-            round.iter().filter(|fix| causes_errors(fix)).filter_map(unit_of_origin).collect();
-        let fails = |fix| {
-            causes_errors(fix) || unit_of_origin(fix).is_some_and(|unit| failed.contains(unit))
-        };
-        round.iter().map(fails).collect()
+        let has_other_cause = !failed.is_empty();
+        for fix in
+            undone.into_iter().filter(|fix| !(has_other_cause && regressions.has_unit(&fix.unit)))
+        {
+            failed.entry(fix.unit).or_default().extend(fix.tried);
+        }
+        RoundResult { kept: round, failed }
+    }
+
+    fn changed_file(&self, fix: &PendingFix) -> ChangedFile<'_> {
+        let has_unsafe_fix = fix.counts.keys().any(|(_, safety)| *safety == Safety::Unsafe);
+        ChangedFile { file: &self.files[fix.file], has_unsafe_fix }
     }
 
     /// Records the units whose files have to be written together. After the first round, any fix may rely on
@@ -211,22 +228,23 @@ impl Project {
         }
     }
 
-    /// Restores the texts from before the `failed` fixes. Returns these fixes by their units.
-    fn undo(&mut self, failed: Vec<PendingFix>) -> BTreeMap<PathBuf, Batch> {
-        for fix in &failed {
-            self.set_file_text(fix.file, &fix.before.text);
-        }
-        self.check();
+    /// Takes the fixes that `has_failed` accepts out of a round, and restores the texts from before them.
+    fn undo(
+        &mut self,
+        round: &mut Vec<PendingFix>,
+        has_failed: impl Fn(&Self, &PendingFix) -> bool,
+    ) -> Vec<PendingFix> {
+        let mut failed: Vec<_> = round.extract_if(.., |fix| has_failed(self, fix)).collect();
 
-        let mut by_unit: BTreeMap<PathBuf, Batch> = BTreeMap::new();
-        for fix in failed {
-            let file = &self.files[fix.file];
-            by_unit
-                .entry(file.unit().unwrap_or(&file.key).to_owned())
-                .or_default()
-                .extend(fix.tried);
-        }
-        by_unit
+        // Fixes in several files fail together.
+        let origins: BTreeSet<usize> = failed.iter().filter_map(|fix| fix.origin).collect();
+        let units: BTreeSet<_> = origins.iter().map(|at| self.files[*at].unit()).collect();
+        failed.extend(round.extract_if(.., |fix| {
+            fix.origin.is_some_and(|at| units.contains(&self.files[at].unit()))
+        }));
+
+        self.set_texts(failed.iter().map(|fix| (fix.file, &*fix.before.text)));
+        failed
     }
 
     /// Returns the change from the original text of a file to its current one, if they differ.
@@ -248,9 +266,13 @@ impl Project {
         }
     }
 
-    fn set_file_text(&mut self, file: usize, text: &str) {
-        let path = self.files[file].entry.path.clone();
-        self.set_document(&path, Some(text));
+    /// Sets the texts of the files with these indexes, and checks them.
+    fn set_texts<'t>(&mut self, texts: impl Iterator<Item = (usize, &'t str)>) {
+        for (at, text) in texts {
+            let path = self.files[at].entry.path.clone();
+            self.set_document(&path, Some(text));
+        }
+        self.check();
     }
 
     /// Returns the files in which fixes can be applied, with their new texts. With a `trial`, only its fixes are
@@ -270,6 +292,23 @@ impl Project {
 
         let selected = self.map(&indexes, |&at| (at, self.selected_fixes(at, selection, trial)));
 
+        // Errors are fixed in rounds of their own. Otherwise, one that is gone would make up for one that the fix
+        // of working code has caused.
+        let mut for_errors = selected.clone();
+        for (_, diagnostics) in &mut for_errors {
+            diagnostics.retain(is_of_error_lint);
+        }
+
+        let round = self.compute_round(&for_errors, selection);
+        if round.is_empty() { self.compute_round(&selected, selection) } else { round }
+    }
+
+    /// Applies the fixes of the `selected` diagnostics, which are listed by the indexes of their files.
+    fn compute_round(
+        &self,
+        selected: &[(usize, Vec<Diagnostic>)],
+        selection: FixSelection<'_>,
+    ) -> Vec<PendingFix> {
         // The fixes in several files come first. The others in these files wait for the next round.
         let mut linked = BTreeMap::new();
         for (at, diagnostics) in selected.iter().filter(|_| selection.file.is_none()) {
@@ -332,7 +371,8 @@ impl Project {
         let before = Text { text: text.to_owned(), sensitive: self.secrets(file) };
         let tried =
             diagnostics.iter().map(|diagnostic| (FixId::of(diagnostic, text), at)).collect();
-        Some(PendingFix { file: at, before, after, counts: fixed.lints, tried, origin: None })
+        let unit = file.unit_or_self().to_owned();
+        Some(PendingFix { file: at, unit, before, after, counts: fixed.lints, tried, origin: None })
     }
 
     /// Like [`Self::fix_file`], for the parts of fixes that change several files.
@@ -343,7 +383,8 @@ impl Project {
         let before = Text { text: text.to_owned(), sensitive: self.secrets(file) };
 
         let LinkedEdits { origin, counts, fixes: tried, .. } = linked;
-        Some(PendingFix { file: at, before, after, counts, tried, origin: Some(origin) })
+        let unit = file.unit_or_self().to_owned();
+        Some(PendingFix { file: at, unit, before, after, counts, tried, origin: Some(origin) })
     }
 }
 

@@ -3,17 +3,22 @@
 use super::discover::by_path;
 use super::discovery_error::ProblemKind;
 use super::file::{File, Purpose, State};
+use super::fix::{FixSelection, FixSource};
 use super::not_hcl::{Candidate, Cause};
+use super::pinned::is_pinned;
 use super::secrets::Redactor;
 use super::skipped::{Skip, SkippedFile};
 use super::{Change, Fixes, Problem, Project, Text};
 use crate::config::Style;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
+use crate::edit::Safety;
 use crate::fmt::canonical::Rejection;
 use crate::fmt::{Formatted, Formatter};
 use crate::languages::{FileType, Form};
 use crate::lint::{Directives, LintSet, Options, check_file};
+use crate::messages::unused_allow;
+use crate::omission::{OmissionKind, Omissions};
 use crate::report::unformatted;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
@@ -90,8 +95,16 @@ impl Project {
         }
         self.check();
 
-        let paths = changes.iter().map(|change| change.path.clone()).collect();
+        let paths: HashSet<_> = changes.iter().map(|change| change.path.clone()).collect();
         merge_changes(&mut fixes.changes, changes);
+
+        // Formatting can remove what a comment has suppressed, such as mixed line endings.
+        if !paths.is_empty() {
+            let source = FixSource::Lint(unused_allow::NAME);
+            let more =
+                self.fix_selected(FixSelection { allowed: Safety::Safe, file: None, source });
+            merge_changes(&mut fixes.changes, more.changes);
+        }
 
         // Formatting has moved the secrets, and the check has found their new spans.
         for change in &mut fixes.changes {
@@ -254,6 +267,10 @@ fn find_skip_cause(
         _ => Vec::new(),
     };
 
+    if matches!(result, Formatted::Changed(_)) && is_pinned(path, text, files) {
+        return Some(Cause::Pinned);
+    }
+
     // For Terraform, the formatter turns `"${var.a}"` into `var.a` and `type = "string"` into
     // `type = string`. This would break a template or a module for Terraform 0.11.
     let count_quotes = |text: &str| memchr::memchr_iter(b'"', text.as_bytes()).count();
@@ -268,6 +285,7 @@ pub(super) fn check_formatting(
     path: &Path,
     file: &ParsedFile,
     style: Style,
+    omissions: &mut Omissions,
     files: Files<'_>,
 ) -> Option<Box<Diagnostic>> {
     thread_local! {
@@ -290,24 +308,29 @@ pub(super) fn check_formatting(
     };
 
     // A file that cannot be parsed, or that `rf fmt` would skip, is not reported as unformatted.
-    if file.document().is_none() || find_skip_cause(path, file_type, text, &result, files).is_some()
-    {
-        return None;
+    file.document()?;
+    match find_skip_cause(path, file_type, text, &result, files) {
+        None => Some(Box::new(diagnostic)),
+        // The lints still check this file, so nothing else says that its format is not checked.
+        Some(cause @ Cause::Pinned) => {
+            omissions.add(OmissionKind::Format, &format!("it {cause}"), None);
+            None
+        }
+        Some(_) => None,
     }
-    Some(Box::new(diagnostic))
 }
 
-/// Adds the changes of the formatter to `changes`, in the order of the paths. If a file was both fixed and
-/// formatted, its two changes are combined.
-fn merge_changes(changes: &mut Vec<Change>, formatting: Vec<Change>) {
-    changes.extend(formatting);
+/// Adds `later` changes to `changes`, in the order of the paths. Two changes of one file are combined.
+fn merge_changes(changes: &mut Vec<Change>, later: Vec<Change>) {
+    changes.extend(later);
 
-    // The sort is stable, so the fixes of a file come before its formatting.
+    // The sort is stable, so the changes of a file stay in their order.
     changes.sort_by(|a, b| by_path(&a.path, &b.path));
-    changes.dedup_by(|formatted, fixed| {
-        let is_same_file = formatted.path == fixed.path;
+    changes.dedup_by(|second, first| {
+        let is_same_file = second.path == first.path;
         if is_same_file {
-            fixed.after = formatted.after.clone();
+            first.after = second.after.clone();
+            first.fixes += second.fixes;
         }
         is_same_file
     });

@@ -5,6 +5,7 @@ use super::file::State;
 use super::{Project, analyzers};
 use crate::analysis::custom::CustomLint;
 use crate::omission::{Omission, OmissionKind};
+use crate::path::is_hidden;
 use foldhash::HashSet;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -30,8 +31,12 @@ impl Project {
             }
 
             if checked.lacks_unit() {
-                let reason =
-                    "the other files of its source root or template are not known".to_owned();
+                let reason = if is_hidden(path) {
+                    "it is hidden, so it is not read with the other files of its directory"
+                } else {
+                    "the other files of its source root or template are not known"
+                };
+                let reason = reason.to_owned();
                 let omission =
                     Omission { kind: OmissionKind::Names, reason, names: Arc::default() };
                 all.push((path.clone(), omission));

@@ -99,7 +99,7 @@ impl Project {
         options: RunOptions,
     ) -> Result<Stdin, OpenError> {
         let name = path.unwrap_or(Path::new(UNNAMED));
-        let project = Self::empty(&[name.to_owned()], options);
+        let mut project = Self::empty(&[name.to_owned()], options);
 
         let finder = &project.workspace.finder;
         let is_excluded = || {
@@ -118,6 +118,7 @@ impl Project {
             Some(path) => (path.to_owned(), Storage::Disk),
             None => (name_of_stdin(&text).into(), Storage::Excerpt),
         };
+        project.note_named_exclusions();
         let mut project = project.with_texts(vec![(name, text)], storage)?;
 
         // A user who gives standard input a JSON name wants it to be read as HCL. So JSON is only skipped as

@@ -1,6 +1,6 @@
 //! The list and the summary of what a run has not checked.
 
-use crate::omission::{NOT_INSTALLED, Omission, OmissionKind};
+use crate::omission::{NOT_CHECKED_OUT, NOT_INSTALLED, Omission, OmissionKind};
 use serde::Serialize;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -21,6 +21,9 @@ pub(crate) fn summary(omissions: &[(PathBuf, Omission)]) -> Option<String> {
 
     if omissions.iter().any(|(_, omission)| omission.reason == NOT_INSTALLED) {
         line += "; `terraform get` installs the modules";
+    }
+    if omissions.iter().any(|(_, omission)| omission.reason == NOT_CHECKED_OUT) {
+        line += "; `git submodule update --init` checks out the submodules";
     }
     if omissions.iter().any(|(_, omission)| omission.kind == OmissionKind::Resources) {
         line += "; `rf providers` says which schemas are missing";

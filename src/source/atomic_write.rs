@@ -251,7 +251,7 @@ fn links(_: &Metadata) -> u64 {
 
 /// Sets the owner and group of `file` to those in `metadata`.
 #[cfg(unix)]
-fn keep_owner(file: &File, metadata: &Metadata) -> Result<(), ReplaceErrorKind> {
+pub(super) fn keep_owner(file: &File, metadata: &Metadata) -> Result<(), ReplaceErrorKind> {
     use std::os::unix::fs::{MetadataExt, fchown};
     let ours = file.metadata()?;
     let user = Some(metadata.uid()).filter(|&id| id != ours.uid());
@@ -264,7 +264,7 @@ fn keep_owner(file: &File, metadata: &Metadata) -> Result<(), ReplaceErrorKind> 
 
 #[cfg(not(unix))]
 #[expect(clippy::unnecessary_wraps, reason = "it can fail on Unix")]
-fn keep_owner(_: &File, _: &Metadata) -> Result<(), ReplaceErrorKind> {
+pub(super) fn keep_owner(_: &File, _: &Metadata) -> Result<(), ReplaceErrorKind> {
     Ok(())
 }
 

@@ -291,9 +291,7 @@ impl fmt::Display for ReadError {
                 f.write_str("it is a broken symlink; restore its target or remove it")
             }
             ReadErrorKind::Directory => f.write_str("it is a directory"),
-            ReadErrorKind::NotRegular => {
-                f.write_str("it is not a regular file; pass its content on standard input")
-            }
+            ReadErrorKind::NotRegular => f.write_str("it is not a regular file"),
             ReadErrorKind::PermissionDenied => f.write_str("permission denied"),
             ReadErrorKind::TooLarge => f.write_str("it must be smaller than 4 GiB"),
             ReadErrorKind::NotUtf8 { utf16: true, .. } => {

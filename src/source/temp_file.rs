@@ -55,7 +55,9 @@ pub(crate) fn write_whole(
 ) -> io::Result<()> {
     undivided(|| {
         let mut file = create(directory_of(path), Readers::Everybody)?;
-        if path.is_file() {
+        if let Some(old) = path.metadata().ok().filter(fs::Metadata::is_file) {
+            // Only root can give a file away. Others still replace a file of another user, as Git does.
+            let _ = super::atomic_write::keep_owner(file.as_file(), &old);
             super::access::copy(path, file.as_file())?;
         }
         content(file.as_file_mut())?;

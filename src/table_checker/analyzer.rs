@@ -176,7 +176,7 @@ impl Analyzer for TableAnalyzer {
 
         let mut report = UnitReport::default();
         let mut found = Vec::new();
-        if passes.need_analysis_of(tool.family, files) {
+        if passes.need_analysis_of(tool.family) {
             let analysis = files.get::<Analysis>(unit);
             report.omissions.extend(&analysis.omissions);
             found.clone_from(&analysis.diagnostics);

@@ -141,6 +141,7 @@ impl Scope for AttributeScope<'_, '_> {
 
         match files.locate(base, path.as_ref()) {
             None if files.is_build_product(base, path.as_ref()) => File::Unknown,
+            None if files.is_in_missing_submodule(base, path.as_ref()) => File::Unknown,
             None => File::Missing,
             Some((path, EntryKind::File)) if request == FileRequest::Template => {
                 File::Template(files.get(&path))

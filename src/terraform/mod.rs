@@ -10,6 +10,7 @@ mod checks;
 pub(crate) mod declared;
 pub(crate) mod deployment;
 pub(crate) mod editor;
+pub(crate) mod examples;
 pub(crate) mod grammar;
 pub(crate) mod identifiers;
 pub(crate) mod ignore_changes;

@@ -9,7 +9,7 @@ use std::ops::Range;
 
 /// Corrects the line breaks and the end of the text. Returns `None` if that changes nothing.
 ///
-/// Skipped items, and heredocs with both kinds of line breaks, keep theirs.
+/// Skipped items keep theirs. So do heredocs, whose line breaks are a part of their value.
 pub(super) fn ended(doc: &Document) -> Option<String> {
     let uniform = doc.start() == 0 && is_uniform(doc.text);
     let converted = if uniform { None } else { Some(converted(doc)) };
@@ -64,7 +64,7 @@ fn kept(doc: &Document) -> Vec<Range<usize>> {
     let mut kept = heredocs(doc);
     kept.retain(|text| {
         let inside = |lines: &Range<usize>| lines.start <= text.start && text.end <= lines.end;
-        line_endings(&doc.text[text.clone()]).mixed() && !skipped.iter().any(inside)
+        !skipped.iter().any(inside)
     });
     kept.extend(skipped);
     kept.sort_by_key(|range| range.start);

@@ -40,15 +40,6 @@ impl<'a> Tree<'a> {
     }
 }
 
-/// Converts the line breaks of `text` to `\n`, unless it has both kinds.
-fn same_breaks(text: &str) -> String {
-    let all = text.matches('\n').count();
-    if all > 0 && text.matches("\r\n").count() == all {
-        return text.replace("\r\n", "\n");
-    }
-    text.to_owned()
-}
-
 struct Writer<'a> {
     text: &'a str,
     out: String,
@@ -60,7 +51,7 @@ impl Writer<'_> {
         match kind {
             Value::Any => self.expression(expr),
             Value::Static | Value::Enum(_) => match static_string(expr, self.text) {
-                Ok(string) => self.literal("constant", &same_breaks(&string)),
+                Ok(string) => self.literal("constant", &string),
                 Err(_) => self.expression(unwrapped(expr)),
             },
             Value::Predicate | Value::Assertion | Value::Reference | Value::Traversal => {
@@ -195,7 +186,7 @@ impl Writer<'_> {
 
     fn element(&mut self, element: &Element) {
         match element {
-            Element::Literal(text) => self.literal("text", &same_breaks(text.value())),
+            Element::Literal(text) => self.literal("text", text.value()),
             Element::Interpolation(part) => {
                 self.strip(part.strip);
                 self.expressions("interpolation", [&part.expr]);
@@ -256,7 +247,7 @@ mod tests {
     #[test]
     fn constants_are_compared_by_value() {
         assert!(same(&Value::Static, "false ? \"a\" : 1", "\"1\""));
-        assert!(same(&Value::Static, "<<EOT\r\na\r\nEOT", "<<EOT\na\nEOT"));
+        assert!(!same(&Value::Static, "<<EOT\r\na\r\nEOT", "<<EOT\na\nEOT"));
         assert!(!same(&Value::Static, "\"a\"", "\"b\""));
         assert!(!same(&Value::Static, "\"p${\"a\"}\"", "\"pa\""));
     }

@@ -20,6 +20,7 @@ mod meaning;
 mod order;
 mod passes;
 mod rootform;
+mod suppressed;
 pub(super) mod terraform;
 #[cfg(test)]
 mod tests;
@@ -37,6 +38,7 @@ use crate::syntax::native::Reader;
 use order::RootformOrder;
 use rootform::Values;
 use std::fmt;
+use suppressed::Suppressed;
 
 /// Why a formatted text is rejected. The original stays unchanged.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -162,7 +164,9 @@ impl Steps<'_> {
         for index in doc.unskipped(0..doc.outline.len()) {
             label::quote(doc, doc.outline.item(index).labels(), &mut edits);
         }
-        Values { doc, schema, literals: self.style.literals }.edits(*file, None, &mut edits);
+        let suppressed = &Suppressed::of(doc);
+        Values { doc, schema, literals: self.style.literals, suppressed }
+            .edits(*file, None, &mut edits);
         if !edits.is_empty() {
             return apply(doc.text, &edits);
         }

@@ -6,6 +6,7 @@ use super::Document;
 use super::meaning::Tree;
 use super::passes::{as_integer, integers, literal, unwrap};
 use super::skip::is_skipped;
+use super::suppressed::Suppressed;
 use super::value::Field;
 use crate::edit::Edit;
 use crate::schema::{BodyId, Schema, Value};
@@ -18,6 +19,7 @@ pub(super) struct Values<'a> {
     pub(super) schema: &'a Schema,
     /// Whether constant strings become direct literals.
     pub(super) literals: bool,
+    pub(super) suppressed: &'a Suppressed,
 }
 
 impl Values<'_> {
@@ -33,7 +35,10 @@ impl Values<'_> {
                 }
             } else if let Some(attribute) = schema.body(body).attribute(name) {
                 let kind = &attribute.value;
-                if self.may_change(kind, doc.value(index)) && !skipped(index) {
+                if self.may_change(kind, doc.value(index))
+                    && !skipped(index)
+                    && !self.suppressed.contains(doc, index)
+                {
                     let field = Field { doc, index, kind, as_terraform: false };
                     field.rewrite(|tree, edits| self.field(kind, tree, &tree.expr, edits), out);
                 }
@@ -146,7 +151,7 @@ mod tests {
             let list = |kind| Value::List(Box::new(kind));
             for kind in [Value::Static, Value::Assertion, Value::Reference, list(Value::Static)] {
                 for literals in [true, false] {
-                    let values = Values { doc, schema: &Schema::default(), literals };
+                    let values = Values { doc, schema: &Schema::default(), literals, suppressed: &Suppressed::of(doc) };
                     let mut edits = Vec::new();
                     values.field(&kind, &tree, &tree.expr, &mut edits);
                     let may_change = values.may_change(&kind, &lex(text));

@@ -6,6 +6,7 @@
 use super::meaning::Tree;
 use super::order::{self, TerraformOrder};
 use super::passes::unwrap;
+use super::suppressed::Suppressed;
 use super::value::{Field, spans_lines};
 use super::{Document, Rejection, label};
 use crate::edit::{Edit, apply};
@@ -14,6 +15,7 @@ use crate::syntax::lexer::lex;
 use crate::syntax::native::Reader;
 use crate::syntax::token::{Token, TokenKind as T};
 use hcl_edit::Span as _;
+use std::cell::LazyCell;
 
 /// Brings `text` into the canonical form, except for its layout. Returns `None` if that changes
 /// nothing.
@@ -54,6 +56,7 @@ fn sorted_lines(text: &str) -> Vec<&str> {
 }
 
 fn edits(doc: &Document) -> Vec<Edit> {
+    let suppressed = LazyCell::new(|| Suppressed::of(doc));
     let mut out = Vec::new();
     for top in doc.outline.body(None) {
         let is_type = |&index: &usize| doc.name(index) == "type";
@@ -67,7 +70,7 @@ fn edits(doc: &Document) -> Vec<Edit> {
                 label::decode(doc, item.labels(), &mut out);
             } else if variable_type == Some(index) {
                 out.extend(type_constraint(doc, doc.value(index)));
-            } else if is_wrapped(doc, index) {
+            } else if is_wrapped(doc, index) && !suppressed.contains(doc, index) {
                 let field = Field { doc, index, kind: &Value::Reference, as_terraform: true };
                 field.rewrite(unwrap_all, &mut out);
             }

@@ -9,7 +9,7 @@ use crate::fmt::skip::is_skipped;
 use crate::rootform::grammar::STRUCTURE;
 use crate::schema::{Body, BodyId, Schema, Value};
 use crate::syntax::document::{self, BodyRef, Item};
-use crate::syntax::token::TokenKind as T;
+use crate::syntax::token::{Token, TokenKind as T};
 use std::ops::Range;
 
 /// A body, as far as formatting must not change it.
@@ -248,7 +248,13 @@ fn words(doc: &Document, range: Range<usize>, labels: bool) -> Vec<String> {
         kind => kind == T::Newline || kind.is_comment(),
     };
     let tokens = doc.tokens[range].iter().filter(|t| !left_out(t.kind));
-    tokens.map(|t| t.text(doc.text).replace("\r\n", "\n")).collect()
+
+    // The line break after `<<EOT` is no part of the value, unlike those in its text.
+    let word = |t: &Token| match t.kind {
+        T::OpenHeredoc => t.text(doc.text).trim_end(),
+        _ => t.text(doc.text),
+    };
+    tokens.map(|t| word(t).to_owned()).collect()
 }
 
 /// Adds the comments in `range` to `out`, without the line breaks at their ends.

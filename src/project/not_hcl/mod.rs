@@ -54,6 +54,8 @@ pub(crate) enum Cause {
     /// It is encrypted with the program of this name.
     Encrypted(&'static str),
     LfsPointer,
+    /// It is a schema whose text [a hash pins](super::pinned). Only the formatter skips it.
+    Pinned,
     /// Its name or its first line shows a format that has nothing to do with HCL.
     Unrelated,
 }
@@ -87,6 +89,7 @@ impl fmt::Display for Cause {
             Self::RenderedBy(program) => write!(f, "is a template that {program} renders"),
             Self::Encrypted(program) => write!(f, "is encrypted with {program}"),
             Self::LfsPointer => f.write_str("is a Git LFS pointer; run `git lfs pull`"),
+            Self::Pinned => f.write_str("is pinned by its hash, which formatting would change"),
             Self::Unrelated => f.write_str("is not an HCL file"),
         }
     }

@@ -368,9 +368,10 @@ release "4.0.0" {
     blocks = ["resource.aws_ecs_cluster"]
     from   = "capacity_providers"
     resource {
-      type    = "aws_ecs_cluster_capacity_providers"
-      link    = "cluster_name"
-      link_to = "name"
+      type      = "aws_ecs_cluster_capacity_providers"
+      link      = "cluster_name"
+      link_to   = "name"
+      needed_by = ["aws_ecs_service", "aws_ecs_task_execution", "aws_ecs_task_set"]
     }
   }
 
@@ -378,9 +379,10 @@ release "4.0.0" {
     blocks = ["resource.aws_ecs_cluster"]
     from   = "default_capacity_provider_strategy"
     resource {
-      type    = "aws_ecs_cluster_capacity_providers"
-      link    = "cluster_name"
-      link_to = "name"
+      type      = "aws_ecs_cluster_capacity_providers"
+      link      = "cluster_name"
+      link_to   = "name"
+      needed_by = ["aws_ecs_service", "aws_ecs_task_execution", "aws_ecs_task_set"]
     }
   }
 

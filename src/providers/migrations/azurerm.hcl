@@ -1213,8 +1213,9 @@ release "4.20.0" {
       to       = "index_document"
     }
     resource {
-      type = "azurerm_storage_account_static_website"
-      link = "storage_account_id"
+      type      = "azurerm_storage_account_static_website"
+      link      = "storage_account_id"
+      needed_by = ["azurerm_storage_blob", "azurerm_storage_container"]
     }
   }
 

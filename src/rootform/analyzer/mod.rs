@@ -14,7 +14,7 @@ use crate::diagnostic::{Assumptions, FileDiagnostic, Location};
 use crate::languages::{FileType, Semantics};
 use crate::messages::{missing_manifest, nested_root};
 use crate::omission::OmissionKind;
-use crate::path::file_name;
+use crate::path::{file_name, is_hidden};
 use crate::providers::Use;
 use crate::rootform::evidence::{self, Providers};
 use crate::rootform::grammar::STRUCTURE;
@@ -68,6 +68,9 @@ impl Analyzer for Rootform {
     }
 
     fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf> {
+        if is_hidden(path) {
+            return None;
+        }
         let root = files.get::<RootOf>(parent(path)).0.clone();
         root.or_else(|| files.named_directory(path).map(Path::to_owned))
     }
@@ -240,7 +243,7 @@ fn nesting(unit: &Path, root: &Root, files: Files<'_>) -> Option<FileDiagnostic>
     let outer =
         files.get::<RootOf>(unit.parent().filter(|_| !files.is_git_root(unit))?).0.clone()?;
     let mut between = unit.strip_prefix(&outer).ok()?.iter();
-    if between.any(|name| name.as_encoded_bytes().starts_with(b".")) {
+    if between.any(is_hidden) {
         return None;
     }
     let (file, span) = root.manifest()?;

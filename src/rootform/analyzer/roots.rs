@@ -2,12 +2,14 @@
 
 use crate::db::{Derived, Entry, EntryKind, Files, Listing};
 use crate::languages::{FileType, Semantics};
+use crate::path::is_hidden;
 use crate::rootform::root::{FileIndex, Root, RootKind};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+/// A hidden file is only in a listing if it was given by name. Rootform does not read it.
 fn is_source(entry: &Entry) -> bool {
-    entry.file_type.map(FileType::semantics) == Some(Semantics::Rootform)
+    entry.file_type.map(FileType::semantics) == Some(Semantics::Rootform) && !is_hidden(&entry.path)
 }
 
 pub(super) fn index(path: &Path, files: Files<'_>) -> Arc<FileIndex> {
@@ -70,7 +72,9 @@ impl Derived for RootOf {
         if manifest_paths(&files.get(directory), files).next().is_some() {
             return Self(Some(directory.to_owned()));
         }
-        let above = directory.parent().filter(|_| !files.is_git_root(directory));
+        // Rootform does not read the hidden directories of a root.
+        let above =
+            directory.parent().filter(|_| !files.is_git_root(directory) && !is_hidden(directory));
         Self(above.and_then(|above| files.get::<Self>(above).0.clone()))
     }
 }

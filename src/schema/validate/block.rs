@@ -94,7 +94,9 @@ impl<'t, 's> Walk<'t, 's> {
         }
 
         let counts = (max + 1 + over.count(), max);
-        let is_copy = found.blocks(block_type).take(max).any(|block| self.is_copy(block, again));
+        // Where several blocks are allowed, they are a list, in which a repeat can be meant.
+        let is_copy =
+            max == 1 && found.blocks(block_type).take(1).any(|block| self.is_copy(block, again));
         let copy = if is_copy { removal(self.document, again) } else { None };
         let diagnostic =
             too_many_blocks::too_many(again.header, block_type, position.block_type, counts, copy)
@@ -110,6 +112,9 @@ impl<'t, 's> Walk<'t, 's> {
         for (declared, block) in &found.blocks {
             let Some(rules) = &declared.rules else { continue };
             let Some(unique) = &rules.unique_labels else { continue };
+            if block.labels.is_empty() {
+                continue;
+            }
 
             let labels: Vec<_> = block.labels.iter().map(|label| label.text.clone()).collect();
             let Some(first) = seen.get(&(declared.block_type.as_ref(), labels.clone())).copied()
@@ -123,8 +128,7 @@ impl<'t, 's> Walk<'t, 's> {
             let shown = format!("{} {}", declared.block_type, shown.join(" "));
             let copy =
                 if self.is_copy(first, block) { removal(self.document, block) } else { None };
-            let diagnostic =
-                duplicate_labels::duplicate(shown.trim_end(), first.header, block.header, copy);
+            let diagnostic = duplicate_labels::duplicate(&shown, first.header, block.header, copy);
             let rule = unique.origin.or(rules.origin);
             out.push(self.schema.pointed(diagnostic, rule, "unique labels required here"));
         }

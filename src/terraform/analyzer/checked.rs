@@ -36,7 +36,7 @@ impl Derived for CheckedModule {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let own = files.get::<Module>(directory);
         let passes = files.engine().passes(&mut own.files.iter().map(|file| &*file.path), files);
-        if files.frees_units() && passes.need_analysis_of(Family::Terraform, files) {
+        if files.frees_units() && passes.need_analysis_of(Family::Terraform) {
             check_callers(&own, files);
         }
 
@@ -62,7 +62,7 @@ impl CheckedModule {
     fn with_or_without_added_files(own: &Arc<Module>, passes: &Passes, files: Files<'_>) -> Self {
         // Terragrunt may generate the definition of an undefined name. The search is then needed in any case,
         // so a first check without the added files could be wasted.
-        let has_undefined = passes.need_analysis_of(Family::Terraform, files)
+        let has_undefined = passes.need_analysis_of(Family::Terraform)
             && References::of(own, files).undefined(own).next().is_some();
 
         let mut without_added_files = None;

@@ -18,8 +18,8 @@ use super::deployment::orchestrator;
 use super::editor::owning_module;
 use super::grammar;
 use super::model::{
-    FileDefinitions, FileReferences, Module, local_calls, module_directory, module_paths,
-    modules_with_inputs,
+    FileDefinitions, FileReferences, Module, is_hidden_code, local_calls, module_directory,
+    module_paths, modules_with_inputs,
 };
 use super::providers::{self, LOCK_FILE, Locks};
 use crate::analysis::editor::Editor;
@@ -74,7 +74,8 @@ impl Analyzer for Terraform {
     }
 
     fn unit_of(&self, path: &Path, _: Files<'_>) -> Option<PathBuf> {
-        Some(module_directory(path).to_owned())
+        (self.is_attachment(path) || !is_hidden_code(path))
+            .then(|| module_directory(path).to_owned())
     }
 
     fn members(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {

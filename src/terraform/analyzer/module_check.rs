@@ -47,7 +47,7 @@ impl<'a> ModuleCheck<'a> {
         };
         check.run_unit_passes();
 
-        let needs_built_in = passes.need_analysis_of(Family::Terraform, analysis.files);
+        let needs_built_in = passes.need_analysis_of(Family::Terraform);
         if needs_built_in || passes.of_type::<ModulePass>().next().is_some() {
             let fragment = check.recognize_fragment();
             let module = fragment.as_ref().unwrap_or(analysis.module);

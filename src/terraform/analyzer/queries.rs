@@ -93,6 +93,10 @@ impl ModuleQueries for Queries<'_> {
         self.roots.all(test)
     }
 
+    fn is_passed_on_all_chains(&self, test: &dyn Fn(&Module) -> bool) -> bool {
+        self.roots.is_passed_on_all_chains(test)
+    }
+
     fn text(&self, file: FileId) -> Arc<str> {
         Arc::clone(&self.sources.parsed(file).text)
     }
@@ -131,6 +135,14 @@ impl TypedUnit for Queries<'_> {
         // An override file that is not there yet can change any type.
         let marks = Marks::DEFERRED.when(self.module.may_be_overridden());
         Some(self.analysis.typing().types.get(file, span)?.marked(marks))
+    }
+
+    fn is_single_instance(&self, address: &str) -> bool {
+        let is_resource = |found: &&Declaration| found.resource().is_some();
+        self.module
+            .symbol(address)
+            .filter(is_resource)
+            .is_some_and(|found| found.repetition.is_none())
     }
 
     fn is_never_null(&self, file: FileId, span: Span, expression: &Expression) -> bool {

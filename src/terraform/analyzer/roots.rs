@@ -2,7 +2,7 @@
 
 use super::with_added_files;
 use crate::db::Files;
-use crate::terraform::model::{Module, callers, reachable};
+use crate::terraform::model::{Directories, Module, callers, reachable};
 use foldhash::HashMap;
 use std::cell::RefCell;
 use std::path::{Path, PathBuf};
@@ -26,6 +26,24 @@ impl<'a> Roots<'a> {
         let users = reachable(self.directory, |called| callers(called, self.files));
         let mut roots = users.filter_map(|directory| self.root(directory)).peekable();
         roots.peek().is_some() && roots.all(|root| test(&root))
+    }
+
+    /// Checks whether each chain of calls from a root to the module has a module that passes the test.
+    pub(crate) fn is_passed_on_all_chains(&self, test: &dyn Fn(&Module) -> bool) -> bool {
+        let passes = |directory: &Path| match self.root(directory.to_owned()) {
+            Some(root) => test(&root),
+            None => test(&self.files.get(directory)),
+        };
+
+        // The search stops at a module that passes, so any other root that it finds has a chain without one.
+        let next = |called: &Path| {
+            if passes(called) { Directories::default() } else { callers(called, self.files) }
+        };
+        let users = reachable(self.directory, next);
+        let mut ends = users
+            .filter(|directory| passes(directory) || self.root(directory.clone()).is_some())
+            .peekable();
+        ends.peek().is_some() && ends.all(|directory| passes(&directory))
     }
 
     /// Returns the module in a directory, if it is a root.

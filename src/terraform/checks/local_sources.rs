@@ -75,7 +75,7 @@ impl Checker<'_> {
         }
     }
 
-    /// Returns the diagnostic for a source that does not exist, unless `init` or a build creates it.
+    /// Returns the diagnostic for a source that does not exist, unless `init`, Git or a build creates it.
     fn missing_source(&self, source: &str, span: Span) -> Option<Diagnostic> {
         let Self { module, files, .. } = *self;
         let path = Path::new(source);
@@ -84,7 +84,7 @@ impl Checker<'_> {
             Some((above, below)) => self.may_be_installed(above, below),
             None => files.is_build_product(&directory, path),
         };
-        if is_created_later {
+        if is_created_later || files.is_in_missing_submodule(&directory, path) {
             return None;
         }
 
@@ -95,14 +95,10 @@ impl Checker<'_> {
         })?;
         let listing = files.get::<Listing>(&parent);
 
-        // A Git submodule is empty until it is checked out.
-        let is_submodule = listing.entries.is_empty()
-            && files.file(&files.repository(&parent), ".gitmodules").is_some();
         // It is only a warning if the directory may exist when Terraform runs: a build or Terragrunt adds
         // files to the module, or the path is in a directory that `init` manages, or that is ignored or
         // excluded.
-        let may_be_created = is_submodule
-            || !module.is_complete
+        let may_be_created = !module.is_complete
             || module.is_deployed
             || source.contains("/.terraform")
             || files.is_skipped(&absolute(&directory, path));

@@ -60,6 +60,11 @@ impl Module {
         names.iter().any(|name| self.lacks(name).is_none())
     }
 
+    /// Returns a file of the module that is there, but of which not even the words are known. It may use any name.
+    pub(crate) fn unreadable_file(&self) -> Option<&Gap> {
+        self.gaps.iter().find(|gap| gap.is_unreadable)
+    }
+
     /// Checks whether a part that cannot be read may change the known definitions.
     pub(crate) fn may_be_overridden(&self) -> bool {
         self.has_broken_override

@@ -2,7 +2,7 @@
 
 use super::{CallingFiles, Declaration, FileDefinitions, Module, SymbolKind, installed};
 use crate::db::{Derived, Files};
-use crate::omission::NOT_INSTALLED;
+use crate::omission::{NOT_CHECKED_OUT, NOT_INSTALLED};
 use crate::path::is_same_path;
 use crate::terraform::declared::takes_inputs;
 use foldhash::{HashMap, HashSet};
@@ -24,6 +24,9 @@ impl Module {
     ) -> Result<PathBuf, &'static str> {
         let source = call.source().ok_or("the source is not a constant")?;
         if let Some(path) = source.local_path() {
+            if files.is_in_missing_submodule(&self.directory, Path::new(&*path)) {
+                return Err(NOT_CHECKED_OUT);
+            }
             return files
                 .directory(&self.directory, &*path)
                 .ok_or("the source is not a directory of the repository");

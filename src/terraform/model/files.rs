@@ -3,7 +3,7 @@
 use super::{FileDefinitions, FileReferences, Gap, Role};
 use crate::db::{Derived, Entry, EntryKind, Files, Listing, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
-use crate::path::is_same_path;
+use crate::path::{is_hidden, is_same_path};
 use crate::terraform::deployment::Generated;
 use std::collections::VecDeque;
 use std::ops::Deref;
@@ -170,14 +170,23 @@ impl ModuleFile {
         } else {
             format!("the contents of a file that `{}` generates are not known", self.name())
         };
-        Some(Gap { text: Some(Arc::clone(text)), ..Gap::file(reason) })
+        // The text of a file that is encrypted as a whole, or kept in Git LFS, has no code.
+        let is_unreadable = self.is_own() && !text.contains(['{', '}']);
+        Some(Gap { text: Some(Arc::clone(text)), is_unreadable, ..Gap::file(reason) })
     }
+}
+
+/// Checks for a file such as `.old.tf`, which Terraform does not read. It does read hidden files of values.
+pub(crate) fn is_hidden_code(path: &Path) -> bool {
+    is_hidden(path) && Role::of_file(path) != Role::Values
 }
 
 /// Returns the paths of the configuration, test and `*.tfvars` files in a directory.
 pub(super) fn terraform_files(listing: &Listing) -> impl Iterator<Item = &Path> {
-    let is_terraform =
-        |entry: &&Entry| entry.file_type.map(FileType::semantics) == Some(Semantics::Terraform);
+    let is_terraform = |entry: &&Entry| {
+        entry.file_type.map(FileType::semantics) == Some(Semantics::Terraform)
+            && !is_hidden_code(&entry.path)
+    };
     listing.entries.iter().filter(is_terraform).map(|entry| &*entry.path)
 }
 

@@ -29,6 +29,8 @@ pub(crate) struct Gap {
     /// The text of the template or the broken file, if it can be read.
     pub(super) text: Option<Arc<str>>,
     pub(super) extent: Extent,
+    /// Whether it is a file that is there, and of which not even the words are known.
+    pub(super) is_unreadable: bool,
 }
 
 /// The names that a gap can define besides those in its text.
@@ -47,12 +49,12 @@ pub(super) enum Extent {
 impl Gap {
     /// Returns a gap that can consist of any files.
     pub(crate) fn unknown(reason: impl Into<String>) -> Self {
-        Self { reason: reason.into(), text: None, extent: Extent::Overrides }
+        Self { reason: reason.into(), text: None, extent: Extent::Overrides, is_unreadable: false }
     }
 
     /// Returns the gap for one file that can define any name.
     pub(super) const fn file(reason: String) -> Self {
-        Self { reason, text: None, extent: Extent::Anything }
+        Self { reason, text: None, extent: Extent::Anything, is_unreadable: false }
     }
 
     /// Returns the gap for an entry of `generated-files`.
@@ -78,7 +80,12 @@ impl Gap {
 
         let may_define_anything = text.as_ref().is_none_or(|text| text.lines().any(computes_items));
         let extent = if may_define_anything { Extent::Anything } else { Extent::Nothing };
-        Self { reason: format!("`{name}` is a template"), text, extent }
+        Self {
+            reason: format!("`{name}` is a template"),
+            is_unreadable: text.is_none(),
+            text,
+            extent,
+        }
     }
 
     /// Checks whether the gap probably does not exist, so that the module counts as complete.
@@ -145,7 +152,7 @@ fn find_templates_and_encrypted_files(
         if counts_templates && TEMPLATE_EXTENSIONS.contains(&extension) {
             gaps.push(Gap::template(&name, files.text_up_to(&entry.path, SMALL_FILE)));
         } else if ENCRYPTED_EXTENSIONS.contains(&extension) {
-            gaps.push(Gap::file(format!("`{name}` is encrypted")));
+            gaps.push(Gap { is_unreadable: true, ..Gap::file(format!("`{name}` is encrypted")) });
         }
     }
     gaps

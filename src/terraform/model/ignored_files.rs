@@ -70,6 +70,7 @@ impl IgnoredFile {
             reason: format!("`{}` is in `.gitignore`, so it may be generated", self.name),
             text: None,
             extent: if is_doubtful { Extent::Doubtful } else { Extent::Anything },
+            is_unreadable: false,
         })
     }
 }

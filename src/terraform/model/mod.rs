@@ -26,15 +26,17 @@ mod value_files;
 pub(crate) use absence::Absence;
 pub(crate) use calling_files::CallingFiles;
 pub(crate) use calls::{
-    called_directories, callers, has_finite_calls, local_calls, modules_with_inputs, reachable,
-    runs,
+    Directories, called_directories, callers, has_finite_calls, local_calls, modules_with_inputs,
+    reachable, runs,
 };
 pub(crate) use definition::{
     Argument, Call, Definition, Details, PassedProviders, ProviderBlock, Repetition, Resource,
     VersionText,
 };
 pub(crate) use file_definitions::{FileDefinitions, RequiredProvider, label_count};
-pub(crate) use files::{Audience, FileOrigin, ModuleFile, module_directory, module_paths};
+pub(crate) use files::{
+    Audience, FileOrigin, ModuleFile, is_hidden_code, module_directory, module_paths,
+};
 pub(crate) use gaps::{Gap, missing_generated_files};
 pub(crate) use installed::DataDirectory;
 pub(crate) use module::{Declaration, Flavor, Module};

@@ -55,6 +55,12 @@ pub(crate) trait ModuleQueries {
     /// `test`. A root module runs itself. Searches the repository.
     fn all_roots(&self, test: &dyn Fn(&Module) -> bool) -> bool;
 
+    /// Like [`Self::all_roots`], but a module between a root and this one can pass `test` in its place. That is how
+    /// version constraints work: those of all modules apply.
+    fn is_passed_on_all_chains(&self, _test: &dyn Fn(&Module) -> bool) -> bool {
+        false
+    }
+
     fn text(&self, file: FileId) -> Arc<str>;
 
     /// Returns a file in the form in which diagnostics in other files refer to it.

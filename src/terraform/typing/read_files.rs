@@ -5,7 +5,8 @@ use super::context::Section;
 use super::directories::{directory_of, split_path};
 use super::evaluator::Evaluator;
 use super::walk::Note;
-use crate::db::{Derived, EntryKind, Files, SMALL_FILE};
+use crate::db::{Derived, EntryKind, Files};
+use crate::omission::NOT_CHECKED_OUT;
 use crate::terraform::model::{Module, callers, reachable};
 use crate::types::partial::ROOT_GAP;
 use crate::types::{File, FileRequest, Marks, Type};
@@ -40,6 +41,10 @@ pub(super) fn find_file(
         if evaluator.walk.has_inputs()
             && evaluator.facts.files.directory(directory, relative.parent()?).is_none()
         {
+            return None;
+        }
+        if evaluator.facts.files.is_in_missing_submodule(directory, relative) {
+            evaluator.omit(NOT_CHECKED_OUT);
             return None;
         }
         if is_created_later(evaluator, directory, relative) {
@@ -77,10 +82,6 @@ pub(super) fn find_file(
 
 /// Returns whether a file is missing in every root module that runs this module.
 fn is_missing_in_all_roots(evaluator: &Evaluator<'_>, relative: &Path) -> bool {
-    if may_be_in_git_submodule(evaluator, relative) {
-        return false;
-    }
-
     let files = evaluator.facts.files;
     let is_root = |directory: &PathBuf| {
         callers(directory, files).is_empty()
@@ -96,23 +97,11 @@ fn is_missing_in_all_roots(evaluator: &Evaluator<'_>, relative: &Path) -> bool {
     users.filter(is_root).all(is_missing)
 }
 
-/// Returns whether a component of a path has the name of a Git submodule, which is empty until it is
-/// checked out.
-fn may_be_in_git_submodule(evaluator: &Evaluator<'_>, relative: &Path) -> bool {
-    let repository = evaluator.facts.files.repository(&evaluator.facts.module.directory);
-    let Some(path) = evaluator.facts.files.file(&repository, ".gitmodules") else { return false };
-    let Some(text) = evaluator.facts.files.text_up_to(&path, SMALL_FILE) else { return false };
-
-    text.lines()
-        .filter_map(|line| line.trim().strip_prefix("path = "))
-        .filter_map(|submodule| Path::new(submodule).file_name())
-        .any(|submodule| relative.iter().any(|name| name == submodule))
-}
-
-/// Checks whether a file that does not exist is a product of a build or of `terraform init`.
+/// Checks whether a file that does not exist comes from a build, `terraform init` or a Git submodule.
 fn is_created_later(evaluator: &Evaluator<'_>, directory: &Path, relative: &Path) -> bool {
     relative.iter().any(|name| name == ".terraform")
         || evaluator.facts.files.is_build_product(directory, relative)
+        || evaluator.facts.files.is_in_missing_submodule(directory, relative)
 }
 
 /// Whether a file is named like JSON, but has a syntax error.

@@ -1,6 +1,6 @@
 //! Reports paths to configurations, modules and other files that do not exist.
 
-use crate::db::{Files, Listing, parent};
+use crate::db::{Files, parent};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{invalid_source, missing_file};
 use crate::source::absolute;
@@ -103,14 +103,7 @@ pub(super) fn is_missing(unit: &Path, path: &str, files: Files<'_>) -> bool {
         && !path.contains(".terragrunt-stack")
         && !files.is_skipped(&absolute_path)
         && !Stacks::may_create(unit, &absolute_path, files)
-        && !may_be_in_submodule(unit, &absolute_path, files)
-}
-
-/// Checks whether a path may be in a Git submodule that is not checked out, which is an empty directory.
-fn may_be_in_submodule(unit: &Path, path: &Path, files: Files<'_>) -> bool {
-    let existing = path.ancestors().find_map(|above| files.directory(unit, above));
-    files.file(&files.repository(unit), ".gitmodules").is_some()
-        && existing.is_some_and(|existing| files.get::<Listing>(&existing).entries.is_empty())
+        && !files.is_in_missing_submodule(unit, &absolute_path)
 }
 
 /// Checks whether the file at `path` is in a Git repository. Outside Git, the project root is guessed, so a

@@ -313,11 +313,11 @@ concept b {
 }
 
 #[test]
-fn line_endings_follow_the_first_line() {
+fn line_endings_follow_the_first_line_except_in_heredocs() {
     let lf = "# c\nconcept \"a\" { # d\r\n  description = <<EOT\r\none\r\ntwo\r\nEOT\r\n}\r\n";
     assert_eq!(
         formatted(lf, Options::default()),
-        "# c\nconcept \"a\" { # d\n  description = <<EOT\none\ntwo\nEOT\n}\n"
+        "# c\nconcept \"a\" { # d\n  description = <<EOT\none\r\ntwo\r\nEOT\n}\n"
     );
     let crlf = "\u{feff}/* c\n*/\r\nconcept \"a\" {\n  description = <<EOT\n  one\r\ntwo\nEOT\n}";
     assert_eq!(

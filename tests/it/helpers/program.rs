@@ -238,3 +238,15 @@ pub(crate) fn make_pipe(path: &Path) {
     let status = Command::new("mkfifo").arg(path).status().expect("POSIX requires `mkfifo`");
     assert!(status.success());
 }
+
+/// The files that `rf providers --save export.json` needs.
+pub(crate) const EXPORT: [(&str, &str); 2] = [
+    (
+        "export.json",
+        r#"{"format_version":"1.0","provider_schemas":{"registry.terraform.io/example/shop":{"provider":{"block":{}}}}}"#,
+    ),
+    (
+        ".terraform.lock.hcl",
+        "provider \"registry.terraform.io/example/shop\" {\n  version = \"1.2.0\"\n}\n",
+    ),
+];

@@ -1,6 +1,6 @@
 //! Tests of the guarantees in `SECURITY.md` that no other test covers.
 
-use crate::helpers::program::{Run, TestDir, clean_command, finish};
+use crate::helpers::program::{EXPORT, Run, TestDir, clean_command, finish};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -9,6 +9,8 @@ use std::process::Command;
 /// Creates a directory in which every command has something to do.
 fn dir() -> TestDir {
     TestDir::new(&[
+        EXPORT[0],
+        EXPORT[1],
         (
             "a.rf.hcl",
             "# rf-lint: allow(duplicate-attribute)\nconcept \"c\"{\ndescription=\"x\"\n}\n",
@@ -27,7 +29,12 @@ fn dir() -> TestDir {
 }
 
 /// Commands and flags that do not write to files.
-const READING: [&[&str]; 14] = [
+const READING: [&[&str]; 19] = [
+    &["check"],
+    &["check", "--diff"],
+    &["environments"],
+    &["migrate", "--diff"],
+    &["providers"],
     &["fmt", "--check"],
     &["fmt", "--diff"],
     &["lint"],
@@ -44,9 +51,17 @@ const READING: [&[&str]; 14] = [
     &["--help"],
 ];
 
-/// Commands that write to files.
-const WRITING: [&[&str]; 3] =
-    [&["fmt"], &["lint", "--fix", "--unsafe-fixes"], &["lint", "--report", "json=report.json"]];
+const SOURCES: &[&str] = &["a.rf.hcl", "b.rf.json", "s.schema.hcl", "x.hcl", "y.hcl"];
+
+/// Commands that write to files, each with the names of the files and directories that it may write.
+const WRITING: [(&[&str], &[&str]); 6] = [
+    (&["fmt"], SOURCES),
+    (&["lint", "--fix", "--unsafe-fixes"], SOURCES),
+    (&["check", "--fix"], SOURCES),
+    (&["lint", "--report", "json=report.json"], &["report.json"]),
+    (&["lint", "--write-baseline"], &["rf-baseline.jsonl"]),
+    (&["providers", "--save", "export.json"], &["1.2.0.json", "\".rf"]),
+];
 
 /// Returns the system calls of a run, one per line. `calls` selects their kinds.
 fn calls_of(dir: &TestDir, args: &[&str], calls: &str) -> Vec<String> {
@@ -72,7 +87,7 @@ fn calls_of(dir: &TestDir, args: &[&str], calls: &str) -> Vec<String> {
 #[test]
 #[ignore = "needs strace"]
 fn no_socket_is_opened() {
-    for args in READING.iter().chain(&WRITING) {
+    for args in READING.iter().chain(WRITING.iter().map(|(args, _)| args)) {
         let calls = calls_of(&dir(), args, "%network");
         // The signal handler uses a pair of sockets between two threads.
         let within = ["socketpair(", "recvfrom(", "sendto(", "<... "];
@@ -86,7 +101,7 @@ fn no_socket_is_opened() {
 #[ignore = "needs strace"]
 fn no_other_program_is_started() {
     let kinds = "execve,execveat,fork,vfork,clone,clone3";
-    for args in READING.iter().chain(&WRITING) {
+    for args in READING.iter().chain(WRITING.iter().map(|(args, _)| args)) {
         let calls = calls_of(&dir(), args, kinds);
         // The first call starts the program. The others can only create threads.
         let (first, others) = calls.split_first().expect("it is started");
@@ -144,12 +159,7 @@ fn reading_commands_write_nothing() {
 #[test]
 #[ignore = "needs strace"]
 fn writing_commands_write_only_sources() {
-    let may_change: [&[&str]; 3] = [
-        &["a.rf.hcl", "b.rf.json", "s.schema.hcl", "x.hcl", "y.hcl"],
-        &["a.rf.hcl", "b.rf.json", "s.schema.hcl", "x.hcl", "y.hcl"],
-        &["report.json"],
-    ];
-    for (args, may_change) in WRITING.iter().zip(may_change) {
+    for (args, may_change) in WRITING {
         let dir = dir();
         dir.write("other.txt", "a=1");
         dir.write("sub/.hidden.rf.hcl", "a=1");
@@ -185,7 +195,7 @@ fn everything_works_without_a_network() {
         .into_iter()
         .find(|how| cut_off(how).arg("true").output().is_ok_and(|run| run.status.success()));
     let how = able.expect("`unshare` can create a network namespace");
-    for args in READING.iter().chain(&WRITING) {
+    for args in READING.iter().chain(WRITING.iter().map(|(args, _)| args)) {
         let (with, without) = (dir(), dir());
         let expected = with.rf(args);
         let mut command = cut_off(how);

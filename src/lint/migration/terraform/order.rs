@@ -59,7 +59,7 @@ impl<'a> Dependents<'a> {
     /// Returns whether `dependent` itself may need the setting when it is created.
     fn needs(&self, dependent: &Declaration, split: Split<'_>) -> bool {
         match dependent.symbol.kind {
-            SymbolKind::Resource => self.resource_needs(dependent, split),
+            SymbolKind::Resource | SymbolKind::Data => self.resource_needs(dependent, split),
             // A called module can contain any resource.
             SymbolKind::Module => true,
             // A caller can pass the output to any resource.
@@ -72,7 +72,9 @@ impl<'a> Dependents<'a> {
 
     fn resource_needs(&self, resource: &Declaration, split: Split<'_>) -> bool {
         let is_listed = |entry: &String| match entry.as_str() {
-            "*" => !self.is_companion(resource, split),
+            "*" => {
+                resource.symbol.kind == SymbolKind::Resource && !self.is_companion(resource, split)
+            }
             name => resource.symbol.type_name() == Some(name) || self.has_block(resource, name),
         };
         // A provisioner can do anything.

@@ -141,7 +141,9 @@ impl<'a> Fixer<'a> {
     /// Returns the edits of everything that names a setting outside of its own place. Returns `None` if
     /// something reads it and would not get the same value any more.
     fn edits_of_uses(&self, subject: &Subject<'a>, migration: &Migration) -> Option<Edits> {
-        let Some(resource) = subject.resource() else { return Some(Edits::new()) };
+        let Some(resource) = subject.resource() else {
+            return self.context.module.unreadable_file().is_none().then(Edits::new);
+        };
         let change = &migration.change;
         let new_name = change.sibling(subject.name());
         if new_name == Some(subject.name()) && change.keeps_value() {

@@ -173,6 +173,10 @@ impl<'a> Fixer<'a> {
 
     fn search_files(&self, name: &str) -> Option<Found> {
         let (module, sources) = (self.context.module, self.context.sources());
+        if module.unreadable_file().is_some() {
+            return None;
+        }
+
         let mut found = Found::default();
         for file in module.file_ids().filter(|file| sources.text(*file).contains(name)) {
             let all = Selections::with_name(sources.valid_document(file)?, name);
@@ -246,20 +250,21 @@ enum Side {
 
 /// Checks whether another module may select an attribute `name` from a value that it gets from this one.
 fn selects(module: &Module, name: &str, side: Side, files: Files<'_>) -> bool {
-    module.files.iter().any(|file| {
-        let text = file.text(files);
-        if find_word(&text, name).is_none() {
-            return false;
-        }
+    module.unreadable_file().is_some()
+        || module.files.iter().any(|file| {
+            let text = file.text(files);
+            if find_word(&text, name).is_none() {
+                return false;
+            }
 
-        let parsed =
-            ParsedFile::new(text, FileType { is_json: file.is_json(), ..FileType::TERRAFORM });
-        let Some(document) = parsed.valid_document() else { return true };
-        Selections::with_name(document, name).may_have(|found| {
-            let is_own_input = side == Side::Caller && found.root_named("var").is_some();
-            !is_own_input
-                && resource_of(found, module).is_none()
-                && selected_from_values(found).any(|step| step.text == name)
+            let parsed =
+                ParsedFile::new(text, FileType { is_json: file.is_json(), ..FileType::TERRAFORM });
+            let Some(document) = parsed.valid_document() else { return true };
+            Selections::with_name(document, name).may_have(|found| {
+                let is_own_input = side == Side::Caller && found.root_named("var").is_some();
+                !is_own_input
+                    && resource_of(found, module).is_none()
+                    && selected_from_values(found).any(|step| step.text == name)
+            })
         })
-    })
 }

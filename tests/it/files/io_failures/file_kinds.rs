@@ -1,7 +1,7 @@
 //! Pipes, sockets, devices, directories and links in place of a source.
 
 use super::{TIDY, UNTIDY, left_behind};
-use crate::helpers::program::{TestDir, make_pipe};
+use crate::helpers::program::{EXPORT, TestDir, make_pipe};
 use std::fs;
 use std::os::unix::fs::{MetadataExt, PermissionsExt, symlink};
 use std::os::unix::net::UnixListener;
@@ -57,6 +57,10 @@ fn named_pipe_as_configuration_or_schema_does_not_block() {
     let said = "error: cannot read `pipe`: it is not a regular file";
     dir.rf(&["fmt", "--config", "pipe"]).status(2).err_holds(&[said]);
     dir.rf(&["schema", "check", "pipe"]).status(4).err_holds(&[said]);
+    dir.rf(&["providers", "--save", "pipe"]).status(2).err_holds(&[said, "`--save -`"]);
+    dir.rf(&["lint", "--var-file", "pipe"])
+        .status(2)
+        .err_holds(&["file; save the values in a file"]);
     let run = dir.rf(&["lint", "--schema", "pipe"]).status(1);
     assert!(run.out.contains("`pipe`: it is not a regular file"), "{run:?}");
     fs::rename(dir.path("pipe"), dir.path("rf-lint.toml")).unwrap();
@@ -163,6 +167,25 @@ fn permissions_and_owner_are_kept() {
     let metadata = fs::metadata(&path).unwrap();
     assert_eq!(metadata.mode() & 0o7777, 0o4751);
     assert_eq!((metadata.uid(), metadata.gid()), (12_345, 54_321));
+}
+
+#[test]
+#[ignore = "needs root"]
+fn root_keeps_the_owner_of_generated_files() {
+    let dir = TestDir::new(&EXPORT);
+
+    for (args, name) in [
+        (&["lint", "--write-baseline"][..], "rf-baseline.jsonl"),
+        (&["lint", "--report", "json=report.json"], "report.json"),
+        (&["providers", "--save", "export.json"], ".rf/providers/example/shop/1.2.0.json"),
+    ] {
+        dir.rf(args).status(0);
+        std::os::unix::fs::chown(dir.path(name), Some(12_345), Some(54_321)).unwrap();
+
+        dir.rf(args).status(0);
+        let metadata = fs::metadata(dir.path(name)).unwrap();
+        assert_eq!((metadata.uid(), metadata.gid()), (12_345, 54_321), "{name}");
+    }
 }
 
 /// Returns an access control list of Linux that lets `user` write, and gives the group no access.

@@ -78,11 +78,13 @@ pub(crate) fn parse(document: &str, text: &str) -> Result<Vec<Case>, Failure> {
 
 fn split_sections(lines: &[Line]) -> Result<Vec<Section<'_>>, Failure> {
     let mut starts = Vec::new();
-    let mut is_fenced = false;
+    let mut open_fence = None;
     for (index, line) in lines.iter().enumerate() {
-        if line.text.starts_with("```") {
-            is_fenced = !is_fenced;
-        } else if !is_fenced && line.text.starts_with('#') {
+        if let Some(fence) = open_fence {
+            open_fence = Some(fence).filter(|fence| line.text != *fence);
+        } else if let Some((fence, _)) = split_fence(line) {
+            open_fence = Some(fence);
+        } else if line.text.starts_with('#') {
             starts.push(index);
         }
     }
@@ -99,6 +101,12 @@ fn split_sections(lines: &[Line]) -> Result<Vec<Section<'_>>, Failure> {
     Ok(sections.collect())
 }
 
+/// Returns the backticks and the language in a line that opens a block. A longer fence can contain shorter ones.
+fn split_fence(line: &Line) -> Option<(&str, &str)> {
+    let length = line.text.len() - line.text.trim_start_matches('`').len();
+    (length >= 3).then(|| line.text.split_at(length))
+}
+
 impl<'d> Definitions<'d> {
     /// Adds what the lines below a heading define.
     fn read(&mut self, mut lines: &'d [Line]) -> Result<(), Failure> {
@@ -107,9 +115,9 @@ impl<'d> Definitions<'d> {
         let mut blocks = Vec::new();
 
         while let Some(line) = lines.split_off_first() {
-            if let Some(language) = line.text.strip_prefix("```") {
-                let end = lines.iter().position(|line| line.text.starts_with("```"));
-                let Some(end) = end.filter(|&end| lines[end].text == "```") else {
+            if let Some((fence, language)) = split_fence(line) {
+                let end = lines.iter().position(|line| line.text.starts_with(fence));
+                let Some(end) = end.filter(|&end| lines[end].text == fence) else {
                     return Err(Failure::new(line.number, "this block is not closed"));
                 };
                 let Some(block) = Block::of(label, language) else {

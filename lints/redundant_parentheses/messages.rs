@@ -1,0 +1,3 @@
+//! The name of `redundant-parentheses`, for the formatter, which keeps the values in which it is suppressed.
+
+pub(crate) use super::NAME;

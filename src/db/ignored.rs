@@ -94,7 +94,7 @@ impl Files<'_> {
         self.is_ignored_directory(&absolute(from, path)) && !self.is_ignored_directory(from)
     }
 
-    /// Checks whether `link` is a symlink to a path that Git ignores, and that each user therefore sets up.
+    /// Checks whether `link` is a symlink to a path that each user sets up: Git ignores it, or it is in a submodule.
     pub(crate) fn links_to_ignored_path(self, link: &Path) -> bool {
         const MAX_LINKS: usize = 8;
 
@@ -104,7 +104,10 @@ impl Files<'_> {
         let targets = std::iter::successors(follow(link), |target| follow(target)).take(MAX_LINKS);
         let mut inside =
             targets.take_while(|target| target.starts_with(self.repository(&directory)));
-        inside.any(|target| self.is_build_product(&directory, &target))
+        inside.any(|target| {
+            self.is_build_product(&directory, &target)
+                || self.is_in_missing_submodule(&directory, &target)
+        })
     }
 
     /// Checks whether the repository of `directory` sets `core.excludesFile`, which a search does not read.

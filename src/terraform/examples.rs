@@ -3,9 +3,17 @@
 //!
 //! Examples often have `...` and placeholders, so they are read line by line, and may only withhold a fix.
 
-use crate::db::{AllEntries, Derived, EntryKind, Files, SMALL_FILE};
+use super::model::Role;
+use crate::db::{AllEntries, Derived, Entry, EntryKind, Files, Listing, SMALL_FILE};
+use crate::source::absolute;
+use crate::source::text::strip_bom;
+use crate::syntax::lexer::lex;
+use crate::syntax::token::TokenKind;
 use crate::types::Type;
 use std::path::Path;
+
+/// Maximum number of directories between a module and an example below it.
+const MAX_DEPTH: usize = 2;
 
 /// The assignments in the examples of the module in a directory.
 #[derive(Default, PartialEq, Eq)]
@@ -26,32 +34,30 @@ impl Derived for Examples {
 
         for directory in files.ancestors(module) {
             // A README further up also shows other modules, so there the call has to name this one.
-            let source = module
+            let below = module
                 .strip_prefix(directory)
                 .unwrap_or(module)
                 .to_string_lossy()
                 .replace('\\', "/");
-
-            for (name, _) in files
-                .get::<AllEntries>(directory)
-                .0
-                .iter()
-                .filter(|(_, kind)| **kind != EntryKind::Directory)
-            {
-                let text = || files.text_up_to(&files.file(directory, name)?, SMALL_FILE);
-                let name = name.to_string_lossy().to_lowercase();
-
-                if name.starts_with("readme") {
-                    examples.add_calls(&text().unwrap_or_default(), &source);
-                } else if directory == module && is_sample(&name) {
-                    examples
-                        .0
-                        .extend(text().unwrap_or_default().lines().filter_map(Assignment::in_line));
-                }
-            }
+            let has_samples = directory == module || !is_module(directory, files);
+            examples.add_directory(
+                directory,
+                has_samples,
+                &|source| source.contains(&below),
+                files,
+            );
         }
+        examples.add_subdirectories(module, module, MAX_DEPTH, files);
         examples
     }
+}
+
+fn is_module(directory: &Path, files: Files<'_>) -> bool {
+    files
+        .get::<Listing>(directory)
+        .entries
+        .iter()
+        .any(|entry| entry.file_type.is_some() && Role::of_file(&entry.path).is_configuration())
 }
 
 impl Examples {
@@ -67,8 +73,59 @@ impl Examples {
             .filter_map(Assignment::literal_type)
     }
 
-    /// Adds the arguments of the `module` blocks in a text whose `source` contains `directory`.
-    fn add_calls(&mut self, text: &str, directory: &str) {
+    /// Adds the examples in directories such as `env`, `docs` and `examples/basic`, down to `depth` levels.
+    fn add_subdirectories(&mut self, module: &Path, above: &Path, depth: usize, files: Files<'_>) {
+        let listing = files.get::<Listing>(above);
+        let entries = listing.entries.iter().chain(listing.any_entry(&above.join(".github")));
+
+        for Entry { path, .. } in
+            entries.filter(|entry| entry.kind == EntryKind::Directory && entry.target.is_none())
+        {
+            // The examples next to another module are its own, unless they name this one.
+            let is_own = !is_module(path, files);
+            let names_module = |source: &str| absolute(path, source.as_ref()) == module;
+            self.add_directory(
+                path,
+                is_own,
+                &|source| names_module(source) || (is_own && !source.starts_with('.')),
+                files,
+            );
+
+            if is_own && depth > 1 {
+                self.add_subdirectories(module, path, depth - 1, files);
+            }
+        }
+    }
+
+    fn add_directory(
+        &mut self,
+        directory: &Path,
+        has_samples: bool,
+        is_source: &dyn Fn(&str) -> bool,
+        files: Files<'_>,
+    ) {
+        for name in files.get::<AllEntries>(directory).0.keys() {
+            let text = || {
+                files
+                    .file(directory, name)
+                    .and_then(|path| files.text_up_to(&path, SMALL_FILE))
+                    .unwrap_or_default()
+            };
+            let name = name.to_string_lossy().to_lowercase();
+
+            if name.starts_with("readme") {
+                self.add_calls(strip_bom(&text()), is_source);
+            } else if has_samples && is_sample(&name) {
+                // JSON can have all its properties in one line.
+                let separators: &[char] =
+                    if name.contains(".json") { &['\n', ',', '{'] } else { &['\n'] };
+                self.0.extend(strip_bom(&text()).split(separators).filter_map(Assignment::in_line));
+            }
+        }
+    }
+
+    /// Adds the arguments of the `module` blocks in a text whose `source` is accepted.
+    fn add_calls(&mut self, text: &str, is_source: &dyn Fn(&str) -> bool) {
         // A block can be in a quotation.
         let mut lines = text.lines().map(|line| line.trim_start_matches([' ', '\t', '>']));
 
@@ -78,17 +135,18 @@ impl Examples {
 
             for line in lines.by_ref().take_while(|line| !line.starts_with("```")) {
                 arguments.extend(Assignment::in_line(line).filter(|_| depth == 1));
-                depth =
-                    (depth + line.matches('{').count()).saturating_sub(line.matches('}').count());
+                let count = |kind| lex(line).iter().filter(|token| token.kind == kind).count();
+                depth = (depth + count(TokenKind::OpenBrace))
+                    .saturating_sub(count(TokenKind::CloseBrace));
                 if depth == 0 {
                     break;
                 }
             }
 
-            let names_module = |argument: &Assignment| {
-                argument.name == "source" && argument.value.contains(directory)
-            };
-            if directory.is_empty() || arguments.iter().any(names_module) {
+            let source = arguments.iter().find(|argument| argument.name == "source");
+            if is_source(
+                source.and_then(|source| source.value.split('"').nth(1)).unwrap_or_default(),
+            ) {
                 self.0.append(&mut arguments);
             }
         }
@@ -97,7 +155,7 @@ impl Examples {
 
 /// Checks for a name such as `terraform.tfvars.sample`. Those that Terraform can read are files of the module.
 fn is_sample(name: &str) -> bool {
-    name.split_once(".tfvars").is_some_and(|(_, rest)| !matches!(rest, "" | ".json"))
+    name.split_once("tfvars").is_some_and(|(_, rest)| !matches!(rest, "" | ".json"))
 }
 
 impl Assignment {

@@ -39,7 +39,10 @@ release "4.0.0" {
       not_beside = ["replication_configuration"]
       not_with   = ["aws_s3_bucket_replication_configuration"]
       needed_by = [
-        "aws_s3_bucket_object", "aws_s3_bucket_object_lock_configuration", "aws_s3_bucket_replication_configuration",
+        "aws_codepipeline",
+        "aws_mwaa_environment",
+        "aws_s3_bucket_object",
+        "aws_s3_bucket_object_lock_configuration", "aws_s3_bucket_replication_configuration",
         "aws_s3_object", "aws_s3_object_copy", "replication_configuration",
       ]
     }

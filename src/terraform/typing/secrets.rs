@@ -26,13 +26,17 @@ pub(super) struct Secrets {
 /// Returns for each file of a module whether all values that are written in it are secret.
 pub(super) fn confidential_files(module: &Module, files: Files<'_>) -> Vec<bool> {
     // The diagnostics of a skipped module only appear if users ask for that module, so its code may be shown.
-    // Its files of values, and the values that it passes to other modules, are still hidden.
+    // Its files of values, single files that Git ignores, and the values that it passes on are still hidden.
     let is_skipped = files.is_skipped(&module.directory);
+
+    let is_ignored =
+        |path| files.is_ignored(path, false) && !files.is_ignored(&module.directory, true);
 
     let all = module.files.iter().map(|file| match file.origin {
         // Terragrunt can put the text of any file, also a secret one, into a generated file.
         FileOrigin::Generated(_) => true,
-        _ => (file.role == Role::Values || !is_skipped) && files.is_confidential(&file.path),
+        _ if is_skipped && file.role != Role::Values => is_ignored(&file.path),
+        _ => files.is_confidential(&file.path),
     });
     all.collect()
 }

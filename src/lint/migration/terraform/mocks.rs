@@ -15,6 +15,7 @@ use crate::terraform::model::{
     Declaration, FileReferences, Module, Role, SymbolKind, callers, module_directory, reachable,
 };
 use crate::terraform::pass::is_written_by_hand;
+use crate::text::find_word;
 use foldhash::HashSet;
 use hcl_edit::expr::Expression;
 use std::cell::LazyCell;
@@ -63,6 +64,20 @@ impl Fixer<'_> {
         path: &[String],
         new_name: &str,
     ) -> Option<Edits> {
+        // The references in a test of another directory, such as `tests/unit`, are not renamed.
+        let reference = format!("{}.{}", resource.symbol.address, path.first()?);
+        let is_foreign =
+            |file: &&TestFile| module_directory(&file.path) != self.context.module.directory;
+        if self
+            .test_files
+            .get_or_init(|| self.find_test_files())
+            .iter()
+            .filter(is_foreign)
+            .any(|file| find_word(&file.parsed.text, &reference).is_some())
+        {
+            return None;
+        }
+
         let mut all = Edits::new();
         for mock in self.mocks(resource)? {
             let Some(values) = mock.block.attribute("defaults").or(mock.block.attribute("values"))
@@ -110,6 +125,10 @@ impl Fixer<'_> {
 
         let mut mocks = Vec::new();
         for file in self.test_files.get_or_init(|| self.find_test_files()) {
+            // A test that is encrypted as a whole has no code to search.
+            if file.parsed.valid_document().is_none() && !file.parsed.text.contains('{') {
+                return None;
+            }
             if !file.parsed.text.contains(type_name) {
                 continue;
             }

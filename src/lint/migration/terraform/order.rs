@@ -47,13 +47,24 @@ impl<'a> Dependents<'a> {
 
     /// Returns whether anything that depends on the old resource may need the setting.
     pub(super) fn may_need(&self, split: Split<'_>) -> bool {
+        let dependents = self.of(split.resource);
+
+        // A data source such as `aws_s3_bucket_policy` would read the setting before it is applied.
+        let old_type = split.resource.symbol.type_name().unwrap_or_default();
+        let reads_settings = |dependent: &&Declaration| {
+            dependent.symbol.kind == SymbolKind::Data
+                && dependent.symbol.full_name().starts_with(old_type)
+        };
+        if dependents.iter().any(reads_settings) {
+            return true;
+        }
         if split.companion.needed_by.is_empty() {
             return false;
         }
 
         // A provisioner of the old resource would run before the new resource exists.
         self.has_block(split.resource, "provisioner")
-            || self.of(split.resource).iter().any(|dependent| self.needs(dependent, split))
+            || dependents.iter().any(|dependent| self.needs(dependent, split))
     }
 
     /// Returns whether `dependent` itself may need the setting when it is created.

@@ -29,7 +29,7 @@ impl Suppressed {
 
         let mut header = doc.tokens.iter().take_while(|token| is_trivia(token.kind));
         if header.any(|token| names(doc, token, "allow-file").any(|name| LINTS.contains(&name))) {
-            return Self(Vec::from_iter([0..doc.tokens.len()]));
+            return Self(std::iter::once(0..doc.tokens.len()).collect());
         }
 
         let items = (0..doc.outline.len()).filter(|index| has_suppression(doc, *index));

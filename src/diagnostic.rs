@@ -2,11 +2,10 @@
 //! diagnostics, [`crate::lint`] assigns their levels, and [`crate::report`] prints them.
 
 use crate::edit::{Edit, Fix};
-use crate::id::{FileId, Id};
 use crate::span::{Span, merged};
 use crate::suggest::{did_you_mean, is_plural_of};
 use crate::text::on_one_line;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
 
 /// Placeholder that is shown instead of a sensitive value.
@@ -125,23 +124,15 @@ impl Assumptions {
     pub(crate) const UNKNOWN_OWNER: Self = Self(128);
     /// The name that the fix replaces is a typo of the new one. If that is not likely, only the fix is dropped.
     pub(crate) const TYPO: Self = Self(256);
-    /// Another diagnostic reports the same mistake at a better place. This one is not shown, but the
-    /// suppressions and the baseline entries for its place still count as used.
-    pub(crate) const SUPERSEDED: Self = Self(512);
-    /// The [superseded](Self::SUPERSEDED) diagnostic at its first related place is not suppressed, and is not
-    /// in the baseline.
-    pub(crate) const SUPERSEDES: Self = Self(1024);
-    /// The code is from an early version of Rootform, so `rf migrate` applies the fix.
-    pub(crate) const OLD_SYNTAX: Self = Self(2048);
-    /// It is about the version of a provider that `--provider-version` names.
-    pub(crate) const UPGRADE: Self = Self(4096);
-    /// Its fix is that of a migration. `rf migrate` applies it for an [upgrade](Self::UPGRADE).
-    pub(crate) const MIGRATION: Self = Self(8192);
 
     /// Returns the union of both sets.
     #[must_use]
     pub const fn and(self, others: Self) -> Self {
         Self(self.0 | others.0)
+    }
+
+    pub(crate) const fn remove(&mut self, others: Self) {
+        self.0 &= !others.0;
     }
 
     /// Checks whether the two sets have an assumption in common.
@@ -162,7 +153,7 @@ pub struct Related {
 }
 
 /// A place in the file of a diagnostic or in another file.
-#[derive(Clone, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Location {
     /// The file, unless it is the file of the diagnostic.
     pub file: Option<Arc<RelatedFile>>,
@@ -187,18 +178,12 @@ pub struct RelatedFile {
     /// The spans of sensitive values, in order. They are set later, because diagnostics may refer
     /// to a file before all of it was read.
     hidden: OnceLock<Vec<Span>>,
-    /// The part of the fix of the diagnostic that is in this file.
-    pub(crate) edits: Vec<Edit>,
 }
 
 impl RelatedFile {
     /// Creates a file without sensitive values.
     pub fn new(path: impl Into<PathBuf>, text: impl Into<String>) -> Self {
-        Self { path: path.into(), text: text.into(), hidden: OnceLock::new(), edits: Vec::new() }
-    }
-
-    pub(crate) fn with_edits(self, edits: Vec<Edit>) -> Self {
-        Self { edits, ..self }
+        Self { path: path.into(), text: text.into(), hidden: OnceLock::new() }
     }
 
     /// Sets the spans of sensitive values, unless they were set before.
@@ -220,19 +205,6 @@ pub struct FileDiagnostic {
     pub file: usize,
     /// The diagnostic.
     pub diagnostic: Diagnostic,
-}
-
-/// Diagnostic in one file of a unit.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct UnitDiagnostic {
-    pub(crate) file: FileId,
-    pub(crate) diagnostic: Diagnostic,
-}
-
-impl From<UnitDiagnostic> for FileDiagnostic {
-    fn from(UnitDiagnostic { file, diagnostic }: UnitDiagnostic) -> Self {
-        Self { file: file.index(), diagnostic }
-    }
 }
 
 /// Function that returns the path and text of the file with this index, for diagnostics that refer
@@ -329,9 +301,14 @@ impl Diagnostic {
 
     /// Adds a related place in any file.
     #[must_use]
-    pub fn related_at(mut self, Location { file, span }: Location, message: &str) -> Self {
-        self.related.push(Related { file, span, message: message.to_owned() });
+    pub fn related_at(mut self, place: Location, message: &str) -> Self {
+        self.add_related(place, message);
         self
+    }
+
+    /// Like [`Self::related_at`], for a diagnostic that was reported before.
+    pub(crate) fn add_related(&mut self, Location { file, span }: Location, message: &str) {
+        self.related.push(Related { file, span, message: message.to_owned() });
     }
 
     /// Adds a related place in another file.
@@ -366,45 +343,6 @@ impl Diagnostic {
         self.fix = Some(Fix { message: on_one_line(fix.message), ..fix });
     }
 
-    /// Sets an unsafe fix with the edits in `files`. The diagnostic is in the one at `own_path`.
-    pub(crate) fn set_fix_in_files(
-        &mut self,
-        title: &str,
-        own_path: &Path,
-        files: &[Arc<RelatedFile>],
-    ) {
-        let mut own_edits = Vec::new();
-        for file in files {
-            if file.path == own_path {
-                own_edits.clone_from(&file.edits);
-            } else {
-                let message = "this has to change with it".to_owned();
-                self.related.push(Related {
-                    file: Some(Arc::clone(file)),
-                    span: file.edits[0].span,
-                    message,
-                });
-            }
-        }
-        self.set_fix(Fix::risky(title, own_edits));
-    }
-
-    /// Returns the other files in which its fix has edits. They must be applied in all files, or in none.
-    pub(crate) fn other_fixed_files(&self) -> impl Iterator<Item = &Arc<RelatedFile>> {
-        let files = self.related.iter().filter_map(|related| related.file.as_ref());
-        files.filter(|file| self.fix.is_some() && !file.edits.is_empty())
-    }
-
-    pub(crate) fn fixes_other_files(&self) -> bool {
-        self.other_fixed_files().next().is_some()
-    }
-
-    /// Records that its fix is that of a migration, and no longer a guess.
-    pub(crate) fn mark_migration(&mut self) {
-        self.assumptions.0 &= !Assumptions::TYPO.0;
-        self.assumptions = self.assumptions.and(Assumptions::MIGRATION);
-    }
-
     /// Like [`Self::fix`]. Without a fix, the help stays.
     #[must_use]
     pub(crate) fn fix_if_any(self, fix: Option<Fix>) -> Self {
@@ -430,12 +368,8 @@ impl Diagnostic {
     /// between a singular and a plural.
     pub(crate) fn confirm_suggestion(&mut self, written: &str, suggestion: &str) {
         if is_plural_of(suggestion, written) {
-            self.assumptions.0 &= !Assumptions::TYPO.0;
+            self.assumptions.remove(Assumptions::TYPO);
         }
-    }
-
-    pub(crate) const fn is_superseded(&self) -> bool {
-        self.assumptions.meet(Assumptions::SUPERSEDED)
     }
 
     /// Makes it a warning without a fix.

@@ -1,8 +1,9 @@
 //! `changed-default`: an argument that is not set, and whose default changes with an upgrade of its provider.
 
 use crate::analysis::migration::{Migration, of_provider};
-use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::declare_lint;
 use crate::lint::migration::{Match, is_fixable_block, matches_in, name_of};
 use crate::providers::{Options, Upgrade};
@@ -41,7 +42,7 @@ fn check(context: &ModuleContext<'_>) {
         let migrations: Vec<_> = of_provider(&upgrade.address).iter().filter(is_crossed).collect();
         for found in matches_in(context, &migrations) {
             if let Some(diagnostic) = diagnose(&found, upgrade, context) {
-                context.report(found.block.file, diagnostic.given(Assumptions::UPGRADE));
+                context.report(found.block.file, diagnostic);
             }
         }
     }
@@ -70,8 +71,8 @@ fn diagnose(
     found: &Match<'_>,
     upgrade: &Upgrade,
     context: &ModuleContext<'_>,
-) -> Option<Diagnostic> {
-    let Match { migration, setting, block } = found;
+) -> Option<FullDiagnostic> {
+    let Match { migration, setting, block, .. } = found;
     let (name, default) = (&setting.name, migration.default.as_ref()?);
 
     // An override may set it, and `ignore_changes` keeps what an object has.
@@ -103,11 +104,10 @@ fn diagnose(
     };
     let state = if setting.items.is_empty() { "is not set" } else { "can be `null`" };
     let version = format!("{} {}", upgrade.address, migration.since.major);
-    let mut diagnostic = Diagnostic::new(
-        NAME,
-        span,
-        format!("`{name}` {state}, and its default is no longer `{default}` in {version}"),
-    );
+    let message =
+        format!("`{name}` {state}, and its default is no longer `{default}` in {version}");
+    let mut diagnostic = FullDiagnostic::from(Diagnostic::new(NAME, span, message));
+    diagnostic.is_for_upgrade = true;
 
     if !migration.is_by_hand
         && setting.items.is_empty()
@@ -115,8 +115,8 @@ fn diagnose(
         && context.can_rewrite(block.file)
         && let Some(edit) = setting.insertion(default)
     {
-        diagnostic.set_fix(Fix::risky(format!("write `{name} = {default}`"), [edit]));
-        diagnostic.mark_migration();
+        diagnostic
+            .set_migration(Fix::risky(format!("write `{name} = {default}`"), [edit]), Vec::new());
     }
     diagnostic.help.clone_from(&migration.help);
     Some(diagnostic)

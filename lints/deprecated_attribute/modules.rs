@@ -2,7 +2,8 @@
 
 use super::NAME;
 use super::messages::deprecated;
-use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{FileId, Id};
 use crate::terraform::model::{Declaration, Module, Place, Selector, SymbolKind};
 use crate::terraform::pass::ModuleContext;
@@ -82,10 +83,7 @@ fn diagnostic(
 ) -> Option<UnitDiagnostic> {
     let text = deprecation(module, module.named(kind, &[&place.name])?)?;
     let message = deprecated(kind.noun(), &place.name, text);
-    Some(UnitDiagnostic {
-        file,
-        diagnostic: Diagnostic { message, ..Diagnostic::new(NAME, place.span, "") },
-    })
+    Some(UnitDiagnostic::new(file, Diagnostic { message, ..Diagnostic::new(NAME, place.span, "") }))
 }
 
 fn deprecation<'m>(module: &'m Module, declaration: &Declaration) -> Option<&'m str> {

@@ -1,7 +1,7 @@
 //! Messages of `invalid-index`.
 
 pub(crate) use super::NAME;
-use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
@@ -63,6 +63,4 @@ fn describe_key(key: Option<&str>) -> String {
 /// Reports the index after an attribute that a provider has changed from a list to an object.
 pub(crate) fn of_former_list(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{name}` is an object, and no longer a list"))
-        .fix(Fix::risky("remove the index", [Edit::delete(span)]))
-        .given(Assumptions::MIGRATION)
 }

@@ -1,8 +1,9 @@
 //! `legacy-provider-requirement`: a provider requirement in the style from before Terraform 0.13.
 
 use super::unpinned_provider::uses::used_providers;
-use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix, Safety};
+use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::providers::{address, is_built_in};

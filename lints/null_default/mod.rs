@@ -5,7 +5,8 @@
 
 mod places;
 
-use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::DeclarationId;
 use crate::lint::declare_lint;
 use crate::messages::failed_validation;
@@ -91,5 +92,5 @@ fn diagnose(
     let diagnostic = Diagnostic::new(NAME, span, message)
         .related_at(context.location(default.file, default.value_span(), file), "the default")
         .help("handle `null` here, change the default, or remove it to require a value");
-    Some(UnitDiagnostic { file, diagnostic })
+    Some(UnitDiagnostic::new(file, diagnostic))
 }

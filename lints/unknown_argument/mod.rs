@@ -2,7 +2,8 @@
 
 pub(crate) mod messages;
 
-use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{FileId, Id};
 use crate::lint::declare_lint;
 use crate::messages::unknown_symbol::probable_typo;

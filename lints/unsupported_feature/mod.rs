@@ -3,7 +3,8 @@
 mod null_guards;
 
 use crate::config::terraform::{Pin, Tool};
-use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::span::Span;
@@ -102,7 +103,13 @@ fn unsupported(since: Since, feature: &str, span: Span, context: &ModuleContext<
 }
 
 /// Reports a diagnostic with the place that rules out the feature.
-fn report(mut diagnostic: Diagnostic, since: Since, file: FileId, context: &ModuleContext<'_>) {
+fn report(
+    diagnostic: impl Into<FullDiagnostic>,
+    since: Since,
+    file: FileId,
+    context: &ModuleContext<'_>,
+) {
+    let mut diagnostic = diagnostic.into();
     let (toolchain, source) = (context.toolchain(), &context.module.files[file]);
     let tool = toolchain.tool();
     if !is_read_by(tool, source) {
@@ -117,7 +124,7 @@ fn report(mut diagnostic: Diagnostic, since: Since, file: FileId, context: &Modu
     };
     if let Some(mut place) = place {
         place.file.take_if(|other| other.path == context.files().shown(&source.path));
-        diagnostic = diagnostic.related_at(place, &label);
+        diagnostic.add_related(place, &label);
     }
     context.report(file, diagnostic);
 }
@@ -188,12 +195,11 @@ fn check_declarations(context: &ModuleContext<'_>) {
         {
             let feature = format!("a validation that refers to `{}`", other.symbol.address);
             let at_variable = unsupported(since, &feature, variable.header, context);
-            context.report(variable.file, at_variable.given(Assumptions::SUPERSEDED));
+            context.report(variable.file, FullDiagnostic::from(at_variable).superseded());
 
             let header = context.location(variable.file, variable.header, file);
-            let diagnostic =
-                unsupported(since, &feature, span, context).related_at(header, "in this variable");
-            report(diagnostic.given(Assumptions::SUPERSEDES), since, file, context);
+            let diagnostic = FullDiagnostic::from(unsupported(since, &feature, span, context));
+            report(diagnostic.superseding(header, "in this variable"), since, file, context);
         }
     }
 }

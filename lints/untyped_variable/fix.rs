@@ -1,8 +1,8 @@
 //! The fix that gives a variable the type of its default.
 
 use super::uses::{Primitive, Uses, Verdict};
-use crate::diagnostic::UnitDiagnostic;
 use crate::edit::{Edit, Fix};
+use crate::full_diagnostic::UnitDiagnostic;
 use crate::source::text::{indent_at, line_break};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};

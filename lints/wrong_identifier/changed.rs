@@ -2,8 +2,9 @@
 
 use super::NAME;
 use crate::analysis::migration::{Migration, of_provider};
-use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
+use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::migration::{Match, ValueReferences, is_fixable_block, matches_among};
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
@@ -61,16 +62,17 @@ fn check_provider<'a>(schema_fit: &SchemaFit, blocks: Vec<Node<'a>>, context: &M
                 other.from,
             );
             let fix = Fix::risky(format!("use `{}`", other.to), [Edit::replace(span, &other.to)]);
-            let mut diagnostic =
-                Diagnostic::new(NAME, span, message).fix(fix).given(Assumptions::MIGRATION);
+            let mut diagnostic = FullDiagnostic::from(Diagnostic::new(NAME, span, message));
+            diagnostic.is_for_upgrade = schema_fit.upgrade.is_some();
+            diagnostic.set_migration(fix, Vec::new());
 
             let owner = context.declaration_at(argument.file, span);
-            if !context.can_rewrite(argument.file)
-                || !owner.is_some_and(|owner| is_fixable_block(owner, context))
-            {
-                diagnostic.fix_in_words();
+            if let Some(reason) = context.why_not_rewritable(argument.file) {
+                diagnostic.withhold_fix(reason);
+            } else if !owner.is_some_and(|owner| is_fixable_block(owner, context)) {
+                diagnostic.withhold_fix("other files may define the block too");
             }
-            context.report(argument.file, schema_fit.for_upgrade(diagnostic));
+            context.report(argument.file, diagnostic);
         }
     }
 }

@@ -3,6 +3,7 @@
 use super::Analyzer;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
+use crate::full_diagnostic::FullDiagnostic;
 use crate::languages::FileType;
 use crate::omission::Omissions;
 use crate::span::Span;
@@ -89,7 +90,7 @@ pub(crate) struct UnitReport {
 /// The part of a [`UnitReport`] for one file.
 #[derive(Clone, Default)]
 pub(crate) struct MemberReport {
-    pub(crate) diagnostics: Vec<Diagnostic>,
+    pub(crate) diagnostics: Vec<FullDiagnostic>,
     /// The assumptions of its diagnostics that do not hold.
     pub(crate) refuted: Assumptions,
 }
@@ -127,7 +128,7 @@ impl UnitReport {
         }
     }
 
-    pub(crate) fn add(&mut self, path: &Path, diagnostic: Diagnostic) {
-        self.member_mut(path).diagnostics.push(diagnostic);
+    pub(crate) fn add(&mut self, path: &Path, diagnostic: impl Into<FullDiagnostic>) {
+        self.member_mut(path).diagnostics.push(diagnostic.into());
     }
 }

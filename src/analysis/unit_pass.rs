@@ -1,7 +1,8 @@
 //! Passes that can ask for the expressions of a unit and their types, in any language with inference.
 
 use super::{Pass, Passes};
-use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::FileId;
 use crate::languages::Family;
 use crate::languages::literal_json::literal_values;
@@ -96,7 +97,7 @@ impl UnitContext<'_> {
     }
 
     pub(crate) fn report(&self, file: FileId, diagnostic: Diagnostic) {
-        self.found.borrow_mut().push(UnitDiagnostic { file, diagnostic });
+        self.found.borrow_mut().push(UnitDiagnostic::new(file, diagnostic));
     }
 }
 

@@ -2,6 +2,7 @@
 //! sensitive values. Any change of how it is computed needs a new version of the file.
 
 use crate::diagnostic::{Diagnostic, Level};
+use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::is_syntax_error;
 use crate::span::Span;
 use crate::syntax::document::Document;
@@ -33,7 +34,7 @@ impl Key {
     /// Returns the key of each diagnostic of a file, or `None` for a syntax error, which cannot be
     /// in a baseline. `sensitive` are the spans of the sensitive values, in order.
     pub(crate) fn all(
-        diagnostics: &[(Level, Diagnostic)],
+        diagnostics: &[(Level, FullDiagnostic)],
         text: &str,
         document: Option<Document<'_>>,
         sensitive: &[Span],

@@ -7,6 +7,7 @@ use super::status::Status;
 use crate::analysis::custom::CustomLint;
 use crate::config::{ConfigChoice, ConfigError, Globs};
 use crate::lint::Level;
+use crate::project::secrets_in_configuration;
 use crate::project::{
     Fixes, OpenError, Overrides, Problem, Project, RunOptions, SkippedFile, Stdin, Text,
 };
@@ -175,7 +176,14 @@ fn report_config_errors(errors: &[ConfigError], output: &mut Output) {
                 let place = LabeledSpan { path: &path, text: &error.text, span, label: "" };
                 let style = output.error_style();
                 let help = error.help.as_deref();
-                let text = report::message_at(Level::Deny, &error.message, &place, help, style);
+                let text = report::message_with_secrets(
+                    Level::Deny,
+                    &error.message,
+                    Some(&place),
+                    &secrets_in_configuration(&error.text),
+                    help,
+                    style,
+                );
                 output.print_error(&text);
             }
             None => output.error(&error.message),
@@ -187,7 +195,7 @@ fn report_config_errors(errors: &[ConfigError], output: &mut Output) {
 }
 
 /// Names the files that fixes have emptied, and the fixes that were left out because they caused errors.
-pub(super) fn report_leftovers(fixes: &Fixes, output: &mut Output) {
+pub(super) fn report_leftovers(fixes: &Fixes, project: &Project, output: &mut Output) {
     let has_code = |text: &Text| !without_comments(strip_bom(&text.text)).trim().is_empty();
     for change in
         fixes.changes.iter().filter(|change| !has_code(&change.after) && has_code(&change.before))
@@ -200,9 +208,10 @@ pub(super) fn report_leftovers(fixes: &Fixes, output: &mut Output) {
 
     for (path, lints) in &fixes.undone {
         output.warning(&format!(
-            "fixes for {} in `{}` were reverted because they caused new errors",
+            "fixes for {} in `{}` were reverted because they caused new errors: {}",
             quoted(&Vec::from_iter(lints)),
             path.display(),
+            Vec::from_iter(project.errors_of_reverted_fixes(path)).join("; "),
         ));
     }
 }

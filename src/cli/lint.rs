@@ -12,7 +12,7 @@ use super::{checkout, settings, tflint};
 use crate::edit::Safety;
 use crate::lint::{Level, Selection, known_names};
 use crate::messages::skipped_file;
-use crate::project::{Change, FileDiagnostics, LintOverrides, Project, RunOptions};
+use crate::project::{Change, FullDiagnostics, LintOverrides, Project, RunOptions};
 use crate::report::order::{by_importance, limit_warnings};
 use crate::report::unchecked::Unchecked;
 use crate::report::{FileReport, OutputFormat, Reporter, Root};
@@ -272,10 +272,10 @@ impl Report {
         self.summary.omissions = project.omissions();
 
         status = status.max(self.skipped(project, output));
-        let is_checked = |file: &FileDiagnostics<'_>| {
+        let is_checked = |file: &FullDiagnostics<'_>| {
             file.diagnostics.iter().all(|(_, found)| found.lint != skipped_file::NAME)
         };
-        self.diagnostics(project.diagnostics().filter(is_checked).collect(), project, output);
+        self.diagnostics(project.full_diagnostics().filter(is_checked).collect(), project, output);
         if self.summary.counts.errors > 0 { status.max(Status::Diagnostics) } else { status }
     }
 
@@ -335,7 +335,7 @@ impl Report {
                 status = Status::Io;
             }
         }
-        files::report_leftovers(&fixes, output);
+        files::report_leftovers(&fixes, project, output);
 
         let is_formatted = |change: &&Change| formatted.contains(&change.path);
         self.summary.formatted = fixes.changes.iter().filter(is_formatted).count();
@@ -352,14 +352,14 @@ impl Report {
 
     fn diagnostics(
         &mut self,
-        files: Vec<FileDiagnostics<'_>>,
+        files: Vec<FullDiagnostics<'_>>,
         project: &Project,
         output: &mut Output,
     ) {
         let paths: Vec<_> = files.iter().map(|file| file.path.to_string_lossy()).collect();
         let mut reports = Vec::with_capacity(files.len());
         for (file, path) in files.into_iter().zip(&paths) {
-            let report = FileReport::new(path, file.text, file.diagnostics).hiding(file.sensitive);
+            let report = FileReport::of(path, file.text, file.diagnostics).hiding(file.sensitive);
             self.summary.counts += report.counts();
             self.statistics.iter_mut().for_each(|statistics| statistics.add(&report));
             reports.push(report);

@@ -7,7 +7,7 @@ use super::output::Output;
 use super::status::Status;
 use super::upgrade;
 use crate::config::Globs;
-use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::Level;
 use crate::project::{Conflict, Migrated, OpenError, Overrides, Project};
 use crate::providers::Upgrade;
@@ -143,16 +143,16 @@ fn report_conflict(Conflict { from, existing }: &Conflict, output: &mut Output) 
 pub(super) fn report_remaining(
     project: &mut Project,
     output: &mut Output,
-    is_wanted: fn(Level, &Diagnostic) -> bool,
+    is_wanted: fn(Level, &FullDiagnostic) -> bool,
 ) -> Counts {
     project.check();
 
     let mut reporter = Reporter::new(Format::Text, output.error_style());
     let mut counts = Counts::default();
-    for mut file in project.diagnostics() {
+    for mut file in project.full_diagnostics() {
         file.diagnostics.retain(|(level, found)| is_wanted(*level, found));
         let path = file.path.display().to_string();
-        let report = FileReport::new(&path, file.text, file.diagnostics).hiding(file.sensitive);
+        let report = FileReport::of(&path, file.text, file.diagnostics).hiding(file.sensitive);
         counts += report.counts();
         output.print_error(&reporter.file(&report));
     }

@@ -15,7 +15,7 @@ pub(super) struct Statistics {
 impl Statistics {
     /// Counts the diagnostics of one file.
     pub(super) fn add(&mut self, report: &FileReport<'_>) {
-        for (level, diagnostic) in report.diagnostics() {
+        for (level, diagnostic) in report.full_diagnostics() {
             *self.lints.entry(diagnostic.lint).or_default() += Counts::of(*level, diagnostic);
         }
     }

@@ -8,7 +8,8 @@ use super::files::{
 use super::migrate::{MigrateArgs, report_remaining};
 use super::output::Output;
 use super::status::Status;
-use crate::diagnostic::{Assumptions, Diagnostic, Level};
+use crate::diagnostic::{Diagnostic, Level};
+use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::is_error;
 use crate::lints::changed_default;
 use crate::project::Project;
@@ -75,7 +76,7 @@ fn upgrade(project: &mut Project, args: &MigrateArgs, output: &mut Output) -> St
     }
 
     let remaining = report_remaining(project, output, is_for_upgrade);
-    report_leftovers(&fixes, output);
+    report_leftovers(&fixes, project, output);
     report_problems(&project.problems()[reported_problems..], output);
     report_unchecked(project, output);
     for note in notes {
@@ -91,9 +92,8 @@ fn upgrade(project: &mut Project, args: &MigrateArgs, output: &mut Output) -> St
 }
 
 /// Checks whether a person has to look at a diagnostic for the upgrade. Any error can hide old code.
-fn is_for_upgrade(level: Level, diagnostic: &Diagnostic) -> bool {
-    diagnostic.assumptions.meet(Assumptions::UPGRADE)
-        || (level == Level::Deny && is_error(diagnostic))
+fn is_for_upgrade(level: Level, diagnostic: &FullDiagnostic) -> bool {
+    diagnostic.is_for_upgrade || (level == Level::Deny && is_error(diagnostic))
 }
 
 /// Returns the advice on the old defaults that will be written. Their diagnostics are gone afterwards.

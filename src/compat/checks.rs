@@ -145,7 +145,7 @@ pub(crate) fn run_without_types(
     }
     let file = UnitFile { index: FileId::FIRST, path: Path::new(""), document };
     let found = pass.run(&[file], &Untyped);
-    found.into_iter().map(|found| found.diagnostic).collect()
+    found.into_iter().map(|found| found.diagnostic.into_public()).collect()
 }
 
 /// A unit of which nothing is known.

@@ -5,12 +5,14 @@ use super::lint::Lint;
 use crate::analysis::{Analyzer, Options, UnitFile};
 use crate::db::ParsedFile;
 use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::full_diagnostic::FullDiagnostic;
 use crate::id::FileId;
 use crate::languages::{Family, FileType, Semantics};
 use crate::lint::{self, Directives, LintSet};
+use crate::redact::{SecretSource, hide};
 use crate::rootform::root::FileIndex;
 use crate::schema::find::Subject;
-use crate::span::Span;
+use crate::span::{Span, merged};
 use crate::terraform;
 use std::path::Path;
 use std::sync::Arc;
@@ -47,7 +49,9 @@ impl LintedFile {
 
     /// Adds diagnostics of the source root.
     pub fn add(&mut self, diagnostics: &[Diagnostic]) {
-        lint::add_from_unit(&mut self.diagnostics, diagnostics, &self.sensitive);
+        let mut added = diagnostics.to_vec();
+        hide(&mut added, &self.sensitive);
+        lint::add_from_unit(&mut self.diagnostics, &added);
     }
 
     /// Applies the suppressions. Returns the diagnostics of the `wanted` lints that are not
@@ -65,7 +69,8 @@ impl LintedFile {
             },
             refuted: self.refuted,
         };
-        filter.apply(self.diagnostics)
+        let all = self.diagnostics.into_iter().map(FullDiagnostic::from).collect();
+        filter.apply(all).into_iter().map(FullDiagnostic::into_public).collect()
     }
 }
 
@@ -128,8 +133,11 @@ fn check(
             &[UnitFile { index: FileId::FIRST, path, document }],
             &Untyped,
         );
-        report.diagnostics.extend(found.into_iter().map(|found| found.diagnostic));
+        report.diagnostics.extend(found.into_iter().map(|found| found.diagnostic.into_public()));
     }
+
+    let source = SecretSource { text: &file.text, secrets: &merged(report.sensitive.clone()) };
+    report.diagnostics.iter_mut().for_each(|diagnostic| source.hide_in(diagnostic));
     let index = report.summary.and_then(|summary| summary.downcast().ok());
     let unread = || (semantics == Semantics::Rootform).then(|| Arc::new(FileIndex::unread()));
     LintedFile {

@@ -160,7 +160,11 @@ impl<'a> Module<'a> {
         let model = self.to_model();
         let context = ModuleContext::new(&model, &queries, options);
         (pass.0)(&context);
-        context.into_diagnostics().into_iter().map(Into::into).collect()
+        let shown = context
+            .into_diagnostics()
+            .into_iter()
+            .filter(|found| !found.diagnostic.is_superseded());
+        shown.map(Into::into).collect()
     }
 
     /// Reports the [`FileIndex::comparisons`] of collections. A view has no syntax for the lint's pass.

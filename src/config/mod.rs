@@ -14,6 +14,7 @@ pub(crate) mod terraform;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use decode::variable_values;
 pub use error::ConfigError;
 pub use finder::{ConfigChoice, ConfigFinder};
 pub use globs::{BadGlobs, Globs};

@@ -9,7 +9,6 @@ use crate::languages::literal_json::literal_values;
 use crate::lints::{constant_conditional, legacy_index};
 use crate::messages::{duplicate_attribute, duplicate_object_key, syntax_error};
 use crate::schema::find::Subject;
-use crate::schema::redact::hide;
 use crate::syntax::document::{Document, is_bodies};
 use crate::syntax::json;
 use crate::syntax::native::Reader;
@@ -55,7 +54,6 @@ pub(crate) fn check_file(
         report.diagnostics = file.errors().cloned().collect();
     }
 
-    hide(&mut report.diagnostics, &report.sensitive);
     if report.diagnostics.iter().any(is_syntax_error) {
         report.diagnostics.iter_mut().for_each(Diagnostic::fix_in_words);
     }

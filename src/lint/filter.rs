@@ -3,29 +3,29 @@
 
 use super::Directives;
 use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::full_diagnostic::FullDiagnostic;
 use crate::messages::{duplicate_attribute, duplicate_object_key};
-use crate::schema::redact::hide;
 use crate::span::Span;
 use foldhash::HashMap;
+use std::borrow::Borrow;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 /// Appends the diagnostics that the check of a unit found in a file to `all`, the other diagnostics of the
-/// file. Hides the `sensitive` values of the file in the appended diagnostics.
-pub(crate) fn add_from_unit(
-    all: &mut Vec<Diagnostic>,
-    from_unit: &[Diagnostic],
-    sensitive: &[Span],
-) {
+/// file.
+pub(crate) fn add_from_unit<D: Borrow<Diagnostic> + Clone>(all: &mut Vec<D>, from_unit: &[D]) {
     // In JSON, only a schema shows that an object is a block, and so its keys are attributes.
-    let repeated =
-        all.iter().chain(from_unit).filter(|found| found.lint == duplicate_attribute::NAME);
-    let repeated: BTreeSet<Span> = repeated.map(|found| found.span).collect();
-    all.retain(|found| found.lint != duplicate_object_key::NAME || !repeated.contains(&found.span));
+    let texts = all.iter().chain(from_unit).map(D::borrow);
+    let repeated: BTreeSet<Span> = texts
+        .filter(|found| found.lint == duplicate_attribute::NAME)
+        .map(|found| found.span)
+        .collect();
+    all.retain(|found| {
+        let Diagnostic { lint, span, .. } = found.borrow();
+        *lint != duplicate_object_key::NAME || !repeated.contains(span)
+    });
 
-    let first = all.len();
     all.extend_from_slice(from_unit);
-    hide(&mut all[first..], sensitive);
 }
 
 /// The criteria for reporting the diagnostics of a file.
@@ -42,7 +42,7 @@ pub(crate) struct Filter<'a> {
 
 impl Filter<'_> {
     /// Returns the diagnostics that are reported, with those about unused suppressions.
-    pub(crate) fn apply(&self, mut diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
+    pub(crate) fn apply(&self, mut diagnostics: Vec<FullDiagnostic>) -> Vec<FullDiagnostic> {
         let is_wanted = |found: &Diagnostic| (self.is_wanted)(found.lint);
 
         // An answer can take a search of all diagnostics, and each unused suppression asks for one.
@@ -52,10 +52,10 @@ impl Filter<'_> {
             *answers.borrow_mut().entry(name.to_owned()).or_insert_with(ask)
         };
 
-        diagnostics.retain(is_wanted);
+        diagnostics.retain(|found| is_wanted(found));
         let (mut kept, unused) = self.directives.suppress(diagnostics, has_run);
         kept.retain(|found| !found.assumptions.meet(self.refuted) && !found.is_superseded());
-        kept.extend(unused.into_iter().filter(is_wanted));
+        kept.extend(unused.into_iter().filter(is_wanted).map(FullDiagnostic::from));
         kept
     }
 }

@@ -1,7 +1,7 @@
-//! Applying the fixes of diagnostics to a text.
+//! Choosing the fixes that can be applied together, in one text or in several files.
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix, Safety, apply};
+use crate::edit::{Edit, Safety, apply};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -17,8 +17,7 @@ pub struct Fixed {
 /// Applies the fixes of `diagnostics` that do not overlap, the enclosing ones first. Others have to
 /// wait until the new text has been checked. Returns `None` if there is nothing to apply.
 ///
-/// Only safe fixes are applied, unless `allowed` is [`Safety::Unsafe`]. A fix that also changes other files is
-/// left out.
+/// Only safe fixes are applied, unless `allowed` is [`Safety::Unsafe`].
 pub fn apply_fixes<'d>(
     text: &str,
     diagnostics: impl IntoIterator<Item = &'d Diagnostic>,
@@ -26,58 +25,94 @@ pub fn apply_fixes<'d>(
 ) -> Option<Fixed> {
     let mut candidates = Vec::new();
     for diagnostic in diagnostics {
-        if let Some(fix) = &diagnostic.fix
-            && fix.safety <= allowed
-            && !fix.edits.is_empty()
-            && !diagnostic.fixes_other_files()
-        {
-            let extent = Extent::of_fix(&fix.edits, text);
-            candidates.push(Candidate { lint: diagnostic.lint, fix, extent });
+        if let Some(fix) = diagnostic.fix.as_ref().filter(|fix| fix.safety <= allowed) {
+            candidates.push(
+                Candidate::new((), diagnostic.lint, fix.safety).with_part(0, text, &fix.edits),
+            );
         }
     }
-    candidates
-        .sort_by_key(|Candidate { extent, lint, .. }| (extent.start, Reverse(extent.end), *lint));
 
-    let mut edits: Vec<Edit> = Vec::new();
+    let chosen = choose(candidates);
+    let edits: Vec<Edit> = chosen.iter().flat_map(|fix| fix.parts[0].edits).cloned().collect();
     let mut lints = BTreeMap::new();
-    // The fixes that were chosen and may reach as far as the next one.
-    let mut active: Vec<Candidate<'_>> = Vec::new();
-    for candidate in candidates {
-        active.retain(|chosen| chosen.extent.end >= candidate.extent.start);
-        if active.iter().any(|chosen| chosen.conflicts_with(&candidate)) {
-            continue;
-        }
-
-        edits.extend_from_slice(&candidate.fix.edits);
-        *lints.entry((candidate.lint, candidate.fix.safety)).or_default() += 1;
-        active.push(candidate);
+    for fix in chosen {
+        *lints.entry((fix.lint, fix.safety)).or_default() += 1;
     }
 
     let fixed = apply(text, &edits)?;
     if fixed == text { None } else { Some(Fixed { text: fixed, lints }) }
 }
 
+/// Returns the candidates that do not conflict with an earlier one. Those in several files come first, and then the
+/// enclosing ones.
+pub(crate) fn choose<T>(mut candidates: Vec<Candidate<'_, T>>) -> Vec<Candidate<'_, T>> {
+    candidates.retain(|candidate| !candidate.parts.is_empty());
+    candidates.sort_by_key(|Candidate { parts, lint, .. }| {
+        let Part { file, extent, .. } = parts[0];
+        (parts.len() == 1, file, extent.start, Reverse(extent.end), *lint)
+    });
+
+    // The parts of the chosen fixes with their lints, by their files and ends. The last number only keeps them apart.
+    let mut taken: BTreeMap<(usize, u32, usize), (&str, Part<'_>)> = BTreeMap::new();
+    candidates.retain(|candidate| {
+        let has_conflict = candidate.parts.iter().any(|part| {
+            let mut reaching =
+                taken.range((part.file, part.extent.start, 0)..(part.file + 1, 0, 0));
+            reaching.any(|(_, (lint, other))| part.conflicts_with(other, *lint == candidate.lint))
+        });
+        if !has_conflict {
+            for part in &candidate.parts {
+                taken.insert((part.file, part.extent.end, taken.len()), (candidate.lint, *part));
+            }
+        }
+        !has_conflict
+    });
+    candidates
+}
+
 /// A fix that is applied unless it conflicts with an earlier one.
-struct Candidate<'d> {
-    lint: &'static str,
-    fix: &'d Fix,
+pub(crate) struct Candidate<'d, T> {
+    /// What the caller needs to know about it.
+    pub(crate) source: T,
+    pub(crate) lint: &'static str,
+    pub(crate) safety: Safety,
+    pub(crate) parts: Vec<Part<'d>>,
+}
+
+impl<'d, T> Candidate<'d, T> {
+    pub(crate) const fn new(source: T, lint: &'static str, safety: Safety) -> Self {
+        Self { source, lint, safety, parts: Vec::new() }
+    }
+
+    /// Adds the edits in the file with this index and text.
+    pub(crate) fn with_part(mut self, file: usize, text: &str, edits: &'d [Edit]) -> Self {
+        if !edits.is_empty() {
+            self.parts.push(Part { file, edits, extent: Extent::of_fix(edits, text) });
+        }
+        self
+    }
+}
+
+/// The edits of a fix in one file.
+#[derive(Clone, Copy)]
+pub(crate) struct Part<'d> {
+    pub(crate) file: usize,
+    pub(crate) edits: &'d [Edit],
     extent: Extent,
 }
 
-impl Candidate<'_> {
-    /// Checks whether the two fixes cannot be applied together.
-    fn conflicts_with(&self, other: &Self) -> bool {
+impl Part<'_> {
+    /// Checks whether the two cannot be applied together.
+    fn conflicts_with(&self, other: &Self, is_same_lint: bool) -> bool {
         if !self.extent.touches(other.extent) {
             return false;
         }
-        if self.lint != other.lint {
-            return true;
-        }
 
         // Fixes of the same lint may enclose each other, as long as their edits do not touch.
-        self.fix.edits.iter().map(Extent::of_edit).any(|edit| {
-            other.fix.edits.iter().any(|other_edit| edit.touches(Extent::of_edit(other_edit)))
-        })
+        !is_same_lint
+            || self.edits.iter().map(Extent::of_edit).any(|edit| {
+                other.edits.iter().any(|other_edit| edit.touches(Extent::of_edit(other_edit)))
+            })
     }
 }
 
@@ -114,6 +149,7 @@ impl Extent {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::edit::Fix;
     use crate::span::Span;
 
     /// Returns the text after fixes of these lints, each of which replaces one span.

@@ -5,12 +5,13 @@
 
 use super::Project;
 use super::checked::CheckedFile;
-use super::file::{File, FileDiagnostics, Purpose, State};
-use super::superseded::Superseded;
+use super::diagnostics::FixTexts;
+use super::file::{File, FileDiagnostics, FullDiagnostics, Purpose, State};
+use super::superseded::OtherReports;
 use crate::analysis::FileReport;
 use crate::baseline::{Baseline, FILE_NAME, Key, Pairing, pair};
 use crate::db::{ParsedFile, parent};
-use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::Level;
 use crate::source::temp_file::write_whole;
 use crate::source::{Source, sentence};
@@ -51,19 +52,19 @@ impl Baselines {
     }
 
     /// Removes the diagnostics of a file that have an entry.
-    pub(super) fn hide(&self, file: &File, found: &mut FileDiagnostics<'_>) {
+    pub(super) fn hide(&self, file: &File, found: &mut FullDiagnostics<'_>) {
         let Some(FileBaseline { entries, .. }) = self.for_file(&file.key) else { return };
         if entries.is_empty() {
             return;
         }
 
-        let found_keys = compute_keys(file.checked(), found, found.sensitive);
+        let found_keys = compute_keys(file.checked(), found, file.secret_values());
         let mut is_known = match_entries(entries, &found_keys, file, found).is_known.into_iter();
         found.diagnostics.retain(|_| is_known.next() != Some(true));
     }
 
     /// Checks whether one of the superseded reports of a mistake has an entry.
-    pub(super) fn has(&self, Superseded { path, checked, reports }: Superseded) -> bool {
+    pub(super) fn has(&self, OtherReports { path, checked, reports }: OtherReports) -> bool {
         let Some(FileBaseline { entries, .. }) = self.for_file(&path) else { return false };
         pair(entries, &superseded_keys(reports, &checked)).is_known.contains(&true)
     }
@@ -74,10 +75,10 @@ fn match_entries<'k>(
     known: &'k [Key],
     found_keys: &[Option<Key>],
     file: &File,
-    found: &FileDiagnostics<'_>,
+    found: &FullDiagnostics<'_>,
 ) -> Pairing<'k> {
     let first_try = pair(known, found_keys);
-    if first_try.unmatched.is_empty() || found.sensitive.is_empty() {
+    if first_try.unmatched.is_empty() || file.secret_values().is_empty() {
         return first_try;
     }
 
@@ -100,7 +101,7 @@ fn match_entries<'k>(
 /// Returns the key of each diagnostic, without the `secrets`. A syntax error has none.
 fn compute_keys(
     checked: Option<&CheckedFile>,
-    found: &FileDiagnostics<'_>,
+    found: &FullDiagnostics<'_>,
     secrets: &[Span],
 ) -> Vec<Option<Key>> {
     let keys_with = |document: Option<Document<'_>>| {
@@ -122,7 +123,7 @@ fn compute_keys(
 
 /// Returns the keys of superseded reports in a file.
 fn superseded_keys(
-    reports: impl IntoIterator<Item = Diagnostic>,
+    reports: impl IntoIterator<Item = FullDiagnostic>,
     checked: &CheckedFile,
 ) -> Vec<Option<Key>> {
     let diagnostics: Vec<_> = reports.into_iter().map(|report| (Level::Warn, report)).collect();
@@ -130,7 +131,7 @@ fn superseded_keys(
         return Vec::new();
     }
 
-    let (text, sensitive) = (&checked.linted.report.text, &checked.sensitive);
+    let (text, sensitive) = (&checked.linted.report.text, &checked.secrets.values);
     let found = FileDiagnostics { path: Path::new(""), text, diagnostics, sensitive };
     compute_keys(Some(checked), &found, sensitive)
 }
@@ -293,11 +294,11 @@ impl Project {
     fn compare_file(&self, file: &File) -> FileComparison<'_> {
         let entries =
             self.baselines.for_file(&file.key).map(|baseline| baseline.entries).unwrap_or_default();
-        let Some(diagnostics) = self.redacted_diagnostics(file) else {
+        let Some(diagnostics) = self.redacted_diagnostics(file, FixTexts::WithoutSecrets) else {
             return FileComparison { found_keys: Vec::new(), unmatched: Vec::from_iter(entries) };
         };
 
-        let mut found_keys = compute_keys(file.checked(), &diagnostics, diagnostics.sensitive);
+        let mut found_keys = compute_keys(file.checked(), &diagnostics, file.secret_values());
         let Pairing { unmatched, .. } = match_entries(entries, &found_keys, file, &diagnostics);
 
         // An entry for a superseded report still hides something, but no new one is written.

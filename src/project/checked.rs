@@ -12,6 +12,7 @@ use crate::analysis::{Analyzer, FileReport, Summary, UnitReport};
 use crate::config::LoadedConfig;
 use crate::db::{Derived, Files, ParsedFile, Text};
 use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::full_diagnostic::FullDiagnostic;
 use crate::languages::Semantics;
 use crate::lint::settings::Settings;
 use crate::lint::{Directives, check_file, is_error, migration};
@@ -19,7 +20,6 @@ use crate::messages::syntax_error;
 use crate::omission::Omissions;
 use crate::schema::find::Subject;
 use crate::schema::{BodyId, Schema};
-use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::types::StepBudget;
 use foldhash::HashSet;
@@ -158,7 +158,7 @@ fn run_custom_lints(
         custom.check_file(document.top_level(), BlockSchema::of(grammar), &mut Recorded(|_| None))
     };
     let found = subject.with_schema(document, |schema, body| check(Some((schema, body))));
-    found.unwrap_or_else(|| check(grammar)).into_iter().map(|found| found.diagnostic)
+    found.unwrap_or_else(|| check(grammar)).into_iter().map(|found| found.diagnostic.text)
 }
 
 impl Linted {
@@ -174,7 +174,7 @@ pub(crate) struct CheckedFile {
     pub(crate) linted: Arc<Linted>,
     pub(crate) unit: Option<Arc<UnitReport>>,
     /// The diagnostics of the check of its unit.
-    pub(crate) from_unit: Vec<Diagnostic>,
+    pub(crate) from_unit: Vec<FullDiagnostic>,
     /// The assumptions that the check of the unit has refuted. Diagnostics that rely on them are dropped.
     pub(crate) refuted: Assumptions,
     /// Whether it has suppressions and several paths. A suppression that is unused in this unit may then be
@@ -182,8 +182,8 @@ pub(crate) struct CheckedFile {
     pub(crate) is_shared: bool,
     /// Whether it has diagnostics, or suppressions that may be reported.
     pub(crate) may_be_reported: bool,
-    /// The spans of its secrets, if it may be reported.
-    pub(crate) sensitive: Vec<Span>,
+    /// Its secrets, if it may be reported.
+    pub(super) secrets: Secrets,
     /// The reason to skip it and drop its diagnostics, if it is not HCL 2.
     pub(crate) skip_cause: Option<Cause>,
     /// Whether it has fixes and may be written for Terraform 0.11, which would reject the fixed code.
@@ -200,7 +200,7 @@ impl CheckedFile {
         self.linted.analyzer.is_some() && self.unit.is_none()
     }
 
-    pub(super) fn superseded(&self) -> impl Iterator<Item = Diagnostic> {
+    pub(super) fn superseded(&self) -> impl Iterator<Item = FullDiagnostic> {
         self.from_unit.iter().filter(|found| found.is_superseded()).cloned()
     }
 }
@@ -224,14 +224,15 @@ impl Derived for CheckedFile {
             || !linted.directives.is_empty()
             || linted.unformatted.is_some()
             || !from_unit.is_empty();
-        let sensitive =
-            if may_be_reported { files.get::<Secrets>(path).0.clone() } else { Vec::new() };
+        let secrets =
+            if may_be_reported { Secrets::clone(&files.get(path)) } else { Secrets::default() };
 
         let is_shared =
             unit.is_some() && !linted.directives.is_empty() && files.aliases(path).len() > 1;
         let skip_cause = find_skip_cause(path, &linted.report, &from_unit, files);
 
-        let all = || linted.report.diagnostics.iter().chain(&from_unit);
+        let all =
+            || linted.report.diagnostics.iter().chain(from_unit.iter().map(|found| &found.text));
         let needs_newer_tool = all()
             .any(|found| found.assumptions.meet(Assumptions::KNOWN_RELEASE))
             && linted.analyzer.is_some_and(|analyzer| analyzer.needs_newer_tool(path, files));
@@ -247,7 +248,7 @@ impl Derived for CheckedFile {
             refuted,
             is_shared,
             may_be_reported,
-            sensitive,
+            secrets,
             skip_cause,
             may_be_for_old_terraform,
             is_pinned,
@@ -260,7 +261,7 @@ impl Derived for CheckedFile {
 fn find_skip_cause(
     path: &Path,
     report: &FileReport,
-    from_unit: &[Diagnostic],
+    from_unit: &[FullDiagnostic],
     files: Files<'_>,
 ) -> Option<Cause> {
     let FileReport { file_type, text, .. } = report;
@@ -268,7 +269,7 @@ fn find_skip_cause(
         return Some(Cause::GIT_CRYPT);
     }
 
-    let diagnostics = || report.diagnostics.iter().chain(from_unit);
+    let diagnostics = || report.diagnostics.iter().chain(from_unit.iter().map(|found| &found.text));
     let errors: Vec<&Diagnostic> = diagnostics().filter(|found| is_error(found)).collect();
 
     // A file with errors can always be skipped. This decides whether its warnings are a reason too.

@@ -3,20 +3,36 @@
 
 use super::Project;
 use super::discover::by_path;
-use super::file::{File, FileDiagnostics, Purpose};
-use super::secrets::{Redactor, Secrets, spans_to_hide};
+use super::file::{File, FileDiagnostics, FullDiagnostics, Purpose, into_public};
+use super::secrets::{CarriedSecrets, Redactor, Secrets, spans_to_hide};
+use super::superseded;
 use crate::lint::Level;
 use crate::span::Span;
 use foldhash::HashSet;
 use std::path::Path;
 
+/// The fixes that diagnostics keep.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum FixTexts {
+    /// Those that a report can show.
+    WithoutSecrets,
+    /// All, for an editor that applies them.
+    Exact,
+}
+
 impl Project {
     /// Returns the diagnostics of the last check, in the order of the paths. Files without any are
     /// left out.
     pub fn diagnostics(&self) -> impl Iterator<Item = FileDiagnostics<'_>> {
+        self.full_diagnostics().map(into_public)
+    }
+
+    /// Like [`Self::diagnostics`], with all that the engine knows about them.
+    pub(crate) fn full_diagnostics(&self) -> impl Iterator<Item = FullDiagnostics<'_>> {
         let files: Vec<&File> =
             self.files.iter().filter(|file| file.may_have_diagnostics()).collect();
-        let results = self.map(&files, |file| self.reported_diagnostics(file));
+        let results =
+            self.map(&files, |file| self.reported_diagnostics(file, FixTexts::WithoutSecrets));
 
         let mut seen = HashSet::default();
         let mut reported = Vec::new();
@@ -45,20 +61,28 @@ impl Project {
     }
 
     /// Returns the diagnostics of a file that are not in a baseline.
-    pub(super) fn reported_diagnostics<'f>(&self, file: &'f File) -> Option<FileDiagnostics<'f>> {
-        let mut found = self.redacted_diagnostics(file)?;
+    pub(super) fn reported_diagnostics<'f>(
+        &self,
+        file: &'f File,
+        fixes: FixTexts,
+    ) -> Option<FullDiagnostics<'f>> {
+        let mut found = self.redacted_diagnostics(file, fixes)?;
         self.baselines.hide(file, &mut found);
         found.diagnostics.retain(|(_, found)| {
-            !self.superseded_by(found, file).is_some_and(|other| self.baselines.has(other))
+            !superseded::by(found, file, self).is_some_and(|other| self.baselines.has(other))
         });
         found
             .diagnostics
-            .extend(file.unformatted().map(|diagnostic| (Level::Deny, diagnostic.clone())));
+            .extend(file.unformatted().map(|diagnostic| (Level::Deny, diagnostic.clone().into())));
         Some(found)
     }
 
     /// Returns all diagnostics of a file, without its secrets.
-    pub(super) fn redacted_diagnostics<'f>(&self, file: &'f File) -> Option<FileDiagnostics<'f>> {
+    pub(super) fn redacted_diagnostics<'f>(
+        &self,
+        file: &'f File,
+        fixes: FixTexts,
+    ) -> Option<FullDiagnostics<'f>> {
         let mut found = file.diagnostics(self)?;
         if file.purpose == Purpose::Affected {
             found.diagnostics.retain(|(level, found)| {
@@ -70,6 +94,7 @@ impl Project {
 
         let files = self.workspace.files();
         let mut redactor = Redactor::new(&file.key, found.text, found.sensitive, files);
+        redactor.keeps_fixes = fixes == FixTexts::Exact;
         for (_, diagnostic) in &mut found.diagnostics {
             redactor.redact(diagnostic);
         }
@@ -78,7 +103,14 @@ impl Project {
 
     /// Returns the spans of the secrets in the current text of a file, in order.
     pub(super) fn secrets(&self, file: &File) -> Vec<Span> {
-        self.workspace.files().get::<Secrets>(&file.key).0.clone()
+        self.workspace.files().get::<Secrets>(&file.key).hidden.clone()
+    }
+
+    /// Records the secrets that a change has carried into a `text`. Call it before that is set.
+    pub(super) fn carry_secrets(&self, text: &str, spans: &[Span]) {
+        if let Some(carried) = self.workspace.files().option::<CarriedSecrets>() {
+            carried.insert(text, spans);
+        }
     }
 
     /// Returns the spans of the secrets in `text`, the content of the file at `path`, for quoting it in

@@ -2,9 +2,11 @@
 //! diagnostics, fixes, formatted text and schema.
 
 use super::analyzers::main_file;
+use super::diagnostics::FixTexts;
 use super::discover::FileEntry;
-use super::file::{FileDiagnostics, Purpose};
+use super::file::{FileDiagnostics, Purpose, into_public};
 use super::fix::{FixSelection, FixSource, format_fixed};
+use super::fixer::Fixer;
 use super::{Project, analyzers};
 use crate::analysis::Analyzer;
 use crate::analysis::editor::{Basic, Cursor, Editor, Header};
@@ -65,18 +67,17 @@ impl Project {
     /// Returns the diagnostics of the last check of the file at `path`, if there are any.
     pub fn file_diagnostics(&self, path: &Path) -> Option<FileDiagnostics<'_>> {
         let file = &self.files[self.position(path)?];
-        let mut found = self.reported_diagnostics(file)?;
+        self.reported_diagnostics(file, FixTexts::WithoutSecrets).map(into_public)
+    }
 
-        // The fixes of an editor only change the file that is open.
+    /// Like [`Self::file_diagnostics`], with the fixes that edit secrets, and with the environments in the messages.
+    pub(crate) fn editor_diagnostics(&self, path: &Path) -> Option<FileDiagnostics<'_>> {
+        let mut found =
+            self.reported_diagnostics(&self.files[self.position(path)?], FixTexts::Exact)?;
         for (_, diagnostic) in &mut found.diagnostics {
-            if diagnostic.fixes_other_files()
-                && let Some(fix) = diagnostic.fix.take()
-            {
-                diagnostic.help =
-                    Some(format!("{}, with `rf lint --fix --unsafe-fixes`", fix.message));
-            }
+            diagnostic.message = diagnostic.message_with_environments();
         }
-        Some(found)
+        Some(into_public(found))
     }
 
     /// Returns the formatted `text`, which is all or a part of the text of the file at `path`.
@@ -130,11 +131,14 @@ impl Project {
         let before = self.workspace.documents.get(&path);
         let rejected = self.files[at].rejected_fixes.clone();
 
-        let fixes = self.fix_selected(FixSelection {
-            allowed,
-            file: Some(at),
-            source: lint.map_or(FixSource::All, FixSource::Lint),
-        });
+        let fixes = Fixer::run(
+            self,
+            FixSelection {
+                allowed,
+                file: Some(at),
+                source: lint.map_or(FixSource::All, FixSource::Lint),
+            },
+        );
         let after = fixes.changes.into_iter().next().map(|change| change.after.text);
 
         // Fixing has changed the text and the rejected fixes of the file, so both are restored.

@@ -5,16 +5,18 @@ use super::bisection::FixId;
 use super::checked::{CheckedFile, Linted};
 use super::discover::FileEntry;
 use super::skipped::Skip;
+use super::superseded;
 use crate::config::Style;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::edit::Safety;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::{Filter, Level, add_from_unit, is_error};
 use crate::messages::{skipped_file, unknown_argument, unknown_attribute, unknown_symbol};
 use crate::path::SharedPath;
 use crate::schema::find::{Schemas, Subject};
 use crate::span::Span;
 use crate::suggest::{are_siblings, is_plural_of};
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::panic::AssertUnwindSafe;
 use std::path::Path;
 use std::sync::Arc;
@@ -27,8 +29,8 @@ pub(super) struct File {
     pub(super) purpose: Purpose,
     pub(super) style: Style,
     pub(super) state: State,
-    /// The fixes that caused errors in this file and are not applied again.
-    pub(super) rejected_fixes: BTreeSet<FixId>,
+    /// The fixes that are not applied again, each with an error that it has caused.
+    pub(super) rejected_fixes: BTreeMap<FixId, String>,
 }
 
 /// The reason why a file is part of a project.
@@ -56,15 +58,26 @@ pub(super) enum State {
 }
 
 /// The diagnostics of one file.
-pub struct FileDiagnostics<'p> {
+pub struct FileDiagnostics<'p, D = Diagnostic> {
     /// The path, as it is shown.
     pub path: &'p Path,
     /// The text that the diagnostics refer to.
     pub text: &'p str,
     /// The diagnostics that are reported, with their levels.
-    pub diagnostics: Vec<(Level, Diagnostic)>,
+    pub diagnostics: Vec<(Level, D)>,
     /// The spans of sensitive values, in order.
     pub sensitive: &'p [Span],
+}
+
+/// The diagnostics of one file, with all that the engine knows about them.
+pub(crate) type FullDiagnostics<'p> = FileDiagnostics<'p, FullDiagnostic>;
+
+/// Returns the diagnostics of a file as the library has them.
+pub(super) fn into_public(file: FullDiagnostics<'_>) -> FileDiagnostics<'_> {
+    let FileDiagnostics { path, text, diagnostics, sensitive } = file;
+    let diagnostics =
+        diagnostics.into_iter().map(|(level, found)| (level, found.into_public())).collect();
+    FileDiagnostics { path, text, diagnostics, sensitive }
 }
 
 impl File {
@@ -89,6 +102,11 @@ impl File {
     /// Returns the text of the last check.
     pub(super) fn text(&self) -> Option<&str> {
         Some(&self.checked()?.linted.report.text)
+    }
+
+    /// See [`Secrets::values`](super::secrets::Secrets::values).
+    pub(super) fn secret_values(&self) -> &[Span] {
+        self.checked().map_or(&[], |checked| &checked.secrets.values)
     }
 
     /// Returns the path of the unit that the file was checked with.
@@ -119,7 +137,7 @@ impl File {
 
     /// Returns the diagnostics, if there may be any. Secrets are not redacted yet, so the result must not
     /// be shown to the user.
-    pub(super) fn diagnostics(&self, project: &Project) -> Option<FileDiagnostics<'_>> {
+    pub(super) fn diagnostics(&self, project: &Project) -> Option<FullDiagnostics<'_>> {
         if let State::Skipped(skip) = self.state {
             return self.skip_diagnostic(skip);
         }
@@ -129,17 +147,15 @@ impl File {
         let checked = self.checked()?;
         let Linted { report, directives, settings, .. } = &*checked.linted;
 
-        let mut found = report.diagnostics.clone();
-        add_from_unit(&mut found, &checked.from_unit, &report.sensitive);
-        for only in
-            found.iter_mut().filter(|found| project.is_superseded_outside_of_run(found, self))
-        {
-            only.assumptions = Assumptions::NONE;
-        }
+        let mut found: Vec<_> =
+            report.diagnostics.iter().cloned().map(FullDiagnostic::from).collect();
+        add_from_unit(&mut found, &checked.from_unit);
+        superseded::restore_outside_of_run(&mut found, project);
+
         if checked.needs_newer_tool {
             let from_tables =
                 found.iter_mut().filter(|found| found.assumptions.meet(Assumptions::KNOWN_RELEASE));
-            from_tables.for_each(Diagnostic::doubt);
+            from_tables.for_each(|found| found.doubt());
         }
 
         let filter = Filter {
@@ -150,57 +166,80 @@ impl File {
         };
         let mut found = filter.apply(found);
         found.retain(|found| {
-            !project.superseded_by(found, self).is_some_and(|other| other.is_suppressed())
+            !superseded::by(found, self, project).is_some_and(|other| other.is_suppressed())
         });
 
         let mut diagnostics: Vec<_> =
             found.into_iter().map(|found| (settings.levels.of(&found), found)).collect();
 
         for (_, diagnostic) in &mut diagnostics {
-            self.limit_fix(diagnostic, checked);
-            if diagnostic.other_fixed_files().any(|other| project.writable(other).is_none()) {
-                diagnostic.fix_in_words();
-            }
+            self.limit_fix(diagnostic, checked, project);
         }
         Some(FileDiagnostics {
             path: &self.entry.path,
             text: &report.text,
             diagnostics,
-            sensitive: &checked.sensitive,
+            sensitive: &checked.secrets.hidden,
         })
     }
 
-    /// Makes the fix of a diagnostic unsafe, or replaces it with a help message, if it may harm this file.
-    fn limit_fix(&self, diagnostic: &mut Diagnostic, checked: &CheckedFile) {
+    /// Makes the fix of a diagnostic unsafe, or withholds it, if it may do harm.
+    fn limit_fix(&self, diagnostic: &mut FullDiagnostic, checked: &CheckedFile, project: &Project) {
         let Some(fix) = &mut diagnostic.fix else { return };
         if checked.may_be_for_old_terraform {
             fix.safety = Safety::Unsafe;
         }
 
+        // These keep the title of the fix as their help, which says all that there is to say.
         let text = &checked.linted.report.text;
-        let is_writable = self.purpose == Purpose::Requested && !checked.is_pinned;
-        let is_rejected = !self.rejected_fixes.is_empty()
-            && self.rejected_fixes.contains(&FixId::of(diagnostic, text));
-        if suggests_other_thing(diagnostic, text) || !is_writable || is_rejected {
-            diagnostic.fix_in_words();
+        if suggests_other_thing(diagnostic, text)
+            || matches!(self.purpose, Purpose::Link | Purpose::Affected)
+        {
+            return diagnostic.fix_in_words();
         }
+
+        let is_writable = |path| {
+            project.position(path).is_some_and(|at| project.files[at].purpose == Purpose::Requested)
+        };
+        let other = diagnostic
+            .other_edits()
+            .iter()
+            .map(|other| &*other.file.path)
+            .find(|path| !is_writable(path));
+        let reason = if self.purpose == Purpose::ReadOnly {
+            "the file is a symlink that leaves the checked directories".to_owned()
+        } else if checked.is_pinned {
+            "a hash pins the text of the file".to_owned()
+        } else if let Some(other) = other {
+            format!(
+                "`{}` has to change with it, and is not one of the files to fix",
+                other.display()
+            )
+        } else if !self.rejected_fixes.is_empty()
+            && let Some(error) = self.rejected_fixes.get(&FixId::of(diagnostic, text))
+        {
+            format!("it would cause an error: {error}")
+        } else {
+            return;
+        };
+        diagnostic.withhold_fix(&reason);
     }
 
     /// Returns the `skipped-file` diagnostic, if it is reported.
-    fn skip_diagnostic(&self, Skip { cause, level }: Skip) -> Option<FileDiagnostics<'_>> {
+    fn skip_diagnostic(&self, Skip { cause, level }: Skip) -> Option<FullDiagnostics<'_>> {
         if !self.is_requested() || level == Level::Allow {
             return None;
         }
         Some(FileDiagnostics {
             path: &self.entry.path,
             text: "",
-            diagnostics: vec![(level, skipped_file::skipped(&cause))],
+            diagnostics: vec![(level, skipped_file::skipped(&cause).into())],
             sensitive: &[],
         })
     }
 
     /// Returns the errors that the check of its unit has found in this file.
-    pub(super) fn unit_errors(&self) -> impl Iterator<Item = &Diagnostic> {
+    pub(super) fn unit_errors(&self) -> impl Iterator<Item = &FullDiagnostic> {
         self.checked()
             .into_iter()
             .flat_map(|checked| &checked.from_unit)

@@ -10,7 +10,7 @@ use crate::db::{EntryKind, Request, parent};
 use crate::languages::FileType;
 use crate::path::SharedPath;
 use crate::rootform::analyzer::is_confined;
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 impl Project {
@@ -216,7 +216,7 @@ impl Project {
             purpose,
             style,
             state: State::Unchecked,
-            rejected_fixes: BTreeSet::new(),
+            rejected_fixes: BTreeMap::new(),
         });
     }
 

@@ -4,9 +4,10 @@ use super::discover::by_path;
 use super::discovery_error::ProblemKind;
 use super::file::{File, Purpose, State};
 use super::fix::{FixSelection, FixSource};
+use super::fixer::Fixer;
 use super::not_hcl::{Candidate, Cause};
 use super::pinned::is_pinned;
-use super::secrets::Redactor;
+use super::secrets::{Redactor, carried_secrets};
 use super::skipped::{Skip, SkippedFile};
 use super::{Change, Fixes, Problem, Project, Text};
 use crate::config::Style;
@@ -15,10 +16,12 @@ use crate::diagnostic::Diagnostic;
 use crate::edit::Safety;
 use crate::fmt::canonical::Rejection;
 use crate::fmt::{Formatted, Formatter};
+use crate::full_diagnostic::FullDiagnostic;
 use crate::languages::{FileType, Form};
 use crate::lint::{Directives, LintSet, Options, check_file};
 use crate::messages::unused_allow;
 use crate::omission::{OmissionKind, Omissions};
+use crate::redact::SecretSource;
 use crate::report::unformatted;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
@@ -85,6 +88,14 @@ impl Project {
             let text = file.text()?;
             let formatted = self.formatted_text(&file.entry.path, text, None)?;
             let before = Text { text: text.to_owned(), sensitive: self.secrets(file) };
+            self.carry_secrets(
+                &formatted,
+                &carried_secrets(
+                    SecretSource { text, secrets: &before.sensitive },
+                    &[],
+                    &formatted,
+                ),
+            );
             let after = Text { text: formatted, sensitive: Vec::new() };
             Some(Change { path: file.entry.path.clone(), fixes: 0, before, after })
         });
@@ -101,8 +112,7 @@ impl Project {
         // Formatting can remove what a comment has suppressed, such as mixed line endings.
         if !paths.is_empty() {
             let source = FixSource::Lint(unused_allow::NAME);
-            let more =
-                self.fix_selected(FixSelection { allowed: Safety::Safe, file: None, source });
+            let more = Fixer::run(self, FixSelection::in_all_files(source, Safety::Safe));
             merge_changes(&mut fixes.changes, more.changes);
         }
 
@@ -232,14 +242,17 @@ impl Project {
         &self,
         file: &File,
         source: &Source,
-        mut errors: Vec<Diagnostic>,
+        errors: Vec<Diagnostic>,
     ) -> FormatOutcome {
         let text = Text { text: source.text.clone(), sensitive: self.secrets(file) };
         let files = self.workspace.files();
         let mut redactor = Redactor::new(&file.key, &text.text, &text.sensitive, files);
-        for error in &mut errors {
-            redactor.redact(error);
-        }
+        let redact = |error: Diagnostic| {
+            let mut error = FullDiagnostic::from(error);
+            redactor.redact(&mut error);
+            error.into_public()
+        };
+        let errors = errors.into_iter().map(redact).collect();
         FormatOutcome::Invalid { path: file.entry.path.clone(), text, errors }
     }
 

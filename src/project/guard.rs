@@ -6,11 +6,13 @@
 use super::affected::Graph;
 use super::checked::CheckedFile;
 use super::file::File;
+use super::secrets::{Redactor, Secrets};
 use super::{Problem, Project, analyzers};
 use crate::diagnostic::{Diagnostic, Severity};
+use crate::full_diagnostic::FullDiagnostic;
 use crate::languages::Semantics;
 use crate::lint::{is_error, is_of_error_lint};
-use foldhash::{HashMap, HashSet};
+use foldhash::HashSet;
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -36,7 +38,7 @@ struct WatchedUnit {
 }
 
 /// The diagnostics that are counted together.
-#[derive(Clone, PartialEq, Eq, Hash)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Counter {
     /// The errors that a file has on its own. A file whose check fails, or that is skipped, has an additional one.
     File(PathBuf),
@@ -46,11 +48,19 @@ enum Counter {
     Warnings(&'static str),
 }
 
-/// The numbers of diagnostics, by the path of their unit.
-type Counts = HashMap<(PathBuf, Counter), usize>;
+/// An error that is counted.
+struct Counted {
+    file: PathBuf,
+    /// It is `None` if the file could not be checked.
+    diagnostic: Option<FullDiagnostic>,
+}
 
-/// The counters that have increased, each with the path of its unit.
-pub(super) struct Regressions(HashMap<PathBuf, Vec<Counter>>);
+/// The errors, by the path of their unit.
+type Counts = BTreeMap<(PathBuf, Counter), Vec<Counted>>;
+
+/// The counters that have increased, by the paths of their units. Each comes with the description of a new error.
+#[derive(Clone)]
+pub(super) struct Regressions(BTreeMap<PathBuf, Vec<(Counter, String)>>);
 
 impl Guard {
     /// Counts the errors before the `changed` files get their new texts.
@@ -90,10 +100,16 @@ impl Guard {
 
     /// Compares the current errors with those before the round.
     pub(super) fn regressions(&self, project: &Project) -> Regressions {
-        let mut regressions = Regressions(HashMap::default());
-        for (key, count) in count(&self.units, project) {
-            if count > self.before.get(&key).copied().unwrap_or(0) {
-                regressions.0.entry(key.0).or_default().push(key.1);
+        let mut regressions = Regressions(BTreeMap::new());
+        for (key, after) in count(&self.units, project) {
+            let before = self.before.get(&key).map_or(&[][..], Vec::as_slice);
+            if after.len() > before.len() {
+                let known: HashSet<_> = before.iter().map(Counted::message).collect();
+                let new = after
+                    .iter()
+                    .find(|error| !known.contains(&error.message()))
+                    .unwrap_or(&after[after.len() - 1]);
+                regressions.0.entry(key.0).or_default().push((key.1, new.describe(project)));
             }
         }
         regressions
@@ -109,7 +125,7 @@ impl Guard {
 impl Regressions {
     /// Checks whether a changed file, or the `unit` that it had before, has more errors.
     pub(super) fn blame(&self, unit: &Path, changed: &ChangedFile<'_>) -> bool {
-        self.0.get(unit).into_iter().flatten().any(|counter| match counter {
+        self.0.get(unit).into_iter().flatten().any(|(counter, _)| match counter {
             Counter::File(path) => **path == *changed.file.key,
             Counter::Errors(_) => true,
             // A safe fix can only reveal such a warning. An unsafe one can cause it, as with a name of the wrong type.
@@ -117,8 +133,34 @@ impl Regressions {
         })
     }
 
+    /// Describes a new error, if possible one in `unit`.
+    pub(super) fn example(&self, unit: &Path) -> String {
+        let mut all = self.0.get(unit).into_iter().chain(self.0.values()).flatten();
+        all.next().map(|(_, error)| error.clone()).unwrap_or_default()
+    }
+
     pub(super) fn has_unit(&self, unit: &Path) -> bool {
         self.0.contains_key(unit)
+    }
+}
+
+impl Counted {
+    fn message(&self) -> Option<&str> {
+        Some(&self.diagnostic.as_ref()?.message)
+    }
+
+    /// Returns the message without secrets, and the file. The lines are those of a text that is never written.
+    fn describe(&self, project: &Project) -> String {
+        let files = project.workspace.files();
+        let path = files.shown(&self.file).display();
+        let Some(mut diagnostic) = self.diagnostic.clone() else {
+            return format!("`{path}` cannot be checked");
+        };
+
+        let text = files.text(&self.file).unwrap_or_default();
+        Redactor::new(&self.file, &text, &files.get::<Secrets>(&self.file).hidden, files)
+            .redact(&mut diagnostic);
+        format!("{} (in `{path}`)", diagnostic.message)
     }
 }
 
@@ -130,35 +172,45 @@ fn count(units: &BTreeMap<PathBuf, WatchedUnit>, project: &Project) -> Counts {
     let found = project.map(&members, |(_, member)| counters_of(member, project));
 
     let mut counts = Counts::default();
-    for ((unit, _), counters) in members.into_iter().zip(found) {
-        for counter in counters {
-            *counts.entry((unit.clone(), counter)).or_default() += 1;
+    for ((unit, member), counters) in members.into_iter().zip(found) {
+        for (counter, diagnostic) in counters {
+            counts
+                .entry((unit.clone(), counter))
+                .or_default()
+                .push(Counted { file: member.clone(), diagnostic });
         }
     }
     counts
 }
 
-/// Returns a counter for each error of a file.
-fn counters_of(path: &Path, project: &Project) -> Vec<Counter> {
+/// Returns each error of a file with its counter.
+fn counters_of(path: &Path, project: &Project) -> Vec<(Counter, Option<FullDiagnostic>)> {
     let own = || Counter::File(path.to_owned());
     let Ok(checked) = Problem::catch(path, || project.workspace.files().get::<CheckedFile>(path))
     else {
-        return vec![own()];
+        return vec![(own(), None)];
     };
 
     let holds = |found: &&Diagnostic| is_error(found) && !found.assumptions.meet(checked.refuted);
-    let mut counters: Vec<_> =
-        checked.linted.report.diagnostics.iter().filter(holds).map(|_| own()).collect();
-    counters.extend(checked.skip_cause.map(|_| own()));
+    let mut counters: Vec<_> = checked
+        .linted
+        .report
+        .diagnostics
+        .iter()
+        .filter(holds)
+        .map(|found| (own(), Some(found.clone().into())))
+        .collect();
+    counters.extend(checked.skip_cause.map(|_| (own(), None)));
 
     // Rootform has no inputs. Its warnings are about dialects, which a fixed reference only makes known.
     let counts_warnings = checked.linted.report.file_type.semantics() != Semantics::Rootform;
     for found in checked.from_unit.iter().filter(|found| is_of_error_lint(found)) {
-        match found.severity() {
-            Severity::Error => counters.push(Counter::Errors(found.lint)),
-            Severity::Warning if counts_warnings => counters.push(Counter::Warnings(found.lint)),
-            Severity::Warning => {}
-        }
+        let counter = match found.severity() {
+            Severity::Error => Counter::Errors(found.lint),
+            Severity::Warning if counts_warnings => Counter::Warnings(found.lint),
+            Severity::Warning => continue,
+        };
+        counters.push((counter, Some(found.clone())));
     }
     counters
 }

@@ -21,10 +21,10 @@ pub(crate) mod environments;
 mod file;
 mod file_list;
 mod fix;
+mod fixer;
 mod format;
 mod guard;
 mod ignore_files;
-mod linked_fixes;
 mod migrate;
 #[cfg(test)]
 #[path = "../../tests/migrations/rows.rs"]
@@ -36,6 +36,7 @@ mod options;
 mod pinned;
 mod providers;
 mod reload;
+mod round;
 mod save_schemas;
 mod schedule;
 pub mod schemas;
@@ -52,11 +53,13 @@ mod write;
 pub use crate::lint::settings::LintOverrides;
 pub use discovery_error::Problem;
 pub use file::FileDiagnostics;
+pub(crate) use file::FullDiagnostics;
 pub use fix::{Change, Fixes, Text};
 pub use format::{FormatMode, FormatOutcome};
 pub use migrate::{Conflict, Migrated, Migration};
 pub use options::Overrides;
 pub(crate) use options::RunOptions;
+pub(crate) use secrets::in_configuration as secrets_in_configuration;
 pub(crate) use settings::FileSettings;
 pub(crate) use skipped::SkippedFile;
 pub(crate) use symbols::FileEdits;
@@ -106,11 +109,7 @@ pub struct Project {
     /// The keys of the changed files, if the project was opened with [`Project::open_changed`]. This includes
     /// removed and excluded files, which are not in `files`.
     changed: Option<Vec<PathBuf>>,
-    /// The units in which a fix may depend on earlier fixes in other files. Their fixed files are written
-    /// together or not at all.
-    interdependent: BTreeSet<PathBuf>,
-    /// The units that share a fix with another unit. All of them are written together.
-    linked_units: BTreeSet<PathBuf>,
+    write_groups: write::WriteGroups,
     /// The requested files and directories that could not be read.
     problems: Vec<Problem>,
     /// The files that were not requested, but are needed by a unit and could not be read.

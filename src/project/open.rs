@@ -170,6 +170,7 @@ impl Project {
         workspace.threads = overrides.threads;
         workspace.set_option(overrides.lints.clone());
         workspace.set_option(options.clone());
+        workspace.set_option(super::secrets::CarriedSecrets::default());
         super::analyzers::install(&mut workspace);
 
         Self {
@@ -185,8 +186,7 @@ impl Project {
             opened_as: Default::default(),
             searched: Vec::new(),
             changed: None,
-            interdependent: BTreeSet::new(),
-            linked_units: BTreeSet::new(),
+            write_groups: Default::default(),
             problems: Vec::new(),
             baselines: super::baseline::Baselines::default(),
             root_problems: Vec::new(),

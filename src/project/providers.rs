@@ -1,10 +1,8 @@
 //! The schemas of providers for a run, and the providers that the requested files use.
 
-use super::fix::{FixSelection, FixSource};
-use super::{Fixes, Project, analyzers};
+use super::{Project, analyzers};
 use crate::config::FILE_NAME;
 use crate::db::parent;
-use crate::edit::Safety;
 use crate::providers::{Catalog, Options, Upgrade, Use};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
@@ -42,15 +40,6 @@ impl Project {
     /// Returns the [`Options::upgrades`], with their complete names and versions.
     pub(crate) fn upgrades(&self) -> &[Upgrade] {
         self.workspace.files().option::<Options>().map_or(&[], |options| &options.upgrades)
-    }
-
-    /// Applies the migrations to the versions in [`Options::upgrades`] in memory, and no other fixes.
-    pub(crate) fn upgrade_providers(&mut self) -> Fixes {
-        self.fix_selected(FixSelection {
-            allowed: Safety::Unsafe,
-            file: None,
-            source: FixSource::Upgrade,
-        })
     }
 
     /// Returns the providers of the units of the requested files, each with the path of its unit.

@@ -30,7 +30,10 @@ impl Project {
         self.files.iter().filter(|file| file.is_requested()).filter_map(|file| {
             let State::Skipped(mut skip) = file.state else { return None };
             // The skip is not reported if a baseline hides its `skipped-file` diagnostic.
-            if self.reported_diagnostics(file).is_none_or(|found| found.diagnostics.is_empty()) {
+            if self
+                .reported_diagnostics(file, super::diagnostics::FixTexts::WithoutSecrets)
+                .is_none_or(|found| found.diagnostics.is_empty())
+            {
                 skip.level = Level::Allow;
             }
             Some(SkippedFile { path: file.entry.path.clone(), skip })

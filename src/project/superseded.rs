@@ -4,68 +4,62 @@
 use super::Project;
 use super::checked::CheckedFile;
 use super::file::File;
-use crate::db::parent;
-use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::terraform::declared::users_of;
+use crate::full_diagnostic::{FullDiagnostic, Precedence};
+use crate::span::Span;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-/// The superseded reports of one mistake.
-pub(super) struct Superseded {
+/// The reports of a mistake at its other place.
+pub(super) struct OtherReports {
     pub(super) path: PathBuf,
     pub(super) checked: Arc<CheckedFile>,
-    pub(super) reports: Vec<Diagnostic>,
+    pub(super) reports: Vec<FullDiagnostic>,
 }
 
-impl Superseded {
+impl OtherReports {
+    /// Returns the reports of the unit of a file that `is_wanted` accepts. The file need not be a part of the run.
+    fn new(path: PathBuf, project: &Project, is_wanted: impl Fn(&&FullDiagnostic) -> bool) -> Self {
+        let checked = project.workspace.files().get::<CheckedFile>(&path);
+        let reports = checked.from_unit.iter().filter(is_wanted).cloned().collect();
+        Self { path, checked, reports }
+    }
+
     pub(super) fn is_suppressed(&self) -> bool {
         let (kept, _) = self.checked.linted.directives.suppress(self.reports.clone(), |_| false);
         kept.len() < self.reports.len()
     }
 }
 
-impl Project {
-    /// Checks whether a report of `file` is superseded by one in a declared file of values that is not a part of
-    /// the run. Such a file can be anywhere, so a check of the module alone would miss the mistake.
-    pub(super) fn is_superseded_outside_of_run(
-        &self,
-        diagnostic: &Diagnostic,
-        file: &File,
-    ) -> bool {
-        if !diagnostic.is_superseded() {
-            return false;
-        }
+/// Returns the reports that a diagnostic of `file` supersedes.
+pub(super) fn by(
+    diagnostic: &FullDiagnostic,
+    file: &File,
+    project: &Project,
+) -> Option<OtherReports> {
+    let Precedence::Supersedes(place) = &diagnostic.precedence else { return None };
 
-        let files = self.workspace.files();
-        let related = diagnostic
-            .related
-            .iter()
-            .filter_map(|place| Some(self.key(&place.file.as_ref()?.path)));
-        let mut outside = related.filter(|path| {
-            self.position(path).is_none() && users_of(path, files).contains(parent(&file.key))
-        });
-        outside.any(|path| {
+    let path = place.file.as_ref().map_or(file.key.to_path_buf(), |other| project.key(&other.path));
+    Some(OtherReports::new(path, project, |found| {
+        found.is_superseded() && found.span == place.span
+    }))
+}
+
+/// Shows the superseded reports of a file whose better place is in a file of values outside of the run. The run would
+/// be silent about these mistakes otherwise.
+pub(super) fn restore_outside_of_run(diagnostics: &mut [FullDiagnostic], project: &Project) {
+    for diagnostic in diagnostics {
+        let Precedence::Superseded { by } = &diagnostic.precedence else { continue };
+
+        let is_missed = |(path, span): &(PathBuf, Span)| {
+            if project.position(path).is_some() {
+                return false;
+            }
             // A suppression or an entry of the baseline for that file still counts.
-            let checked = files.get::<CheckedFile>(&path);
-            let mut reports = checked.from_unit.clone();
-            reports.retain(|found| found.related.iter().any(|place| place.span == diagnostic.span));
-
-            let there = Superseded { path, checked, reports };
-            !there.is_suppressed() && !self.baselines.has(there)
-        })
-    }
-
-    /// Returns the reports that a diagnostic of `file` supersedes. Their file need not be a part of the run.
-    pub(super) fn superseded_by(&self, diagnostic: &Diagnostic, file: &File) -> Option<Superseded> {
-        if !diagnostic.assumptions.meet(Assumptions::SUPERSEDES) {
-            return None;
+            let there = OtherReports::new(path.clone(), project, |found| span.covers(found.span));
+            !there.is_suppressed() && !project.baselines.has(there)
+        };
+        if by.iter().any(is_missed) {
+            diagnostic.precedence = Precedence::Only;
         }
-
-        let place = diagnostic.related.first()?;
-        let path =
-            place.file.as_ref().map_or(file.key.to_path_buf(), |other| self.key(&other.path));
-        let checked = self.workspace.files().get::<CheckedFile>(&path);
-        let reports = checked.superseded().filter(|found| found.span == place.span).collect();
-        Some(Superseded { path, checked, reports })
     }
 }

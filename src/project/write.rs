@@ -1,52 +1,53 @@
 //! Writing the fixed files. Files whose fixes depend on each other are written together, or not at all.
 
-use super::{Change, Fixes, Project};
+use super::Change;
+use super::round::PendingFile;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, ReplaceErrorKind, Replacer};
-use foldhash::HashSet;
 use indexmap::IndexMap;
+use std::collections::BTreeSet;
 use std::io;
 use std::path::{Path, PathBuf};
 
-impl Project {
-    /// Writes the files that [`Project::fix`] has changed. Files that cannot be written are removed
-    /// from `fixes`, and their text is read from the disk again. The same happens to files whose
-    /// fixes may depend on an unwritten file. For example, a variable can only be removed together with
-    /// its last use.
-    pub fn write(&mut self, fixes: &mut Fixes) -> Vec<ReplaceError> {
+/// The units whose fixed files have to be written together.
+#[derive(Default)]
+pub(super) struct WriteGroups {
+    /// The units in which a fix may depend on fixes in other files. Each is a group.
+    interdependent: BTreeSet<PathBuf>,
+    /// The units that share a fix with another unit. All of them are one group.
+    linked: BTreeSet<PathBuf>,
+}
+
+impl WriteGroups {
+    /// Records what the fixes of a round in one file depend on. After the first round, any fix may rely on earlier
+    /// fixes in other files.
+    pub(super) fn add(&mut self, pending: &PendingFile, is_first_round: bool) {
+        if pending.origins.iter().any(|origin| *origin != pending.unit) {
+            self.linked.extend(pending.origins.iter().chain([&pending.unit]).cloned());
+        } else if !is_first_round || !pending.origins.is_empty() {
+            self.interdependent.insert(pending.unit.clone());
+        }
+    }
+
+    /// Writes the changes, and returns an error for each file that was not written.
+    pub(super) fn write<'a>(
+        &self,
+        changes: &'a [Change],
+        unit_of: &dyn Fn(&Path) -> Option<&'a Path>,
+    ) -> Vec<ReplaceError> {
         let mut groups: IndexMap<&Path, Vec<&Change>> = IndexMap::new();
-        for change in &fixes.changes {
-            groups.entry(self.group_of(change)).or_default().push(change);
+        for change in changes {
+            let key = match unit_of(&change.path) {
+                Some(unit) if self.linked.contains(unit) => Path::new(""),
+                // A file that was only formatted does not depend on the fixes in other files.
+                Some(unit) if change.fixes > 0 && self.interdependent.contains(unit) => unit,
+                _ => &change.path,
+            };
+            groups.entry(key).or_default().push(change);
         }
 
         let replacer = Replacer::default();
-        let errors: Vec<ReplaceError> =
-            groups.values().flat_map(|group| write_group(group, &replacer)).collect();
-
-        let unwritten: HashSet<PathBuf> = errors.iter().map(|error| error.path.clone()).collect();
-        fixes.changes.retain(|change| !unwritten.contains(&change.path));
-        for path in &unwritten {
-            self.set_text(path, None);
-        }
-        errors
-    }
-
-    /// Returns the key of the group that a change is written with: the path of its unit if the fixes in
-    /// that unit depend on each other, or else the path of the changed file.
-    fn group_of<'a>(&'a self, change: &'a Change) -> &'a Path {
-        let unit = self.position(&change.path).and_then(|at| self.files[at].unit());
-        if unit.is_some_and(|unit| self.linked_units.contains(unit)) {
-            return Path::new("");
-        }
-
-        // A file that was only formatted does not depend on the fixes in other files.
-        if change.fixes > 0
-            && let Some(unit) = unit
-            && self.interdependent.contains(unit)
-        {
-            return unit;
-        }
-        &change.path
+        groups.values().flat_map(|group| write_group(group, &replacer)).collect()
     }
 }
 

@@ -156,7 +156,18 @@ impl Catalog {
         files: Files<'_>,
         uses: impl FnOnce() -> Vec<Constraint>,
     ) -> Choice {
-        let upgrade = self.upgrade(address);
+        self.choose_for(address, self.upgrade(address), directory, files, uses)
+    }
+
+    /// Like [`Self::choose`], with the version that replaces the one in use, if there is one.
+    pub(crate) fn choose_for(
+        &self,
+        address: &str,
+        upgrade: Option<&Upgrade>,
+        directory: &Path,
+        files: Files<'_>,
+        uses: impl FnOnce() -> Vec<Constraint>,
+    ) -> Choice {
         match self.fixed.iter().rfind(|provider| provider.address() == address) {
             _ if self.error.is_some() => return Err(NoSchema::BrokenExport),
             Some(provider) if upgrade.is_none() => return Ok(Arc::clone(provider)),

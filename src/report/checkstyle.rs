@@ -15,14 +15,13 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
     let index = LineIndex::new(report.text);
     // Writing to a string cannot fail.
     let _ = writeln!(out, "  <file name=\"{}\">", escaped(&root.path(report.path)));
-    for (level, diagnostic) in report.diagnostics() {
+    for (level, diagnostic) in report.full_diagnostics() {
         let Position { line, column } = index.position(diagnostic.span.start);
-        let code = diagnostic.code.map(|code| format!(" ({code})")).unwrap_or_default();
         let _ = writeln!(
             out,
-            "    <error line=\"{line}\" column=\"{column}\" severity=\"{}\" message=\"{}{code}\" source=\"{}\"/>",
+            "    <error line=\"{line}\" column=\"{column}\" severity=\"{}\" message=\"{}\" source=\"{}\"/>",
             level.word(),
-            escaped(&diagnostic.message),
+            escaped(&super::headline(diagnostic)),
             escaped(diagnostic.lint),
         );
     }

@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
     let index = LineIndex::new(report.text);
     let path = root.path(report.path);
-    for (level, diagnostic) in report.diagnostics() {
+    for (level, diagnostic) in report.full_diagnostics() {
         let start = index.position(diagnostic.span.start);
         let end = index.position(diagnostic.span.end);
         // Writing to a string cannot fail.
@@ -26,11 +26,8 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
             start.line,
             start.column,
             diagnostic.lint,
-            escape::line(&diagnostic.message.replace('\n', " ")),
+            escape::line(&super::headline(diagnostic).replace('\n', " ")),
         );
-        if let Some(code) = diagnostic.code {
-            let _ = write!(message, " ({code})");
-        }
         if let Some(help) = super::advice(diagnostic) {
             let _ = write!(message, "\nhelp: {}", escape::line(help));
         }

@@ -19,11 +19,10 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, first: bool, out: &mu
     let index = LineIndex::new(report.text);
     let mut fingerprints = Fingerprints::new((report.text, &report.hidden), &index);
     let path = root.path(report.path);
-    for (at, (level, diagnostic)) in report.diagnostics().iter().enumerate() {
+    for (at, (level, diagnostic)) in report.full_diagnostics().iter().enumerate() {
         out.push_str(if first && at == 0 { "\n" } else { ",\n" });
-        let code = diagnostic.code.map(|code| format!(" ({code})")).unwrap_or_default();
         let entry = Entry {
-            description: format!("{}: {}{code}", diagnostic.lint, diagnostic.message),
+            description: format!("{}: {}", diagnostic.lint, super::headline(diagnostic)),
             check_name: diagnostic.lint,
             fingerprint: fingerprints.next(&path, diagnostic),
             severity: if *level == Level::Deny { "major" } else { "minor" },

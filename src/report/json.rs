@@ -2,8 +2,9 @@
 
 use super::related::RelatedLines;
 use super::{Counts, FileReport};
-use crate::diagnostic::{Diagnostic, Related};
+use crate::diagnostic::Related;
 use crate::edit::{Edit, Safety};
+use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::Level;
 use crate::omission::Omission;
 use crate::source::text::LineIndex;
@@ -31,7 +32,7 @@ pub(super) fn end(counts: &Counts, omissions: &[(PathBuf, Omission)], any: bool)
 pub(super) fn render(report: &FileReport<'_>, first: bool, out: &mut String) {
     let index = LineIndex::new(report.text);
     let lines = RelatedLines::new(report);
-    for (at, (level, diagnostic)) in report.diagnostics().iter().enumerate() {
+    for (at, (level, diagnostic)) in report.full_diagnostics().iter().enumerate() {
         out.push_str(if first && at == 0 { "\n" } else { ",\n" });
         let diagnostic = json_diagnostic(report.path, &index, &lines, *level, diagnostic);
         // This cannot fail for strings and numbers.
@@ -49,8 +50,11 @@ struct JsonDiagnostic<'a> {
     path: &'a str,
     span: Place,
     related: Vec<JsonRelated<'a>>,
+    environments: &'a [String],
     help: Option<&'a str>,
     fix: Option<JsonFix<'a>>,
+    /// The reason why a fix is withheld.
+    no_fix: Option<&'a str>,
 }
 
 #[derive(Serialize)]
@@ -93,7 +97,7 @@ fn json_diagnostic<'a>(
     index: &LineIndex,
     lines: &RelatedLines<'_>,
     level: Level,
-    diagnostic: &'a Diagnostic,
+    diagnostic: &'a FullDiagnostic,
 ) -> JsonDiagnostic<'a> {
     JsonDiagnostic {
         lint: diagnostic.lint,
@@ -110,6 +114,8 @@ fn json_diagnostic<'a>(
             .collect(),
         help: diagnostic.help.as_deref(),
         fix: json_fix(path, index, lines, diagnostic),
+        environments: &diagnostic.environments,
+        no_fix: diagnostic.reason_for_no_fix(),
     }
 }
 
@@ -138,7 +144,7 @@ fn json_fix<'a>(
     path: &'a str,
     index: &LineIndex,
     lines: &RelatedLines<'_>,
-    diagnostic: &'a Diagnostic,
+    diagnostic: &'a FullDiagnostic,
 ) -> Option<JsonFix<'a>> {
     let fix = diagnostic.fix.as_ref()?;
     let safety = match fix.safety {
@@ -147,10 +153,9 @@ fn json_fix<'a>(
     };
 
     let mut edits: Vec<_> = fix.edits.iter().map(|edit| change(path.into(), index, edit)).collect();
-    for file in diagnostic.other_fixed_files() {
-        edits.extend(
-            file.edits.iter().map(|edit| change(file.path.to_string_lossy(), lines.of(file), edit)),
-        );
+    for other in diagnostic.other_edits() {
+        let (path, index) = (other.file.path.to_string_lossy(), lines.of(&other.file));
+        edits.extend(other.edits.iter().map(|edit| change(path.clone(), index, edit)));
     }
     Some(JsonFix { message: &fix.message, safety, edits })
 }

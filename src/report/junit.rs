@@ -5,6 +5,7 @@
 use super::xml::escaped;
 use super::{FileReport, Root};
 use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::Level;
 use crate::messages::skipped_file::NAME as SKIPPED;
 use crate::source::text::{LineIndex, Position};
@@ -26,14 +27,14 @@ pub(super) fn end(any: bool) -> String {
 pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
     let plain_path = root.path(report.path);
     let path = escaped(&plain_path);
-    if let [(Level::Warn, diagnostic)] = report.diagnostics()
+    if let [(Level::Warn, diagnostic)] = report.full_diagnostics()
         && diagnostic.lint == SKIPPED
     {
         return write_skipped_suite(&path, diagnostic, out);
     }
 
     // Writing to a string cannot fail.
-    let count = report.diagnostics().len();
+    let count = report.full_diagnostics().len();
     let _ = writeln!(
         out,
         "  <testsuite name=\"{path}\" tests=\"{count}\" failures=\"{count}\" errors=\"0\">"
@@ -41,7 +42,7 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
 
     let index = LineIndex::new(report.text);
     let mut names = HashMap::default();
-    for (level, diagnostic) in report.diagnostics() {
+    for (level, diagnostic) in report.full_diagnostics() {
         let position = index.position(diagnostic.span.start);
         let Position { line, column } = position;
         let name = format!("{} ({path}:{line}:{column})", escaped(diagnostic.lint));
@@ -80,12 +81,11 @@ fn write_failure(
     path: &str,
     Position { line, column }: Position,
     level: Level,
-    diagnostic: &Diagnostic,
+    diagnostic: &FullDiagnostic,
     out: &mut String,
 ) {
     let level = level.word();
-    let code = diagnostic.code.map(|code| format!(" ({code})")).unwrap_or_default();
-    let message = format!("{}{code}", diagnostic.message);
+    let message = super::headline(diagnostic);
 
     let mut body = format!("{path}:{line}:{column}: {level}[{}] {message}", diagnostic.lint);
     if let Some(help) = super::advice(diagnostic) {

@@ -33,6 +33,7 @@ mod xml;
 pub(crate) use escape::wrapped;
 pub use format::Format;
 pub(crate) use format::OutputFormat;
+pub(crate) use plain::render as message_with_secrets;
 pub use plain::{LabeledSpan, message, message_at};
 pub use redact::masked;
 pub use root::Root;
@@ -40,7 +41,8 @@ pub use summary::Counts;
 
 use crate::analysis::custom::CustomLint;
 use crate::diagnostic::Diagnostic;
-use std::sync::Arc;
+use crate::full_diagnostic::FullDiagnostic;
+use std::sync::{Arc, OnceLock};
 
 use crate::lint::{Declaration, Group, Level};
 use crate::omission::Omission;
@@ -75,7 +77,9 @@ pub struct FileReport<'a> {
     /// The text that the spans refer to.
     pub text: &'a str,
     /// The diagnostics with their levels, in order. None has [`Level::Allow`].
-    diagnostics: Vec<(Level, Diagnostic)>,
+    diagnostics: Vec<(Level, FullDiagnostic)>,
+    /// The same as the library has them, once somebody has asked.
+    public: OnceLock<Vec<(Level, Diagnostic)>>,
     /// The spans of sensitive values, in order.
     hidden: Vec<Span>,
     /// Whether the file was checked. If not, there is no text to show.
@@ -88,7 +92,20 @@ const LEADING: &str = crate::messages::no_matching_variant::NAME;
 
 impl<'a> FileReport<'a> {
     /// Creates a report of `diagnostics`, in any order. Those at [`Level::Allow`] are removed.
-    pub fn new(path: &'a str, text: &'a str, mut diagnostics: Vec<(Level, Diagnostic)>) -> Self {
+    pub fn new(path: &'a str, text: &'a str, diagnostics: Vec<(Level, Diagnostic)>) -> Self {
+        Self::of(
+            path,
+            text,
+            diagnostics.into_iter().map(|(level, found)| (level, found.into())).collect(),
+        )
+    }
+
+    /// Like [`Self::new`], for the diagnostics of the engine.
+    pub(crate) fn of(
+        path: &'a str,
+        text: &'a str,
+        mut diagnostics: Vec<(Level, FullDiagnostic)>,
+    ) -> Self {
         diagnostics.retain(|(level, _)| *level != Level::Allow);
         // At the same position, `LEADING` comes first, then the longest span. The name makes the order
         // the same in every run.
@@ -98,7 +115,14 @@ impl<'a> FileReport<'a> {
             };
             key(a).cmp(&key(b)).then_with(|| a.message.cmp(&b.message))
         });
-        Self { path, text, diagnostics, hidden: Vec::new(), is_checked: true }
+        Self {
+            path,
+            text,
+            diagnostics,
+            public: OnceLock::new(),
+            hidden: Vec::new(),
+            is_checked: true,
+        }
     }
 
     /// Sets the spans of sensitive values, which must be in order.
@@ -109,6 +133,15 @@ impl<'a> FileReport<'a> {
 
     /// Returns the diagnostics with their levels, in order.
     pub fn diagnostics(&self) -> &[(Level, Diagnostic)] {
+        self.public.get_or_init(|| {
+            self.diagnostics
+                .iter()
+                .map(|(level, found)| (*level, found.clone().into_public()))
+                .collect()
+        })
+    }
+
+    pub(crate) fn full_diagnostics(&self) -> &[(Level, FullDiagnostic)] {
         &self.diagnostics
     }
 
@@ -149,6 +182,15 @@ pub(crate) fn page_of(name: &str) -> Option<&'static str> {
         unchecked::NAME => Some(unchecked::PAGE),
         unformatted::NAME => Some(unformatted::PAGE),
         _ => None,
+    }
+}
+
+/// Returns the message with the environments and the code, for a format that does not show related places.
+fn headline(diagnostic: &FullDiagnostic) -> String {
+    let message = diagnostic.message_with_environments();
+    match diagnostic.code {
+        Some(code) => format!("{message} ({code})"),
+        None => message,
     }
 }
 

@@ -23,7 +23,7 @@ pub struct LabeledSpan<'a> {
 
 /// Returns the line `error: SENTENCE` or `warning: SENTENCE`, with a line break.
 pub fn message(level: Level, sentence: &str, style: Style) -> String {
-    render(level, sentence, None, None, style)
+    render(level, sentence, None, &[], None, style)
 }
 
 /// Returns the message with the source at `place` and an optional `help`.
@@ -34,13 +34,15 @@ pub fn message_at(
     help: Option<&str>,
     style: Style,
 ) -> String {
-    render(level, sentence, Some(place), help, style)
+    render(level, sentence, Some(place), &[], help, style)
 }
 
-fn render(
+/// Like [`message_at`], for a text in which the `hidden` spans are masked.
+pub(crate) fn render(
     level: Level,
     sentence: &str,
     place: Option<&LabeledSpan<'_>>,
+    hidden: &[Span],
     help: Option<&str>,
     style: Style,
 ) -> String {
@@ -48,7 +50,7 @@ fn render(
     let mut group = Group::with_title(severity.primary_title(escape::line(sentence)));
 
     let origins = if let Some(place) = place {
-        let file = ShownFile { path: place.path, index: &LineIndex::new(place.text), hidden: &[] };
+        let file = ShownFile { path: place.path, index: &LineIndex::new(place.text), hidden };
         let spots = [Spot { span: place.span, label: place.label }];
 
         let mut origins = Origins::new(style, last_line_of(&spots, file.index));

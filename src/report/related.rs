@@ -2,6 +2,7 @@
 
 use super::FileReport;
 use crate::diagnostic::RelatedFile;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::source::text::LineIndex;
 use foldhash::HashMap;
 use std::sync::Arc;
@@ -12,8 +13,11 @@ pub(super) struct RelatedLines<'a>(HashMap<*const RelatedFile, LineIndex<'a>>);
 impl<'a> RelatedLines<'a> {
     pub(super) fn new(report: &'a FileReport<'_>) -> Self {
         let mut indexes = HashMap::default();
-        let related = report.diagnostics().iter().flat_map(|(_, found)| &found.related);
-        for file in related.filter_map(|related| related.file.as_ref()) {
+        let all = || report.full_diagnostics().iter().map(|(_, found)| found);
+        let related =
+            all().flat_map(|found| &found.related).filter_map(|related| related.file.as_ref());
+        let edited = all().flat_map(FullDiagnostic::other_edits).map(|other| &other.file);
+        for file in related.chain(edited) {
             indexes.entry(Arc::as_ptr(file)).or_insert_with(|| LineIndex::new(&file.text));
         }
         Self(indexes)

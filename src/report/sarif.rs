@@ -6,8 +6,9 @@ use super::line_hash::LineHashes;
 use super::related::RelatedLines;
 use super::{FileReport, Root, advice, masked, unchecked, unformatted};
 use crate::analysis::custom::CustomLint;
-use crate::diagnostic::{Diagnostic, Related};
+use crate::diagnostic::Related;
 use crate::edit::{Edit, Fix, Safety};
+use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::{Declaration, Level};
 use crate::lints;
 use crate::source::text::{BOM, LineIndex, has_bom};
@@ -63,7 +64,7 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, first: bool, out: &mu
         artifact: artifact(root, report.path),
     };
 
-    for (at, (level, diagnostic)) in report.diagnostics().iter().enumerate() {
+    for (at, (level, diagnostic)) in report.full_diagnostics().iter().enumerate() {
         out.push_str(if first && at == 0 { "\n" } else { ",\n" });
         let fingerprint = PartialFingerprints {
             line: fingerprints.next("", diagnostic),
@@ -277,13 +278,10 @@ fn result<'a>(
     file: &File<'_>,
     root: &Root,
     level: Level,
-    diagnostic: &'a Diagnostic,
+    diagnostic: &'a FullDiagnostic,
     fingerprint: PartialFingerprints,
 ) -> SarifResult<'a> {
-    let mut message = diagnostic.message.clone();
-    if let Some(code) = diagnostic.code {
-        message = format!("{message} ({code})");
-    }
+    let mut message = super::headline(diagnostic);
     if let Some(help) = advice(diagnostic) {
         message = format!("{message}\nhelp: {help}");
     }
@@ -302,7 +300,7 @@ fn result<'a>(
         fixes: diagnostic
             .fix
             .iter()
-            .filter(|_| !diagnostic.fixes_other_files())
+            .filter(|_| diagnostic.other_edits().is_empty())
             .map(|fix| sarif_fix(file, fix))
             .collect(),
         properties: diagnostic.code.map(|code| ResultProperties { code }),

@@ -27,7 +27,7 @@ pub(super) fn render(
         style,
     };
 
-    for (level, diagnostic) in report.diagnostics() {
+    for (level, diagnostic) in report.full_diagnostics() {
         let note = seen
             .first(diagnostic.lint)
             .then(|| format!("run `rf explain {}` for details", diagnostic.lint));

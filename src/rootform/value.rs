@@ -186,7 +186,7 @@ pub fn constraint_fault(text: &str) -> Option<String> {
 
 /// Checks whether the source of a JSON string is a reference or a path without `${…}`, as early versions of the
 /// language wrote them.
-pub(super) fn is_plain_reference(source: &str) -> bool {
+pub(crate) fn is_plain_reference(source: &str) -> bool {
     let Some(text) = source.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) else {
         return false;
     };

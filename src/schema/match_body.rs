@@ -171,6 +171,17 @@ impl<'t, 's> BodyContents<'t, 's> {
 }
 
 impl<'t> Fault<'t, '_> {
+    /// Returns the name of an item that is not declared, or is not of the declared kind.
+    pub(crate) fn misplaced_name(&self) -> Option<&Name<'t>> {
+        match self {
+            Self::UnknownAttribute(attribute) | Self::NotAnAttribute(attribute, _) => {
+                Some(&attribute.name)
+            }
+            Self::UnknownBlock(block) | Self::NotABlock(block, _) => Some(&block.block_type),
+            _ => None,
+        }
+    }
+
     /// Returns the undeclared name, and whether it is a block type.
     pub fn unknown_name(&self) -> Option<(&Name<'t>, bool)> {
         match self {

@@ -18,7 +18,10 @@ mod lookup;
 pub mod match_body;
 pub mod meta_schema;
 pub mod recover;
-pub mod redact;
+/// Keeping sensitive values out of diagnostics.
+pub mod redact {
+    pub use crate::redact::hide;
+}
 pub mod removal;
 pub mod rules;
 pub mod types;

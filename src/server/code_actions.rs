@@ -54,7 +54,7 @@ impl DiagnosticId {
     fn find(&self, opened: &Opened<'_>) -> Option<Diagnostic> {
         let span = Span { start: self.start, end: self.end };
         let is_same = |found: &Diagnostic| found.lint == self.lint && found.span == span;
-        let all = opened.project.file_diagnostics(&opened.path)?.diagnostics.into_iter();
+        let all = opened.project.editor_diagnostics(&opened.path)?.diagnostics.into_iter();
         all.map(|(_, found)| found).filter(is_same).nth(self.number)
     }
 }
@@ -67,7 +67,7 @@ pub(super) fn list(
     let only = params.context.only.as_deref();
     let opened = session.checked(&params.text_document)?;
     let span = opened.positions.span(params.range);
-    let found = opened.project.file_diagnostics(&opened.path);
+    let found = opened.project.editor_diagnostics(&opened.path);
     let found = found.map(|file| file.diagnostics).unwrap_or_default();
 
     let mut actions = Vec::new();

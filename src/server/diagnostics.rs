@@ -76,7 +76,7 @@ impl Session {
 
         if (version.is_some() || self.client.options.diagnostic_mode == DiagnosticMode::Workspace)
             && let Some(file) =
-                self.owner(path).and_then(|at| self.folders[at].project.file_diagnostics(path))
+                self.owner(path).and_then(|at| self.folders[at].project.editor_diagnostics(path))
         {
             let positions = view.positions(file.text);
             let (errors, warnings): (Vec<_>, Vec<_>) =

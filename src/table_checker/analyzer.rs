@@ -8,7 +8,7 @@ use crate::analysis::custom::{BlockSchema, CustomCheck, Recorded};
 use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, TypedUnit, UnitFile, UnitReport};
 use crate::db::{Derived, Files, Listing, ParsedFile, Storage, parent};
-use crate::diagnostic::UnitDiagnostic;
+use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{FileId, Id};
 use crate::languages::FileType;
 use crate::schema::{BodyId, Schema};

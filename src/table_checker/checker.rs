@@ -2,7 +2,8 @@
 
 use super::{Item, Mention, Names, Tool, UnitItems};
 use crate::db::{Files, ParsedFile};
-use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{FileId, Id};
 use crate::messages::{
     invalid_value, missing_attribute, unknown_block, value_not_permitted, wrong_type,
@@ -149,14 +150,14 @@ impl<'a> Checker<'a> {
                 continue;
             }
             let item = self.unit.around(file, diagnostic.span);
-            let Some(diagnostic) = filter(item, diagnostic) else { continue };
+            let Some(diagnostic) = filter(item, diagnostic.text) else { continue };
 
             // The body of a loop is visited for each element. A wrong constant is found by the schema
             // and by inference, in different words.
             let wording = (diagnostic.lint != wrong_type::NAME).then(|| diagnostic.message.clone());
             if seen.insert((file, diagnostic.span, wording)) {
                 let diagnostic = from_table(Diagnostic { code: None, ..diagnostic });
-                reported.push(UnitDiagnostic { file, diagnostic });
+                reported.push(UnitDiagnostic::new(file, diagnostic));
             }
         }
         reported
@@ -213,7 +214,8 @@ impl<'a> Checker<'a> {
     }
 
     pub(crate) fn report_in(&mut self, file: FileId, found: impl IntoIterator<Item = Diagnostic>) {
-        self.found.extend(found.into_iter().map(|diagnostic| UnitDiagnostic { file, diagnostic }));
+        self.found
+            .extend(found.into_iter().map(|diagnostic| UnitDiagnostic::new(file, diagnostic)));
     }
 
     /// Reports a mistake that is left to the user's schema, if the file has one.

@@ -3,7 +3,8 @@
 use super::names::Definition;
 use super::{Checker, Item, Kind, Repeats};
 use crate::analysis::cycles::find_cycles;
-use crate::diagnostic::{Location, RelatedFile, UnitDiagnostic};
+use crate::diagnostic::{Location, RelatedFile};
+use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::FileId;
 use crate::messages::{duplicate_definition, reference_cycle, unused_definition};
 use foldhash::HashSet;
@@ -49,7 +50,7 @@ impl<'a> Checker<'a> {
                 &mention.name,
                 first,
             );
-            self.found.push(UnitDiagnostic { file: mention.file, diagnostic });
+            self.found.push(UnitDiagnostic::new(mention.file, diagnostic));
         }
     }
 
@@ -66,7 +67,7 @@ impl<'a> Checker<'a> {
                 && !self.tool.rules.is_used_elsewhere(self.defining(id), &mention.name, self.files)
             {
                 let diagnostic = unused_definition::unused(mention.span, noun, &mention.name);
-                self.found.push(UnitDiagnostic { file: mention.file, diagnostic });
+                self.found.push(UnitDiagnostic::new(mention.file, diagnostic));
             }
         }
     }

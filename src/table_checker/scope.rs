@@ -62,7 +62,7 @@ pub(crate) fn fits_step(of: &Type, reference: &Reference<'_>, index: usize) -> b
 
 /// Returns a problem that `try` catches.
 pub(crate) fn failure(diagnostic: Diagnostic) -> Problem {
-    Problem { diagnostic, certainty: Certainty::Always, is_reported_in_try: false }
+    Problem::failure(Certainty::Always, diagnostic)
 }
 
 /// Returns the type of an object whose attributes all have the type `of`.

@@ -103,8 +103,9 @@ impl<'a> Checker<'a> {
         // An unknown item is reported as a whole.
         if !problems.is_empty() && !attribute.ancestors().any(|item| self.is_unknown_item(item)) {
             let severity = Severity::warning_if(self.may_not_be_generated(attribute));
-            let found =
-                problems.into_iter().map(|problem| problem.into_diagnostic(true).at_most(severity));
+            let found = problems
+                .into_iter()
+                .map(|problem| problem.into_diagnostic(true).text.at_most(severity));
             self.report_in(attribute.file, found);
         }
 

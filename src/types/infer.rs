@@ -117,13 +117,13 @@ impl<'a> Inference<'a> {
 
     /// Records that an expression fails, and returns the unknown type as its result.
     pub(super) fn fail(&mut self, certainty: Certainty, diagnostic: Diagnostic) -> Type {
-        self.problems.push(Problem { diagnostic, certainty, is_reported_in_try: false });
+        self.problems.push(Problem::failure(certainty, diagnostic));
         Type::UNKNOWN
     }
 
     /// Records a mistake that is reported even where failures are intended, such as in `try`.
     pub(super) fn report(&mut self, certainty: Certainty, diagnostic: Diagnostic) {
-        self.problems.push(Problem { diagnostic, certainty, is_reported_in_try: true });
+        self.problems.push(Problem { certainty, ..Problem::mistake(diagnostic) });
     }
 
     /// Downgrades the problems from index `start` on, unless their code is always evaluated. They

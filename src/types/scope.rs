@@ -6,7 +6,7 @@ use super::functions::Functions;
 use super::marks::Marks;
 use super::template_file::TemplateFile;
 use super::value::Type;
-use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::span::Span;
 use hcl_edit::expr::{Expression, FuncCall};
 use std::rc::Rc;
@@ -210,7 +210,7 @@ impl Certainty {
 /// Mistake in an expression.
 #[derive(Clone, Debug)]
 pub(crate) struct Problem {
-    pub(crate) diagnostic: Diagnostic,
+    pub(crate) diagnostic: FullDiagnostic,
     pub(crate) certainty: Certainty,
     /// Whether it is reported even where failures are intended, as an unknown function is in `try`.
     pub(crate) is_reported_in_try: bool,
@@ -218,18 +218,24 @@ pub(crate) struct Problem {
 
 impl Problem {
     /// Returns the failure of an evaluation, which `try` catches.
-    pub(crate) const fn failure(certainty: Certainty, diagnostic: Diagnostic) -> Self {
-        Self { diagnostic, certainty, is_reported_in_try: false }
+    #[cold]
+    pub(crate) fn failure(certainty: Certainty, diagnostic: impl Into<FullDiagnostic>) -> Self {
+        Self { diagnostic: diagnostic.into(), certainty, is_reported_in_try: false }
     }
 
     /// Returns a mistake that the tool finds without an evaluation.
-    pub(crate) const fn mistake(diagnostic: Diagnostic) -> Self {
-        Self { diagnostic, certainty: Certainty::Always, is_reported_in_try: true }
+    #[cold]
+    pub(crate) fn mistake(diagnostic: impl Into<FullDiagnostic>) -> Self {
+        Self {
+            diagnostic: diagnostic.into(),
+            certainty: Certainty::Always,
+            is_reported_in_try: true,
+        }
     }
 
     /// Returns the diagnostic, which is a warning unless the tool certainly fails. `is_evaluated`
     /// says whether the tool evaluates the value for all inputs.
-    pub(crate) fn into_diagnostic(self, is_evaluated: bool) -> Diagnostic {
+    pub(crate) fn into_diagnostic(self, is_evaluated: bool) -> FullDiagnostic {
         let needed = if is_evaluated { Certainty::Evaluated } else { Certainty::Always };
         if self.certainty >= needed { self.diagnostic } else { self.diagnostic.warning() }
     }

@@ -38,7 +38,7 @@ impl Condition {
     ) -> Self {
         let mut scope = AnyBlock { functions, items: Some(Vec::new()) };
         let Inferred { of: result, problems } = infer_tree(&mut scope, tree);
-        errors.extend(problems.into_iter().map(|problem| problem.diagnostic));
+        errors.extend(problems.into_iter().map(|problem| problem.diagnostic.text));
 
         if let Err(mismatches) = convert(&result, &Type::BOOL) {
             let span = tree.span_of(tree.expression());
@@ -76,7 +76,7 @@ impl Condition {
         // A problem that only some inputs would cause is not a violation.
         let failure = problems.into_iter().find(|problem| problem.certainty > Certainty::Possible);
         if let Some(failure) = failure {
-            return Some(Violation::Fails(failure.diagnostic.message));
+            return Some(Violation::Fails(failure.diagnostic.text.message));
         }
 
         match convert(&result, &Type::BOOL) {
@@ -168,10 +168,6 @@ struct AnyBlock {
     items: Option<Vec<String>>,
 }
 
-const fn mistake(diagnostic: Diagnostic) -> Problem {
-    Problem { diagnostic, certainty: Certainty::Always, is_reported_in_try: true }
-}
-
 impl Scope for AnyBlock {
     fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
         match (reference.root, item_name(reference), &mut self.items) {
@@ -180,7 +176,11 @@ impl Scope for AnyBlock {
             (LABELS, ..) => return (Type::collection(Collection::List, Type::STRING), 0),
             (other, ..) => {
                 let help = "a condition can only use `self` and `labels`";
-                problems.push(mistake(unknown_symbol::unavailable(reference.span, other, help)));
+                problems.push(Problem::mistake(unknown_symbol::unavailable(
+                    reference.span,
+                    other,
+                    help,
+                )));
             }
         }
         (Type::UNKNOWN, 0)
@@ -195,7 +195,7 @@ impl Scope for AnyBlock {
         let is_never_known = !call.name.namespace.is_empty()
             || self.functions.get(name).is_some_and(|found| !found.is_evaluated());
         if is_never_known {
-            problems.push(mistake(unknown_function::not_evaluated(span, name)));
+            problems.push(Problem::mistake(unknown_function::not_evaluated(span, name)));
         }
         is_never_known
     }

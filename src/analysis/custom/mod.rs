@@ -12,7 +12,8 @@ pub(crate) use condition::Condition;
 pub(crate) use pattern::{BlockPattern, Header};
 pub(crate) use reader::{Reader, normalize};
 
-use crate::diagnostic::{Diagnostic, Level, UnitDiagnostic};
+use crate::diagnostic::{Diagnostic, Level};
+use crate::full_diagnostic::UnitDiagnostic;
 use crate::omission::{OmissionKind, Omissions};
 use crate::schema::{BodyId, Schema};
 use crate::syntax::document::{Items, Node};
@@ -229,5 +230,5 @@ fn violation_diagnostic(
     if let Violation::Fails(reason) = violation {
         diagnostic.label = format!("the condition fails: {reason}");
     }
-    UnitDiagnostic { file: block.file, diagnostic }
+    UnitDiagnostic::new(block.file, diagnostic)
 }

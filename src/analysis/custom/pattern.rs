@@ -52,6 +52,10 @@ impl<'a> Header<'a> {
         Self { block_type: block_type.into(), labels: labels.collect() }
     }
 
+    pub(crate) fn block_type(&self) -> &str {
+        &self.block_type
+    }
+
     /// Returns the `parts` of a pattern that are left for nested blocks, if the first ones match.
     pub(super) fn strip_from<'p>(&self, parts: &'p [String]) -> Option<&'p [String]> {
         let (block_type, after_type) = parts.split_first()?;

@@ -4,6 +4,8 @@
 mod fmt;
 mod terraform;
 
+pub(crate) use terraform::variable_values;
+
 use super::globs::BadGlobs;
 use super::lints::{LintOption, LintSetting, OptionValue};
 use super::style::FmtOverride;

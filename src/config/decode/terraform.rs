@@ -13,7 +13,7 @@ use crate::syntax::escape::in_quotes;
 use crate::text::{invalid, listed};
 use crate::version::Version;
 use std::sync::Arc;
-use toml::de::DeValue;
+use toml::de::{DeTable, DeValue};
 
 const KEYS: [&str; 6] =
     ["tool", "version", "generated-files", "environments", "provider-schemas", "builtin-providers"];
@@ -183,7 +183,15 @@ impl Decoder<'_> {
         for (key, value) in self.table("variables", table) {
             let string = value.get_ref().as_str();
             let text = string.map_or_else(|| to_hcl(value.get_ref()), str::to_owned);
-            self.check_placeholders(&text, value.span().into());
+            if unknown_placeholders(&text).next().is_some() {
+                // The message does not quote the word, which is a part of a value that can be sensitive.
+                let message = format!("unknown placeholder in the value of `{}`", key.get_ref());
+                self.report(
+                    value.span().into(),
+                    message,
+                    &format!("use {}", listed(&PLACEHOLDERS, "or")),
+                );
+            }
             variables.push(InlineVariable {
                 name: key.get_ref().to_string(),
                 text,
@@ -193,15 +201,9 @@ impl Decoder<'_> {
         variables
     }
 
-    /// Reports the unknown words in braces. Other braces can be those of an object.
     fn check_placeholders(&mut self, text: &str, span: Span) {
-        for (word, _) in text.split('{').skip(1).filter_map(|rest| rest.split_once('}')) {
-            let is_word =
-                !word.is_empty() && word.chars().all(|c| c.is_alphabetic() || "_-".contains(c));
-            let placeholder = format!("{{{word}}}");
-            if is_word && !PLACEHOLDERS.contains(&&*placeholder) {
-                self.unknown_word("placeholder", &placeholder, span, &PLACEHOLDERS);
-            }
+        for placeholder in unknown_placeholders(text) {
+            self.unknown_word("placeholder", &placeholder, span, &PLACEHOLDERS);
         }
     }
 
@@ -214,6 +216,39 @@ impl Decoder<'_> {
     fn report(&mut self, span: Span, message: impl Into<String>, help: &str) {
         self.errors.push(ConfigError::new(self.path, self.text, span, message).help(help));
     }
+}
+
+/// Returns the unknown words in braces. Other braces can be those of an object.
+fn unknown_placeholders(text: &str) -> impl Iterator<Item = String> {
+    let words = text.split('{').skip(1).filter_map(|rest| Some(rest.split_once('}')?.0));
+    words
+        .filter(|word| {
+            !word.is_empty() && word.chars().all(|c| c.is_alphabetic() || "_-".contains(c))
+        })
+        .map(|word| format!("{{{word}}}"))
+        .filter(|placeholder| !PLACEHOLDERS.contains(&&**placeholder))
+}
+
+/// Returns the spans of the values below each key that starts like `variables`, wherever that is: in a configuration
+/// with errors, it can be misspelled or misplaced. Returns `None` if the text is not TOML.
+pub(crate) fn variable_values(text: &str) -> Option<Vec<Span>> {
+    let document = DeValue::Table(DeTable::parse(text).ok()?.into_inner());
+
+    let mut spans = Vec::new();
+    let mut pending = vec![&document];
+    while let Some(outer) = pending.pop() {
+        pending.extend(outer.as_array().into_iter().flatten().map(Value::get_ref));
+        for (key, value) in outer.as_table().into_iter().flatten() {
+            match value.get_ref().as_table() {
+                _ if !key.get_ref().starts_with("var") || key.get_ref().ends_with("files") => {
+                    pending.push(value.get_ref())
+                }
+                Some(table) => spans.extend(table.values().map(|value| Span::from(value.span()))),
+                None => spans.push(value.span().into()),
+            }
+        }
+    }
+    Some(spans)
 }
 
 /// Returns the spans of the values in all `variables`, any of which can be for a sensitive variable.

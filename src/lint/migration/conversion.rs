@@ -1,6 +1,7 @@
 //! Converts the value of an old attribute to the form that its replacement expects.
 
 use super::other_attribute::ValueReferences;
+use super::refusal::{Attempt, OrRefuse, Refusal};
 use super::rewriter::{Rewriter, Rule};
 use super::setting::comments_in;
 use crate::analysis::migration::{Need, NewValue};
@@ -9,26 +10,37 @@ use crate::eval::Number;
 use crate::schema::bundle::literal;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
+use crate::text::listed;
 use crate::types::{NoScope, Type, convert, infer, infer_constant};
 use hcl_edit::expr::{Expression, UnaryOperator};
 
 impl Rewriter<'_> {
     /// Returns the source text of the new value of an attribute.
-    pub(super) fn value(&self, attribute: Node<'_>, rule: Rule<'_>) -> Option<String> {
+    pub(super) fn value(&self, attribute: Node<'_>, rule: Rule<'_>) -> Attempt<String> {
         let change = rule.change;
-        if !(change.only.is_empty() || is_one_of(attribute, &change.only))
-            || change.needs.is_some_and(|need| !self.satisfies(attribute, need))
-        {
-            return None;
+        if !change.only.is_empty() && !is_one_of(attribute, &change.only) {
+            return Err(Refusal::of(
+                attribute,
+                &format!("is not the literal {}", listed(&change.only, "or")),
+            ));
         }
-
+        if let Some(need) = change.needs {
+            self.check_need(attribute, need)?;
+        }
         if let Some(prefix) = &change.strip_prefix {
-            return without_prefix(attribute, prefix);
+            let refusal =
+                || Refusal::of(attribute, &format!("is not a string that starts with `{prefix}`"));
+            return without_prefix(attribute, prefix).ok_or_else(refusal);
         }
 
         let mut edits = Vec::new();
         if let Some(other) = &change.reference {
-            for span in ValueReferences::of(attribute, self.module?).all_to(other)? {
+            let spans =
+                self.module.and_then(|module| ValueReferences::of(attribute, module).all_to(other));
+            let refusal = || {
+                Refusal::of(attribute, &format!("is not just the `{}` of a resource", other.from))
+            };
+            for span in spans.ok_or_else(refusal)? {
                 edits.push(Edit::replace(span, &other.to));
             }
         }
@@ -40,32 +52,34 @@ impl Rewriter<'_> {
         }
     }
 
-    fn convert(&self, attribute: Node<'_>, new: &NewValue, is_required: bool) -> Option<String> {
+    fn convert(&self, attribute: Node<'_>, new: &NewValue, is_required: bool) -> Attempt<String> {
         let values = self.possible_values(attribute);
         if values.iter().any(|old| !old.is_null() && new.evaluate(old).is_none()) {
-            return None;
+            return Err(Refusal::of(attribute, "may have a value that cannot be converted"));
         }
 
-        let tree = attribute.tree()?;
+        let tree = attribute.tree().or_refuse(attribute)?;
         let has_comments = !comments_in(attribute, attribute.value_span()).is_empty();
         if !has_comments && let Some(simple) = self.simplified(&tree, new) {
-            return Some(simple);
+            return Ok(simple);
         }
 
         // Nothing can follow a heredoc in its last line.
         let old = if has_comments { tree.expression() } else { unwrapped(tree.expression()) };
         let written = self.source(tree.span_of(old))?;
         if old.is_heredoc_template() || ValueTree::of_text(&written).is_none() {
-            return None;
+            return Err(Refusal::form_of(attribute));
         }
 
         if is_required || values.iter().all(Type::is_never_null) {
-            new.substitute(old, &written, self.line_break)
+            new.substitute(old, &written, self.line_break).or_refuse(attribute)
         } else if written.contains('\n') {
-            // Nobody would write a value of several lines twice.
-            None
+            Err(Refusal::of(
+                attribute,
+                "may be `null`, and a test for that would repeat several lines",
+            ))
         } else {
-            new.substitute_unless_null(old, &written, self.line_break)
+            new.substitute_unless_null(old, &written, self.line_break).or_refuse(attribute)
         }
     }
 
@@ -75,14 +89,14 @@ impl Rewriter<'_> {
             Expression::UnaryOp(operation)
                 if *operation.operator.value() == UnaryOperator::Not && new.is_negation() =>
             {
-                self.source(tree.span_of(&operation.expr))
+                self.source(tree.span_of(&operation.expr)).ok()
             }
             Expression::Conditional(choice) => {
                 let mut edits = Vec::new();
                 for branch in [&choice.true_expr, &choice.false_expr] {
                     edits.push(Edit::replace(tree.span_of(branch), folded(branch, tree, new)?));
                 }
-                self.with_edits(edits).source(tree.span_of(tree.expression()))
+                self.with_edits(edits).source(tree.span_of(tree.expression())).ok()
             }
             other => folded(other, tree, new),
         }
@@ -100,17 +114,19 @@ impl Rewriter<'_> {
             .unwrap_or_else(|| vec![Type::UNKNOWN])
     }
 
-    fn satisfies(&self, attribute: Node<'_>, need: Need) -> bool {
+    fn check_need(&self, attribute: Node<'_>, need: Need) -> Attempt<()> {
         let values = self.possible_values(attribute);
-        match need {
-            Need::NotNull => values.iter().all(Type::is_never_null),
-            Need::NotEmpty => values.iter().all(is_set),
+        let (is_met, predicate) = match need {
+            Need::NotNull => (values.iter().all(Type::is_never_null), "may be `null`"),
+            Need::NotEmpty => (values.iter().all(is_set), "may be `null` or empty"),
             // Callers in other repositories often pass `""` for no document.
             Need::Document => {
-                self.module.is_some_and(|module| module.value_of(attribute).is_never_empty())
-                    && values.iter().all(is_set)
+                let is_never_empty =
+                    self.module.is_some_and(|module| module.value_of(attribute).is_never_empty());
+                (is_never_empty && values.iter().all(is_set), "may be `null` or empty")
             }
-        }
+        };
+        if is_met { Ok(()) } else { Err(Refusal::of(attribute, predicate)) }
     }
 }
 

@@ -1,6 +1,7 @@
 //! The edits that rename, convert, move, copy or remove a setting inside of its block.
 
 use super::fragment::{Fragment, indented};
+use super::refusal::{Attempt, OrRefuse, Refusal};
 use super::rewriter::{Rewriter, Rule};
 use super::setting::{Setting, Spacing, append, name_span, removals, replacement, selections_in};
 use crate::analysis::migration::{Change, Destination};
@@ -24,79 +25,82 @@ pub(super) fn title(name: &str, change: &Change) -> String {
 
 impl Rewriter<'_> {
     /// Returns the edits for a setting that stays in its block.
-    pub(super) fn in_place(&self, setting: &Setting<'_>, rule: Rule<'_>) -> Option<Vec<Edit>> {
+    pub(super) fn in_place(&self, setting: &Setting<'_>, rule: Rule<'_>) -> Attempt<Vec<Edit>> {
         let Some(new_name) = rule.change.sibling(&setting.name) else {
             return self.restructure(setting, rule);
         };
-        if new_name != setting.name && Setting::of(setting.parent, new_name).is_written() {
-            return None;
+        if new_name != setting.name {
+            check_not_set(setting.parent, new_name)?;
         }
 
         let mut edits = Vec::new();
         for item in &setting.items {
             edits.extend(self.rename(*item, new_name, rule)?);
         }
-        Some(edits)
+        Ok(edits)
     }
 
     /// Returns the edits for an item that keeps its place.
-    fn rename(&self, item: Node<'_>, new_name: &str, rule: Rule<'_>) -> Option<Vec<Edit>> {
+    fn rename(&self, item: Node<'_>, new_name: &str, rule: Rule<'_>) -> Attempt<Vec<Edit>> {
         let mut edits = vec![Edit::replace(name_span(item), new_name)];
         if !item.is_block() {
-            let value = self.value(item, rule).filter(|_| rule.change.body.is_none())?;
+            if rule.change.body.is_some() {
+                return Err(Refusal::form_of(item));
+            }
+            let value = self.value(item, rule)?;
             if value != item.text(item.value_span()) {
                 edits.push(Edit::replace(item.value_span(), value));
             }
-            return Some(edits);
+            return Ok(edits);
         }
 
         match (item.dynamic_blocks().next(), &rule.change.body) {
-            _ if rule.change.value.is_some() => return None,
+            _ if rule.change.value.is_some() => return Err(Refusal::form_of(item)),
             (None, None) => {}
             (None, Some(_)) => {
-                edits = vec![replacement(
-                    item,
-                    &Fragment::join(self.item(item, rule)?, self.line_break),
-                )?];
+                let code = Fragment::join(self.item(item, rule)?, self.line_break);
+                edits = vec![replacement(item, &code).or_refuse(item)?];
             }
             (Some(dynamic), None) => edits.extend(rename_iterator(&dynamic, new_name)?),
             (Some(dynamic), Some(body)) => {
-                let content = item.items().find("content")?;
+                let content = item.items().find("content").or_refuse(item)?;
                 let fragments =
                     self.with_edits(rename_iterator(&dynamic, new_name)?).body(content, body)?;
                 let code = Fragment::block("content", fragments, self.line_break).text;
                 let indent = indent_at(item.document().text(), content.extent().start);
-                edits.push(Edit::replace(content.extent(), indented(&code, indent)?));
+                edits.push(Edit::replace(
+                    content.extent(),
+                    indented(&code, indent).or_refuse(item)?,
+                ));
             }
         }
-        Some(edits)
+        Ok(edits)
     }
 
     /// Returns the edits for a setting that becomes several items, nested ones or none.
-    fn restructure(&self, setting: &Setting<'_>, rule: Rule<'_>) -> Option<Vec<Edit>> {
+    fn restructure(&self, setting: &Setting<'_>, rule: Rule<'_>) -> Attempt<Vec<Edit>> {
         let mut edits = Vec::new();
         let mut removed = Vec::new();
         let mut nested = Vec::new();
         for item in &setting.items {
             let mut fragments = self.item(*item, rule)?;
             nested.extend(fragments.extract_if(.., |fragment| fragment.parent().is_some()));
-            if fragments.iter().any(|fragment| {
-                fragment.path != [&*setting.name] && is_taken(setting.parent, fragment)
-            }) {
-                return None;
+            for fragment in fragments.iter().filter(|fragment| fragment.path != [&*setting.name]) {
+                check_room_for(setting.parent, fragment)?;
             }
 
             if fragments.is_empty() {
                 removed.push(*item);
             } else {
-                edits.push(replacement(*item, &Fragment::join(fragments, self.line_break))?);
+                let code = Fragment::join(fragments, self.line_break);
+                edits.push(replacement(*item, &code).or_refuse(*item)?);
             }
         }
 
         let has_other_items = setting.parent.items().iter().count() > removed.len();
         edits.extend(removals(&removed));
         edits.extend(self.insert(setting.parent, nested, has_other_items)?);
-        Some(edits)
+        Ok(edits)
     }
 
     /// Returns the edits that add fragments to a block. They go into the nested blocks that are already there.
@@ -105,7 +109,7 @@ impl Rewriter<'_> {
         block: Node<'_>,
         mut fragments: Vec<Fragment>,
         has_items: bool,
-    ) -> Option<Vec<Edit>> {
+    ) -> Attempt<Vec<Edit>> {
         let mut edits = Vec::new();
         let parents: Vec<String> =
             fragments.iter().filter_map(Fragment::parent).map(str::to_owned).collect();
@@ -120,35 +124,53 @@ impl Rewriter<'_> {
                         only.items().iter().next().is_some(),
                     )?);
                 }
-                _ => return None,
+                [.., last] => {
+                    return Err(Refusal::of(last, "is not a single block without `dynamic`"));
+                }
             }
         }
 
-        if fragments.iter().any(|fragment| is_taken(block, fragment)) {
-            return None;
+        for fragment in &fragments {
+            check_room_for(block, fragment)?;
         }
         if let Some(first) = fragments.first() {
             let is_block = first.is_block || first.parent().is_some();
             let spacing = if is_block && has_items { Spacing::BlankLine } else { Spacing::None };
-            edits.push(append(block, &Fragment::join(fragments, self.line_break), spacing)?);
+            edits.push(
+                append(block, &Fragment::join(fragments, self.line_break), spacing)
+                    .or_refuse(block)?,
+            );
         }
-        Some(edits)
+        Ok(edits)
     }
 }
 
-/// Checks whether a block already has an item with the name of a fragment.
-fn is_taken(block: Node<'_>, fragment: &Fragment) -> bool {
-    fragment.path.first().is_some_and(|name| Setting::of(block, name).is_written())
+/// Refuses if a block already has an item with the name of a fragment.
+fn check_room_for(block: Node<'_>, fragment: &Fragment) -> Attempt<()> {
+    fragment.path.first().map_or(Ok(()), |name| check_not_set(block, name))
+}
+
+pub(super) fn check_not_set(block: Node<'_>, name: &str) -> Attempt<()> {
+    match Setting::of(block, name).items.first() {
+        Some(item) => Err(Refusal::of(*item, "is set too")),
+        None => Ok(()),
+    }
 }
 
 /// Returns the edits for an iterator that has the name of its block, which gets a new one.
-fn rename_iterator(dynamic: &Dynamic<'_>, new_name: &str) -> Option<Vec<Edit>> {
+fn rename_iterator(dynamic: &Dynamic<'_>, new_name: &str) -> Attempt<Vec<Edit>> {
     if dynamic.block.attribute("iterator").is_some() || dynamic.iterator == new_name {
-        return Some(Vec::new());
+        return Ok(Vec::new());
     }
 
-    let uses = iterator_uses(dynamic).filter(|_| is_free_in(dynamic, new_name))?;
-    uses.into_iter().map(|found| Some(Edit::replace(found.root?.span, new_name))).collect()
+    let uses = iterator_uses(dynamic).filter(|_| is_free_in(dynamic, new_name));
+    let roots =
+        uses.ok_or_else(|| iterator_refusal(dynamic))?.into_iter().filter_map(|found| found.root);
+    Ok(roots.map(|root| Edit::replace(root.span, new_name)).collect())
+}
+
+pub(super) fn iterator_refusal(dynamic: &Dynamic<'_>) -> Refusal {
+    Refusal::of(dynamic.block, "has an iterator whose uses cannot all be renamed")
 }
 
 /// Returns the uses of the iterator in the content of a `dynamic` block, if it has no others.

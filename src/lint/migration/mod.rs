@@ -9,6 +9,7 @@ mod fragment;
 mod in_place;
 mod other_attribute;
 mod own;
+mod refusal;
 mod rewriter;
 mod setting;
 mod terraform;

@@ -1,20 +1,23 @@
 //! Finds the blocks that migrations are for, and reports the settings that those of a team replace.
 
 use super::in_place::title;
+use super::refusal::{Attempt, Refusal};
 use super::rewriter::{Rewriter, Rule};
 use super::setting::{Setting, name_span};
 use super::terraform::MAX_COPIES;
 use crate::analysis::custom::{BlockSchema, Condition, Header, KnownBlock, Recorded, nested};
 use crate::analysis::migration::Migration;
-use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::edit::{Fix, are_disjoint};
+use crate::full_diagnostic::{FullDiagnostic, UnitDiagnostic};
 use crate::languages::FileType;
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::providers::Member;
 use crate::schema::built_in::BuiltIn;
+use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::terraform::grammar;
-use crate::terraform::pass::{ModuleContext, is_written_by_hand};
+use crate::terraform::pass::{ModuleContext, NOT_BY_HAND, is_written_by_hand};
 use foldhash::HashSet;
 use std::sync::Arc;
 
@@ -23,6 +26,10 @@ pub(crate) struct Match<'a> {
     pub(crate) migration: &'a Migration,
     pub(crate) setting: Setting<'a>,
     pub(crate) block: Node<'a>,
+    /// The header of the top-level block.
+    header: Span,
+    /// The types of the blocks that lead from there to `block`.
+    parents: Vec<String>,
 }
 
 /// Checks whether a condition is known to be true for a block, which a provider may define as `member`.
@@ -43,12 +50,27 @@ struct Search<'s, 'a> {
     module: Option<&'s ModuleContext<'a>>,
     /// The blocks around the current one.
     headers: Vec<Header<'a>>,
+    /// The header of the outermost of them.
+    outermost: Span,
     found: Vec<Match<'a>>,
 }
 
-impl<'a> Search<'_, 'a> {
+impl<'s, 'a> Search<'s, 'a> {
+    fn new(migrations: &'s [&'a Migration], module: Option<&'s ModuleContext<'a>>) -> Self {
+        Self {
+            migrations,
+            module,
+            headers: Vec::new(),
+            outermost: Span::default(),
+            found: Vec::new(),
+        }
+    }
+
     fn visit(&mut self, items: &mut dyn Iterator<Item = Node<'a>>, schema: BlockSchema<'a>) {
         for KnownBlock { node: block, mut schema, .. } in nested(items, schema, &|_| true) {
+            if self.headers.is_empty() {
+                self.outermost = block.header();
+            }
             if self.headers.is_empty()
                 && let Some(module) = self.module
                 && let Some(declaration) = module.declaration_at(block.file, block.header())
@@ -61,8 +83,14 @@ impl<'a> Search<'_, 'a> {
                 if migration.is_for(&self.headers)
                     && holds(migration.condition.as_ref(), block, schema.member, self.module)
                 {
-                    let settings = migration.from.iter().map(|name| Setting::of(block, name));
-                    self.found.extend(settings.map(|setting| Match { migration, setting, block }));
+                    let (header, inner) = (self.outermost, &self.headers[1..]);
+                    self.found.extend(migration.from.iter().map(|name| Match {
+                        migration,
+                        setting: Setting::of(block, name),
+                        block,
+                        header,
+                        parents: inner.iter().map(|inner| inner.block_type().to_owned()).collect(),
+                    }));
                 }
             }
 
@@ -98,8 +126,7 @@ pub(crate) fn matches_among<'a>(
     context: &ModuleContext<'a>,
     migrations: &[&'a Migration],
 ) -> Vec<Match<'a>> {
-    let mut search =
-        Search { migrations, module: Some(context), headers: Vec::new(), found: Vec::new() };
+    let mut search = Search::new(migrations, Some(context));
     for item in items {
         let file = &context.module.files[item.file];
         if file.is_own() && !file.is_broken() {
@@ -137,15 +164,23 @@ pub(crate) fn check_file(
     schema: BlockSchema<'_>,
 ) -> Vec<Diagnostic> {
     let migrations = &for_language(migrations, language);
-    let mut search = Search { migrations, module: None, headers: Vec::new(), found: Vec::new() };
+    let mut search = Search::new(migrations, None);
     search.visit(&mut document.top_level().iter(), schema);
 
     let can_rewrite = is_written_by_hand(document);
     let mut all = Vec::new();
     for found in first_for_each_setting(search.found) {
-        let fix = if can_rewrite { found.fix() } else { None };
-        let mut copies = std::iter::repeat_n(fix, MAX_COPIES).flatten();
-        all.extend(found.diagnostics().map(|diagnostic| diagnostic.fix_if_any(copies.next())));
+        let fix = if can_rewrite { found.fix() } else { Err(Refusal::new(NOT_BY_HAND)) };
+        for (index, mut diagnostic) in found.diagnostics().enumerate() {
+            match &fix {
+                Ok(fix) if index < MAX_COPIES => diagnostic.set_fix(fix.clone()),
+                Ok(_) => {}
+                Err(refusal) => {
+                    refusal.explain(&mut diagnostic, found.block.file, |_, span| span.into())
+                }
+            }
+            all.push(diagnostic.text);
+        }
     }
     all
 }
@@ -167,7 +202,7 @@ fn first_for_each_setting(mut matches: Vec<Match<'_>>) -> Vec<Match<'_>> {
 }
 
 impl Match<'_> {
-    fn diagnostics(&self) -> impl Iterator<Item = Diagnostic> {
+    fn diagnostics(&self) -> impl Iterator<Item = FullDiagnostic> {
         let name = &self.setting.name;
         let advice = match self.migration.replacement(name) {
             Some(replacement) => deprecated_attribute::advice(Some(&replacement)),
@@ -175,24 +210,28 @@ impl Match<'_> {
         };
         let label = format!("by the migration `{}`", self.migration.name);
 
+        let path = [&self.parents[..], std::slice::from_ref(name)].concat();
+
         self.setting.items.iter().map(move |item| {
             let message = if item.is_block() {
                 deprecated_block::block
             } else {
                 deprecated_attribute::attribute
             };
-            message(name_span(*item), name, &advice).label(&label)
+            FullDiagnostic::from(message(name_span(*item), name, &advice).label(&label))
+                .with_subject((item.file, self.header), &path)
         })
     }
 
-    fn fix(&self) -> Option<Fix> {
-        if self.setting.is_suppressed(deprecated_block::NAME) {
-            return None;
-        }
+    fn fix(&self) -> Attempt<Fix> {
+        self.setting.check_not_suppressed(deprecated_block::NAME)?;
 
         let change = &self.migration.change;
         let rule = Rule { change, is_required: false };
         let edits = Rewriter::new(self.block, None).in_place(&self.setting, rule)?;
-        are_disjoint(&edits).then(|| Fix::risky(title(&self.setting.name, change), edits))
+        if !are_disjoint(&edits) {
+            return Err(Refusal::overlap());
+        }
+        Ok(Fix::risky(title(&self.setting.name, change), edits))
     }
 }

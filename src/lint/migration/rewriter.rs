@@ -2,6 +2,7 @@
 
 use super::fragment::Fragment;
 use super::own::holds;
+use super::refusal::{Attempt, OrRefuse, Refusal};
 use super::setting::{Setting, comments_in, extent_with_comments, inside_of, name_of};
 use crate::analysis::migration::{Body, Change, Destination, Item};
 use crate::edit::{Edit, apply};
@@ -9,9 +10,9 @@ use crate::source::text::line_break;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::pass::ModuleContext;
+use crate::text::listed;
 
-/// A rewriter for the items of one file. Its methods return `None` if a change does not cover an item as it is
-/// written.
+/// A rewriter for the items of one file. Its methods refuse if a change does not cover an item as it is written.
 #[derive(Clone)]
 pub(super) struct Rewriter<'a> {
     /// The source of values in Terraform. In other languages, only literals are known.
@@ -46,21 +47,21 @@ impl<'a> Rewriter<'a> {
     }
 
     /// Returns the text at a span, with the edits in it.
-    pub(super) fn source(&self, span: Span) -> Option<String> {
+    pub(super) fn source(&self, span: Span) -> Attempt<String> {
         let inside = self.edits.iter().filter(|edit| span.covers(edit.span));
         let shifted = inside.map(|Edit { span: Span { start, end }, text }| {
             Edit::replace(Span { start: start - span.start, end: end - span.start }, text)
         });
-        apply(&self.text[span.range()], &shifted.collect::<Vec<_>>())
+        apply(&self.text[span.range()], &shifted.collect::<Vec<_>>()).ok_or_else(Refusal::overlap)
     }
 
     /// Rewrites an item, with the comments directly above and after it.
-    pub(super) fn item(&self, node: Node<'_>, rule: Rule<'_>) -> Option<Vec<Fragment>> {
+    pub(super) fn item(&self, node: Node<'_>, rule: Rule<'_>) -> Attempt<Vec<Fragment>> {
         self.item_from(extent_with_comments(node).start, node, rule)
     }
 
     /// Rewrites an item with its comments. Those before it begin at the offset `start`.
-    fn item_from(&self, start: u32, node: Node<'_>, rule: Rule<'_>) -> Option<Vec<Fragment>> {
+    fn item_from(&self, start: u32, node: Node<'_>, rule: Rule<'_>) -> Attempt<Vec<Fragment>> {
         let mut fragments = self.item_without_comments(node, rule)?;
         fragments.extend(rule.change.adds.iter().map(|source| Fragment::parse(source)));
         if fragments.is_empty() {
@@ -75,13 +76,13 @@ impl<'a> Rewriter<'a> {
         fragments[0].follows_blank_line = whitespace.matches('\n').count() > 1;
 
         let after = Span { start: node.extent().end, end: extent_with_comments(node).end };
-        fragments.last_mut()?.text += node.text(after);
+        fragments.last_mut().or_refuse(node)?.text += node.text(after);
 
         fragments.retain(|fragment| !fragment.text.is_empty());
-        Some(fragments)
+        Ok(fragments)
     }
 
-    fn item_without_comments(&self, node: Node<'_>, rule: Rule<'_>) -> Option<Vec<Fragment>> {
+    fn item_without_comments(&self, node: Node<'_>, rule: Rule<'_>) -> Attempt<Vec<Fragment>> {
         let name = name_of(node);
         let paths = rule.change.paths(&name);
         let after_name = Span { start: node.name_span().end, end: node.extent().end };
@@ -93,13 +94,13 @@ impl<'a> Rewriter<'a> {
                 let rest = format!("{separator}{}", self.value(node, rule)?);
                 paths.iter().map(|path| Fragment::item(path, &rest)).collect()
             }
-            _ if rule.change.value.is_some() => return None,
+            _ if rule.change.value.is_some() => return Err(Refusal::form_of(node)),
             None if node.is("dynamic") => match rule.change.to {
                 Destination::SameName | Destination::Nowhere => {
                     let text = self.source(node.extent())?;
                     vec![Fragment { text, is_block: true, ..Fragment::item(&name, "") }]
                 }
-                _ => return None,
+                _ => return Err(Refusal::form_of(node)),
             },
             None => {
                 let rest = self.source(after_name)?;
@@ -116,25 +117,22 @@ impl<'a> Rewriter<'a> {
 
         if rule.change.to == Destination::Nowhere {
             let comments = comments_in(node, node.extent()).into_iter();
-            return Some(comments.map(|comment| Fragment::comments(comment.to_owned())).collect());
+            return Ok(comments.map(|comment| Fragment::comments(comment.to_owned())).collect());
         }
-        Some(fragments)
+        Ok(fragments)
     }
 
     /// Rewrites the contents of a block.
-    pub(super) fn body(&self, block: Node<'_>, body: &Body) -> Option<Vec<Fragment>> {
+    pub(super) fn body(&self, block: Node<'_>, body: &Body) -> Attempt<Vec<Fragment>> {
         let is_written = |name: &String| block.items().find(name).is_some();
         if !body.needs_any.is_empty() && !body.needs_any.iter().any(is_written) {
-            return None;
+            return Err(Refusal::of(block, &format!("has no {}", listed(&body.needs_any, "or"))));
         }
 
         let mut fragments = if body.variants.is_empty() {
             self.items(block, &body.items, &[])?
         } else {
-            let variants = body.variants.iter();
-            let mut possible = variants
-                .filter(|variant| holds(variant.condition.as_ref(), block, None, self.module));
-            possible.find_map(|variant| self.items(block, &body.items, &variant.items))?
+            self.first_variant(block, body)?
         };
 
         // A default goes before the first block.
@@ -145,7 +143,18 @@ impl<'a> Rewriter<'a> {
                 fragments.insert(fragments.iter().take_while(is_attribute).count(), default);
             }
         }
-        Some(fragments)
+        Ok(fragments)
+    }
+
+    /// Rewrites the items in a block with the first variant that covers them.
+    fn first_variant(&self, block: Node<'_>, body: &Body) -> Attempt<Vec<Fragment>> {
+        let variants = body.variants.iter();
+        let mut possible =
+            variants.filter(|variant| holds(variant.condition.as_ref(), block, None, self.module));
+
+        possible
+            .find_map(|variant| self.items(block, &body.items, &variant.items).ok())
+            .ok_or_else(|| Refusal::of(block, "has contents that the migration does not cover"))
     }
 
     /// Rewrites the items in a block, each of which must be among the described ones.
@@ -154,18 +163,20 @@ impl<'a> Rewriter<'a> {
         block: Node<'_>,
         common: &[Item],
         of_variant: &[Item],
-    ) -> Option<Vec<Fragment>> {
+    ) -> Attempt<Vec<Fragment>> {
         let known: Vec<_> = common.iter().chain(of_variant).collect();
-        if known.iter().any(|item| item.is_required && !Setting::of(block, &item.name).is_written())
-        {
-            return None;
+        let mut required = known.iter().filter(|item| item.is_required);
+        if let Some(missing) = required.find(|item| !Setting::of(block, &item.name).is_written()) {
+            return Err(Refusal::of(block, &format!("has no `{}`", missing.name)));
         }
 
-        let mut rest = inside_of(block)?;
+        let mut rest = inside_of(block).or_refuse(block)?;
         let mut fragments = Vec::new();
         for node in block.items().iter() {
-            let Item { change, is_required, .. } =
-                known.iter().find(|item| item.name == name_of(node))?;
+            let Item { change, is_required, .. } = known
+                .iter()
+                .find(|item| item.name == name_of(node))
+                .ok_or_else(|| Refusal::of(node, "has no place in the new form"))?;
             fragments.extend(self.item_from(
                 rest.start,
                 node,
@@ -178,6 +189,6 @@ impl<'a> Rewriter<'a> {
         if !last_comments.is_empty() {
             fragments.push(Fragment::comments(last_comments.to_owned()));
         }
-        Some(fragments)
+        Ok(fragments)
     }
 }

@@ -1,6 +1,7 @@
 //! An attribute of a body, or all its blocks of one type, and its place in the text.
 
 use super::fragment::indented;
+use super::refusal::{Attempt, Refusal};
 use crate::edit::Edit;
 use crate::lint::comment_allows;
 use crate::schema::removal::removal_with_comments;
@@ -51,11 +52,20 @@ impl<'a> Setting<'a> {
         bodies
     }
 
-    /// Checks whether a comment at one of its items suppresses a lint. The items can only change together.
-    pub(super) fn is_suppressed(&self, lint: &str) -> bool {
-        let comments =
-            self.items.iter().flat_map(|item| comments_in(*item, extent_with_comments(*item)));
-        comments.into_iter().any(|comment| comment_allows(comment, lint))
+    /// Refuses if a comment at one of its items suppresses a lint. The items can only change together.
+    pub(super) fn check_not_suppressed(&self, lint: &str) -> Attempt<()> {
+        let is_suppressed = |item: &&Node<'_>| {
+            comments_in(**item, extent_with_comments(**item))
+                .into_iter()
+                .any(|comment| comment_allows(comment, lint))
+        };
+        match self.items.iter().find(is_suppressed) {
+            Some(item) => Err(Refusal::of(
+                *item,
+                "is allowed by a comment in one place, and all must change together",
+            )),
+            None => Ok(()),
+        }
     }
 
     /// Returns the edit that writes a missing attribute at the end of the first paragraph of plain attributes.

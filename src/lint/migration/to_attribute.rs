@@ -1,7 +1,8 @@
 //! Rewrites blocks as the attribute that a schema has in their place: an object, or a list of objects. A
 //! `dynamic` block becomes a `for` expression.
 
-use super::in_place::{is_free_in, iterator_uses};
+use super::in_place::{is_free_in, iterator_refusal, iterator_uses};
+use super::refusal::{Attempt, OrRefuse, Refusal};
 use super::rewriter::Rewriter;
 use super::setting::{
     Setting, comments_in, extent_with_comments, inside_of, name_of, removals, replacement,
@@ -13,7 +14,7 @@ use crate::syntax::document::{Dynamic, Node};
 use crate::syntax::parse::unwrapped;
 use crate::types::Collection;
 use hcl_edit::expr::Expression;
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 /// The form of the value that a block becomes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -29,20 +30,28 @@ pub(super) fn takes_objects(member: &Member) -> bool {
 
 impl Rewriter<'_> {
     /// Returns the edits that replace the blocks of a setting with the attribute `member`.
-    pub(super) fn to_attribute(&self, setting: &Setting<'_>, member: &Member) -> Option<Vec<Edit>> {
-        let (first, others) = setting.items.split_first()?;
+    pub(super) fn to_attribute(
+        &self,
+        setting: &Setting<'_>,
+        member: &Member,
+    ) -> Attempt<Vec<Edit>> {
+        let (first, others) = setting.items.split_first().ok_or(Refusal::NoMigration)?;
         let name = &member.name;
-        if !takes_objects(member)
-            || setting.items.iter().any(|item| !item.is_block())
-            || setting.parent.attribute(name).is_some()
-        {
-            return None;
+        if !takes_objects(member) || !setting.items.iter().any(|item| item.is_block()) {
+            return Err(Refusal::NoMigration);
+        }
+        let as_attribute = setting.items.iter().copied().find(|item| !item.is_block());
+        if let Some(attribute) = as_attribute.or(setting.parent.attribute(name)) {
+            return Err(Refusal::of(attribute, "is set as an attribute too"));
         }
 
-        let form = match *member.layers {
-            [] if others.is_empty() => Form::Object,
-            [Collection::List | Collection::Set] => Form::List,
-            _ => return None,
+        let form = match (&*member.layers, others) {
+            ([], []) => Form::Object,
+            ([], [second, ..]) => {
+                return Err(Refusal::of(*second, "is repeated, and can only be one object"));
+            }
+            ([Collection::List | Collection::Set], _) => Form::List,
+            _ => return Err(Refusal::of(*first, "is neither an object nor a list of objects")),
         };
         let code = if others.is_empty() && (form == Form::Object || first.is("dynamic")) {
             self.with_comments(
@@ -54,12 +63,12 @@ impl Rewriter<'_> {
         };
 
         let mut edits = removals(others);
-        edits.push(replacement(*first, &code)?);
-        Some(edits)
+        edits.push(replacement(*first, &code).or_refuse(*first)?);
+        Ok(edits)
     }
 
     /// Returns the list of several blocks, in their order.
-    fn list(&self, blocks: &[Node<'_>], member: &Member) -> Option<String> {
+    fn list(&self, blocks: &[Node<'_>], member: &Member) -> Attempt<String> {
         let line_break = self.line_break;
         let has_dynamic = blocks.iter().any(|block| block.is("dynamic"));
 
@@ -73,7 +82,7 @@ impl Rewriter<'_> {
             }
 
             if !has_dynamic {
-                return Some(format!("[{line_break}{lines}]"));
+                return Ok(format!("[{line_break}{lines}]"));
             }
             lists.push(if run[0].is("dynamic") {
                 lines
@@ -81,7 +90,7 @@ impl Rewriter<'_> {
                 format!("[{line_break}{lines}],{line_break}")
             });
         }
-        Some(format!("concat({line_break}{})", lists.concat()))
+        Ok(format!("concat({line_break}{})", lists.concat()))
     }
 
     /// Returns `code` with the comments of a block that are not in its object or its collection.
@@ -106,49 +115,57 @@ impl Rewriter<'_> {
     }
 
     /// Returns the object for a block. For a `dynamic` one, returns a value of the `form`.
-    fn expression(&self, block: Node<'_>, member: &Member, form: Form) -> Option<String> {
+    fn expression(&self, block: Node<'_>, member: &Member, form: Form) -> Attempt<String> {
         let Some(dynamic) = block.dynamic_blocks().next() else {
             return self.object(block, member);
         };
         let line_break = self.line_break;
 
-        let variables = LoopVariables::of(&dynamic)?;
+        let variables = LoopVariables::of(&dynamic).ok_or_else(|| iterator_refusal(&dynamic))?;
         let is_unused = variables.edits.is_empty();
-        let object =
-            self.with_edits(variables.edits).object(block.items().find("content")?, member)?;
+        let object = self
+            .with_edits(variables.edits)
+            .object(block.items().find("content").or_refuse(block)?, member)?;
 
-        let for_each = dynamic.for_each()?;
+        let for_each = dynamic.for_each().or_refuse(block)?;
         if is_unused && let Some(condition) = switch_condition(for_each) {
             let condition = self.source(condition)?;
-            return Some(match form {
+            return Ok(match form {
                 Form::Object => format!("{condition} ? {object} : null"),
                 Form::List => format!("{condition} ? [{line_break}{object},{line_break}] : []"),
             });
         }
 
         let mut collection = self.source(for_each.value_span())?;
-        if for_each.tree()?.expression().is_conditional() {
+        if for_each.tree().or_refuse(for_each)?.expression().is_conditional() {
             collection = format!("({collection})");
         }
         let list =
             format!("[{line_break}for {} in {collection} : {object}{line_break}]", variables.names);
-        Some(if form == Form::Object { format!("one({list})") } else { list })
+        Ok(if form == Form::Object { format!("one({list})") } else { list })
     }
 
     /// Returns the body of a block, with attributes in place of its nested blocks.
-    fn object(&self, block: Node<'_>, member: &Member) -> Option<String> {
+    fn object(&self, block: Node<'_>, member: &Member) -> Attempt<String> {
         // In an object, an unknown name is no error and would be dropped.
-        if block.items().iter().any(|item| member.get(&name_of(item)).is_none()) {
-            return None;
+        let definition = |item| {
+            member
+                .get(&name_of(item))
+                .ok_or_else(|| Refusal::of(item, "has no place in the new form"))
+        };
+        let mut nested = BTreeMap::new();
+        for item in block.items().iter() {
+            let inner = definition(item)?;
+            if item.is_block() {
+                nested.insert(name_of(item), inner);
+            }
         }
 
-        let nested: BTreeSet<_> =
-            block.items().iter().filter(|item| item.is_block()).map(name_of).collect();
         let mut edits = Vec::new();
-        for name in nested {
-            edits.extend(self.to_attribute(&Setting::of(block, &name), member.get(&name)?)?);
+        for (name, inner) in nested {
+            edits.extend(self.to_attribute(&Setting::of(block, &name), inner)?);
         }
-        Some(format!("{{{}}}", self.with_edits(edits).source(inside_of(block)?)?))
+        Ok(format!("{{{}}}", self.with_edits(edits).source(inside_of(block).or_refuse(block)?)?))
     }
 }
 

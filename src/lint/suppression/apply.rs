@@ -10,6 +10,7 @@ use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
 use crate::messages::unused_allow::{self, Reason};
 use crate::span::Span;
+use std::borrow::Borrow;
 use std::collections::HashMap;
 
 /// For each name in an [`Allow`], whether it has suppressed a diagnostic.
@@ -21,31 +22,31 @@ impl Directives {
     ///
     /// `has_run` returns whether the lint with a name was run on the text. A name is only reported as
     /// unused if all of its lints have run, and the text has no syntax errors.
-    pub(crate) fn suppress(
+    pub(crate) fn suppress<D: Borrow<Diagnostic>>(
         &self,
-        diagnostics: Vec<Diagnostic>,
+        diagnostics: Vec<D>,
         has_run: impl Fn(&str) -> bool,
-    ) -> (Vec<Diagnostic>, Vec<Diagnostic>) {
+    ) -> (Vec<D>, Vec<Diagnostic>) {
         let (mut kept, unused) = self.apply_allows(diagnostics, has_run);
 
         if !self.tflint_covers.is_empty() {
             let covers = tflint::Covers::of(self);
-            kept.retain(|diagnostic| !covers.suppress(diagnostic));
+            kept.retain(|diagnostic| !covers.suppress(diagnostic.borrow()));
         }
         (kept, unused)
     }
 
     /// Like [`Self::suppress`], but ignores the comments for `tflint`.
-    fn apply_allows(
+    fn apply_allows<D: Borrow<Diagnostic>>(
         &self,
-        diagnostics: Vec<Diagnostic>,
+        diagnostics: Vec<D>,
         has_run: impl Fn(&str) -> bool,
-    ) -> (Vec<Diagnostic>, Vec<Diagnostic>) {
+    ) -> (Vec<D>, Vec<Diagnostic>) {
         if self.allows.is_empty() {
             return (diagnostics, Vec::new());
         }
 
-        let has_syntax_errors = diagnostics.iter().any(|diagnostic| {
+        let has_syntax_errors = diagnostics.iter().map(D::borrow).any(|diagnostic| {
             Declaration::named(diagnostic.lint).is_some_and(|lint| lint.fixed_level)
         });
         let mut used: Vec<UsedNames> =
@@ -59,13 +60,13 @@ impl Directives {
 
     /// Returns the `diagnostics` that are not suppressed, and marks the names that suppress one in
     /// `used`.
-    fn remove_suppressed(
+    fn remove_suppressed<D: Borrow<Diagnostic>>(
         &self,
-        mut diagnostics: Vec<Diagnostic>,
+        mut diagnostics: Vec<D>,
         used: &mut [UsedNames],
-    ) -> Vec<Diagnostic> {
+    ) -> Vec<D> {
         let mut spans_by_lint: HashMap<&'static str, Vec<Span>> = HashMap::new();
-        for diagnostic in &diagnostics {
+        for diagnostic in diagnostics.iter().map(D::borrow) {
             spans_by_lint.entry(diagnostic.lint).or_default().push(diagnostic.span);
         }
 
@@ -81,9 +82,9 @@ impl Directives {
             covers_by_lint.insert(lint, self.covers_of(includes_lint));
         }
 
-        diagnostics.retain(|diagnostic| match covers_by_lint.get(diagnostic.lint) {
-            Some(covers) => !covers.any_around(diagnostic.span, None),
-            None => true,
+        diagnostics.retain(|diagnostic| {
+            let Diagnostic { lint, span, .. } = diagnostic.borrow();
+            covers_by_lint.get(lint).is_none_or(|covers| !covers.any_around(*span, None))
         });
         diagnostics
     }

@@ -1,15 +1,20 @@
-//! Finds the secrets in files, which a [`Redactor`] then removes from diagnostics. This is the only place
-//! that decides which text of a file no output may show.
+//! Finds the secrets in files. This is the only place that decides which text of a file no output may show: reports,
+//! both sides of diffs, errors of the configuration and hover all ask it.
 //!
 //! | In | Hidden |
 //! | --- | --- |
 //! | any file | the values that its schema or [its language](crate::analysis::Analyzer::secrets) calls secret |
+//! | a text after fixes | also the literals that were secret before them, wherever they are now |
+//! | `rf-lint.toml` | the values of `variables` |
 //! | a [confidential](Files::is_confidential) file | all values, unless it is code that users have asked to check |
 //! | a file [outside](is_outside) of the repository | everything, unless it is valid HCL that users have named |
 //!
 //! A value that inference carries to another place has [`Marks::HIDDEN`](crate::types::Marks::HIDDEN).
 
+mod literals;
 mod redactor;
+
+pub(super) use literals::{CarriedSecrets, carried_secrets};
 
 pub(super) use redactor::Redactor;
 
@@ -19,15 +24,23 @@ use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::languages::FileType;
 use crate::lint::is_syntax_error;
 use crate::path::in_current_directory;
-use crate::schema::redact::without_source;
+use crate::redact::hide_related_labels;
 use crate::source::is_outside;
 use crate::span::{Span, merged};
 use crate::syntax::named_values::literal_arguments;
+use crate::terraform::analyzer::secrets_in_declared_file;
+use literals::revealing_parts;
 use std::path::Path;
 use std::sync::Arc;
 
-/// The spans of the secrets in a file that is checked. They are in order, and do not overlap.
-pub(super) struct Secrets(pub(super) Vec<Span>);
+/// The secrets in a file that is checked. The spans are in order, and do not overlap.
+#[derive(Clone, Default)]
+pub(super) struct Secrets {
+    /// The whole values. The keys of a baseline end where one of them starts.
+    pub(super) values: Vec<Span>,
+    /// The parts that output masks. The names and the syntax in a value are not among them.
+    pub(super) hidden: Vec<Span>,
+}
 
 impl Derived for Secrets {
     fn derive(path: &Path, files: Files<'_>) -> Self {
@@ -37,18 +50,31 @@ impl Derived for Secrets {
         // A link can lead to any file, and a syntax error would quote it.
         let is_broken = report.diagnostics.iter().any(is_syntax_error);
         if is_broken && is_outside(path, &files.repository(parent(path))) {
-            return Self(whole_text_spans(text));
+            return Self { values: whole_text_spans(text), hidden: whole_text_spans(text) };
         }
 
-        let mut spans = report.sensitive.clone();
-        if let Some(analyzer) = analyzers::of(path, files) {
-            spans.extend(analyzer.secrets(path, files));
-            spans.extend(literal_arguments(text, "sensitive"));
+        let mut whole = report.sensitive.clone();
+        let mut in_code = Vec::new();
+        match analyzers::of(path, files) {
+            Some(analyzer) => {
+                in_code = analyzer.secrets(path, files);
+                in_code.extend(literal_arguments(text, "sensitive"));
+            }
+            None => whole.extend(secrets_in_declared_file(path, files)),
         }
         if is_variables_file(path) && files.is_confidential(path) {
-            spans.extend(all_value_spans(path, text));
+            whole.extend(all_value_spans(path, text));
         }
-        Self(merged(spans))
+
+        // In these files, what looks like a name can be a value that lacks its quotes.
+        if is_broken || report.file_type.is_json || is_variables_file(path) {
+            whole.append(&mut in_code);
+        }
+        let mut hidden = whole.clone();
+        hidden.extend(in_code.iter().flat_map(|value| revealing_parts(text, *value)));
+        hidden.extend(files.option::<CarriedSecrets>().iter().flat_map(|carried| carried.of(text)));
+
+        Self { values: merged([whole, in_code].concat()), hidden: merged(hidden) }
     }
 }
 
@@ -61,7 +87,7 @@ pub(super) fn spans_to_hide(
     files: Files<'_>,
 ) -> Vec<Span> {
     if path == subject {
-        return files.get::<Secrets>(path).0.clone();
+        return files.get::<Secrets>(path).hidden.clone();
     }
     if is_outside(path, &files.repository(parent(subject))) {
         return whole_text_spans(text);
@@ -72,7 +98,7 @@ pub(super) fn spans_to_hide(
     if is_generated || files.is_confidential(path) {
         return merged(all_value_spans(path, text));
     }
-    files.get::<Secrets>(path).0.clone()
+    files.get::<Secrets>(path).hidden.clone()
 }
 
 /// Hides the files outside of the repository at `root` that a diagnostic refers to, for a command that
@@ -83,14 +109,39 @@ pub(super) fn hide_outside_files(diagnostic: &mut Diagnostic, root: &Path) {
             && is_outside(&in_current_directory(&file.path), root)
         {
             *file = with_hidden(file, whole_text_spans(&file.text));
-            related.message = without_source(&related.message);
         }
     }
+    hide_related_labels(diagnostic);
+}
+
+/// Returns the spans of the values that the text of a configuration gives to variables. Any of them can be sensitive.
+pub(crate) fn in_configuration(text: &str) -> Vec<Span> {
+    if let Some(spans) = crate::config::variable_values(text) {
+        return merged(spans);
+    }
+
+    // After a syntax error, it is not certain where the table ends.
+    let mut spans = Vec::new();
+    let mut start = text.find("variables").unwrap_or(text.len());
+    for line in text[start..].split_inclusive('\n') {
+        let value = match line.split_once('=') {
+            Some((_, value)) => value.trim_start(),
+            None if line.trim_end().ends_with(']') => "",
+            None => line.trim_start(),
+        };
+        let value_start = start + line.len() - value.len();
+        spans.extend(
+            (!value.is_empty())
+                .then(|| Span::new(value_start, value_start + value.trim_end().len())),
+        );
+        start += line.len();
+    }
+    spans
 }
 
 /// Returns a copy of `file` in which `spans` are hidden.
 fn with_hidden(file: &RelatedFile, spans: Vec<Span>) -> Arc<RelatedFile> {
-    let copy = RelatedFile::new(&file.path, &file.text).with_edits(file.edits.clone());
+    let copy = RelatedFile::new(&file.path, &file.text);
     copy.hide(spans);
     Arc::new(copy)
 }

@@ -1,12 +1,12 @@
 //! Diagnostics for forms of expressions that the language does not support.
 
 use super::Report;
-use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::messages::invalid_expression::{malformed, not_wrapped, plain_text, unsupported};
 use crate::messages::invalid_reference::mismatch;
 use crate::rootform::expression::{Form, ParsedExpr};
-use crate::rootform::value::{attribute_fault, is_plain_reference};
+use crate::rootform::value::attribute_fault;
 use crate::span::Span;
 use crate::syntax::template::WrapperFault;
 
@@ -77,12 +77,7 @@ impl Report<'_> {
             Form::NotWrapped(WrapperFault::Plain) => {
                 let source = self.source(span);
                 let text = source.get(1..source.len().saturating_sub(1)).unwrap_or_default();
-                let diagnostic = plain_text(span, attribute, text);
-                return Some(if is_plain_reference(source) {
-                    diagnostic.given(Assumptions::OLD_SYNTAX)
-                } else {
-                    diagnostic
-                });
+                return Some(plain_text(span, attribute, text));
             }
             Form::NotWrapped(WrapperFault::Before) => "text before `${`",
             Form::NotWrapped(WrapperFault::After) => "text after `}`",

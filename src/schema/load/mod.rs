@@ -15,13 +15,13 @@ mod refs;
 
 use super::match_body::check;
 use super::meta_schema::{LANGUAGE, Language};
-use super::redact::hide;
 use super::rules::Origin;
 use super::validate::check_document;
 use super::{BodyId, Schema, recover};
 use crate::diagnostic::{Diagnostic, RelatedFile, Severity};
 use crate::languages::FileType;
 use crate::messages::{duplicate_attribute, invalid_schema};
+use crate::redact::SecretSource;
 use crate::source::Documents;
 use crate::span::Span;
 use crate::syntax::document::Document;
@@ -142,7 +142,7 @@ pub(super) fn load_from(author: Author, path: &Path, text: &str, options: Option
         file.hide(of_file.map(|(_, span)| *span).collect());
     }
     for (file, diagnostic) in &mut loader.faults {
-        hide(std::slice::from_mut(diagnostic), loader.schema.files[*file].hidden());
+        SecretSource::of(&loader.schema.files[*file]).hide_in(diagnostic);
     }
 
     let document = loader.documents.swap_remove(first);

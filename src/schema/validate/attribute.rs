@@ -255,7 +255,7 @@ fn evaluate_condition(validation: &Validation, value: &Value) -> Constant {
 
     match problems.into_iter().find(|problem| problem.certainty > Certainty::Possible) {
         Some(problem) => {
-            Constant::Error(EvalError { reason: problem.diagnostic.message, span: None })
+            Constant::Error(EvalError { reason: problem.diagnostic.text.message, span: None })
         }
         None => result.to_value().map_or(exact, Constant::Known),
     }

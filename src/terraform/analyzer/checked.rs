@@ -9,7 +9,8 @@ use super::deployed;
 use super::module_check::ModuleCheck;
 use crate::analysis::{MemberReport, Passes};
 use crate::db::{Derived, Files};
-use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::{FullDiagnostic, UnitDiagnostic};
 use crate::languages::Family;
 use crate::omission::Omissions;
 use crate::span::Span;
@@ -115,7 +116,7 @@ impl CheckedModule {
         self.is_refutable(found) || found.fix.is_some()
     }
 
-    fn diagnostics(&self) -> impl Iterator<Item = &Diagnostic> {
+    fn diagnostics(&self) -> impl Iterator<Item = &FullDiagnostic> {
         self.members.iter().flat_map(|member| &member.diagnostics)
     }
 }

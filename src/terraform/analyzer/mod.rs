@@ -11,7 +11,7 @@ mod shared;
 
 pub(super) use deployed::with_added_files;
 pub(super) use roots::Roots;
-pub(crate) use secrets::SecretNames;
+pub(crate) use secrets::{SecretNames, secrets_in_declared_file};
 
 use super::declared::users_of;
 use super::deployment::orchestrator;

@@ -4,7 +4,7 @@ use super::omissions;
 use super::queries::Queries;
 use crate::analysis::custom::CustomCheck;
 use crate::analysis::{EnabledPass, Passes, UnitFile};
-use crate::diagnostic::UnitDiagnostic;
+use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{FileId, Id};
 use crate::languages::{Family, FileType};
 use crate::messages::{invalid_index, unknown_attribute, unknown_symbol};

@@ -4,17 +4,18 @@ use super::CheckedModule;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
 use crate::path::is_same_path;
-use crate::providers::is_misspelled;
+use crate::providers::{Kind, is_misspelled};
 use crate::schema::recover;
 use crate::span::Span;
 use crate::suggest::{Budget, MOST};
-use crate::syntax::document::Node;
+use crate::syntax::document::{Document, Node};
 use crate::syntax::named_values::named_values;
 use crate::terraform::declared::users_of;
 use crate::terraform::editor::owning_module;
 use crate::terraform::model::{
     Absence, Declaration, FileDefinitions, Module, Role, SymbolKind, module_directory,
 };
+use crate::terraform::providers::{Providers, sensitive_arguments};
 use crate::terraform::typing::{Interface, Typing};
 use crate::text::find_word;
 use crate::types::constant_bool;
@@ -41,7 +42,15 @@ pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     }
 }
 
-/// Returns the values for secret variables in a `*.tfvars` file or a test.
+/// Returns the spans of the secret values in a file with any name, if an environment loads it as a file of values.
+pub(crate) fn secrets_in_declared_file(path: &Path, files: Files<'_>) -> Vec<Span> {
+    if users_of(path, files).is_empty() {
+        return Vec::new();
+    }
+    in_inputs(path, files.get::<ParsedFile>(path).valid_document().is_none(), files)
+}
+
+/// Returns the values for secret variables in a file of values or a test.
 fn in_inputs(path: &Path, is_broken: bool, files: Files<'_>) -> Vec<Span> {
     let text = files.text(path).unwrap_or_default();
     let mut modules = users_of(path, files);
@@ -80,7 +89,29 @@ fn in_test(path: &Path, files: Files<'_>) -> Vec<Span> {
     let values =
         named_values(&file.text, |name| names.contains(name) || is_named_like_secret(name));
     let literals = values.iter().filter(|value| value.has_literal).map(|value| value.span);
-    defaults.map(Node::value_span).chain(literals).collect()
+    defaults
+        .map(Node::value_span)
+        .chain(literals)
+        .chain(in_providers_of_test(document, path, files))
+        .collect()
+}
+
+/// Returns the values that the schemas of providers call sensitive, in the `provider` blocks of a test.
+fn in_providers_of_test(test: Document<'_>, path: &Path, files: Files<'_>) -> Vec<Span> {
+    let Some(directory) = owning_module(path, files) else { return Vec::new() };
+    let module = files.get::<Module>(&directory);
+    let mut providers = Providers::new(&module, files);
+
+    let mut spans = Vec::new();
+    for block in test.top_level().blocks("provider", 1) {
+        if let Some(name) = block.label()
+            && let Ok(schema_fit) = providers.schema_fit(&name.text, Kind::Configuration)
+            && let Some(definition) = schema_fit.provider.get(Kind::Configuration, "")
+        {
+            spans.extend(sensitive_arguments(block, &definition).into_iter().map(Node::value_span));
+        }
+    }
+    spans
 }
 
 fn is_named_like_secret(name: &str) -> bool {

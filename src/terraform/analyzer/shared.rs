@@ -3,6 +3,7 @@
 use super::CheckedModule;
 use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::languages::{FileType, Semantics};
 use crate::messages::{unknown_argument, unknown_symbol, unused_definition};
 use crate::omission::{OmissionKind, Omissions};
@@ -18,7 +19,7 @@ use std::path::{Path, PathBuf};
 pub(super) fn reconcile(
     checked: &CheckedModule,
     file: &ModuleFile,
-    found: &mut Vec<Diagnostic>,
+    found: &mut Vec<FullDiagnostic>,
     omissions: &mut Omissions,
     files: Files<'_>,
 ) {
@@ -40,7 +41,7 @@ pub(super) fn reconcile(
         let common = sharing.common.get(&Identity::of(diagnostic));
         // A fix has to be right in all modules.
         if common.is_none_or(|common| common.fix != diagnostic.fix) {
-            diagnostic.fix_in_words();
+            diagnostic.withhold_fix("it is not right for all modules that share the file");
         }
 
         // A directory that is never run may lack definitions, so the modules that link the file must agree.
@@ -72,7 +73,7 @@ fn is_run_itself(module: &Module, files: Files<'_>) -> bool {
 }
 
 /// Lists the unknown names in a file that Terragrunt copies as not checked.
-fn add_unchecked_names(found: &[Diagnostic], text: &str, omissions: &mut Omissions) {
+fn add_unchecked_names(found: &[FullDiagnostic], text: &str, omissions: &mut Omissions) {
     let unknown = found.iter().filter(|diagnostic| diagnostic.lint == unknown_symbol::NAME);
     let names: BTreeSet<_> =
         unknown.map(|diagnostic| text[diagnostic.span.range()].to_owned()).collect();
@@ -98,7 +99,7 @@ impl Identity {
 #[derive(Default)]
 struct Sharing {
     /// The diagnostics that the file has in every module that links it.
-    common: HashMap<Identity, Diagnostic>,
+    common: HashMap<Identity, FullDiagnostic>,
     /// The headers of the definitions that no module uses, including the module that stores the file.
     unused: HashSet<Span>,
 }
@@ -106,7 +107,7 @@ struct Sharing {
 impl Derived for Sharing {
     fn derive(target: &Path, files: Files<'_>) -> Self {
         // Both are `None` until the first module is seen.
-        let mut common: Option<HashMap<Identity, Diagnostic>> = None;
+        let mut common: Option<HashMap<Identity, FullDiagnostic>> = None;
         let mut unused: Option<HashSet<Span>> = None;
 
         let is_terraform = |path: &PathBuf| FileType::of(path).semantics() == Semantics::Terraform;
@@ -128,7 +129,7 @@ impl Derived for Sharing {
 
 /// Returns the spans of the definitions that are unused in `found`, and in `before` if there was a module
 /// before.
-fn still_unused(before: Option<&HashSet<Span>>, found: &[Diagnostic]) -> HashSet<Span> {
+fn still_unused(before: Option<&HashSet<Span>>, found: &[FullDiagnostic]) -> HashSet<Span> {
     let unused = found.iter().filter(|diagnostic| diagnostic.lint == unused_definition::NAME);
     let spans = unused.map(|diagnostic| diagnostic.span);
     match before {
@@ -140,9 +141,9 @@ fn still_unused(before: Option<&HashSet<Span>>, found: &[Diagnostic]) -> HashSet
 /// Returns the diagnostics that are in `found`, and in `before` if there was a module before. They only
 /// keep a fix that is the same in both.
 fn intersection(
-    before: Option<HashMap<Identity, Diagnostic>>,
-    found: &[Diagnostic],
-) -> HashMap<Identity, Diagnostic> {
+    before: Option<HashMap<Identity, FullDiagnostic>>,
+    found: &[FullDiagnostic],
+) -> HashMap<Identity, FullDiagnostic> {
     let Some(mut before) = before else {
         return found.iter().map(|found| (Identity::of(found), found.clone())).collect();
     };

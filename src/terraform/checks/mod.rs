@@ -15,7 +15,8 @@ use super::grammar::non_constant;
 use super::model::{Module, ModuleFile, Role, Sources, SymbolKind};
 use super::pass::ModuleQueries;
 use crate::db::Files;
-use crate::diagnostic::{Diagnostic, Location, Severity, UnitDiagnostic};
+use crate::diagnostic::{Location, Severity};
+use crate::full_diagnostic::{FullDiagnostic, UnitDiagnostic};
 use crate::id::{FileId, Id};
 use crate::messages::{duplicate_block, unknown_symbol};
 use crate::span::Span;
@@ -64,8 +65,8 @@ struct Position {
 }
 
 impl Checker<'_> {
-    fn report(&mut self, file: FileId, diagnostic: Diagnostic) {
-        self.found.push(UnitDiagnostic { file, diagnostic });
+    fn report(&mut self, file: FileId, diagnostic: impl Into<FullDiagnostic>) {
+        self.found.push(UnitDiagnostic::new(file, diagnostic));
     }
 
     fn toolchain(&self) -> &Toolchain<'_> {

@@ -4,6 +4,7 @@
 use super::Checker;
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::messages::{failed_validation, missing_argument, unknown_argument, unknown_symbol};
 use crate::span::Span;
 use crate::suggest::Budget;
@@ -29,6 +30,7 @@ impl Checker<'_> {
 
         for run in TestRun::all(sources) {
             let mut diagnostics = undefined_providers(run);
+            let mut invalid_values = Vec::new();
 
             if let Some(directory) = run.directory(owner, files)
                 && has_finite_calls(&directory, files)
@@ -44,9 +46,8 @@ impl Checker<'_> {
                     budget: &budget,
                     files,
                 };
-                diagnostics.extend(check.invalid_values(
-                    checked_values.entry((directory, run.block.file)).or_default(),
-                ));
+                invalid_values = check
+                    .invalid_values(checked_values.entry((directory, run.block.file)).or_default());
                 diagnostics.extend(check.impossible_failures());
 
                 // A misspelled name is reported in place of the variable that it leaves without a value.
@@ -57,7 +58,9 @@ impl Checker<'_> {
                 diagnostics.extend(unknown);
             }
 
-            for diagnostic in diagnostics {
+            for diagnostic in
+                invalid_values.into_iter().chain(diagnostics.into_iter().map(FullDiagnostic::from))
+            {
                 if reported.insert((run.block.file, diagnostic.span)) {
                     self.report(run.block.file, diagnostic);
                 }
@@ -82,7 +85,7 @@ struct RunCheck<'a> {
 impl RunCheck<'_> {
     /// Returns the diagnostics for values of the wrong type, and for failed validations that are not expected.
     /// `checked` has the values that earlier runs of the file have passed to this module, with how they did.
-    fn invalid_values(&self, checked: &mut HashSet<(Span, bool)>) -> Vec<Diagnostic> {
+    fn invalid_values(&self, checked: &mut HashSet<(Span, bool)>) -> Vec<FullDiagnostic> {
         let expected = self.run.expected_failures();
         let targeted = self.needed_by(self.run.targets().iter().map(|(address, _)| &**address));
 
@@ -116,7 +119,9 @@ impl RunCheck<'_> {
             let warnings = checked.take_warnings(self.module, self.files);
             let Some(diagnostic) = warnings.into_iter().next() else { continue };
             diagnostics.push(if is_expected && diagnostic.lint == failed_validation::NAME {
-                diagnostic.help("add `command = plan`, since an apply cannot expect this failure")
+                diagnostic.map(|text| {
+                    text.help("add `command = plan`, since an apply cannot expect this failure")
+                })
             } else {
                 diagnostic
             });

@@ -1,15 +1,17 @@
 //! The costly facts about a module, which are only computed if a lint or a check asks for them.
 
 use crate::db::Files;
-use crate::diagnostic::{Diagnostic, Related};
-use crate::id::{DeclarationId, FileId, Id, ScenarioId};
+use crate::full_diagnostic::FullDiagnostic;
+use crate::id::{DeclarationId, FileId, Id};
 use crate::span::Span;
 use crate::terraform::declared::users_of;
 use crate::terraform::editor::nearest_module;
 use crate::terraform::model::{Declaration, Module, ModuleFile, Sources};
 use crate::terraform::policies::Policies;
 use crate::terraform::tool::Toolchain;
-use crate::terraform::typing::{CauseSearch, Plans, Purpose, ScenarioResults, Typing};
+use crate::terraform::typing::{
+    Cause, CauseSearch, InstanceId, Plans, Purpose, ScenarioResults, Typing,
+};
 use crate::types::{StepBudget, Type};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
@@ -84,7 +86,7 @@ impl<'a> Analysis<'a> {
     }
 
     /// Returns the mistakes in a file of values that the modules in other directories find.
-    pub(crate) fn mistakes_in_values(&self, file: &ModuleFile) -> Vec<Diagnostic> {
+    pub(crate) fn mistakes_in_values(&self, file: &ModuleFile) -> Vec<FullDiagnostic> {
         let mut modules = users_of(&file.path, self.files);
         modules.extend(self.module_of_values(file).map(Path::to_owned));
 
@@ -155,15 +157,21 @@ impl<'a> Analysis<'a> {
         Some(values)
     }
 
-    /// Returns the places of the inputs from which a scenario computes the expression at a span.
-    pub(super) fn causes(&self, scenario: ScenarioId, file: FileId, span: Span) -> Vec<Related> {
-        let Some(declaration) = self.declaration_at(file, span) else { return Vec::new() };
+    /// Returns the inputs from which a scenario computes the expression at a span, for a mistake in an instance.
+    pub(super) fn causes(&self, instance: InstanceId, file: FileId, span: Span) -> Cause {
+        let Some((scenario, declaration)) = instance.scenario.zip(self.declaration_at(file, span))
+        else {
+            return Cause::default();
+        };
+        // It is not known which instance of another declaration is meant.
+        let index =
+            if declaration.id == instance.declaration { instance.index } else { usize::MAX };
         let search = CauseSearch {
             typing: self.typing(),
             sources: self.sources,
             budget: &self.budget,
             files: self.files,
         };
-        self.plans().causes(&search, scenario, declaration, (file, span))
+        self.plans().causes(&search, (scenario, index), declaration, (file, span))
     }
 }

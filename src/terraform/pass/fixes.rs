@@ -1,7 +1,7 @@
 //! Adding fixes to the diagnostics of a module, in the files that people edit by hand.
 
 use super::{Fixer, ModuleContext};
-use crate::diagnostic::UnitDiagnostic;
+use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::FileId;
 use crate::syntax::document::Document;
 use crate::syntax::literal::is_trivia;
@@ -22,8 +22,11 @@ const GENERATED_MARKS: [&str; 10] = [
     "only edit this file in",
 ];
 
+/// The reason why a file that is not [written by hand](is_written_by_hand) gets no fix.
+pub(crate) const NOT_BY_HAND: &str = "the file is generated, or is in JSON";
+
 impl ModuleContext<'_> {
-    /// Calls `fixer` with the diagnostics of `lint` whose files can be rewritten, if there are any.
+    /// Calls `fixer` with the diagnostics of `lint` that it may fix, if there are any.
     pub(in crate::terraform) fn add_fixes(
         &self,
         lint: &str,
@@ -33,7 +36,9 @@ impl ModuleContext<'_> {
         let mut is_rewritable = vec![None; self.module.files.len()];
         let mut fixable = Vec::new();
         for found in found.iter_mut().filter(|found| found.diagnostic.lint == lint) {
-            if *is_rewritable[found.file].get_or_insert_with(|| self.can_rewrite(found.file)) {
+            if found.diagnostic.subject.is_some()
+                || *is_rewritable[found.file].get_or_insert_with(|| self.can_rewrite(found.file))
+            {
                 fixable.push(found);
             }
         }
@@ -43,22 +48,31 @@ impl ModuleContext<'_> {
         }
     }
 
-    /// Checks whether fixes may edit a file: it is configuration or a test in native syntax, and no program
-    /// generates it.
-    ///
-    /// It also must not be shared through a symlink or read as a template, since a fix is only known to
-    /// be right for this module.
     pub(crate) fn can_rewrite(&self, index: FileId) -> bool {
+        self.why_not_rewritable(index).is_none()
+    }
+
+    /// Returns the reason why fixes must not edit a file, if there is one.
+    pub(crate) fn why_not_rewritable(&self, index: FileId) -> Option<&'static str> {
         let files = self.files();
         let file = &self.module.files[index];
         let mut words_of_name = file.stem.split(['.', '_', '-']);
 
-        file.is_own()
-            && (file.is_primary() || file.role == Role::Test)
-            && !words_of_name.any(|word| matches!(word, "gen" | "generated"))
-            && self.sources().valid_document(index).is_some_and(is_written_by_hand)
-            && files.aliases(&file.path).len() == 1
-            && !orchestrator(files).is_template(&file.path, files)
+        if !file.is_own()
+            || words_of_name.any(|word| matches!(word, "gen" | "generated"))
+            || !self.sources().valid_document(index).is_some_and(is_written_by_hand)
+        {
+            Some(NOT_BY_HAND)
+        } else if !file.is_primary() && file.role != Role::Test {
+            Some("the file overrides or replaces other files")
+        } else if files.aliases(&file.path).len() > 1
+            || orchestrator(files).is_template(&file.path, files)
+        {
+            // A fix is only known to be right for this module.
+            Some("other modules share the file")
+        } else {
+            None
+        }
     }
 }
 

@@ -10,7 +10,7 @@ mod values;
 pub(crate) use super::typing::InstanceId;
 pub(crate) use analysis::Analysis;
 pub(crate) use equal_blocks::{ArgumentKey, EqualPair, may_be_random};
-pub(crate) use fixes::is_written_by_hand;
+pub(crate) use fixes::{NOT_BY_HAND, is_written_by_hand};
 pub(crate) use values::{Instance, Value};
 
 use super::model::{Declaration, Module, References, Sources, SymbolKind};
@@ -19,7 +19,8 @@ use super::typing::{Interface, ScenarioResults, Typing};
 use crate::analysis::migration::Migration;
 use crate::analysis::{LintOptions, Pass};
 use crate::db::Files;
-use crate::diagnostic::{Diagnostic, Location, RelatedFile, Severity, UnitDiagnostic};
+use crate::diagnostic::{Location, RelatedFile, Severity};
+use crate::full_diagnostic::{FullDiagnostic, UnitDiagnostic};
 use crate::id::FileId;
 use crate::providers::Member;
 use crate::span::Span;
@@ -208,7 +209,7 @@ impl<'a> ModuleContext<'a> {
         self.reporter.borrow_mut().report_together(mistakes, |file| self.related(file));
     }
 
-    pub(crate) fn report(&self, file: FileId, diagnostic: Diagnostic) {
+    pub(crate) fn report(&self, file: FileId, diagnostic: impl Into<FullDiagnostic>) {
         self.reporter.borrow_mut().report(file, diagnostic);
     }
 
@@ -217,7 +218,8 @@ impl<'a> ModuleContext<'a> {
     }
 
     /// Registers `fixer`, which is called once all diagnostics of the lint are known, including any that the
-    /// engine reports. It only receives the diagnostics in files that can be rewritten.
+    /// engine reports. It receives the diagnostics in files that can be rewritten, and those with a subject, whose
+    /// fixes are not bound to their file.
     pub(crate) fn fix_with(&self, fixer: Fixer) {
         self.fixer.set(Some(fixer));
     }

@@ -4,12 +4,13 @@
 //! *for all inputs* is what is known without any scenario.
 
 use super::{InstanceId, ModuleContext};
-use crate::diagnostic::{Diagnostic, Related};
+use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::id::{FileId, ScenarioId};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
-use crate::terraform::typing::{Evaluation, Plans, Typing};
+use crate::terraform::typing::{Cause, Evaluation, Plans, Typing};
 use crate::types::{Marks, Type, infer_constant};
 use std::ops::Deref;
 
@@ -182,6 +183,8 @@ impl<'a> ModuleContext<'a> {
     /// the file of the first value.
     pub(crate) fn report_values(&self, values: &[&Value], diagnostic: Diagnostic) {
         let places: Vec<_> = values.iter().map(|value| (value.file, value.span)).collect();
+        let mut diagnostic = FullDiagnostic::from(diagnostic);
+        diagnostic.omits_secrets = values.iter().any(|value| value.is_secret());
         self.report_because(values[0].instance, values[0].file, diagnostic, &places);
     }
 
@@ -199,32 +202,33 @@ impl<'a> ModuleContext<'a> {
         &self,
         instance: InstanceId,
         file: FileId,
-        diagnostic: Diagnostic,
+        diagnostic: impl Into<FullDiagnostic>,
         places: &[(FileId, Span)],
     ) {
-        let Some(scenario) = instance.scenario else { return self.report(file, diagnostic) };
-        let causes = || self.causes(scenario, places, file);
-        self.reporter.borrow_mut().report_in(instance, file, diagnostic, causes);
+        if instance.scenario.is_none() {
+            return self.report(file, diagnostic);
+        }
+        let causes = || self.causes(instance, places, file);
+        self.reporter.borrow_mut().report_in(instance, file, diagnostic.into(), causes);
     }
 
     /// Returns the inputs behind the values at `places`, for a diagnostic in `file`.
-    fn causes(
-        &self,
-        scenario: ScenarioId,
-        places: &[(FileId, Span)],
-        file: FileId,
-    ) -> Vec<Related> {
-        let mut causes = Vec::new();
+    fn causes(&self, instance: InstanceId, places: &[(FileId, Span)], file: FileId) -> Cause {
+        let mut all = Cause::default();
         for &(cause_file, span) in places {
-            for mut cause in self.queries.analysis().causes(scenario, cause_file, span) {
+            let Cause { places, environment } =
+                self.queries.analysis().causes(instance, cause_file, span);
+            all.environment = all.environment.or(environment);
+
+            for mut cause in places {
                 // A cause without a file is in `cause_file`, but would be shown in the diagnostic's file.
                 if cause.file.is_none() && cause_file != file {
                     cause.file = Some(self.related(cause_file));
                 }
-                causes.push(cause);
+                all.places.push(cause);
             }
         }
-        causes
+        all
     }
 
     /// Returns the declaration whose block or attribute contains a span.

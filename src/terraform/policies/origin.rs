@@ -5,8 +5,9 @@ use crate::db::{Derived, Files, SMALL_FILE};
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::id::DeclarationId;
 use crate::span::Span;
-use crate::terraform::model::{Declaration, SymbolKind};
+use crate::terraform::model::{Declaration, SymbolKind, callers, reachable};
 use crate::terraform::pass::ModuleContext;
+use crate::terraform::typing::ScenarioResults;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -44,23 +45,30 @@ impl ModuleContext<'_> {
     }
 
     /// Returns the file and the span of a `text` of the policy at `place`. It is searched in the files that
-    /// the declaration around that place reads.
+    /// the declaration around that place reads, and then in those that the calls of the module read.
     fn origin(&self, place: Place, text: &str) -> Option<(Arc<RelatedFile>, Span)> {
         // The unknown parts of the text cannot be searched for.
         let longest_part = text.split([ANY, FIELD]).max_by_key(|part| part.len())?;
-        let readers = self.readers(place);
-
-        for (reader, path) in self.typing().read_files.iter().chain(&self.scenarios().read_files) {
-            if !readers.contains(reader) {
-                continue;
-            }
-
+        let search = |path: &Path| {
             let HiddenFile(file) = &*self.files().get::<HiddenFile>(path);
-            if let Some(span) = find_string(&file.text, longest_part) {
-                return Some((Arc::clone(file), span));
-            }
-        }
-        None
+            Some((Arc::clone(file), find_string(&file.text, longest_part)?))
+        };
+
+        let (readers, scenarios) = (self.readers(place), self.scenarios());
+        let own = scenarios.read_files.iter();
+        own.filter(|(reader, _)| readers.contains(reader))
+            .find_map(|(_, path)| search(path))
+            .or_else(|| {
+                let files = self.files();
+                let mut above =
+                    reachable(&self.module.directory, |called| callers(called, files)).skip(1);
+                above.find_map(|caller| {
+                    ScenarioResults::of(&caller, files)
+                        .read_files
+                        .iter()
+                        .find_map(|(_, path)| search(path))
+                })
+            })
     }
 
     /// Returns the ids of the declarations that may have read the policy at `place` from a file: the

@@ -4,9 +4,11 @@
 //! the schema that defines it. Type inference looks the bindings up to check values and references.
 
 use super::bodies::{BodyChecker, Merging};
+use super::faults::sensitive_arguments;
 use super::{Providers, SchemaFit, is_used};
 use crate::db::Files;
-use crate::diagnostic::{Diagnostic, Severity, UnitDiagnostic};
+use crate::diagnostic::Severity;
+use crate::full_diagnostic::{FullDiagnostic, UnitDiagnostic};
 use crate::id::FileId;
 use crate::messages::{unknown_block, unresolved_schema};
 use crate::omission::{OmissionKind, Omissions};
@@ -113,8 +115,10 @@ impl Matches {
 pub(crate) struct Bindings<'m> {
     pub(crate) providers: Providers<'m>,
     pub(crate) found: Vec<UnitDiagnostic>,
-    /// For each file, the values of arguments that are not bound, but are meant to be sensitive ones.
-    pub(crate) unbound_secrets: Vec<Vec<Span>>,
+    /// The arguments that are sensitive in another version of their provider.
+    pub(crate) unbound_secrets: Vec<Node<'m>>,
+    /// The values of the unknown arguments whose names are close to that of a sensitive one.
+    pub(crate) misspelled_secrets: Vec<(FileId, Span)>,
     pub(crate) omissions: Omissions,
     pub(crate) matches: Matches,
     pub(super) suggestions: Vec<Suggestion>,
@@ -131,7 +135,8 @@ impl<'m> Bindings<'m> {
         let mut bindings = Self {
             providers: Providers::new(module, files),
             found: Vec::new(),
-            unbound_secrets: vec![Vec::new(); module.files.len()],
+            unbound_secrets: Vec::new(),
+            misspelled_secrets: Vec::new(),
 
             omissions: Omissions::default(),
             matches: Matches::default(),
@@ -147,7 +152,8 @@ impl<'m> Bindings<'m> {
             }
             // If an exported schema file cannot be read, no provider has a schema. Report that only once.
             if let Some(error) = &bindings.providers.catalog.error {
-                bindings.report(file, unresolved_schema::unreadable(definition.header, error));
+                bindings
+                    .report(file, unresolved_schema::unreadable(definition.header, error).into());
                 break;
             }
             if let Some(block) = sources.node(file, definition.node) {
@@ -181,7 +187,7 @@ impl<'m> Bindings<'m> {
         }
     }
 
-    pub(super) fn report(&mut self, file: FileId, diagnostic: Diagnostic) {
+    pub(super) fn report(&mut self, file: FileId, diagnostic: FullDiagnostic) {
         self.found.push(UnitDiagnostic { file, diagnostic });
     }
 
@@ -200,8 +206,25 @@ impl<'m> Bindings<'m> {
         let Some(local_name) = local_name else { return };
 
         let Some(schema_fit) = self.find_schema_fit(block, definition, local_name) else { return };
+        let type_name = definition
+            .symbol
+            .type_name()
+            .filter(|_| definition.resource().is_some())
+            .unwrap_or_default();
+        if schema_fit.upgrade.is_some()
+            && let Some(before) = self
+                .providers
+                .before_upgrade(local_name)
+                .and_then(|provider| provider.get(schema_fit.kind, type_name))
+        {
+            self.unbound_secrets.extend(sensitive_arguments(block, &before));
+        }
+
         let position = NamePosition::new(block.file, definition.name);
         let Some(member) = self.resolve_type(block, definition, &schema_fit) else {
+            if let Some(former) = schema_fit.former(&[type_name]) {
+                self.unbound_secrets.extend(sensitive_arguments(block, &former));
+            }
             self.matches.unknown_types.insert(position, schema_fit);
             return;
         };
@@ -229,6 +252,7 @@ impl<'m> Bindings<'m> {
         let mut checker = BodyChecker {
             bindings: self,
             file: block.file,
+            header: block.header(),
             document: block.document(),
             schema_fit: &schema_fit,
             schema_fit_index,
@@ -270,6 +294,7 @@ impl<'m> Bindings<'m> {
         let mut checker = BodyChecker {
             bindings: self,
             file: block.file,
+            header: block.header(),
             document: block.document(),
             schema_fit: &schema_fit,
             schema_fit_index,
@@ -338,9 +363,13 @@ impl<'m> Bindings<'m> {
             Some(label) => block.document().without_quotes(label.span),
             None => definition.header,
         };
+        let about_type = |diagnostic: FullDiagnostic| {
+            diagnostic.with_subject((block.file, definition.header), &[] as &[&str])
+        };
+
         let Some(member) = schema_fit.provider.get(schema_fit.kind, type_name) else {
             match self.diagnose_unknown_type(schema_fit, type_name, span()) {
-                Some(diagnostic) => self.report(block.file, diagnostic),
+                Some(diagnostic) => self.report(block.file, about_type(diagnostic)),
                 None => self.record_unchecked_resource(definition, &schema_fit.unchecked_reason()),
             }
             return None;
@@ -356,7 +385,7 @@ impl<'m> Bindings<'m> {
         }
 
         if let Some(diagnostic) = schema_fit.deprecated_type(span, &member) {
-            self.report(block.file, diagnostic);
+            self.report(block.file, about_type(diagnostic));
         }
         Some(member)
     }
@@ -378,7 +407,7 @@ impl<'m> Bindings<'m> {
         schema_fit: &SchemaFit,
         name: &str,
         span: Span,
-    ) -> Option<Diagnostic> {
+    ) -> Option<FullDiagnostic> {
         let SchemaFit { provider, kind, .. } = schema_fit;
         let similar =
             if self.suggestion_budget.spend() { provider.similar(*kind, name) } else { Vec::new() };

@@ -4,13 +4,14 @@
 
 use super::SchemaFit;
 use super::bindings::{Binding, Bindings, NamePosition};
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::diagnostic::Severity;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::id::FileId;
 use crate::messages::{deprecated_block, unknown_attribute};
 use crate::providers::{Kind, Member, flag};
 use crate::schema::Schema;
 use crate::schema::match_body::{self, BodyContents};
-use crate::span::Name;
+use crate::span::{Name, Span};
 use crate::syntax::document::{Attribute, Block, Document, Dynamic};
 use foldhash::HashSet;
 use std::sync::Arc;
@@ -60,6 +61,8 @@ pub(super) enum Merging {
 pub(super) struct BodyChecker<'a, 'm> {
     pub(super) bindings: &'a mut Bindings<'m>,
     pub(super) file: FileId,
+    /// The header of the resource or `provider` block.
+    pub(super) header: Span,
     pub(super) document: Document<'m>,
     pub(super) schema_fit: &'a SchemaFit,
     /// The index of `schema_fit` in [`super::Matches`], which each [`Binding`] stores.
@@ -95,8 +98,14 @@ pub(super) fn as_generated<'m>(dynamic: &Dynamic<'m>) -> Block<'m> {
 }
 
 impl<'a, 'm> BodyChecker<'a, 'm> {
+    /// Reports a diagnostic about the item `name` of the current body.
+    pub(super) fn report_item(&mut self, name: &str, diagnostic: FullDiagnostic) {
+        let path = [&self.path[1..], &[name]].concat();
+        self.report(diagnostic.with_subject((self.file, self.header), &path));
+    }
+
     /// Reports a diagnostic with at most the severity of the current body.
-    pub(super) fn report(&mut self, diagnostic: Diagnostic) {
+    pub(super) fn report(&mut self, diagnostic: FullDiagnostic) {
         let severity = self.severity.min(Severity::error_if((self.is_checked)()));
         self.bindings.report(self.file, diagnostic.at_most(severity));
     }
@@ -191,7 +200,10 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     ) {
         if member.is(flag::READ_ONLY) {
             let diagnostic = unknown_attribute::read_only(block_type.span, &member.name);
-            self.report(self.schema_fit.adjust_error(diagnostic).at_most(read_only_severity));
+            self.report_item(
+                &member.name,
+                self.schema_fit.adjust_error(diagnostic).at_most(read_only_severity),
+            );
         } else if member.is(flag::DEPRECATED) {
             let replacement = self.replacement(member);
             let diagnostic = deprecated_block::of_provider(
@@ -200,7 +212,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
                 &member.name,
                 replacement.as_deref(),
             );
-            self.report(self.schema_fit.with_newest_schema(diagnostic));
+            self.report_item(&member.name, self.schema_fit.with_newest_schema(diagnostic));
         }
     }
 

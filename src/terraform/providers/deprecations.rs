@@ -2,7 +2,7 @@
 
 use super::SchemaFit;
 use crate::analysis::migration::{Migration, of_member};
-use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::providers::{Kind, Member, flag};
 use crate::span::Span;
@@ -33,7 +33,7 @@ impl SchemaFit {
         &self,
         span: impl FnOnce() -> Span,
         definition: &Member,
-    ) -> Option<Diagnostic> {
+    ) -> Option<FullDiagnostic> {
         if !definition.is(flag::DEPRECATED) || self.kind == Kind::Configuration {
             return None;
         }
@@ -50,7 +50,7 @@ impl SchemaFit {
 
     /// Returns the diagnostic for an output of a whole resource, as in `value = aws_instance.web`, if the
     /// resource has deprecated attributes.
-    pub(crate) fn exported(&self, span: Span, definition: &Member) -> Option<Diagnostic> {
+    pub(crate) fn exported(&self, span: Span, definition: &Member) -> Option<FullDiagnostic> {
         let deprecated = definition.members().iter().filter(|member| member.is(flag::DEPRECATED));
         let names: Vec<&str> = deprecated.map(|member| &*member.name).collect();
         if names.is_empty() {
@@ -66,7 +66,7 @@ impl SchemaFit {
         span: Span,
         name: &str,
         replacement: Option<&str>,
-    ) -> Diagnostic {
+    ) -> FullDiagnostic {
         let advice = deprecated_attribute::advice(replacement);
         self.with_newest_schema(deprecated_attribute::attribute(span, name, &advice))
     }

@@ -6,11 +6,12 @@
 use super::bindings::Suggestion;
 use super::bodies::{BodyChecker, MatchedBody, Merging, as_generated};
 use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::messages::{too_few_blocks, too_many_blocks};
 use crate::omission::OmissionKind;
 use crate::providers::{Kind, Member, flag, is_misspelled};
 use crate::schema::match_body::{self, Fault, FaultContext};
-use crate::span::{Name, Span};
+use crate::span::Name;
 use crate::suggest::similar_name;
 use crate::syntax::document::{Attribute, Node};
 use crate::terraform::nested_blocks::blocks_of_type;
@@ -127,14 +128,15 @@ impl<'m> BodyChecker<'_, 'm> {
         for fault in &matched.contents.faults {
             let mut diagnostic = self.diagnose_fault(fault, matched, &taken_names);
             if let Fault::UnknownAttribute(attribute) = fault {
-                self.record_suggestion(attribute, diagnostic.as_mut(), matched.member);
+                self.record_suggestion(attribute, diagnostic.as_deref_mut(), matched.member);
                 self.record_misspelled_secret(attribute, matched.member);
             }
 
-            if let Some(diagnostic) = diagnostic {
-                self.report(diagnostic);
-            } else if let Some((name, _)) = fault.unknown_name() {
-                self.record_unchecked_argument(name);
+            match (diagnostic, fault.misplaced_name()) {
+                (Some(diagnostic), Some(name)) => self.report_item(&name.text, diagnostic),
+                (Some(diagnostic), None) => self.report(diagnostic),
+                (None, Some(name)) => self.record_unchecked_argument(name),
+                (None, None) => {}
             }
         }
     }
@@ -171,7 +173,7 @@ impl<'m> BodyChecker<'_, 'm> {
     fn record_misspelled_secret(&mut self, attribute: &Attribute<'m>, parent: &Member) {
         let mut secrets = parent.members().iter().filter(|member| member.is(flag::SENSITIVE));
         if secrets.any(|secret| is_misspelled(&attribute.name.text, &secret.name)) {
-            self.bindings.unbound_secrets[self.file].push(attribute.value.span());
+            self.bindings.misspelled_secrets.push((self.file, attribute.value.span()));
         }
     }
 
@@ -180,7 +182,7 @@ impl<'m> BodyChecker<'_, 'm> {
         let items: Vec<_> = self.document.items_of(self.file, matched.block.body).iter().collect();
         let former = self.schema_fit.former(&self.path);
         for parent in former.as_deref().into_iter().chain([matched.member]) {
-            add_secrets(&items, parent, &mut self.bindings.unbound_secrets[self.file]);
+            add_sensitive(&items, parent, &mut self.bindings.unbound_secrets);
         }
     }
 
@@ -203,14 +205,14 @@ impl<'m> BodyChecker<'_, 'm> {
         fault: &Fault<'m, '_>,
         matched: &MatchedBody<'_, 'm>,
         taken_names: &[&str],
-    ) -> Option<Diagnostic> {
+    ) -> Option<FullDiagnostic> {
         let diagnostic = self.base_diagnostic(fault, matched, taken_names)?;
 
         match fault {
             Fault::UnknownAttribute(attribute) if self.belongs_in_lifecycle(&attribute.name) => {
                 // This is wrong in every version of the provider, so the message does not name a schema.
                 let help = format!("move `{}` to a `lifecycle` block", attribute.name.text);
-                Some(Diagnostic { code: None, ..diagnostic }.help(help))
+                Some(Diagnostic { code: None, ..diagnostic }.help(help).into())
             }
             Fault::UnknownAttribute(_) | Fault::UnknownBlock(_) => {
                 self.adjust_unknown_name(diagnostic, fault, matched)
@@ -286,7 +288,7 @@ impl<'m> BodyChecker<'_, 'm> {
         mut diagnostic: Diagnostic,
         fault: &Fault<'m, '_>,
         matched: &MatchedBody<'_, 'm>,
-    ) -> Option<Diagnostic> {
+    ) -> Option<FullDiagnostic> {
         let (name, is_block) = fault.unknown_name()?;
         let written = &*name.text;
         let members = matched.member.members();
@@ -331,15 +333,19 @@ impl<'m> BodyChecker<'_, 'm> {
     }
 }
 
-/// Adds the values of the sensitive members of `parent` among its items, at any depth.
-fn add_secrets(items: &[Node<'_>], parent: &Member, secrets: &mut Vec<Span>) {
+/// Returns the arguments in a block that its `definition` calls sensitive, at any depth.
+pub(crate) fn sensitive_arguments<'m>(block: Node<'m>, definition: &Member) -> Vec<Node<'m>> {
+    let mut found = Vec::new();
+    add_sensitive(&Vec::from_iter(block.items().iter()), definition, &mut found);
+    found
+}
+
+fn add_sensitive<'m>(items: &[Node<'m>], parent: &Member, found: &mut Vec<Node<'m>>) {
     for member in parent.members().iter().filter(|member| member.contains(flag::SENSITIVE)) {
-        let attributes = items.iter().filter(|item| item.is(&member.name) && !item.is_block());
-        secrets.extend(attributes.map(|attribute| attribute.value_span()));
+        found.extend(items.iter().filter(|item| item.is(&member.name) && !item.is_block()));
 
         for block in blocks_of_type(items, &member.name) {
-            let inner: Vec<_> = block.node.items().iter().collect();
-            add_secrets(&inner, member, secrets);
+            found.extend(sensitive_arguments(block.node, member));
         }
     }
 }

@@ -1,7 +1,8 @@
 //! Checks calls of the functions of providers, such as `provider::aws::arn_parse(arn)`.
 
 use super::{Providers, SchemaFit};
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::diagnostic::Severity;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::messages::{invalid_call, unknown_function, wrong_type};
 use crate::providers::{Kind, Member, flag};
 use crate::span::Span;
@@ -26,7 +27,7 @@ pub(crate) fn check_call(
     let schema_fit = providers.schema_fit(local_name, Kind::Function).ok()?;
     let name = call.name.name.as_str();
     let Some(function) = schema_fit.provider.get(Kind::Function, name) else {
-        problems.extend(unknown(&schema_fit, name, span).map(static_problem));
+        problems.extend(unknown(&schema_fit, name, span).map(Problem::mistake));
         return None;
     };
 
@@ -56,13 +57,8 @@ pub(crate) fn check_call(
     Some(result.value().marked(Marks::DEFERRED.when(is_deferred)))
 }
 
-/// Returns a problem that is reported even where failures are intended, such as in `try`.
-fn static_problem(diagnostic: Diagnostic) -> Problem {
-    Problem { diagnostic, certainty: Certainty::Always, is_reported_in_try: true }
-}
-
 /// Returns the diagnostic for a function that the provider lacks, unless a newer version may have it.
-fn unknown(schema_fit: &SchemaFit, name: &str, span: Span) -> Option<Diagnostic> {
+fn unknown(schema_fit: &SchemaFit, name: &str, span: Span) -> Option<FullDiagnostic> {
     let known = schema_fit.provider.names(Kind::Function);
     // A schema without any functions does not prove that there are none: older exports leave them out, and
     // with OpenTofu the configuration of a provider can add some.
@@ -95,7 +91,7 @@ impl Signature<'_> {
         let label = format!("{}({}{ellipsis})", self.name, names.join(", "));
         let max = if is_variadic { None } else { Some(min) };
         let diagnostic = invalid_call::argument_count(span, self.name, &label, (min, max), found);
-        Some(static_problem(self.schema_fit.adjust_error(diagnostic)))
+        Some(Problem::mistake(self.schema_fit.adjust_error(diagnostic)))
     }
 
     /// Returns the problem with the first argument that cannot be converted to its parameter.

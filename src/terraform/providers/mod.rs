@@ -17,6 +17,7 @@ mod versions;
 pub(crate) use bindings::Bound;
 pub(super) use bindings::{Bindings, Matches};
 pub(crate) use bodies::meta_arguments;
+pub(crate) use faults::sensitive_arguments;
 pub(super) use functions::check_call;
 pub(crate) use lock_file::{LOCK_FILE, Locks};
 pub(crate) use schema_fit::SchemaFit;

@@ -3,10 +3,12 @@
 //! In `aws_instance.web.root_block_device[0].iops`, the path is `.root_block_device[0].iops`.
 
 use super::SchemaFit;
-use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::edit::{Edit, Fix};
+use crate::full_diagnostic::FullDiagnostic;
 use crate::messages::{invalid_index, unknown_attribute};
 use crate::providers::{Body, Leaf, Member, flag};
 use crate::span::Span;
+use crate::terraform::model::Declaration;
 use crate::types::{Access, Collection, Marks, Step, Type};
 use hcl_edit::expr::Expression;
 use smallvec::{SmallVec, smallvec};
@@ -17,11 +19,11 @@ pub(crate) struct PathOutcome {
     /// The type of one instance of the resource, to which the caller applies the path. It is `None` if the
     /// path has a mistake, or if the type in the schema is not reliable for this path.
     pub(crate) instance: Option<Type>,
-    pub(crate) mistake: Option<Diagnostic>,
+    pub(crate) mistake: Option<FullDiagnostic>,
     /// Whether the path has a splat or a computed index, such as `[var.i]`, up to the mistake. Otherwise
     /// Terraform finds the mistake before it evaluates anything.
     pub(crate) is_computed: bool,
-    pub(crate) deprecation: Option<Diagnostic>,
+    pub(crate) deprecation: Option<FullDiagnostic>,
 }
 
 /// The result of one step of a path.
@@ -32,7 +34,7 @@ enum StepOutcome {
     /// The schema does not describe the rest of the path.
     Unknown,
     /// The schema does not allow it. There is no diagnostic if a newer version probably does.
-    Invalid(Option<Diagnostic>),
+    Invalid(Option<FullDiagnostic>),
 }
 
 /// How the key of an index is written.
@@ -45,6 +47,7 @@ enum KeyKind {
 /// A position in the schema of a resource.
 struct SchemaCursor<'a> {
     schema_fit: &'a SchemaFit,
+    resource: &'a Declaration,
     member: &'a Member,
     /// The collections around the member from which no element is selected yet, the outermost first.
     layers: &'a [Collection],
@@ -66,6 +69,7 @@ impl SchemaFit {
     /// of the resource, if a fix can wrap it in a call.
     pub(crate) fn follow(
         &self,
+        resource: &Declaration,
         definition: &Member,
         instances: Option<Collection>,
         address: Option<Span>,
@@ -73,9 +77,10 @@ impl SchemaFit {
     ) -> PathOutcome {
         // A deprecated type is reported at the block of the resource.
         let of_type = address.and_then(|span| self.deprecated_type(|| span, definition));
-        let deprecation = of_type.map(|diagnostic| diagnostic.given(Assumptions::SUPERSEDED));
+        let deprecation = of_type.map(FullDiagnostic::superseded);
         let mut cursor = SchemaCursor {
             schema_fit: self,
+            resource,
             member: definition,
             layers: instances.as_slice(),
             path: smallvec![&*definition.name],
@@ -147,7 +152,13 @@ impl<'a> SchemaCursor<'a> {
             }
             Access::Attribute(name) => self.follow_attribute(name, span),
             Access::Index(Expression::Number(_)) | Access::LegacyIndex(_) if self.was_list() => {
-                self.reject(invalid_index::of_former_list(span, &self.member.name))
+                let mut diagnostic =
+                    FullDiagnostic::from(invalid_index::of_former_list(span, &self.member.name));
+                diagnostic.set_migration(
+                    Fix::risky("remove the index", [Edit::delete(span)]),
+                    Vec::new(),
+                );
+                self.reject(diagnostic)
             }
             Access::Index(Expression::Number(_) | Expression::String(_))
             | Access::LegacyIndex(_) => self.follow_index(span, KeyKind::Literal),
@@ -161,7 +172,12 @@ impl<'a> SchemaCursor<'a> {
         StepOutcome::Valid
     }
 
-    fn reject(&self, diagnostic: Diagnostic) -> StepOutcome {
+    /// Makes the member at a `path` of the schema the subject of a diagnostic.
+    fn about(&self, path: &[&str], diagnostic: FullDiagnostic) -> FullDiagnostic {
+        diagnostic.with_subject((self.resource.file, self.resource.header), &path[1..])
+    }
+
+    fn reject(&self, diagnostic: impl Into<FullDiagnostic>) -> StepOutcome {
         StepOutcome::Invalid(Some(self.schema_fit.adjust_error(diagnostic)))
     }
 
@@ -189,16 +205,15 @@ impl<'a> SchemaCursor<'a> {
             let known: Vec<&str> = body.members.iter().map(|member| &*member.name).collect();
             let diagnostic = unknown_attribute::of_named(span, &self.member.name, name, &known);
             let path = [&self.path[..], &[name]].concat();
-            return StepOutcome::Invalid(
-                self.schema_fit.adjust_unknown_name(diagnostic, &path, &known),
-            );
+            let mistake = self.schema_fit.adjust_unknown_name(diagnostic, &path, &known);
+            return StepOutcome::Invalid(mistake.map(|mistake| self.about(&path, mistake)));
         };
 
         self.path.push(name);
         if member.is(flag::DEPRECATED) && self.result.deprecation.is_none() {
             let replacement = self.schema_fit.replacement(&self.path, Some(member));
-            self.result.deprecation =
-                Some(self.schema_fit.deprecated(span, name, replacement.as_deref()));
+            let deprecation = self.schema_fit.deprecated(span, name, replacement.as_deref());
+            self.result.deprecation = Some(self.about(&self.path, deprecation));
         }
 
         self.member = member;

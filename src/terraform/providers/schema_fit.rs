@@ -5,6 +5,7 @@
 
 use crate::analysis::migration::Migration;
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
+use crate::full_diagnostic::FullDiagnostic;
 use crate::messages::unknown_attribute;
 use crate::providers::{CORE, Fit, Kind, Provider, is_misspelled};
 use crate::version::Version;
@@ -36,12 +37,12 @@ impl SchemaFit {
     }
 
     /// Appends the name of the newest schema to a diagnostic that may not apply to older versions.
-    pub(super) fn with_newest_schema(&self, diagnostic: Diagnostic) -> Diagnostic {
+    pub(super) fn with_newest_schema(&self, diagnostic: Diagnostic) -> FullDiagnostic {
         self.with_schema(diagnostic, &self.provider.newest_label())
     }
 
     /// Appends the name of the schema to a diagnostic. Makes it a warning if the version is uncertain.
-    pub(crate) fn adjust_error(&self, diagnostic: Diagnostic) -> Diagnostic {
+    pub(crate) fn adjust_error(&self, diagnostic: impl Into<FullDiagnostic>) -> FullDiagnostic {
         self.with_schema(diagnostic, &self.provider.label)
             .at_most(Severity::warning_if(self.is_uncertain()))
     }
@@ -49,7 +50,10 @@ impl SchemaFit {
     /// Like [`Self::adjust_error`], for a list in place of a string, a block in place of an attribute and the
     /// like. Providers only change these with a major version, so it stays an error even if the version is
     /// uncertain. It is a warning if the provider in use is only a variant of the one in the schema.
-    pub(crate) fn adjust_shape_error(&self, diagnostic: Diagnostic) -> Diagnostic {
+    pub(crate) fn adjust_shape_error(
+        &self,
+        diagnostic: impl Into<FullDiagnostic>,
+    ) -> FullDiagnostic {
         self.with_schema(diagnostic, &self.provider.label)
             .at_most(Severity::warning_if(self.provider.is_of_variant))
     }
@@ -61,7 +65,7 @@ impl SchemaFit {
     }
 
     /// Like [`Self::adjust_error`], for a violated rule. It is a warning unless the rules are certain.
-    pub(crate) fn adjust_rule_violation(&self, diagnostic: Diagnostic) -> Diagnostic {
+    pub(crate) fn adjust_rule_violation(&self, diagnostic: Diagnostic) -> FullDiagnostic {
         self.with_schema(diagnostic, &self.provider.label)
             .at_most(Severity::warning_if(!self.has_certain_rules()))
     }
@@ -73,7 +77,7 @@ impl SchemaFit {
         diagnostic: Diagnostic,
         path: &[&str],
         known: &[&str],
-    ) -> Option<Diagnostic> {
+    ) -> Option<FullDiagnostic> {
         let name = path.last()?;
         let is_core = self.provider.address() == CORE;
         let diagnostic =
@@ -117,14 +121,13 @@ impl SchemaFit {
 
     /// Appends the `label` of a schema to the message, in parentheses. Removes the error code, since the shared
     /// messages have the codes of Rootform.
-    fn with_schema(&self, diagnostic: Diagnostic, label: &str) -> Diagnostic {
+    fn with_schema(&self, diagnostic: impl Into<FullDiagnostic>, label: &str) -> FullDiagnostic {
         let label = crate::text::on_one_line(label.replace(CORE, "Terraform"));
-        let message = format!("{} ({label})", diagnostic.message);
-        self.for_upgrade(Diagnostic { message, code: None, ..diagnostic })
-    }
 
-    /// Marks a diagnostic as one that `rf migrate` is about, if the provider is being upgraded.
-    pub(crate) fn for_upgrade(&self, diagnostic: Diagnostic) -> Diagnostic {
-        if self.upgrade.is_some() { diagnostic.given(Assumptions::UPGRADE) } else { diagnostic }
+        let mut diagnostic = diagnostic.into();
+        diagnostic.message = format!("{} ({label})", diagnostic.message);
+        diagnostic.code = None;
+        diagnostic.is_for_upgrade = self.upgrade.is_some();
+        diagnostic
     }
 }

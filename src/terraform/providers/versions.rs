@@ -114,6 +114,7 @@ pub(crate) struct Providers<'m> {
 
 /// The schema that is selected for a local name.
 struct Resolution {
+    before_upgrade: Option<Arc<Provider>>,
     schema: Result<Arc<Provider>, NoSchema>,
     /// The version that `--provider-version` names.
     upgrade: Option<Arc<Version>>,
@@ -135,9 +136,14 @@ impl<'m> Providers<'m> {
     }
 
     /// Like [`Self::schema`], for the definitions of a kind.
-    pub(super) fn schema_fit(&mut self, name: &str, kind: Kind) -> Result<SchemaFit, NoSchema> {
-        let Resolution { schema, upgrade } = self.resolve(name);
+    pub(crate) fn schema_fit(&mut self, name: &str, kind: Kind) -> Result<SchemaFit, NoSchema> {
+        let Resolution { schema, upgrade, .. } = self.resolve(name);
         Ok(SchemaFit { provider: schema.clone()?, kind, upgrade: upgrade.clone() })
+    }
+
+    /// Returns the schema that the provider with a local name has without `--provider-version`.
+    pub(super) fn before_upgrade(&mut self, name: &str) -> Option<Arc<Provider>> {
+        self.resolve(name).before_upgrade.clone()
     }
 
     /// Selects the schema for a local name, or returns the cached result.
@@ -147,7 +153,15 @@ impl<'m> Providers<'m> {
             let schema = self.choose(&address, || self.find_constraints(name));
             let upgrade =
                 self.catalog.upgrade(&address).map(|upgrade| Arc::clone(&upgrade.version));
-            self.resolutions.insert(name.to_owned(), Resolution { schema, upgrade });
+            let before_upgrade = upgrade.as_ref().and_then(|_| {
+                self.catalog
+                    .choose_for(&address, None, &self.module.directory, self.files, || {
+                        self.find_constraints(name)
+                    })
+                    .ok()
+            });
+            self.resolutions
+                .insert(name.to_owned(), Resolution { schema, upgrade, before_upgrade });
         }
         &self.resolutions[name]
     }

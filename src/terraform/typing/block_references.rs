@@ -43,7 +43,7 @@ pub(super) fn resolve_block(
         // Terraform checks references to resources before it evaluates anything, so even `try` does
         // not hide the mistake.
         if problem.certainty == Certainty::Always && !is_call {
-            return report_invalid(evaluator, problem.diagnostic);
+            return report_invalid(evaluator, problem.diagnostic.text);
         }
         problems.push(problem);
         return Type::UNKNOWN;
@@ -76,7 +76,7 @@ pub(super) fn resolve_resource_instance(
     let instances = if is_self { None } else { resource.repetition.map(collection_of) };
     let steps = &reference.steps[address_steps..];
     let address = reference.span_to(address_steps);
-    let mut followed = schema_fit.follow(member, instances, Some(address), steps);
+    let mut followed = schema_fit.follow(resource, member, instances, Some(address), steps);
 
     // An output with the whole resource also exports its deprecated attributes.
     let is_exported_whole =

@@ -129,7 +129,7 @@ fn check_argument(
             .note(Note::Passed(argument, Forward { module: Arc::clone(called), variable }));
     }
     for problem in checked.problems {
-        evaluator.report_problem(problem);
+        evaluator.report_in_argument(argument, problem);
     }
     checked.value.filter(|_| is_valid).unwrap_or(Type::UNKNOWN)
 }

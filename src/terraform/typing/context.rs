@@ -89,6 +89,13 @@ impl Occasions {
 }
 
 impl Context {
+    /// Returns the keys of the current instance and of the elements of the `dynamic` blocks, as far as they are known.
+    pub(super) fn keys(&self) -> Vec<Type> {
+        let elements = self.each.iter().chain(self.iterators.iter().map(|iterator| &iterator.of));
+        let keys = elements.filter_map(|element| element.field("key")).chain(&self.index);
+        keys.filter(|key| key.is_constant()).cloned().collect()
+    }
+
     /// Records that the following values are evaluated at most this often. An earlier, stricter limit stays.
     pub(super) fn limit(&mut self, occasions: Occasions) {
         self.occasions = self.occasions.max(occasions);

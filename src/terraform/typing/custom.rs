@@ -2,7 +2,7 @@
 
 use super::Typing;
 use crate::analysis::custom::{BlockSchema, CustomCheck, KnownBlock, Recorded};
-use crate::diagnostic::UnitDiagnostic;
+use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{FileId, Id};
 use crate::schema::built_in::BuiltIn;
 use crate::syntax::document::Node;

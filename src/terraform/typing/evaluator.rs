@@ -1,6 +1,7 @@
 //! The evaluation of one declaration. The checks of each kind of block are functions that drive an [`Evaluator`].
 
 use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::id::FileId;
 use crate::omission::{OmissionKind, Omissions};
 use crate::syntax::document::Node;
@@ -179,18 +180,50 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Reports that the current value fails when it is evaluated.
-    pub(super) fn fail(&mut self, certainty: Certainty, diagnostic: Diagnostic) {
+    pub(super) fn fail(&mut self, certainty: Certainty, diagnostic: impl Into<FullDiagnostic>) {
         self.report_problem(Problem::failure(certainty, diagnostic));
     }
 
     /// Reports a mistake that Terraform finds without evaluating the current value.
-    pub(super) fn report(&mut self, diagnostic: Diagnostic) {
+    pub(super) fn report(&mut self, diagnostic: impl Into<FullDiagnostic>) {
         self.report_problem(Problem::mistake(diagnostic));
     }
 
     /// Reports a mistake that only a root module can make.
     pub(super) fn report_in_root(&mut self, file: FileId, diagnostic: Diagnostic) {
-        self.problems.findings.push(Finding { file, diagnostic, only_in_root: true });
+        self.problems
+            .findings
+            .push(Finding { only_in_root: true, ..Finding::new(file, diagnostic) });
+    }
+
+    /// Reports a problem in an argument whose value was checked with its marks. The argument is the subject, unless
+    /// the problem is only about a part of its value.
+    pub(super) fn report_in_argument(&mut self, argument: Node<'_>, mut problem: Problem) {
+        problem.diagnostic.omits_secrets = true;
+
+        let is_about_whole =
+            [argument.name_span(), argument.value_span()].contains(&problem.diagnostic.span);
+        if is_about_whole && let Some((block, path)) = self.path_to(argument) {
+            problem.diagnostic =
+                problem.diagnostic.with_subject((block.file, block.header()), &path);
+        }
+        self.report_problem(problem);
+    }
+
+    /// Returns the top-level block with an argument, and the names that lead from it to that.
+    fn path_to(&self, argument: Node<'_>) -> Option<(Node<'a>, Vec<String>)> {
+        // A `provider` block is evaluated without an owner.
+        let blocks: Vec<_> = match self.owner {
+            Some(owner) => self
+                .facts
+                .sources
+                .nodes(owner)
+                .filter(|block| block.file == argument.file)
+                .collect(),
+            None => self.facts.sources.top_level(argument.file).collect(),
+        };
+        let block = blocks.into_iter().find(|block| block.extent().covers(argument.extent()))?;
+        Some((block, block.path_to(argument)?))
     }
 
     /// Reports a problem in the current value.
@@ -198,7 +231,10 @@ impl<'a> Evaluator<'a> {
         // Lists such as `depends_on` are only inferred to record dependencies.
         let Context { section, occasions, .. } = self.context;
         if section != Section::Addresses && self.walk.keeps(&problem, occasions) {
-            self.problems.findings.extend(Finding::of(self.file, problem, occasions));
+            let finding = Finding::of(self.file, problem, occasions);
+            self.problems
+                .findings
+                .extend(finding.map(|finding| Finding { keys: self.context.keys(), ..finding }));
         }
     }
 

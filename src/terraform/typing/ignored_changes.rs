@@ -1,9 +1,11 @@
 //! Checks that the paths in `ignore_changes` exist in the schema of their resource.
 
 use super::evaluator::Evaluator;
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::diagnostic::Severity;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::messages::invalid_address;
 use crate::syntax::document::Node;
+use crate::terraform::model::Declaration;
 use crate::terraform::providers::Bound;
 use crate::types::{Access, Problem, Reference, Scope, Step, Type, infer_tree};
 
@@ -24,8 +26,8 @@ pub(super) fn check_ignored_changes(evaluator: &mut Evaluator<'_>, list: Node<'_
         return evaluator.report(diagnostic.at_most(severity));
     }
 
-    let Some(resource) = resource else { return };
-    let mut scope = ResourceScope { resource, diagnostics: Vec::new() };
+    let Some((declaration, resource)) = evaluator.owner.zip(resource) else { return };
+    let mut scope = ResourceScope { declaration, resource, diagnostics: Vec::new() };
     for path in paths {
         let is_attribute = resource.member.get(unquoted(path.span())).is_some();
         if !is_attribute
@@ -44,8 +46,9 @@ pub(super) fn check_ignored_changes(evaluator: &mut Evaluator<'_>, list: Node<'_
 
 /// A scope in which the names are the attributes of a resource.
 struct ResourceScope<'a> {
+    declaration: &'a Declaration,
     resource: Bound<'a>,
-    diagnostics: Vec<Diagnostic>,
+    diagnostics: Vec<FullDiagnostic>,
 }
 
 impl Scope for ResourceScope<'_> {
@@ -53,7 +56,8 @@ impl Scope for ResourceScope<'_> {
         let first = Step { access: Access::Attribute(reference.root), span: reference.span };
         let steps = [&[first], reference.steps].concat();
         let Bound { schema_fit, member } = self.resource;
-        self.diagnostics.extend(schema_fit.follow(member, None, None, &steps).mistake);
+        self.diagnostics
+            .extend(schema_fit.follow(self.declaration, member, None, None, &steps).mistake);
         (Type::UNKNOWN, reference.steps.len())
     }
 }

@@ -3,7 +3,7 @@
 use super::inputs::{Checked, Written};
 use super::{FUNCTIONS, Interface};
 use crate::db::ParsedFile;
-use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::full_diagnostic::{FullDiagnostic, UnitDiagnostic};
 use crate::id::{DeclarationId, FileId};
 use crate::messages::{failed_validation, wrong_type};
 use crate::span::Span;
@@ -102,12 +102,25 @@ impl Input {
             checked.problems.push(Problem::failure(Certainty::of(value), diagnostic));
         }
 
-        if let Some(failure) = checked.problems.iter().find(|found| !found.is_reported_in_try) {
-            let (file, span) = self.declared_at;
-            let diagnostic = Diagnostic { span, ..failure.diagnostic.clone() };
-            checked.rejection = Some(Arc::new(UnitDiagnostic { file, diagnostic }));
-        }
+        self.reject_if_failed(&mut checked);
         checked
+    }
+
+    /// Repeats the first failure of a value at the variable, unless the value has a rejection already.
+    pub(super) fn reject_if_failed(&self, checked: &mut Checked) {
+        if checked.rejection.is_none()
+            && let Some(failure) = checked.problems.iter().find(|found| !found.is_reported_in_try)
+        {
+            checked.rejection = Some(self.rejection(failure.diagnostic.clone()));
+        }
+    }
+
+    /// Returns a report about a value, moved to the name of the variable.
+    pub(super) fn rejection(&self, mut diagnostic: FullDiagnostic) -> Arc<UnitDiagnostic> {
+        let (file, span) = self.declared_at;
+        diagnostic.span = span;
+        diagnostic.fix_in_words();
+        Arc::new(UnitDiagnostic { file, diagnostic })
     }
 
     /// Checks a value against the type and the validations of the variable.
@@ -127,7 +140,10 @@ impl Input {
             let certainty = if is_known { Certainty::Always } else { Certainty::Evaluated };
             let diagnostic =
                 failed_validation::failed(written.span, &written.name, &rejection.message);
-            checked.problems.push(Problem::failure(certainty, diagnostic));
+            let mut problem = Problem::failure(certainty, diagnostic);
+            // The message is about the condition, and not about the value.
+            problem.diagnostic.omits_secrets = true;
+            checked.problems.push(problem);
             checked.rejection = Some(Arc::new(rejection.at_condition));
         } else {
             checked.value = Some(value);
@@ -215,7 +231,7 @@ impl Input {
         Some(Rejection {
             message,
             is_failure: false,
-            at_condition: UnitDiagnostic { file, diagnostic },
+            at_condition: UnitDiagnostic::new(file, diagnostic),
         })
     }
 }

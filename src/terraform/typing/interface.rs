@@ -174,6 +174,12 @@ impl Interface {
         declarations
     }
 
+    /// Returns the variables that the `count` or `for_each` of a block refers to, also through local values.
+    pub(crate) fn variables_in_repetition(&self, block: &Declaration) -> Vec<&Declaration> {
+        let edges = self.graph.references(block.id).iter().filter(|edge| edge.is_in_repetition());
+        edges.flat_map(|edge| self.variables_at(block, edge.file, edge.span)).collect()
+    }
+
     /// Like [`Self::variables_at`], but returns declarations of all kinds.
     pub(crate) fn declarations_at(
         &self,

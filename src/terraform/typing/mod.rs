@@ -44,8 +44,9 @@ pub(crate) use interface::Interface;
 pub(crate) use query::{Position, type_at, type_of};
 pub(crate) use reporter::{InstanceId, Reporter};
 pub(crate) use scenarios::{
-    CauseSearch, Evaluation, KnownInputs, Plans, Purpose, ScenarioResults, add_declared_omissions,
-    evaluated_callers, failures_with_defaults, known_inputs, overview, values_in_scenarios,
+    Cause, CauseSearch, Evaluation, KnownInputs, Plans, Purpose, ScenarioResults,
+    add_declared_omissions, evaluated_callers, failures_with_defaults, known_inputs, overview,
+    values_in_scenarios,
 };
 pub(crate) use value_rules::broken_rules;
 

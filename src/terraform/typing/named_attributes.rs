@@ -23,7 +23,8 @@ pub(super) fn unknown_attribute_in(
     let bound = evaluator.facts.matches.of_resource(resource)?;
     let instances = resource.repetition.map(collection_of);
     let steps = &reference.steps[address_steps..];
-    let diagnostic = bound.schema_fit.follow(bound.member, instances, None, steps).mistake?;
+    let diagnostic =
+        bound.schema_fit.follow(resource, bound.member, instances, None, steps).mistake?;
     if diagnostic.lint != unknown_attribute::NAME {
         return None;
     }

@@ -5,6 +5,7 @@ use super::evaluator::Evaluator;
 use super::inputs::Written;
 use super::value_rules::broken_rules;
 use super::walk::Note;
+use crate::diagnostic::Diagnostic;
 use crate::messages::{exposed_value, missing_attribute, unknown_attribute};
 use crate::providers::{Leaf, Member, flag};
 use crate::syntax::document::Node;
@@ -106,10 +107,10 @@ fn check_argument_value(
     };
 
     for problem in problems {
-        evaluator.report_problem(problem);
+        evaluator.report_in_argument(argument, problem);
     }
     if let Some(deprecation) = deprecation {
-        evaluator.report(deprecation);
+        evaluator.report_in_argument(argument, Problem::mistake(deprecation));
     }
 }
 
@@ -155,7 +156,7 @@ fn value_problems(
     // Providers only look into nested blocks once all their values are known.
     let limit = if evaluator.context.depth == 0 { Certainty::Always } else { Certainty::Evaluated };
     let certainty = Certainty::of(value).min(limit);
-    let failure = |certainty, diagnostic| vec![Problem::failure(certainty, diagnostic)];
+    let failure = |certainty, diagnostic: Diagnostic| vec![Problem::failure(certainty, diagnostic)];
     let owner_kind = evaluator.owner.map(|owner| owner.symbol.kind);
 
     if value.is_null() {

@@ -11,7 +11,8 @@ use super::validation::{Validated, validate};
 use super::walk::{Note, Walk};
 use super::{Interface, Typing};
 use crate::db::Files;
-use crate::diagnostic::{Severity, UnitDiagnostic};
+use crate::diagnostic::Severity;
+use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{DeclarationId, FileId};
 use crate::omission::OmissionKind;
 use crate::span::{Areas, Span};
@@ -61,6 +62,7 @@ impl Walk for Recorder<'_> {
                 records.workspace_uses.entry(owner).or_default().push((file, span));
             }
             Note::Secret(attribute) => records.secrets.add(attribute, facts.sources),
+            Note::SecretLiterals(attribute) => records.secrets.add_literals(attribute),
             Note::ReadFile(reader, path) => records.read_files.push((reader, path.to_owned())),
             Note::Optional(item) => records.optional[item.file].push(item.value_span()),
             Note::Guarded(content) => records.guarded[content.file].push(content.extent()),
@@ -85,7 +87,7 @@ fn passed_variable(argument: Node<'_>, facts: &Facts<'_>) -> Option<DeclarationI
 }
 
 /// Validates a module, and completes its variables and secrets with what that has shown.
-fn record(facts: &Facts<'_>) -> (Validated, Records) {
+fn record(facts: &Facts<'_>, unbound_secrets: &[Node<'_>]) -> (Validated, Records) {
     let module = facts.module;
     let records = Records {
         edges: vec![Vec::new(); module.declarations.len()],
@@ -97,6 +99,9 @@ fn record(facts: &Facts<'_>) -> (Validated, Records) {
     let mut validated = validate(facts, &mut recorder);
 
     let mut records = recorder.records;
+    for argument in unbound_secrets {
+        records.secrets.add(*argument, facts.sources);
+    }
     records.secrets.add_variables(&validated.inputs, facts.sources);
     for (variable, forward) in records.forwards.drain(..) {
         if let Some(input) = &mut validated.inputs[variable] {
@@ -123,7 +128,7 @@ pub(super) fn infer_module(module: &Arc<Module>, files: Files<'_>) -> Typing {
         is_confidential: &is_confidential,
     };
 
-    let (validated, records) = record(&facts);
+    let (validated, records) = record(&facts, &bindings.unbound_secrets);
     let Validated { values, problems, inputs, mut given, unmarked_sensitive_outputs } = validated;
     let mut findings = problems.findings;
     let interface = Interface::new(
@@ -151,8 +156,8 @@ pub(super) fn infer_module(module: &Arc<Module>, files: Files<'_>) -> Typing {
     }
     omissions.extend(&bindings.omissions);
 
-    let mut secrets = bindings.unbound_secrets;
-    for (file, span) in records.secrets.spans {
+    let mut secrets = vec![Vec::new(); module.files.len()];
+    for (file, span) in records.secrets.spans.into_iter().chain(bindings.misspelled_secrets) {
         secrets[file].push(span);
     }
 

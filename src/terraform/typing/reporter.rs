@@ -2,14 +2,16 @@
 //! the inputs that cause it.
 
 use super::context::Occasions;
+use super::scenarios::Cause;
 use super::{ScenarioResults, Typing, legacy};
 use crate::db::Files;
-use crate::diagnostic::{Assumptions, Diagnostic, Related, RelatedFile, Severity, UnitDiagnostic};
+use crate::diagnostic::{Diagnostic, Related, RelatedFile, Severity};
+use crate::full_diagnostic::{FullDiagnostic, Precedence, UnitDiagnostic};
 use crate::id::{DeclarationId, FileId, ScenarioId};
 use crate::messages::exposed_value;
 use crate::span::Span;
 use crate::terraform::model::{Module, callers};
-use crate::types::{Certainty, Problem};
+use crate::types::{Certainty, Problem, Type};
 use foldhash::HashMap;
 use indexmap::IndexMap;
 use indexmap::map::Entry;
@@ -22,14 +24,16 @@ const ENOUGH_RELATED: usize = 10;
 /// A mistake in a value.
 pub(super) struct Finding {
     pub(super) file: FileId,
-    pub(super) diagnostic: Diagnostic,
+    pub(super) diagnostic: FullDiagnostic,
+    /// The [keys](super::context::Context::keys) of the instance that has it.
+    pub(super) keys: Vec<Type>,
     /// Whether it is only a mistake in a root module.
     pub(super) only_in_root: bool,
 }
 
 impl Finding {
-    pub(super) const fn new(file: FileId, diagnostic: Diagnostic) -> Self {
-        Self { file, diagnostic, only_in_root: false }
+    pub(super) fn new(file: FileId, diagnostic: impl Into<FullDiagnostic>) -> Self {
+        Self { file, diagnostic: diagnostic.into(), keys: Vec::new(), only_in_root: false }
     }
 
     /// Returns the finding for a problem in a value that Terraform evaluates on these occasions. It is a
@@ -81,7 +85,7 @@ struct Place {
 }
 
 impl Place {
-    const fn of(Finding { file, diagnostic, .. }: &Finding) -> Self {
+    fn of(Finding { file, diagnostic, .. }: &Finding) -> Self {
         let is_superseded = diagnostic.is_superseded();
         Self { file: *file, span: diagnostic.span, lint: diagnostic.lint, is_superseded }
     }
@@ -107,7 +111,7 @@ pub(super) enum Origin {
 impl Reporter {
     /// Reports a mistake that is there for all inputs. A repeat with the same place and message only adds its
     /// related places: a loop or a local value can be checked several times.
-    pub(crate) fn report(&mut self, file: FileId, diagnostic: Diagnostic) {
+    pub(crate) fn report(&mut self, file: FileId, diagnostic: impl Into<FullDiagnostic>) {
         self.insert(Finding::new(file, diagnostic), Origin::AllInputs);
     }
 
@@ -126,8 +130,8 @@ impl Reporter {
                 span: diagnostic.span,
                 message: "also here".to_owned(),
             };
-            add_related(&mut first.diagnostic, || vec![place]);
-            self.report(file, diagnostic.given(Assumptions::SUPERSEDED));
+            add_related(&mut first.diagnostic, vec![place]);
+            self.report(file, diagnostic.superseded());
         }
         self.report(first.file, first.diagnostic);
     }
@@ -137,8 +141,8 @@ impl Reporter {
         &mut self,
         instance: InstanceId,
         file: FileId,
-        diagnostic: Diagnostic,
-        causes: impl FnOnce() -> Vec<Related>,
+        diagnostic: FullDiagnostic,
+        causes: impl FnOnce() -> Cause,
     ) {
         self.report_failure(Finding::new(file, diagnostic), Origin::Instance(instance), causes);
     }
@@ -149,7 +153,7 @@ impl Reporter {
         &mut self,
         mut finding: Finding,
         origin: Origin,
-        causes: impl FnOnce() -> Vec<Related>,
+        causes: impl FnOnce() -> Cause,
     ) {
         // A value is sensitive whatever its content is.
         finding.diagnostic.mild |= finding.diagnostic.lint != exposed_value::NAME;
@@ -163,14 +167,26 @@ impl Reporter {
         &mut self,
         finding: Finding,
         origin: Origin,
-        causes: impl FnOnce() -> Vec<Related>,
+        causes: impl FnOnce() -> Cause,
     ) {
-        let position = match self.first_at.get(&Place::of(&finding)) {
+        let position = match self.first_at.get(&Place::of(&finding)).copied() {
             Some(first) if first.origin == Origin::AllInputs => return,
-            Some(first) if first.origin != origin || origin == Origin::Plan => first.position,
+            Some(first) if first.origin != origin || origin == Origin::Plan => {
+                add_superseders(
+                    &mut self.reports[first.position].diagnostic,
+                    finding.diagnostic.precedence,
+                );
+                first.position
+            }
             _ => self.insert(finding, origin),
         };
-        add_related(&mut self.reports[position].diagnostic, causes);
+
+        let diagnostic = &mut self.reports[position].diagnostic;
+        if diagnostic.related.len() < ENOUGH_RELATED {
+            let Cause { places, environment } = causes();
+            add_related(diagnostic, places);
+            add_environments(diagnostic, environment);
+        }
     }
 
     /// Reports the mistakes that inference has found, also those in scenarios. Their levels depend on how the
@@ -217,7 +233,7 @@ impl Reporter {
 
     /// Reports a mistake unless its lint has reported this place.
     pub(crate) fn report_once(&mut self, UnitDiagnostic { file, diagnostic }: UnitDiagnostic) {
-        self.report_with_causes(Finding::new(file, diagnostic), Origin::Plan, Vec::new);
+        self.report_with_causes(Finding::new(file, diagnostic), Origin::Plan, Cause::default);
     }
 
     /// Checks whether the lint of a finding has a report at exactly its place.
@@ -233,7 +249,10 @@ impl Reporter {
         match entry {
             Entry::Vacant(entry) => _ = entry.insert(finding),
             Entry::Occupied(first) => {
-                add_related(&mut first.into_mut().diagnostic, || finding.diagnostic.related);
+                let (first, repeat) = (&mut first.into_mut().diagnostic, finding.diagnostic);
+                add_related(first, repeat.text.related);
+                add_environments(first, repeat.environments);
+                add_superseders(first, repeat.precedence);
             }
         }
         self.first_at.entry(place).or_insert(First { position, origin });
@@ -258,15 +277,35 @@ impl Extend<UnitDiagnostic> for Reporter {
     }
 }
 
-/// Adds related places without repeats. `places` is not called if enough are shown already.
-fn add_related(diagnostic: &mut Diagnostic, places: impl FnOnce() -> Vec<Related>) {
+fn add_environments(
+    diagnostic: &mut FullDiagnostic,
+    environments: impl IntoIterator<Item = String>,
+) {
+    for environment in environments {
+        if !diagnostic.environments.contains(&environment) {
+            diagnostic.environments.push(environment);
+        }
+    }
+}
+
+/// Adds the reports that supersede a repeat of a diagnostic.
+fn add_superseders(diagnostic: &mut FullDiagnostic, of_repeat: Precedence) {
+    if let (Precedence::Superseded { by }, Precedence::Superseded { by: more }) =
+        (&mut diagnostic.precedence, of_repeat)
+    {
+        by.extend(more);
+    }
+}
+
+/// Adds related places without repeats, unless enough are shown already.
+fn add_related(diagnostic: &mut Diagnostic, places: Vec<Related>) {
     if diagnostic.related.len() >= ENOUGH_RELATED {
         return;
     }
 
     let identity =
         |place: &Related| (place.span, place.file.as_ref().map(|file| file.path.clone()));
-    for place in places() {
+    for place in places {
         if diagnostic.related.iter().all(|known| identity(known) != identity(&place)) {
             diagnostic.related.push(place);
         }

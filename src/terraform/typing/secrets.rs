@@ -61,14 +61,18 @@ impl Secrets {
         // Chains of local values can be too long for recursion.
         let mut stack = vec![attribute];
         while let Some(attribute) = stack.pop() {
-            if is_written_out(attribute) {
-                self.spans.push((attribute.file, attribute.value_span()));
-            }
+            self.add_literals(attribute);
             for source in passed_declarations(attribute, sources.module) {
                 if self.declarations.insert(source.id) {
                     stack.extend(written_values(source, sources));
                 }
             }
+        }
+    }
+
+    pub(super) fn add_literals(&mut self, attribute: Node<'_>) {
+        if is_written_out(attribute) {
+            self.spans.push((attribute.file, attribute.value_span()));
         }
     }
 

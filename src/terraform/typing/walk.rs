@@ -76,6 +76,8 @@ pub(super) enum Note<'a> {
     },
     /// The value of an attribute is secret.
     Secret(Node<'a>),
+    /// The literals in an attribute are secret. What it refers to need not be.
+    SecretLiterals(Node<'a>),
     /// A declaration reads a data file or a template.
     ReadFile(DeclarationId, &'a Path),
     /// Terraform may never look at the value of an item.

@@ -163,8 +163,20 @@ fn json_output_is_one_object() {
     assert_eq!(value["summary"]["fixable"], 2);
     let diagnostics = value["diagnostics"].as_array().expect("diagnostics are an array");
     assert_eq!(diagnostics.len(), 4);
-    let mut fields =
-        ["lint", "group", "level", "code", "message", "path", "span", "related", "help", "fix"];
+    let mut fields = [
+        "lint",
+        "group",
+        "level",
+        "code",
+        "message",
+        "path",
+        "span",
+        "related",
+        "environments",
+        "help",
+        "fix",
+        "no_fix",
+    ];
     fields.sort_unstable();
     for diagnostic in diagnostics {
         let object = diagnostic.as_object().expect("a diagnostic is an object");

@@ -2,10 +2,11 @@
 //! a random value there.
 
 use super::Fixer;
-use super::plan::Edits;
+use super::patch::Edits;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::edit::Edit;
 use crate::languages::{FileType, Semantics};
+use crate::lint::migration::refusal::{Attempt, Refusal};
 use crate::lint::migration::setting::line_start;
 use crate::source::text::{indent_at, line_break};
 use crate::syntax::document::{Items, Node, ValueTree};
@@ -48,6 +49,14 @@ pub(super) struct TestFile {
     is_own: bool,
 }
 
+impl TestFile {
+    /// Returns a refusal that is due to this file, which may not be one of the module.
+    fn refusal(&self, predicate: &str) -> Refusal {
+        let name = self.path.file_name().unwrap_or_default().display();
+        Refusal::new(format!("the test `{name}` {predicate}"))
+    }
+}
+
 /// A block that gives values to a resource.
 struct Mock<'t> {
     file: &'t TestFile,
@@ -63,19 +72,16 @@ impl Fixer<'_> {
         resource: &Declaration,
         path: &[String],
         new_name: &str,
-    ) -> Option<Edits> {
+    ) -> Attempt<Edits> {
         // The references in a test of another directory, such as `tests/unit`, are not renamed.
-        let reference = format!("{}.{}", resource.symbol.address, path.first()?);
+        let reference = format!("{}.{}", resource.symbol.address, path[0]);
         let is_foreign =
             |file: &&TestFile| module_directory(&file.path) != self.context.module.directory;
-        if self
-            .test_files
-            .get_or_init(|| self.find_test_files())
-            .iter()
-            .filter(is_foreign)
-            .any(|file| find_word(&file.parsed.text, &reference).is_some())
+        let mut foreign =
+            self.test_files.get_or_init(|| self.find_test_files()).iter().filter(is_foreign);
+        if let Some(file) = foreign.find(|file| find_word(&file.parsed.text, &reference).is_some())
         {
-            return None;
+            return Err(file.refusal(&format!("in another directory reads `{reference}`")));
         }
 
         let mut all = Edits::new();
@@ -84,11 +90,14 @@ impl Fixer<'_> {
             else {
                 continue;
             };
-            let tree = values.tree()?;
-            let edits = mock.rename_key(&tree, tree.expression(), path, new_name)?;
+            let edits = values
+                .tree()
+                .and_then(|tree| mock.rename_key(&tree, tree.expression(), path, new_name));
+            let edits =
+                edits.ok_or_else(|| mock.file.refusal("has a mock whose values are not clear"))?;
             mock.add_edits(&mut all, edits)?;
         }
-        Some(all)
+        Ok(all)
     }
 
     /// Returns the edits for the mocks of a type that is renamed. The `target` of an override is a reference.
@@ -96,23 +105,23 @@ impl Fixer<'_> {
         &self,
         source: &Declaration,
         new_type: &str,
-    ) -> Option<Edits> {
+    ) -> Attempt<Edits> {
         let mut all = Edits::new();
         for mock in self.mocks(source)? {
             if mock.is_shared {
-                return None;
+                return Err(mock.file.refusal("has a mock that other data sources may need"));
             }
             if let Some(label) = mock.block.label() {
                 let span = mock.block.document().without_quotes(label.span);
                 mock.add_edits(&mut all, vec![Edit::replace(span, new_type)])?;
             }
         }
-        Some(all)
+        Ok(all)
     }
 
     /// Returns the mocks of a resource, unless a file that may have one cannot be read.
-    fn mocks(&self, resource: &Declaration) -> Option<Vec<Mock<'_>>> {
-        let type_name = resource.symbol.type_name()?;
+    fn mocks(&self, resource: &Declaration) -> Attempt<Vec<Mock<'_>>> {
+        let type_name = resource.symbol.type_name().unwrap_or_default();
         let has_others = || {
             let mut others =
                 self.context.module.declarations.iter().filter(|other| other.id != resource.id);
@@ -125,28 +134,33 @@ impl Fixer<'_> {
 
         let mut mocks = Vec::new();
         for file in self.test_files.get_or_init(|| self.find_test_files()) {
+            let unreadable = || file.refusal("may have a mock that cannot be read");
             // A test that is encrypted as a whole has no code to search.
             if file.parsed.valid_document().is_none() && !file.parsed.text.contains('{') {
-                return None;
+                return Err(unreadable());
             }
             if !file.parsed.text.contains(type_name) {
                 continue;
             }
 
-            let document = file.parsed.valid_document().filter(|document| !document.is_json())?;
+            let document = file
+                .parsed
+                .valid_document()
+                .filter(|document| !document.is_json())
+                .ok_or_else(unreadable)?;
             for block in mock_blocks(document.top_level(), resource.symbol.kind) {
                 match block.label() {
                     Some(label) if label.text == type_name => {
                         mocks.push(Mock { file, block, is_shared: !file.is_own || has_others() });
                     }
-                    None if may_override(block, resource, file)? => {
+                    None if may_override(block, resource, file).ok_or_else(unreadable)? => {
                         mocks.push(Mock { file, block, is_shared: !file.is_own });
                     }
                     _ => {}
                 }
             }
         }
-        Some(mocks)
+        Ok(mocks)
     }
 
     /// Returns the tests of the module and of its callers, with the files of mocks that they load.
@@ -269,11 +283,14 @@ impl Mock<'_> {
         )])
     }
 
-    fn add_edits(&self, all: &mut Edits, edits: Vec<Edit>) -> Option<()> {
+    fn add_edits(&self, all: &mut Edits, edits: Vec<Edit>) -> Attempt<()> {
         if edits.is_empty() {
-            return Some(());
+            return Ok(());
         }
-        is_written_by_hand(self.block.document())
-            .then(|| all.entry(self.file.path.clone()).or_default().extend(edits))
+        if !is_written_by_hand(self.block.document()) {
+            return Err(self.file.refusal("has a mock, and is generated"));
+        }
+        all.entry(self.file.path.clone()).or_default().extend(edits);
+        Ok(())
     }
 }

@@ -1,34 +1,35 @@
 //! Adds the fixes of migrations to the diagnostics of a Terraform module.
 //!
-//! A diagnostic names a [`Subject`]. Its settings, the references to it, `ignore_changes` and the mocks in tests
+//! The subject of a diagnostic is the [`Target`] of its fix. Its settings, the references to it, `ignore_changes` and the mocks in tests
 //! change in one fix, which can span several files.
 
 mod choice;
 mod links;
 mod mocks;
 mod order;
-mod plan;
+mod patch;
 mod split;
 mod uses;
 mod versions;
 
 use super::own::{Match, own_matches};
-use super::setting::{Setting, name_of, name_span};
+use super::refusal::{Attempt, Refusal};
+use super::setting::Setting;
 use crate::analysis::migration::Migration;
-use crate::diagnostic::UnitDiagnostic;
-use crate::edit::Edit;
+use crate::edit::{Edit, Fix};
+use crate::full_diagnostic::{FullDiagnostic, Subject, UnitDiagnostic};
 use crate::id::FileId;
-use crate::messages::{deprecated_attribute, wrong_type};
+use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::providers::Member;
-use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Absence, Declaration};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::Bound;
 use foldhash::HashMap;
 use order::Dependents;
-use plan::Plan;
+use patch::Patch;
 use std::cell::OnceCell;
+use std::sync::Arc;
 use uses::Uses;
 
 /// Maximum number of diagnostics that get a copy of the same fix.
@@ -41,10 +42,21 @@ pub(crate) fn offer_fixes(context: &ModuleContext<'_>) {
 
 /// Checks whether the block of a declaration is all that defines it. A fix only edits that block.
 pub(crate) fn is_fixable_block(declaration: &Declaration, context: &ModuleContext<'_>) -> bool {
-    declaration.overrides.is_empty()
-        && declaration.alternatives.is_empty()
-        // Otherwise, a part of the module that cannot be read mentions it.
-        && context.module.absence(declaration.symbol.name()) != Absence::Unlikely
+    check_only_definition(declaration, context).is_ok()
+}
+
+fn check_only_definition(declaration: &Declaration, context: &ModuleContext<'_>) -> Attempt<()> {
+    let address = &declaration.symbol.address;
+    if let Some(other) = declaration.overrides.first() {
+        return Err(Refusal::at((other.file, other.span), format!("`{address}` has an override")));
+    }
+    if !declaration.alternatives.is_empty() {
+        return Err(Refusal::new(format!("`{address}` has several definitions")));
+    }
+    if context.module.absence(declaration.symbol.name()) == Absence::Unlikely {
+        return Err(Refusal::new(format!("a file that cannot be read mentions `{address}`")));
+    }
+    Ok(())
 }
 
 fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic]) {
@@ -57,39 +69,25 @@ fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic
         test_files: OnceCell::new(),
         versions: OnceCell::new(),
     };
-    // The diagnostics of one subject share a plan.
-    let mut plans = HashMap::default();
-
+    // The diagnostics of one subject share a patch.
+    let mut patches = HashMap::default();
     for UnitDiagnostic { file, diagnostic } in diagnostics.iter_mut().map(|found| &mut **found) {
-        let Some(subject) = fixer.subject_at(*file, diagnostic.span, diagnostic.lint) else {
+        let Some(subject) = diagnostic.subject.clone().filter(|_| !diagnostic.is_superseded())
+        else {
             continue;
         };
-        let key = (subject.block.file, subject.block.header(), subject.path.clone());
-        let (plan, copies) = plans.entry(key).or_insert_with(|| (fixer.plan(&subject), 0));
+        let Some(target) = fixer.target(&subject, diagnostic.lint) else { continue };
 
-        match plan {
-            Some(Plan::EachReference { new_name }) => {
-                diagnostic.set_fix(deprecated_attribute::replacement(
-                    new_name,
-                    Edit::replace(diagnostic.span, &*new_name),
-                ));
-            }
-            Some(Plan::Together { title, files }) if *copies < MAX_COPIES => {
-                *copies += 1;
-                let path = context.files().shown(&context.module.files[*file].path);
-                diagnostic.set_fix_in_files(title, path, files);
-            }
-            _ => {
-                if let Some(help) =
-                    subject.built_in.iter().find_map(|migration| migration.help.as_ref())
-                {
-                    diagnostic.fix = None;
-                    diagnostic.help = Some(help.clone());
-                }
-                continue;
-            }
+        let (patch, copies) = patches.entry(subject).or_insert_with(|| (fixer.patch(&target), 0));
+        *copies += 1;
+        let result = match patch {
+            Ok(Patch::Together { .. }) if *copies > MAX_COPIES => Ok(()),
+            Ok(patch) => fixer.set_fix(patch, *file, diagnostic),
+            Err(refusal) => Err(refusal.clone()),
+        };
+        if let Err(refusal) = result {
+            fixer.explain(&refusal, &target, *file, diagnostic);
         }
-        diagnostic.mark_migration();
     }
 }
 
@@ -105,7 +103,7 @@ struct Fixer<'a> {
 }
 
 /// A setting at any depth of a top-level block, or the type of that block.
-struct Subject<'a> {
+struct Target<'a> {
     block: Node<'a>,
     declaration: Option<&'a Declaration>,
     /// The definition of the block by its provider.
@@ -117,9 +115,13 @@ struct Subject<'a> {
     lint: &'static str,
 }
 
-impl<'a> Subject<'a> {
+impl<'a> Target<'a> {
     fn name(&self) -> &str {
         self.path.last().map_or("", String::as_str)
+    }
+
+    fn is_deprecated(&self) -> bool {
+        [deprecated_attribute::NAME, deprecated_block::NAME].contains(&self.lint)
     }
 
     fn parents(&self) -> &[String] {
@@ -164,51 +166,76 @@ impl<'a> Subject<'a> {
 }
 
 impl<'a> Fixer<'a> {
-    /// Returns what a diagnostic is about.
-    fn subject_at(&self, file: FileId, span: Span, lint: &'static str) -> Option<Subject<'a>> {
-        let context = self.context;
-        let sources = context.sources();
-        let mut declaration = context.declaration_at(file, span);
-        let mut block = match declaration.and_then(|found| sources.nodes(found).next()) {
-            Some(block) if block.is_block() => block,
-            _ => sources.top_level(file).find(|block| block.extent().covers(span))?,
+    /// Returns the code and the schema of a subject that `lint` has reported.
+    fn target(&self, subject: &Subject, lint: &'static str) -> Option<Target<'a>> {
+        let (sources, typing) = (self.context.sources(), self.context.typing());
+        let declaration = self.context.declaration_at(subject.file, subject.header);
+        let block = match declaration.and_then(|found| sources.nodes(found).next()) {
+            Some(block) if block.is_block() || block.is_json() => block,
+            _ => sources
+                .top_level(subject.file)
+                .find(|block| block.extent().covers(subject.header))?,
         };
 
-        let path = if lint == wrong_type::NAME {
-            path_to(block, span, Node::value_span)?
-        } else if block.label().is_some_and(|label| label.span.covers(span)) {
-            Vec::new()
-        } else if let Some(path) = path_to(block, span, name_span) {
-            path
-        } else {
-            let (resource, path) = self.use_at(block, declaration, span)?;
-            declaration = Some(resource);
-            block = sources.nodes(resource).next()?;
-            path
+        let schema = declaration.and_then(|declaration| typing.definition(declaration));
+        let mut target = Target {
+            block,
+            declaration,
+            schema,
+            path: subject.path.clone(),
+            built_in: Vec::new(),
+            lint,
         };
-
-        let schema = declaration.and_then(|declaration| context.typing().definition(declaration));
-        let mut subject = Subject { block, declaration, schema, path, built_in: Vec::new(), lint };
-        if let Some(schema_fit) =
-            declaration.and_then(|declaration| context.typing().schema_fit(declaration))
+        if let Some(schema_fit) = declaration.and_then(|declaration| typing.schema_fit(declaration))
         {
-            subject.built_in = schema_fit.migrations(&subject.schema_path());
+            target.built_in = schema_fit.migrations(&target.schema_path());
         }
-        Some(subject)
+        Some(target)
+    }
+
+    /// Makes a patch the fix of a diagnostic in `file`.
+    fn set_fix(&self, patch: &Patch, file: FileId, diagnostic: &mut FullDiagnostic) -> Attempt<()> {
+        self.check_rewritable(file, diagnostic.span)?;
+
+        match patch {
+            Patch::EachReference { new_name } => {
+                let edit = Edit::replace(diagnostic.span, new_name);
+                diagnostic
+                    .set_migration(deprecated_attribute::replacement(new_name, edit), Vec::new());
+            }
+            Patch::Together { title, files } => {
+                let path = self.context.files().shown(&self.context.module.files[file].path);
+                let (own, others): (Vec<_>, Vec<_>) =
+                    files.iter().map(Arc::clone).partition(|part| part.file.path == path);
+                let edits = own.first().map(|own| own.edits.clone()).unwrap_or_default();
+                diagnostic.set_migration(Fix::risky(title, edits), others);
+            }
+        }
+        Ok(())
+    }
+
+    /// Tells a person what to do about a diagnostic in `file`, and why that is not done for them.
+    fn explain(
+        &self,
+        refusal: &Refusal,
+        target: &Target<'_>,
+        file: FileId,
+        diagnostic: &mut FullDiagnostic,
+    ) {
+        if let Some(help) = target.built_in.iter().find_map(|migration| migration.help.as_ref()) {
+            diagnostic.fix = None;
+            diagnostic.help = Some(help.clone());
+        }
+
+        // An unknown name or a wrong type is usually a typo, for which nobody expects a migration.
+        let is_expected = target.is_deprecated() && diagnostic.help.is_none();
+        if diagnostic.fix.is_none() && (is_expected || !matches!(refusal, Refusal::NoMigration)) {
+            refusal
+                .explain(diagnostic, file, |other, span| self.context.location(other, span, file));
+        }
     }
 
     fn dependents(&self) -> &Dependents<'a> {
         self.dependents.get_or_init(|| Dependents::new(self.context))
     }
-}
-
-/// Returns the names that lead from a block to the item of which `part` is at a span.
-fn path_to<'a>(block: Node<'a>, span: Span, part: fn(Node<'a>) -> Span) -> Option<Vec<String>> {
-    let item = block.items().iter().find(|item| item.extent().covers(span))?;
-    let mut path = vec![name_of(item).into_owned()];
-    if part(item) != span {
-        let body = if item.is("dynamic") { item.items().find("content")? } else { item };
-        path.extend(path_to(body, span, part)?);
-    }
-    Some(path)
 }

@@ -5,6 +5,7 @@
 
 use super::links;
 use super::split::Split;
+use crate::lint::migration::refusal::{Attempt, Refusal};
 use crate::lint::migration::setting::Setting;
 use crate::terraform::model::{Declaration, SymbolKind, callers};
 use crate::terraform::pass::ModuleContext;
@@ -45,8 +46,17 @@ impl<'a> Dependents<'a> {
         found
     }
 
-    /// Returns whether anything that depends on the old resource may need the setting.
-    pub(super) fn may_need(&self, split: Split<'_>) -> bool {
+    /// Refuses if anything that waits for the old resource may need the setting.
+    pub(super) fn check_order(&self, split: Split<'_>) -> Attempt<()> {
+        let Some(user) = self.first_in_need(split) else { return Ok(()) };
+        let reason = format!(
+            "`{}` may need the setting, and would not wait for the new resource",
+            user.symbol.address
+        );
+        Err(Refusal::at((user.file, user.header), reason))
+    }
+
+    fn first_in_need<'s>(&'s self, split: Split<'s>) -> Option<&'s Declaration> {
         let dependents = self.of(split.resource);
 
         // A data source such as `aws_s3_bucket_policy` would read the setting before it is applied.
@@ -55,16 +65,16 @@ impl<'a> Dependents<'a> {
             dependent.symbol.kind == SymbolKind::Data
                 && dependent.symbol.full_name().starts_with(old_type)
         };
-        if dependents.iter().any(reads_settings) {
-            return true;
-        }
-        if split.companion.needed_by.is_empty() {
-            return false;
+        let reader = dependents.iter().copied().find(reads_settings);
+        if reader.is_some() || split.companion.needed_by.is_empty() {
+            return reader;
         }
 
         // A provisioner of the old resource would run before the new resource exists.
-        self.has_block(split.resource, "provisioner")
-            || dependents.iter().any(|dependent| self.needs(dependent, split))
+        if self.has_block(split.resource, "provisioner") {
+            return Some(split.resource);
+        }
+        dependents.into_iter().find(|dependent| self.needs(dependent, split))
     }
 
     /// Returns whether `dependent` itself may need the setting when it is created.

@@ -1,12 +1,14 @@
 //! Moves settings of a resource to a new resource, its *companion*. For example, the `versioning` block of
 //! `aws_s3_bucket` moves to an `aws_s3_bucket_versioning`.
 
-use super::plan::{Edits, Plan};
-use super::{Fixer, Subject};
+use super::patch::{Edits, Patch};
+use super::{Fixer, Target};
 use crate::analysis::migration::{self, Companion, Destination, Migration};
 use crate::edit::Edit;
 use crate::id::Id;
 use crate::lint::migration::fragment::{Fragment, indented};
+use crate::lint::migration::in_place::check_not_set;
+use crate::lint::migration::refusal::{Attempt, OrRefuse, Refusal};
 use crate::lint::migration::rewriter::{Rewriter, Rule};
 use crate::lint::migration::setting::{Setting, extent_with_comments, name_of, removals};
 use crate::span::Span;
@@ -26,18 +28,19 @@ pub(super) struct Split<'a> {
 }
 
 impl<'a> Fixer<'a> {
-    pub(super) fn split(&self, subject: &Subject<'a>, migration: &'a Migration) -> Option<Plan> {
-        let split = Split {
-            resource: subject.resource()?,
-            block: subject.block,
-            companion: migration.companion.as_ref()?,
+    pub(super) fn split(&self, target: &Target<'a>, migration: &'a Migration) -> Attempt<Patch> {
+        let (Some(resource), Some(schema), Some(companion)) =
+            (target.resource(), target.schema, &migration.companion)
+        else {
+            return Err(Refusal::NoMigration);
         };
+        let split = Split { resource, block: target.block, companion };
         let rewriter = Rewriter::new(split.block, Some(self.context));
 
         // All settings of one companion move together, since it would reset those that it lacks.
         let mut items = Vec::new();
         let mut fragments = Vec::new();
-        let provider = migration::of_provider(subject.schema?.schema_fit.provider.address());
+        let provider = migration::of_provider(schema.schema_fit.provider.address());
         let siblings: Vec<_> = provider
             .iter()
             .filter(|other| split.is_goal_of(other) && other.blocks == migration.blocks)
@@ -51,14 +54,16 @@ impl<'a> Fixer<'a> {
                 .extend(rewriter.item(item, Rule { change: &sibling.change, is_required: false })?);
             items.push(item);
 
-            // A `dynamic` block may generate nothing, and most companions cannot be empty.
-            if item.is("dynamic") || self.is_used(split, name, sibling) {
-                return None;
+            if item.is("dynamic") {
+                return Err(Refusal::of(
+                    item,
+                    "is a `dynamic` block, and the new resource cannot be empty",
+                ));
             }
+            self.check_unused(split, name, sibling)?;
         }
-        if self.has_obstacle(split) {
-            return None;
-        }
+        self.check_conflicts(split)?;
+        self.dependents().check_order(split)?;
 
         let mut all = Edits::new();
         // Only other values than the default would need the companion.
@@ -67,42 +72,62 @@ impl<'a> Fixer<'a> {
             self.add_edits(
                 &mut all,
                 split.block.file,
-                rewriter.in_place(&Setting::of(split.block, subject.name()), rule)?,
+                rewriter.in_place(&Setting::of(split.block, target.name()), rule)?,
             )?;
             return self.together("remove it, since this is the default".to_owned(), all);
         }
 
-        let new_resource = indented(&split.new_resource(fragments, rewriter.line_break), "")?;
+        let new_resource = indented(&split.new_resource(fragments, rewriter.line_break), "")
+            .or_refuse(split.block)?;
         let mut edits = removals(&items);
         edits.push(Edit::insert(
-            self.end_of_companions(split)?,
+            self.end_of_companions(split).or_refuse(split.block)?,
             rewriter.line_break.repeat(2) + &new_resource,
         ));
         self.add_edits(&mut all, split.block.file, edits)?;
         self.together(format!("move it to the new resource `{}`", split.address()), all)
     }
 
-    /// Checks whether an expression or `ignore_changes` may rely on the setting `name` in the old resource.
-    fn is_used(&self, split: Split<'a>, name: String, migration: &Migration) -> bool {
-        self.context
-            .lifecycle(split.resource, "ignore_changes")
-            .is_some_and(|list| may_cover(list, &name))
-            || self.reads_any(split.resource, &[name])
-            || self.reads_any(split.resource, &migration.derived)
+    /// Refuses if an expression or `ignore_changes` may rely on the setting `name` in the old resource.
+    fn check_unused(&self, split: Split<'a>, name: String, migration: &Migration) -> Attempt<()> {
+        if let Some(list) = self.context.lifecycle(split.resource, "ignore_changes")
+            && may_cover(list, &name)
+        {
+            return Err(Refusal::of(list, &format!("covers `{name}`")));
+        }
+        self.check_not_read(split.resource, &[name])?;
+        migration
+            .derived
+            .chunks(1)
+            .try_for_each(|derived| self.check_not_read(split.resource, derived))
     }
 
-    /// Checks whether the companion could conflict with other code, or be created too late for it.
-    fn has_obstacle(&self, split: Split<'a>) -> bool {
+    /// Refuses if the companion could conflict with other code.
+    fn check_conflicts(&self, split: Split<'a>) -> Attempt<()> {
         let Companion { resource_type, not_beside, not_with, needed_by, .. } = split.companion;
+        not_beside.iter().try_for_each(|name| check_not_set(split.block, name))?;
+
         let address = split.address();
+        if let Some(other) = self.context.module.symbol(&address) {
+            return Err(Refusal::at(
+                (other.file, other.header),
+                format!("`{address}` exists already"),
+            ));
+        }
+        if let Some((file, found)) =
+            self.context.references().all().find(|(_, found)| *found.symbol.address == address)
+        {
+            return Err(Refusal::at((file, found.span), format!("the name `{address}` is in use")));
+        }
 
         // Unlike dependencies, links include those by name, such as `bucket = "logs"`.
         let mut linked_types = [resource_type].into_iter().chain(not_with).chain(needed_by);
-        not_beside.iter().any(|name| Setting::of(split.block, name).is_written())
-            || self.context.module.symbol(&address).is_some()
-            || self.context.references().all().any(|(_, found)| *found.symbol.address == address)
-            || linked_types.any(|linked| self.links.may_include(linked, split, self.context))
-            || self.dependents().may_need(split)
+        match linked_types.find(|linked| self.links.may_include(linked, split, self.context)) {
+            Some(linked) => {
+                Err(Refusal::new(format!("a resource of type `{linked}` may belong to this one")))
+            }
+            None => Ok(()),
+        }
     }
 
     /// Returns the offset after the old resource and the companions that follow it.

@@ -4,6 +4,7 @@ use super::Fixer;
 use crate::db::{Files, ParsedFile};
 use crate::id::{DeclarationId, FileId};
 use crate::languages::FileType;
+use crate::lint::migration::refusal::{Attempt, OrRefuse, Refusal};
 use crate::lint::migration::setting::selections_in;
 use crate::span::{Name, Span};
 use crate::syntax::document::Node;
@@ -27,78 +28,77 @@ struct Found {
     of_other_values: Vec<(FileId, Span)>,
 }
 
-/// The results of searches in a module, by the names. They are `None` if a value cannot be read.
+/// The results of searches in a module, by the names.
 #[derive(Default)]
-pub(super) struct Uses(RefCell<HashMap<String, Option<Rc<Found>>>>);
+pub(super) struct Uses(RefCell<HashMap<String, Attempt<Rc<Found>>>>);
 
 impl<'a> Fixer<'a> {
-    /// Returns the resource and the path of the attribute that is named at a span in the top-level `block`.
-    pub(super) fn use_at(
-        &self,
-        block: Node<'a>,
-        owner: Option<&'a Declaration>,
-        span: Span,
-    ) -> Option<(&'a Declaration, Vec<String>)> {
-        let (attribute, _) = block.items().attribute_around(span)?;
-        let is_relative = attribute.is("ignore_changes");
-        let all = if is_relative { entries_of(attribute) } else { selections(&attribute.tree()?) };
-
-        all.iter().find_map(|selection| {
-            let (resource, names) = if is_relative {
-                (owner?, relative_names(selection))
-            } else if selection.root_named("self").is_some() {
-                (owner?, selection.steps.iter().flatten().collect())
-            } else {
-                let resource = resource_of(selection, self.context.module)?;
-                (resource, attribute_names(selection, resource))
-            };
-
-            let last = names.iter().position(|name| name.span == span)?;
-            Some((resource, names[..=last].iter().map(|name| name.text.to_string()).collect()))
-        })
-    }
-
-    /// Returns the places at which references select the attribute at `path`. Returns `None` if it may also be
+    /// Returns the places at which references select the attribute at `path`. Refuses if it may also be
     /// read where the resource is not named, as in `[for r in a.b : r.name]`.
     pub(super) fn references(
         &self,
         resource: &Declaration,
         path: &[String],
-    ) -> Option<Vec<(FileId, Span)>> {
+    ) -> Attempt<Vec<(FileId, Span)>> {
         let mut places = Vec::new();
-        let mut is_passed_on = false;
-        let found = self.search(resource.symbol.type_name()?)?;
+        let mut passed_on = None;
+        let found = self.search(resource.symbol.type_name().unwrap_or_default())?;
         for (file, selection) in found.of_resources.get(&resource.id).into_iter().flatten() {
             let names = attribute_names(selection, resource);
             places.extend(end_of_path(&names, path).map(|span| (*file, span)));
 
             let is_above = names.len() < path.len()
                 && names.iter().zip(path).all(|(name, step)| name.text == *step);
-            is_passed_on |= is_above && !self.is_only_address(*file, selection.root.as_ref()?.span);
+            if let Some(root) = selection.root.as_ref().filter(|_| is_above)
+                && !self.is_only_address(*file, root.span)
+            {
+                passed_on.get_or_insert((*file, root.span));
+            }
         }
 
         // Inside of its own block, the resource is called `self`.
-        let block = self.context.sources().nodes(resource).next()?;
-        if block.has_name_in_code("self") {
-            for selection in
-                selections_in(block)?.iter().filter(|found| found.root_named("self").is_some())
+        if let Some(block) = self.context.sources().nodes(resource).next()
+            && block.has_name_in_code("self")
+        {
+            for selection in selections_in(block)
+                .or_refuse(block)?
+                .iter()
+                .filter(|found| found.root_named("self").is_some())
             {
                 let names: Vec<_> = selection.steps.iter().flatten().collect();
                 places.extend(end_of_path(&names, path).map(|span| (block.file, span)));
             }
         }
 
-        if is_passed_on && self.may_select_indirectly(resource, path.last()?) {
-            return None;
+        if let (Some(place), Some(name)) = (passed_on, path.last())
+            && self.may_select_indirectly(resource, name)
+        {
+            let address = &resource.symbol.address;
+            return Err(Refusal::at(
+                place,
+                format!("`{address}` is passed on as a whole, and `{name}` may be read from that"),
+            ));
         }
         self.in_own_module(places)
     }
 
-    /// Checks whether one of the attributes `names` of a resource may be read.
-    pub(super) fn reads_any(&self, resource: &Declaration, names: &[String]) -> bool {
-        names
-            .chunks(1)
-            .any(|path| self.references(resource, path).is_none_or(|places| !places.is_empty()))
+    /// Refuses if the attribute at `path` may be read.
+    pub(super) fn check_not_read(&self, resource: &Declaration, path: &[String]) -> Attempt<()> {
+        match self.references(resource, path)?.first() {
+            Some(place) => Err(Refusal::at(
+                *place,
+                format!("`{}` is read, and would lose its value", path.join(".")),
+            )),
+            None => Ok(()),
+        }
+    }
+
+    /// Refuses if the uses in a file of the module are not known.
+    pub(super) fn check_readable(&self) -> Attempt<()> {
+        match self.context.module.unreadable_file() {
+            Some(gap) => Err(Refusal::new(&gap.reason)),
+            None => Ok(()),
+        }
     }
 
     /// Returns the places at which `ignore_changes` names the attribute at `path`.
@@ -118,8 +118,8 @@ impl<'a> Fixer<'a> {
     }
 
     /// Returns the places of the type in all references to a data source.
-    pub(super) fn type_names(&self, source: &Declaration) -> Option<Vec<(FileId, Span)>> {
-        let found = self.search(source.symbol.type_name()?)?;
+    pub(super) fn type_names(&self, source: &Declaration) -> Attempt<Vec<(FileId, Span)>> {
+        let found = self.search(source.symbol.type_name().unwrap_or_default())?;
         let references = found.of_resources.get(&source.id).into_iter().flatten();
         self.in_own_module(
             references
@@ -129,9 +129,14 @@ impl<'a> Fixer<'a> {
     }
 
     /// Returns `places`, unless one is in a test that runs other modules, where its address may be of these.
-    fn in_own_module(&self, places: Vec<(FileId, Span)>) -> Option<Vec<(FileId, Span)>> {
+    fn in_own_module(&self, places: Vec<(FileId, Span)>) -> Attempt<Vec<(FileId, Span)>> {
         let files = &self.context.references().files;
-        places.iter().all(|(file, _)| files[*file].runs.is_empty()).then_some(places)
+        match places.iter().find(|(file, _)| !files[*file].runs.is_empty()) {
+            Some(place) => {
+                Err(Refusal::at(*place, "a test that also runs other modules has this address"))
+            }
+            None => Ok(places),
+        }
     }
 
     /// Checks whether a reference only names a resource, as in `depends_on` or in a `moved` block.
@@ -146,7 +151,7 @@ impl<'a> Fixer<'a> {
     fn may_select_indirectly(&self, resource: &Declaration, name: &str) -> bool {
         let (module, files) = (self.context.module, self.context.files());
         let dependents = self.dependents().of(resource);
-        let Some(found) = self.search(name) else { return true };
+        let Ok(found) = self.search(name) else { return true };
 
         // The dependencies of `provider` blocks and of tests are not known.
         let is_selected_here = found.of_other_values.iter().any(|(file, span)| {
@@ -166,23 +171,25 @@ impl<'a> Fixer<'a> {
                 && below.any(|called| selects(&files.get(&called), name, Side::Called, files)))
     }
 
-    fn search(&self, name: &str) -> Option<Rc<Found>> {
+    fn search(&self, name: &str) -> Attempt<Rc<Found>> {
         let mut known = self.uses.0.borrow_mut();
         known.entry(name.to_owned()).or_insert_with(|| self.search_files(name).map(Rc::new)).clone()
     }
 
-    fn search_files(&self, name: &str) -> Option<Found> {
+    fn search_files(&self, name: &str) -> Attempt<Found> {
         let (module, sources) = (self.context.module, self.context.sources());
-        if module.unreadable_file().is_some() {
-            return None;
-        }
+        self.check_readable()?;
 
         let mut found = Found::default();
         for file in module.file_ids().filter(|file| sources.text(*file).contains(name)) {
-            let all = Selections::with_name(sources.valid_document(file)?, name);
-            if !all.is_complete {
-                return None;
-            }
+            let all =
+                sources.valid_document(file).map(|document| Selections::with_name(document, name));
+            let Some(all) = all.filter(|all| all.is_complete) else {
+                return Err(Refusal::new(format!(
+                    "a value in `{}` cannot be read",
+                    module.files[file].name()
+                )));
+            };
 
             for selection in all.found.into_iter().filter(|found| found.root_named("var").is_none())
             {
@@ -194,7 +201,7 @@ impl<'a> Fixer<'a> {
                 }
             }
         }
-        Some(found)
+        Ok(found)
     }
 }
 

@@ -1,24 +1,36 @@
 //! Decides whether every version of a provider that a module allows has the result of a migration.
 
-use super::{Fixer, Subject};
+use super::{Fixer, Target};
 use crate::analysis::migration::Migration;
 use crate::db::Files;
-use crate::messages::{deprecated_attribute, deprecated_block};
+use crate::lint::migration::refusal::{Attempt, Refusal};
 use crate::terraform::model::{Module, callers, reachable};
 use crate::terraform::providers::{Locks, usage};
 use crate::version::{Constraint, Version};
 
 impl Fixer<'_> {
-    /// Checks whether a built-in migration has a fix in the versions that a subject is used with.
-    pub(super) fn is_available(&self, subject: &Subject<'_>, migration: &Migration) -> bool {
-        !migration.is_by_hand
-            && self.oldest_version(subject).is_none_or(|oldest| migration.since <= oldest)
+    /// Refuses unless a built-in migration has a fix in the versions that a target is used with.
+    pub(super) fn check_available(
+        &self,
+        target: &Target<'_>,
+        migration: &Migration,
+    ) -> Attempt<()> {
+        if migration.is_by_hand {
+            return Err(Refusal::new("the change takes a decision"));
+        }
+        match self.oldest_version(target) {
+            Some(oldest) if oldest < migration.since => Err(Refusal::new(format!(
+                "the new form needs version {} of the provider, and the module allows {oldest}",
+                migration.since
+            ))),
+            _ => Ok(()),
+        }
     }
 
     /// Returns `None` if nothing is known but an exported schema, which then decides alone.
-    fn oldest_version(&self, subject: &Subject<'_>) -> Option<Version> {
+    fn oldest_version(&self, target: &Target<'_>) -> Option<Version> {
         let (module, files) = (self.context.module, self.context.files());
-        let declaration = subject.declaration?;
+        let declaration = target.declaration?;
         let schema_fit = self.context.typing().schema_fit(declaration)?;
         if let Some(upgrade) = &schema_fit.upgrade {
             return Some(Version::clone(upgrade));
@@ -27,8 +39,7 @@ impl Fixer<'_> {
         // Deprecated code still works, also for users of the module that are not in the repository. Code with an
         // error is fixed for the versions that run it.
         let address = module.requirements.address(declaration.provider_name()?);
-        let oldest = if [deprecated_attribute::NAME, deprecated_block::NAME].contains(&subject.lint)
-        {
+        let oldest = if target.is_deprecated() {
             oldest_allowed(module, &address, files)
         } else {
             let in_use = self

@@ -13,6 +13,25 @@ pub(crate) struct Dynamic<'t> {
     pub(crate) iterator: Cow<'t, str>,
 }
 
+impl Node<'_> {
+    /// Returns the types of the nested blocks that lead from this block to `inner`, and then the name of that. A
+    /// `dynamic` block and its `content` count as one block of the generated type.
+    pub(crate) fn path_to(self, inner: Node<'_>) -> Option<Vec<String>> {
+        let item = self.items().iter().find(|item| item.extent().covers(inner.extent()))?;
+        if item.extent() == inner.extent() {
+            return Some(vec![item.name().into_owned()]);
+        }
+
+        let body = match item.dynamic_blocks().next() {
+            Some(dynamic) => dynamic.generated().next()?,
+            None => item,
+        };
+        let mut path = body.path_to(inner)?;
+        path.insert(0, body.name().into_owned());
+        Some(path)
+    }
+}
+
 impl<'t> Dynamic<'t> {
     /// Reads a `dynamic` block, unless it does not have exactly one label.
     pub(crate) fn new(block: Node<'t>) -> Option<Self> {

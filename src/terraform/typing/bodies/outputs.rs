@@ -8,6 +8,7 @@ use crate::terraform::model::Declaration;
 use crate::terraform::typing::context::Section;
 use crate::terraform::typing::evaluator::{Evaluator, find, flag};
 use crate::terraform::typing::variables::constraint;
+use crate::terraform::typing::walk::Note;
 use crate::types::{Certainty, Marks, Type};
 
 /// The value of an output.
@@ -59,6 +60,9 @@ pub(in crate::terraform::typing) fn output_value(
         is_ephemeral: flag(items, "ephemeral", false),
     };
     report_exposed_output(evaluator, output, attribute, &value, flags);
+    if flags.is_sensitive == Some(true) || flags.is_ephemeral == Some(true) {
+        evaluator.walk.note(Note::SecretLiterals(attribute));
+    }
 
     let marks = value.all_marks();
     let converted = match target {

@@ -62,6 +62,10 @@ impl<'a> Written<'a> {
                 }
             }
         }
+
+        for problem in &mut checked.problems {
+            problem.diagnostic.omits_secrets = is_secret;
+        }
         checked
     }
 

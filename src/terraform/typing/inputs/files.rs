@@ -1,10 +1,16 @@
-//! Reads and checks `*.tfvars` files.
+//! Checks a file of values against the variables of a module, wherever the file is and whatever its name.
+//!
+//! Each mistake has two reports: one at the value, and a *rejection* at the variable. The first supersedes the
+//! second. So the mistake is shown at the variable if the file is not a part of the run.
 
 use super::{Checked, Given, Written};
 use crate::db::Files;
+use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::syntax::document::Node;
 use crate::terraform::declared;
+use crate::terraform::grammar::non_constant;
 use crate::terraform::model::{
     FileDefinitions, Module, Purpose, Role, SymbolKind, hidden_value_files,
     is_loaded_automatically, is_placeholder,
@@ -22,122 +28,168 @@ use std::ffi::OsStr;
 use std::path::Path;
 use std::rc::Rc;
 
-/// An attribute in a file of values that sets a variable.
-pub(in crate::terraform::typing) struct Assignment<'a> {
-    pub(in crate::terraform::typing) input: &'a Input,
-    attribute: Node<'a>,
-    variable: DeclarationId,
-    pub(in crate::terraform::typing) checked: Checked,
+/// A file of values, and the module that it is checked against.
+pub(in crate::terraform::typing) struct ValueFile<'a> {
+    pub(in crate::terraform::typing) path: &'a Path,
+    /// Whether all of its values are secret.
+    pub(in crate::terraform::typing) is_confidential: bool,
+    pub(in crate::terraform::typing) placement: Placement,
+    pub(in crate::terraform::typing) interface: &'a Interface,
+    pub(in crate::terraform::typing) budget: &'a Rc<StepBudget>,
+    pub(in crate::terraform::typing) files: Files<'a>,
 }
 
-impl Assignment<'_> {
-    /// Forgets the mistakes in a value of the file at `path` that no declared environment ends up with.
-    pub(in crate::terraform::typing) fn drop_problems_if_replaced(
-        &mut self,
-        path: &Path,
-        module: &Module,
-        files: Files<'_>,
-    ) {
-        if !self.checked.problems.is_empty()
-            && let Some(declared) = declared::Environments::of(module, files)
-            && declared.replace(path, &self.input.name, files)
-        {
-            self.checked = Checked::default();
+/// The check that reports the mistakes at the values of a file.
+#[derive(Clone, Copy)]
+pub(in crate::terraform::typing) enum Placement {
+    /// That of the module, which has the file under this id.
+    WithModule(FileId),
+    /// That of the directory of the file, which asks the module for them.
+    OwnDirectory,
+    /// None, since no search finds the file.
+    Nowhere,
+}
+
+/// The result of [`ValueFile::check`].
+#[derive(Default)]
+pub(in crate::terraform::typing) struct CheckedValues {
+    pub(in crate::terraform::typing) given: Vec<Given>,
+    /// The mistakes for [`Placement::WithModule`].
+    findings: Vec<Finding>,
+    /// The mistakes for [`Placement::OwnDirectory`].
+    pub(in crate::terraform::typing) warnings: Vec<FullDiagnostic>,
+}
+
+impl ValueFile<'_> {
+    pub(in crate::terraform::typing) fn check<'t>(
+        &self,
+        attributes: impl Iterator<Item = Node<'t>>,
+    ) -> CheckedValues {
+        let module = &self.interface.module;
+        let set_later = LazyCell::new(|| variables_set_after(self.path, module, self.files));
+
+        let mut all = CheckedValues::default();
+        for attribute in attributes {
+            let Some(variable) = self.interface.find(SymbolKind::Variable, &attribute.name())
+            else {
+                continue;
+            };
+            let Some(input) = self.interface.input(variable) else { continue };
+
+            let mut checked = self.check_value(attribute, variable, input);
+            let failure = checked.problems.iter().find(|problem| !problem.is_reported_in_try);
+            let place = failure.map_or(attribute.value_span(), |failure| failure.diagnostic.span);
+
+            // An excerpt of the file would show the value of a secret variable, so that is only reported at the variable.
+            match self.placement {
+                Placement::WithModule(file) => {
+                    // It is an error if every plan uses the value.
+                    let is_used =
+                        || is_loaded_automatically(self.path) && !set_later.contains(&input.name);
+                    checked.value.take_if(|_| !checked.problems.is_empty());
+                    for mut problem in checked.problems.drain(..) {
+                        let mut reported_in = file;
+                        if input.is_secret {
+                            problem.diagnostic.label =
+                                format!("set in `{}`", shorten(&module.files[file].name()));
+                            (reported_in, problem.diagnostic.span) = input.declared_at;
+                            checked.rejection = None;
+                        }
+                        let occasions =
+                            if is_used() { Occasions::Always } else { Occasions::ForSomeInputs };
+                        all.findings.extend(Finding::of(reported_in, problem, occasions));
+                    }
+                    checked.supersede_rejection(vec![(self.path.to_owned(), place)]);
+                }
+                Placement::OwnDirectory if !input.is_secret => {
+                    all.warnings.extend(checked.take_warnings(module, self.files));
+                    checked.supersede_rejection(vec![(self.path.to_owned(), place)]);
+                }
+                Placement::OwnDirectory | Placement::Nowhere => {}
+            }
+            all.given.push(Given::new(variable, attribute, Type::UNKNOWN).with(checked));
         }
+        all
     }
-}
 
-impl From<Assignment<'_>> for Given {
-    fn from(Assignment { variable, attribute, checked, .. }: Assignment<'_>) -> Self {
-        Self::new(variable, attribute, Type::UNKNOWN).with(checked)
-    }
-}
-
-/// Checks the attributes of a file against the variables of a module.
-pub(in crate::terraform::typing) fn check_values<'a>(
-    attributes: impl Iterator<Item = Node<'a>>,
-    is_confidential: bool,
-    interface: &'a Interface,
-    budget: &'a Rc<StepBudget>,
-) -> impl Iterator<Item = Assignment<'a>> {
-    attributes.filter_map(move |attribute| {
-        let variable = interface.find(SymbolKind::Variable, &attribute.name())?;
-        let input = interface.input(variable)?;
-
+    fn check_value(&self, attribute: Node<'_>, variable: DeclarationId, input: &Input) -> Checked {
+        let written = Written::of(attribute);
         let Inferred { of, problems, .. } = infer_constant(attribute);
         let value = without_placeholders(of);
-        let is_secret = is_confidential || interface.is_secret(variable);
+        let is_secret = self.is_confidential || self.interface.is_secret(variable);
         let value = if is_secret { value.hidden() } else { value };
 
-        let mut checked = input.check(&Written::of(attribute), &value, budget);
+        let mut checked = input.check(&written, &value, self.budget);
+        // For other files, the scenarios of the called modules find these mistakes.
+        if matches!(self.placement, Placement::WithModule(_)) {
+            checked.follow_forwards(input, &written, self.budget);
+            input.reject_if_failed(&mut checked);
+        }
+
+        // The check of a `*.tfvars` file reports a name or a call at the value.
+        let not_constant = attribute
+            .value()
+            .and_then(|value| non_constant(attribute.document(), &input.name, value));
         // The problems in the expression itself can quote it.
+        let failure = problems.iter().find(|problem| !problem.is_reported_in_try).map(|problem| {
+            Diagnostic::new(
+                problem.diagnostic.lint,
+                written.span,
+                format!("the value of `{}` cannot be evaluated", input.name),
+            )
+        });
+        if let Some(diagnostic) = not_constant.or(failure) {
+            checked.rejection.get_or_insert_with(|| input.rejection(diagnostic.into()));
+        }
         if !input.is_secret {
             checked.problems.extend(problems);
         }
-        Some(Assignment { input, attribute, variable, checked })
-    })
+
+        // A mistake does no harm in a value that each environment replaces.
+        let is_replaced = || {
+            let declared = declared::Environments::of(&self.interface.module, self.files);
+            declared.is_some_and(|declared| declared.replace(self.path, &input.name, self.files))
+        };
+        if !checked.problems.is_empty() && is_replaced() { Checked::default() } else { checked }
+    }
 }
 
-/// Checks the files in the directory of a module, and returns their values. Mistakes are errors if every plan
-/// uses the value: Terraform loads the file automatically, and no later file sets the same variable.
+/// Checks the files in the directory of a module, and returns their values.
 pub(in crate::terraform::typing) fn check_own_files(
     facts: &Facts<'_>,
     interface: &Interface,
     budget: &Rc<StepBudget>,
     findings: &mut Vec<Finding>,
 ) -> HashMap<FileId, Vec<Given>> {
-    let mut by_file: HashMap<FileId, Vec<Given>> = HashMap::default();
+    let mut by_file = HashMap::default();
     for (id, file) in FileId::enumerate(&facts.module.files) {
         // The values in a sample or in backend settings are not meant to fit the variables.
-        if file.role != Role::Values || facts.module.purpose_of(file) != Purpose::Inputs {
-            continue;
-        }
-
-        let replaced = LazyCell::new(|| variables_set_after(&file.path, facts));
-        let attributes = facts.sources.top_level(id);
-        for mut assignment in check_values(attributes, facts.is_confidential[id], interface, budget)
-        {
-            assignment.checked.follow_forwards(
-                assignment.input,
-                &Written::of(assignment.attribute),
+        if file.role == Role::Values && facts.module.purpose_of(file) == Purpose::Inputs {
+            let file = ValueFile {
+                path: &file.path,
+                is_confidential: facts.is_confidential[id],
+                placement: Placement::WithModule(id),
+                interface,
                 budget,
-            );
-            assignment.drop_problems_if_replaced(&file.path, facts.module, facts.files);
-            let Assignment { input, checked, .. } = &mut assignment;
-
-            // The mistakes are reported here, so a scenario gets neither them nor the wrong value.
-            checked.rejection = None;
-            checked.value.take_if(|_| !checked.problems.is_empty());
-
-            for mut problem in checked.problems.drain(..) {
-                // An excerpt of the file would show the secret, so point at the variable instead.
-                let mut reported_in = id;
-                if input.is_secret {
-                    problem.diagnostic.label = format!("set in `{}`", shorten(&file.name()));
-                    (reported_in, problem.diagnostic.span) = input.declared_at;
-                }
-
-                let is_used =
-                    is_loaded_automatically(&file.path) && !replaced.contains(&input.name);
-                let occasions = if is_used { Occasions::Always } else { Occasions::ForSomeInputs };
-                findings.extend(Finding::of(reported_in, problem, occasions));
-            }
-            by_file.entry(id).or_default().push(assignment.into());
+                files: facts.files,
+            };
+            let checked = file.check(facts.sources.top_level(id));
+            findings.extend(checked.findings);
+            by_file.insert(id, checked.given);
         }
     }
     by_file
 }
 
 /// Returns the names of the variables in the files that Terraform loads automatically after `path`.
-fn variables_set_after(path: &Path, facts: &Facts<'_>) -> HashSet<Box<str>> {
-    let module_files =
-        facts.module.files.iter().filter(|file| file.is_own()).map(|file| &file.path);
-    let hidden = hidden_value_files(&facts.module.directory, facts.files);
+fn variables_set_after(path: &Path, module: &Module, files: Files<'_>) -> HashSet<Box<str>> {
+    let module_files = module.files.iter().filter(|file| file.is_own()).map(|file| &file.path);
+    let hidden = hidden_value_files(&module.directory, files);
 
     let mut names = HashSet::default();
     for other in module_files.chain(&hidden) {
         if is_loaded_automatically(other) && load_order(other) > load_order(path) {
-            let later = facts.files.get::<FileDefinitions>(other);
+            let later = files.get::<FileDefinitions>(other);
             names.extend(later.values.iter().map(|value| value.name.name.clone()));
         }
     }

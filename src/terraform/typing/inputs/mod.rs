@@ -8,17 +8,19 @@ mod files;
 
 use super::input::{Forward, Input};
 use crate::db::Files;
-use crate::diagnostic::{Assumptions, Diagnostic, UnitDiagnostic};
+use crate::diagnostic::Location;
+use crate::full_diagnostic::{FullDiagnostic, Precedence, UnitDiagnostic};
 use crate::id::DeclarationId;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::Module;
 use crate::types::{Problem, StepBudget, Type};
+use std::path::PathBuf;
 use std::rc::Rc;
 use std::sync::Arc;
 
 pub(crate) use conversion::Written;
-pub(super) use files::{check_own_files, check_values, load_order};
+pub(super) use files::{Placement, ValueFile, check_own_files, load_order};
 
 /// Maximum number of variables that a value is followed to, when modules pass it on unchanged.
 const MAX_FORWARDS: usize = 32;
@@ -71,23 +73,35 @@ impl Checked {
 
     /// Takes the mistakes as warnings, for a file that is not part of the configuration of `module`. They
     /// supersede the report at the variable.
-    pub(crate) fn take_warnings(&mut self, module: &Module, files: Files<'_>) -> Vec<Diagnostic> {
+    pub(crate) fn take_warnings(
+        &mut self,
+        module: &Module,
+        files: Files<'_>,
+    ) -> Vec<FullDiagnostic> {
         let mut warnings = Vec::new();
         for problem in self.problems.drain(..) {
             let mut warning = problem.diagnostic.warning();
-            if let Some(UnitDiagnostic { file, diagnostic }) =
-                self.rejection.as_mut().map(Arc::make_mut)
+            if let Some(UnitDiagnostic { file, diagnostic }) = self.rejection.as_deref()
                 && !problem.is_reported_in_try
             {
-                diagnostic.assumptions = diagnostic.assumptions.and(Assumptions::SUPERSEDED);
-                let file = files.get(&module.files[*file].path);
-                warning = warning
-                    .related_in(file, diagnostic.span, "required here")
-                    .given(Assumptions::SUPERSEDES);
+                let file = Some(files.get(&module.files[*file].path));
+                warning =
+                    warning.superseding(Location { file, span: diagnostic.span }, "required here");
             }
             warnings.push(warning);
         }
+
+        if !warnings.is_empty() {
+            self.supersede_rejection(Vec::new());
+        }
         warnings
+    }
+
+    /// Records that the mistake is reported at the value. See [`Precedence::Superseded`].
+    fn supersede_rejection(&mut self, by: Vec<(PathBuf, Span)>) {
+        if let Some(rejection) = &mut self.rejection {
+            Arc::make_mut(rejection).diagnostic.precedence = Precedence::Superseded { by };
+        }
     }
 }
 

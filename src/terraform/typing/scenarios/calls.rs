@@ -44,7 +44,7 @@ impl Planner<'_> {
             let without_environment =
                 Scenario { environment: None, declared: None, workspace: None, ..scenario.clone() };
             let runs =
-                Vec::from_iter(self.scenario_of_call(call, &arguments, &without_environment));
+                Vec::from_iter(self.scenario_of_call(visit, &arguments, &without_environment));
             self.values.of[call.id] = self.call_value(visit, None, &runs);
             self.add_runs(call, runs);
             return None;
@@ -60,9 +60,9 @@ impl Planner<'_> {
                 }
             }
 
-            runs.extend(self.scenario_of_call(call, &arguments, scenario));
+            runs.extend(self.scenario_of_call(visit, &arguments, scenario));
             self.check_custom(visit);
-            observed.push(visit.focus.finish_instance());
+            observed.push(visit.finish_instance());
         }
 
         self.values.of[call.id] = self.call_value(visit, Some(&instances), &runs);
@@ -73,10 +73,11 @@ impl Planner<'_> {
     /// Returns the scenario that one instance of a call gives to the called module, if that module is known.
     fn scenario_of_call(
         &self,
-        call: &Declaration,
+        visit: &Visit<'_>,
         arguments: &[Given],
         outer: &Scenario,
     ) -> Option<Scenario> {
+        let call = visit.declaration;
         let called = self.facts.called[call.id].as_ref()?;
         let module = self.facts.module;
 
@@ -95,6 +96,7 @@ impl Planner<'_> {
             call: Some(CallSite {
                 caller: Arc::clone(&self.typing.interface),
                 id: call.id,
+                keys: visit.instance.keys(),
                 layers: outer.layers.as_slice().into(),
             }),
 

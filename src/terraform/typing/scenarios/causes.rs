@@ -1,21 +1,33 @@
 //! Finds the inputs that cause a mistake in a scenario, for notes such as "`size` is set here".
 
+use super::entries::Steps;
 use super::scenario::{Layer, Scenario, quoted_path};
 use crate::analysis::WithoutValues;
 use crate::db::Files;
+use crate::db::ParsedFile;
 use crate::diagnostic::{Location, Related, RelatedFile};
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Role, Sources, SymbolKind};
 use crate::terraform::typing::cycles::{Edge, Graph};
+use crate::terraform::typing::inputs::Given;
 use crate::types::StepBudget;
+use crate::types::Type;
 use foldhash::HashSet;
 use std::path::Path;
 use std::sync::Arc;
 
 /// Maximum number of variables that are shown for one mistake.
 const MAX_CAUSES: usize = 2;
+
+/// The inputs that cause a mistake in one scenario.
+#[derive(Default)]
+pub(crate) struct Cause {
+    pub(crate) places: Vec<Related>,
+    /// The name of the environment, if it gives one of the inputs.
+    pub(crate) environment: Option<String>,
+}
 
 /// The search for the variables behind an expression, along the references between declarations.
 pub(super) struct Causes<'a> {
@@ -29,14 +41,16 @@ pub(super) struct Causes<'a> {
     /// Whether the declaration handles a secret. Any of its inputs may then be secret, so the excerpts of
     /// other files are shown without values.
     pub(super) has_secret: bool,
+    /// The keys of the instance with the mistake.
+    pub(super) keys: &'a [Type],
 }
 
 impl<'a> Causes<'a> {
-    /// Returns the places of the inputs from which the expression at `span` in `file` is computed.
-    pub(super) fn of(&self, declaration: &Declaration, file: FileId, span: Span) -> Vec<Related> {
+    /// Returns the inputs from which the expression at `span` in `file` is computed.
+    pub(super) fn of(&self, declaration: &Declaration, file: FileId, span: Span) -> Cause {
         // Each mistake needs a search of the references, of which one block can have thousands.
         if self.budget.is_exhausted() {
-            return Vec::new();
+            return Cause::default();
         }
 
         let mut direct_causes = self.direct_causes(declaration, file, span);
@@ -57,12 +71,72 @@ impl<'a> Causes<'a> {
         variables.sort_by_key(|variable| self.scenario.given(variable.id).is_none());
         variables.truncate(MAX_CAUSES);
 
-        let origins = variables.iter().map(|variable| self.origin(variable, reported_in));
-        let outer_inputs = variables.iter().flat_map(|variable| self.outer_inputs(variable));
-        let call = of_kind(SymbolKind::Module).next().map(|call| self.call(call, reported_in));
-        let has_input = !behind.is_empty() || !self.graph.workspace_uses(declaration.id).is_empty();
-        let environment = self.environment().filter(|_| has_input);
-        origins.chain(outer_inputs).chain(call).chain(environment).collect()
+        let steps = self.steps(file, span);
+        let mut places = Vec::from_iter(
+            variables.iter().map(|variable| self.origin(variable, &steps, reported_in)),
+        );
+        places.extend(variables.iter().flat_map(|variable| self.outer_inputs(variable, &steps)));
+        if variables.is_empty() {
+            places.extend(
+                of_kind(SymbolKind::Local)
+                    .find_map(|local| self.entry_of_local(local, &steps, reported_in)),
+            );
+        }
+        places.extend(of_kind(SymbolKind::Module).next().map(|call| self.call(call, reported_in)));
+
+        let uses_workspace = !self.graph.workspace_uses(declaration.id).is_empty();
+        places.extend(self.environment().filter(|_| uses_workspace || !behind.is_empty()));
+
+        let is_given = |variable: &&Declaration| self.scenario.given(variable.id).is_some();
+        let depends_on_environment = uses_workspace
+            || variables.iter().any(is_given)
+            || (self.scenario.declared.is_some() && !behind.is_empty());
+        Cause {
+            places,
+            environment: self
+                .scenario
+                .environment_name(self.files)
+                .filter(|_| depends_on_environment),
+        }
+    }
+
+    /// Returns the steps with which the expression at a span selects a part of an input.
+    fn steps(&self, file: FileId, span: Span) -> Steps {
+        let mut steps = Steps::default();
+        steps.add_keys(self.keys);
+        if let Some(attribute) =
+            self.sources.valid_document(file).and_then(|document| document.attribute_at(span))
+        {
+            steps.add_selected(attribute, span);
+        }
+        steps
+    }
+
+    /// Returns the entry of a given value that `steps` select, or else the name of the value.
+    fn entry(&self, given: &Given, layer: &Layer, steps: &Steps) -> Span {
+        let file = self.files.get::<ParsedFile>(&layer.path);
+        file.valid_document()
+            .and_then(|document| steps.entry_in(document, given.value_span))
+            .unwrap_or(given.name_span)
+    }
+
+    /// Returns the entry of a local value that `steps` select.
+    fn entry_of_local(
+        &self,
+        local: &Declaration,
+        steps: &Steps,
+        reported_in: &Path,
+    ) -> Option<Related> {
+        let attribute = self.sources.nodes(local).last()?;
+        let span = steps.entry_in(attribute.document(), attribute.value_span())?;
+
+        let path = &self.sources.module.files[attribute.file].path;
+        let message = "the value is set here".to_owned();
+        Some(Related {
+            file: (path != reported_in).then(|| self.related_file(path)),
+            span,
+            message,
+        })
     }
 
     /// Returns the place in the configuration that declares the environment.
@@ -84,7 +158,7 @@ impl<'a> Causes<'a> {
 
     /// Returns the place from which a variable gets its value: where it is set, the call that does not set
     /// it, or its own declaration.
-    fn origin(&self, variable: &Declaration, reported_in: &Path) -> Related {
+    fn origin(&self, variable: &Declaration, steps: &Steps, reported_in: &Path) -> Related {
         let name = variable.symbol.name();
         let declared_in = &self.sources.module.files[variable.file].path;
         let (path, span, mut message) =
@@ -94,12 +168,26 @@ impl<'a> Causes<'a> {
                     (declared_in, variable.name, format!("`{name}` is set by `{setting}`"))
                 }
                 (Some((given, layer)), _) => {
-                    (&layer.path, given.name_span, format!("`{name}` is set here"))
+                    (&layer.path, self.entry(given, layer, steps), format!("`{name}` is set here"))
                 }
                 (None, Some(Layer { path, call: Some(call), .. })) => {
                     (path, call.block().header, format!("this call leaves `{name}` at its default"))
                 }
-                (None, _) => (declared_in, variable.name, format!("`{name}` has its default")),
+                (None, _) => {
+                    let default = self
+                        .sources
+                        .nodes(variable)
+                        .next()
+                        .and_then(|block| block.attribute("default"));
+                    let entry = default.and_then(|default| {
+                        steps.entry_in(default.document(), default.value_span())
+                    });
+                    (
+                        declared_in,
+                        entry.unwrap_or(variable.name),
+                        format!("`{name}` has its default"),
+                    )
+                }
             };
 
         if let Some(environment) = &self.scenario.environment
@@ -111,18 +199,28 @@ impl<'a> Causes<'a> {
     }
 
     /// Returns the inputs of the callers that are passed on to a variable, from the nearest to that of the root.
-    fn outer_inputs(&self, variable: &Declaration) -> Vec<Related> {
+    fn outer_inputs(&self, variable: &Declaration, steps: &Steps) -> Vec<Related> {
+        let mut steps = steps.clone();
         let mut places = Vec::new();
         let mut current = self.scenario.given(variable.id);
 
-        while let Some((argument, Layer { call: Some(call), .. })) = current
+        while let Some((argument, Layer { call: Some(call), path, .. })) = current
             && let Some((variable, given, layer)) = call.input_behind(argument)
             && !layer.is_inline()
         {
+            steps.add_keys(&call.keys);
+            let caller = self.files.get::<ParsedFile>(path);
+            if let Some(attribute) = caller
+                .valid_document()
+                .and_then(|document| document.attribute_at(argument.value_span))
+            {
+                steps.add_selected(attribute, argument.value_span);
+            }
+
             let message = format!("`{}` is set here", variable.symbol.name());
             places.push(Related {
                 file: Some(self.related_file(&layer.path)),
-                span: given.name_span,
+                span: self.entry(given, layer, &steps),
                 message,
             });
             current = Some((given, layer));

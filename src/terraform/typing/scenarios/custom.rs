@@ -2,7 +2,7 @@
 
 use super::planner::{Planner, Visit};
 use crate::analysis::custom::{CustomCheck, KnownBlock, Values};
-use crate::diagnostic::UnitDiagnostic;
+use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -59,7 +59,8 @@ impl Planner<'_> {
 
         // The inputs are searched from the item whose value the scenario has changed.
         for (UnitDiagnostic { file, diagnostic }, cause) in all {
-            let causes = || self.causes(visit, file, cause.unwrap_or_default());
+            let causes =
+                || self.causes(visit, &visit.instance.keys(), file, cause.unwrap_or_default());
             custom.reporter.report_with_causes(
                 Finding::new(file, diagnostic),
                 Origin::Plan,

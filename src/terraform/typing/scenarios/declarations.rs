@@ -35,7 +35,7 @@ impl Planner<'_> {
         let attribute = self.facts.sources.nodes(visit.declaration).last()?;
         let value = self.evaluate(visit, |evaluator| evaluator.infer(attribute));
         self.set_value(visit.declaration, value);
-        Some(vec![visit.focus.finish_instance()])
+        Some(vec![visit.finish_instance()])
     }
 
     fn plan_output(&mut self, visit: &mut Visit<'_>) -> Option<Vec<Observed>> {
@@ -55,7 +55,7 @@ impl Planner<'_> {
             self.values.of[output.id] = Some(value.marked(Marks::SENSITIVE.when(is_unmarked)));
         }
         self.check_custom(visit);
-        Some(vec![visit.focus.finish_instance()])
+        Some(vec![visit.finish_instance()])
     }
 
     /// Evaluates the repetition of a block, and returns its instances if they are known. Also records whether
@@ -138,7 +138,7 @@ impl Planner<'_> {
                 }
             });
             self.check_custom(visit);
-            observed.push(visit.focus.finish_instance());
+            observed.push(visit.finish_instance());
         }
 
         self.values.of[resource.id] = instances.keys();

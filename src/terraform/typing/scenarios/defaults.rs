@@ -7,7 +7,7 @@ use super::value_files::ValueReader;
 use super::{Purpose, ScenarioResults};
 use crate::analysis::cycles::{Order, dependencies_first};
 use crate::db::Files;
-use crate::diagnostic::UnitDiagnostic;
+use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{DeclarationId, Id};
 use crate::terraform::model::{Sources, SymbolKind};
 use crate::terraform::typing::cycles::Edge;

@@ -19,6 +19,7 @@ mod custom;
 mod declarations;
 mod declared;
 mod defaults;
+mod entries;
 mod environments;
 mod focus;
 mod instances;
@@ -33,6 +34,7 @@ mod test_runs;
 mod value_files;
 mod variables;
 
+pub(crate) use causes::Cause;
 pub(crate) use declared::add_declared_omissions;
 pub(crate) use defaults::failures_with_defaults;
 pub(crate) use plans::{CauseSearch, Evaluation, Plans, Purpose};
@@ -41,7 +43,7 @@ pub(crate) use sources::evaluated_callers;
 use super::Typing;
 use super::reporter::Finding;
 use crate::db::{Derived, Files};
-use crate::diagnostic::{Diagnostic, UnitDiagnostic};
+use crate::full_diagnostic::{FullDiagnostic, UnitDiagnostic};
 use crate::id::{DeclarationId, FileId, Id};
 use crate::omission::Omissions;
 use crate::span::Span;
@@ -68,7 +70,7 @@ pub(crate) struct ScenarioResults {
     pub(crate) omissions: Omissions,
     /// Whether a file of the module or with its inputs cannot be read, so that `calls` may lack values.
     lacks_inputs: bool,
-    /// See [`Typing::read_files`].
+    /// The [`Typing::read_files`], and those that only a scenario reads.
     pub(crate) read_files: BTreeSet<(DeclarationId, PathBuf)>,
     checked_files: value_files::CheckedFiles,
     /// The different scenarios that it gives to local modules.
@@ -120,7 +122,7 @@ impl ScenarioResults {
     }
 
     /// Returns the mistakes in a file of values in another directory, if it is checked against the module.
-    pub(crate) fn mistakes_in(&self, path: &Path) -> Option<&[Diagnostic]> {
+    pub(crate) fn mistakes_in(&self, path: &Path) -> Option<&[FullDiagnostic]> {
         self.checked_files.get(path).map(Vec::as_slice)
     }
 

@@ -4,17 +4,16 @@
 //! and then only in the parts that refer to [refined](super#terms) declarations.
 
 use super::calls::Call;
-use super::causes::Causes;
+use super::causes::{Cause, Causes};
 use super::custom::CustomRun;
 use super::focus::Focus;
 use super::outputs::UsedOutputs;
 use super::places::ReportedPlaces;
 use super::plans::{Evaluation, Observed, Purpose};
-use super::scenario::Scenario;
+use super::scenario::{Layer, Scenario};
 use super::{MAX_EVALUATIONS, ScenarioResults};
 use crate::analysis::cycles::{Order, dependencies_first};
 use crate::db::Files;
-use crate::diagnostic::Related;
 use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::messages::late_repetition;
 use crate::omission::{OmissionKind, Omissions};
@@ -100,6 +99,11 @@ impl<'a> Visit<'a> {
         let (instance, problems) = Default::default();
         Self { declaration, scenario, focus, is_affected, instance, problems }
     }
+
+    /// Returns the values in the current instance.
+    pub(super) fn finish_instance(&mut self) -> Observed {
+        self.focus.finish_instance().with_keys(self.instance.keys())
+    }
 }
 
 impl<'m> Planner<'m> {
@@ -141,7 +145,7 @@ impl<'m> Planner<'m> {
             scenario_count: 0,
             reporter: Reporter::default(),
             omissions: Omissions::default(),
-            read_files: BTreeSet::new(),
+            read_files: typing.read_files.iter().cloned().collect(),
             reported: ReportedPlaces::of(&typing.findings),
             calls: Vec::new(),
             evaluations: HashMap::default(),
@@ -179,6 +183,18 @@ impl<'m> Planner<'m> {
             }
         }
         self.scenario_count += 1;
+    }
+
+    /// Reports the values that variables reject in a file that is in no scenario.
+    pub(super) fn report_rejections(&mut self, layer: Layer) {
+        let scenario = Scenario { layers: vec![layer], ..Scenario::default() };
+        for given in scenario.layers[0].given.iter().filter(|given| given.rejection.is_some()) {
+            let variable = &self.facts.module.declarations[given.variable];
+            let mut visit =
+                Visit::new(variable, &scenario, Focus::on(Vec::new(), &scenario, false));
+            self.plan_variable(&mut visit);
+            self.report(&mut visit);
+        }
     }
 
     /// Sets the workspace, and outdates the declarations that use it or pass it on.
@@ -337,7 +353,7 @@ impl<'m> Planner<'m> {
 
         // The search for causes borrows the whole planner.
         let mut reporter = mem::take(&mut self.reporter);
-        for finding in mem::take(&mut visit.problems.findings) {
+        for mut finding in mem::take(&mut visit.problems.findings) {
             // In a test, earlier runs and mocks give values to attributes that are otherwise late.
             if visit.scenario.is_test && finding.diagnostic.lint == late_repetition::NAME {
                 continue;
@@ -348,14 +364,23 @@ impl<'m> Planner<'m> {
                 || self.reported.insert(&finding)
             {
                 let (file, span) = (finding.file, finding.diagnostic.span);
-                reporter.report_failure(finding, Origin::Plan, || self.causes(visit, file, span));
+                let keys = mem::take(&mut finding.keys);
+                reporter.report_failure(finding, Origin::Plan, || {
+                    self.causes(visit, &keys, file, span)
+                });
             }
         }
         self.reporter = reporter;
     }
 
-    /// Returns the places of the inputs from which the expression at a span is computed.
-    pub(super) fn causes(&self, visit: &Visit<'_>, file: FileId, span: Span) -> Vec<Related> {
+    /// Returns the inputs from which the instance with these `keys` computes the expression at a span.
+    pub(super) fn causes(
+        &self,
+        visit: &Visit<'_>,
+        keys: &[Type],
+        file: FileId,
+        span: Span,
+    ) -> Cause {
         let causes = Causes {
             sources: self.facts.sources,
             graph: &self.typing.interface.graph,
@@ -364,6 +389,7 @@ impl<'m> Planner<'m> {
             scenario: visit.scenario,
             is_refined: &|id| self.states[id].is_refined,
             has_secret: visit.focus.has_secret,
+            keys,
         };
         causes.of(visit.declaration, file, span)
     }

@@ -1,13 +1,12 @@
 //! The values that the expressions of a module have in each of its scenarios.
 
-use super::causes::Causes;
+use super::causes::{Cause, Causes};
 use super::custom::CustomRun;
 use super::planner::Planner;
 use super::scenario::Scenario;
 use super::{ScenarioResults, sources};
 use crate::analysis::custom::CustomCheck;
 use crate::db::{Derived, Files};
-use crate::diagnostic::Related;
 use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::languages::FileType;
 use crate::omission::OmissionKind;
@@ -72,12 +71,18 @@ pub(crate) struct Evaluation {
 /// The values of the expressions that were evaluated in one instance.
 #[derive(Default)]
 pub(super) struct Observed {
+    /// The key of the instance, if it has one.
+    keys: Vec<Type>,
     values: Vec<((FileId, Span), Type)>,
     /// The positions in `values`, sorted by file and span. It is lazy, since few instances are searched.
     sorted: OnceLock<Vec<usize>>,
 }
 
 impl Observed {
+    pub(super) fn with_keys(self, keys: Vec<Type>) -> Self {
+        Self { keys, ..self }
+    }
+
     pub(super) fn record(&mut self, file: FileId, span: Span, value: &Type) {
         self.values.push(((file, span), value.clone()));
     }
@@ -184,6 +189,10 @@ impl Plans {
             scenarios.push(PlannedScenario { inputs, is_refined: planner.refinements() });
         }
 
+        for layer in found.shared {
+            planner.report_rejections(layer);
+        }
+
         // Tests come last, since the values of a declaration are not recorded for them.
         for inputs in &found.tests {
             planner.run(inputs);
@@ -217,18 +226,21 @@ impl Plans {
         evaluations[..end].last()
     }
 
-    /// Returns the places of the inputs from which a scenario computes the expression at a span.
+    /// Returns the inputs from which an instance in a scenario computes the expression at a span.
     pub(crate) fn causes(
         &self,
         search: &CauseSearch<'_>,
-        scenario: ScenarioId,
+        (scenario, instance): (ScenarioId, usize),
         declaration: &Declaration,
         (file, span): (FileId, Span),
-    ) -> Vec<Related> {
+    ) -> Cause {
         let CauseSearch { typing, sources, budget, files } = *search;
         let PlannedScenario { inputs, is_refined } = &self.scenarios[scenario];
         let evaluation = self.evaluation_in(declaration, scenario);
+        let observed =
+            evaluation.and_then(|evaluation| evaluation.instances.as_ref()?.get(instance));
         let causes = Causes {
+            keys: observed.map_or(&[], |observed| &observed.keys),
             sources,
             graph: &typing.interface.graph,
             budget,

@@ -6,7 +6,7 @@ use crate::terraform::declared;
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::Interface;
 use crate::terraform::typing::inputs::Given;
-use crate::types::Marks;
+use crate::types::{Marks, Type};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -44,6 +44,8 @@ pub(super) struct CallSite {
     pub(super) caller: Arc<Interface>,
     /// The id of the block in the caller.
     pub(super) id: DeclarationId,
+    /// The key of the instance of the call, if it has one.
+    pub(super) keys: Vec<Type>,
     /// The inputs of the caller.
     pub(super) layers: Arc<[Layer]>,
 }
@@ -56,12 +58,15 @@ impl CallSite {
     /// Returns the first input of the caller that an argument is computed from, with its variable and its layer.
     pub(super) fn input_behind(&self, argument: &Given) -> Option<(&Declaration, &Given, &Layer)> {
         let block = self.block();
-        self.caller.variables_at(block, block.file, argument.value_span).into_iter().find_map(
-            |variable| {
-                let (given, layer) = find_given(&self.layers, variable.id)?;
-                (!given.value.is_unknown()).then_some((variable, given, layer))
-            },
-        )
+        let mut variables = self.caller.variables_at(block, block.file, argument.value_span);
+        if variables.is_empty() && !self.keys.is_empty() {
+            variables = self.caller.variables_in_repetition(block);
+        }
+
+        variables.into_iter().find_map(|variable| {
+            let (given, layer) = find_given(&self.layers, variable.id)?;
+            (!given.value.is_unknown()).then_some((variable, given, layer))
+        })
     }
 }
 
@@ -136,6 +141,16 @@ impl Scenario {
         self.unset == other.unset && self.workspace == other.workspace && own.eq(others)
     }
 
+    /// Returns the declared name of its environment, or the path of its file of values or Terragrunt unit. A root
+    /// module that has none of these is an environment of the modules that it calls.
+    pub(super) fn environment_name(&self, files: Files<'_>) -> Option<String> {
+        if let Some(declared) = &self.declared {
+            return Some(declared.name.clone());
+        }
+        let path = from_repository(self.environment.as_ref().or(self.callers.first())?, files);
+        (!path.as_os_str().is_empty()).then(|| path.display().to_string())
+    }
+
     /// Returns the name for messages, such as `module.db` with `prod.tfvars`.
     pub(super) fn name(&self, files: Files<'_>) -> String {
         let environment = match &self.declared {
@@ -159,6 +174,10 @@ impl Scenario {
 
 /// Returns a path in backticks, from the root of its repository.
 pub(super) fn quoted_path(path: &Path, files: Files<'_>) -> String {
-    let relative = path.strip_prefix(files.repository(parent(path))).unwrap_or(path);
-    format!("`{}`", relative.display())
+    format!("`{}`", from_repository(path, files).display())
+}
+
+fn from_repository<'p>(path: &'p Path, files: Files<'_>) -> &'p Path {
+    let directory = if files.directory(path, "").is_some() { path } else { parent(path) };
+    path.strip_prefix(files.repository(directory)).unwrap_or(path)
 }

@@ -46,6 +46,8 @@ pub(super) struct FoundScenarios {
     pub(super) is_complete: bool,
     pub(super) omissions: Omissions,
     pub(super) checked_files: CheckedFiles,
+    /// See [`ValueReader::shared`].
+    pub(super) shared: Vec<Layer>,
 }
 
 impl FoundScenarios {
@@ -194,6 +196,7 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
     // Without steps, the validations of the remaining inputs were not evaluated.
     found.is_complete &= !reader.budget.is_exhausted();
     found.checked_files = reader.checked_files;
+    found.shared = reader.shared;
     found.add_calls(module, purpose, files);
     if found.scenarios.is_empty() {
         found.add(&Scenario::default());

@@ -3,13 +3,13 @@
 use super::environments::{Environment, Environments};
 use super::scenario::{Layer, Scenario, Unset};
 use crate::db::{Files, ParsedFile, parent};
-use crate::diagnostic::Diagnostic;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::path::is_same_path;
 use crate::source::is_outside;
 use crate::terraform::declared;
 use crate::terraform::model::{Role, SymbolKind, is_loaded_automatically, missing_generated_files};
 use crate::terraform::typing::Typing;
-use crate::terraform::typing::inputs::{Given, check_values};
+use crate::terraform::typing::inputs::{Given, Placement, ValueFile};
 use crate::types::StepBudget;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -17,7 +17,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 /// The files of values in other directories that were checked against a module, with the mistakes in them.
-pub(super) type CheckedFiles = BTreeMap<PathBuf, Vec<Diagnostic>>;
+pub(super) type CheckedFiles = BTreeMap<PathBuf, Vec<FullDiagnostic>>;
 
 pub(super) struct ValueReader<'a> {
     pub(super) typing: &'a Typing,
@@ -25,6 +25,8 @@ pub(super) struct ValueReader<'a> {
     /// The steps for validating all inputs of the module.
     pub(super) budget: Rc<StepBudget>,
     pub(super) checked_files: CheckedFiles,
+    /// The files that only some unknown runs use. They are in no scenario.
+    pub(super) shared: Vec<Layer>,
     /// The environments of the module, unless they are guessed.
     pub(super) declared: Option<Arc<declared::Environments>>,
 }
@@ -33,7 +35,14 @@ impl<'a> ValueReader<'a> {
     pub(super) fn new(typing: &'a Typing, files: Files<'a>) -> Self {
         let budget = Rc::new(StepBudget::with_steps(typing.steps_left));
         let declared = declared::Environments::of(&typing.interface.module, files);
-        Self { typing, files, budget, checked_files: CheckedFiles::new(), declared }
+        Self {
+            typing,
+            files,
+            budget,
+            checked_files: CheckedFiles::new(),
+            shared: Vec::new(),
+            declared,
+        }
     }
 
     fn read_all(&mut self, paths: &[PathBuf]) -> Vec<Layer> {
@@ -78,8 +87,7 @@ impl<'a> ValueReader<'a> {
             return vec![base];
         }
 
-        // It is not known which runs use the shared files, so these are only checked.
-        self.read_all(&environments.shared);
+        self.shared = self.read_all(&environments.shared);
 
         let mut scenarios = Vec::new();
         for Environment { path, is_sample, set_elsewhere } in &environments.selected {
@@ -119,22 +127,19 @@ impl<'a> ValueReader<'a> {
         let is_shown =
             !is_confidential && parent(path) != module.directory && self.is_checked_in_place(path);
 
-        let mut given = Vec::new();
-        let mut mistakes = Vec::new();
-        for mut assignment in check_values(
-            document.top_level().iter(),
+        let placement = if is_shown { Placement::OwnDirectory } else { Placement::Nowhere };
+
+        let file = ValueFile {
+            path,
             is_confidential,
-            &typing.interface,
-            &self.budget,
-        ) {
-            assignment.drop_problems_if_replaced(path, module, files);
-            if is_shown && !assignment.input.is_secret {
-                mistakes.extend(assignment.checked.take_warnings(module, files));
-            }
-            given.push(assignment.into());
-        }
-        self.checked_files.insert(path.to_owned(), mistakes);
-        given
+            placement,
+            interface: &typing.interface,
+            budget: &self.budget,
+            files,
+        };
+        let checked = file.check(document.top_level().iter());
+        self.checked_files.insert(path.to_owned(), checked.warnings);
+        checked.given
     }
 
     /// Checks whether the check of a file in another directory asks this module for the mistakes in it.

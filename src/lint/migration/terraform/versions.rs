@@ -16,7 +16,7 @@ impl Fixer<'_> {
         migration: &Migration,
     ) -> Attempt<()> {
         if migration.is_by_hand {
-            return Err(Refusal::new("the change takes a decision"));
+            return Err(Refusal::new("a person has to decide on the change"));
         }
         match self.oldest_version(target) {
             Some(oldest) if oldest < migration.since => Err(Refusal::new(format!(

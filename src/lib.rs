@@ -48,6 +48,7 @@ pub mod languages;
 pub mod lint;
 #[path = "../lints/mod.rs"]
 pub mod lints;
+mod migration;
 mod nomad;
 mod omission;
 mod packer;

@@ -1,11 +1,11 @@
 //! `changed-default`: an argument that is not set, and whose default changes with an upgrade of its provider.
 
-use crate::analysis::migration::{Migration, of_provider};
 use crate::diagnostic::Diagnostic;
 use crate::edit::Fix;
 use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::declare_lint;
-use crate::lint::migration::{Match, is_fixable_block, matches_in, name_of};
+use crate::migration::rows::{Migration, of_provider};
+use crate::migration::{Match, is_fixable_block, matches_in, name_of};
 use crate::providers::{Options, Upgrade};
 use crate::terraform::ignore_changes::may_cover;
 use crate::terraform::model::Module;

@@ -3,7 +3,8 @@
 pub(crate) mod messages;
 mod modules;
 
-use crate::lint::{declare_lint, migration};
+use crate::lint::declare_lint;
+use crate::migration;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use foldhash::HashSet;
 

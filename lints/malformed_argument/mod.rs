@@ -9,7 +9,7 @@ use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::syntax::document::Node;
 use crate::syntax::pattern;
-use crate::terraform::model::is_placeholder;
+use crate::terraform::environments::value_files::is_placeholder;
 use crate::terraform::nested_blocks::attributes_at;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::types::Type;

@@ -10,9 +10,9 @@ use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::DeclarationId;
 use crate::lint::declare_lint;
 use crate::messages::failed_validation;
+use crate::terraform::evaluation::failures_with_defaults;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::terraform::typing::failures_with_defaults;
 use std::collections::BTreeMap;
 
 declare_lint! {

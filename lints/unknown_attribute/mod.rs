@@ -2,7 +2,8 @@
 
 pub(crate) mod messages;
 
-use crate::lint::{declare_lint, migration};
+use crate::lint::declare_lint;
+use crate::migration;
 use crate::terraform::pass::ModulePass;
 
 declare_lint! {

@@ -1,11 +1,11 @@
 //! Identifiers that have another form since a release of their provider. The code still passes validation.
 
 use super::NAME;
-use crate::analysis::migration::{Migration, of_provider};
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::full_diagnostic::FullDiagnostic;
-use crate::lint::migration::{Match, ValueReferences, is_fixable_block, matches_among};
+use crate::migration::rows::{Migration, of_provider};
+use crate::migration::{Match, ValueReferences, is_fixable_block, matches_among};
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
 use crate::terraform::pass::ModuleContext;
@@ -80,7 +80,7 @@ fn check_provider<'a>(schema_fit: &SchemaFit, blocks: Vec<Node<'a>>, context: &M
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::analysis::migration::FILES;
+    use crate::migration::rows::FILES;
 
     #[test]
     fn all_types_of_migrations_are_listed() {

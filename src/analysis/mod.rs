@@ -6,7 +6,6 @@
 pub(crate) mod custom;
 pub(crate) mod cycles;
 pub(crate) mod editor;
-pub(crate) mod migration;
 mod options;
 mod pass;
 mod report;
@@ -19,6 +18,7 @@ pub(crate) use pass::{CountsErrors, DocumentPass, EnabledPass, Pass, Passes, Tex
 pub(crate) use report::{FileReport, MemberReport, Summary, UnitReport, WithoutValues};
 pub(crate) use unit_pass::{TypedUnit, UnitContext, UnitFile, UnitPass};
 
+use crate::config::{ConfigError, LoadedConfig};
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
@@ -60,6 +60,22 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
         Vec::new()
     }
 
+    /// Returns the units that get inputs from the file at `path`, which can be of any language.
+    fn units_with_values_in(&self, _path: &Path, _files: Files<'_>) -> Vec<PathBuf> {
+        Vec::new()
+    }
+
+    /// Checks whether the check of the file at `path` may lack values although its report has no omission for that.
+    /// `has_broken_files` is whether a file of the run cannot be read.
+    fn may_lack_values(&self, _path: &Path, _has_broken_files: bool, _files: Files<'_>) -> bool {
+        false
+    }
+
+    /// Checks whether other units may depend on a file of this language that cannot be read.
+    fn may_concern_other_units(&self, _broken: &Path, _files: Files<'_>) -> bool {
+        true
+    }
+
     /// Returns the units that the check of a unit reads. They are checked right before it, and
     /// freed after the last unit that reads them.
     fn prerequisites(&self, _unit: &Path, _files: Files<'_>) -> Vec<PathBuf> {
@@ -87,6 +103,16 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
 
     /// Returns the spans of the values in a file that its language keeps secret, in any order.
     fn secrets(&self, _path: &Path, _files: Files<'_>) -> Vec<Span> {
+        Vec::new()
+    }
+
+    /// Like [`Self::secrets`], for a file without a language that units of this one load as their inputs.
+    fn secrets_in_inputs(&self, _path: &Path, _files: Files<'_>) -> Vec<Span> {
+        Vec::new()
+    }
+
+    /// Returns the errors in configurations that only show in the repository, such as a file that is missing.
+    fn config_errors(&self, _configs: &[Arc<LoadedConfig>], _files: Files<'_>) -> Vec<ConfigError> {
         Vec::new()
     }
 

@@ -5,7 +5,7 @@ use crate::db::ParsedFile;
 use crate::languages::FileType;
 use crate::source::text::LineIndex;
 use crate::source::{ReadErrorKind, Source};
-use crate::terraform::declared::{Environment, ValueSource};
+use crate::terraform::environments::declared::{Environment, ValueSource};
 use clap::builder::NonEmptyStringValueParser;
 use clap::{ArgMatches, Args};
 use std::collections::BTreeMap;

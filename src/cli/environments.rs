@@ -4,9 +4,9 @@ use super::args::FileArgs;
 use super::files::{self, Input, Paths};
 use super::output::Output;
 use super::status::Status;
-use crate::project::environments::Overview;
 use crate::report::logs;
-use crate::terraform::typing::overview::Environment;
+use crate::terraform::environments::listing::Overview;
+use crate::terraform::environments::overview::EnvironmentSummary;
 use crate::text::on_one_line;
 use clap::{Args, ValueEnum};
 use indexmap::IndexMap;
@@ -73,7 +73,9 @@ fn print(overview: &Overview, output: &mut Output) {
     }
 }
 
-fn describe(Environment { name, origin, files, unknown, skipped }: &Environment) -> Vec<String> {
+fn describe(
+    EnvironmentSummary { name, origin, files, unknown, skipped }: &EnvironmentSummary,
+) -> Vec<String> {
     let inputs = match skipped {
         Some(reason) => format!("not evaluated, since {reason}"),
         None if files.is_empty() => "no files".to_owned(),

@@ -135,6 +135,12 @@ impl Workspace {
         self.options.push(Arc::new(option));
     }
 
+    /// Returns the key that identifies a file: its absolute path, without symlinks to directories.
+    pub(crate) fn key(&self, path: &Path) -> PathBuf {
+        let path = self.finder.absolute(path);
+        self.files().real_path(parent(&path)).join(path.file_name().unwrap_or_default())
+    }
+
     /// Reserves memory for this number of requests.
     pub(crate) fn reserve(&mut self, files: usize) {
         self.requested.reserve(files);

@@ -2,12 +2,12 @@
 
 use super::{Declaration, Level, known_names};
 use crate::analysis::custom::{CustomLint, Reader, normalize};
-use crate::analysis::migration::Migration;
 use crate::config::{ConfigError, FILE_NAME, LintFile, LoadedConfig};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
 use crate::messages::invalid_label;
+use crate::migration::rows::Migration;
 use crate::schema::built_in::BuiltIn;
 use crate::schema::{BodyId, Schema};
 use crate::span::{Name, Span};

@@ -11,7 +11,6 @@ mod filter;
 pub mod fix;
 mod group;
 mod level;
-pub(crate) mod migration;
 mod options;
 mod selection;
 mod set;

@@ -1,6 +1,6 @@
 //! The list of analyzers, which selects one for each file, and the [`Engine`] that they call back.
 
-use super::checked::SingleCheck;
+use super::check::results::SingleCheck;
 use crate::analysis::{Analyzer, Engine, FileReport, Passes, Summary};
 use crate::bake::BAKE;
 use crate::db::{Files, Workspace};
@@ -20,7 +20,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The first analyzer that handles a file applies.
-static ALL: &[&dyn Analyzer] = &[&Rootform, &Terraform, &TableAnalyzer, &Terragrunt];
+pub(super) static ALL: &[&dyn Analyzer] = &[&Rootform, &Terraform, &TableAnalyzer, &Terragrunt];
 
 /// The languages that only consist of tables and rules. A new one only needs an entry here.
 static TOOLS: &[&Tool] = &[&NOMAD, &PACKER, &BAKE];

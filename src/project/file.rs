@@ -1,16 +1,18 @@
 //! A requested file, with the results of its checks.
 
 use super::Project;
-use super::bisection::FixId;
-use super::checked::{CheckedFile, Linted};
-use super::discover::FileEntry;
+use super::check::results::{CheckedFile, Linted};
+use super::diagnostics::coverage::Coverage;
+use super::diagnostics::superseded;
+use super::discovery::discover::FileEntry;
+use super::fix::bisection::FixId;
+use super::not_hcl::Cause;
 use super::skipped::Skip;
-use super::superseded;
 use crate::config::Style;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::edit::Safety;
 use crate::full_diagnostic::FullDiagnostic;
-use crate::lint::{Filter, Level, add_from_unit, is_error};
+use crate::lint::{Filter, Level, add_from_unit, is_error, is_syntax_error};
 use crate::messages::{skipped_file, unknown_argument, unknown_attribute, unknown_symbol};
 use crate::path::SharedPath;
 use crate::schema::find::{Schemas, Subject};
@@ -22,7 +24,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// A file whose diagnostics are reported.
-pub(super) struct File {
+pub(crate) struct File {
     pub(super) entry: FileEntry,
     /// The absolute path that identifies it in the workspace.
     pub(super) key: SharedPath,
@@ -55,6 +57,17 @@ pub(super) enum State {
     Skipped(Skip),
     /// The check has panicked.
     Failed,
+}
+
+impl State {
+    /// Checks whether the file has code that could not be read.
+    pub(super) fn is_broken(&self) -> bool {
+        match self {
+            Self::Checked(checked) => checked.linted.report.diagnostics.iter().any(is_syntax_error),
+            Self::Skipped(skip) => matches!(skip.cause, Cause::Encrypted(_) | Cause::LfsPointer),
+            Self::Unchecked | Self::Failed => true,
+        }
+    }
 }
 
 /// The diagnostics of one file.
@@ -161,7 +174,7 @@ impl File {
         let filter = Filter {
             directives,
             is_wanted: &|name| settings.reports(name),
-            is_conclusive: &|name| project.is_conclusive(name, self),
+            is_conclusive: &|name| Coverage::of(self, project).is_conclusive(name),
             refuted: checked.refuted,
         };
         let mut found = filter.apply(found);

@@ -1,10 +1,10 @@
 //! Formatting the files of a project.
 
-use super::discover::by_path;
-use super::discovery_error::ProblemKind;
+use super::discovery::discover::by_path;
+use super::discovery::error::ProblemKind;
 use super::file::{File, Purpose, State};
+use super::fix::fixer::Fixer;
 use super::fix::{FixSelection, FixSource};
-use super::fixer::Fixer;
 use super::not_hcl::{Candidate, Cause};
 use super::pinned::is_pinned;
 use super::secrets::{Redactor, carried_secrets};
@@ -137,10 +137,10 @@ impl Project {
     /// Like [`Project::format`], with the causes of skipped files.
     pub(crate) fn format_files(&self, mode: FormatMode) -> Vec<Result<FormatOutcome, SkippedFile>> {
         let replacer = Replacer::default();
-        let files: Vec<&File> = self.files.iter().filter(|file| file.is_requested()).collect();
+        let files: Vec<&File> = self.files.requested().collect();
 
-        let outcomes = self.map_with(&files, |buffers, file| {
-            self.progress.fetch_add(1, Ordering::Relaxed);
+        let outcomes = self.threads.map_with(&files, |buffers, file| {
+            self.threads.progress.fetch_add(1, Ordering::Relaxed);
             let path = &file.entry.path;
             match Problem::catch(path, || self.format_file(file, buffers, mode, &replacer)) {
                 Ok(Ok(outcome)) => outcome.map(Ok),
@@ -164,12 +164,14 @@ impl Project {
             return Err(skip);
         }
 
+        let skip =
+            |cause| Skip::of(file, cause, &Directives::default(), &self.scope, &self.workspace);
         let buffer = mem::take(&mut buffers.text);
         let source = match self.workspace.documents.read_regular(&file.entry.path, buffer) {
             Ok(source) => source,
             Err(error) => {
                 if error.is_git_crypt()
-                    && let Some(skip) = self.skip(file, Cause::GIT_CRYPT, &Directives::default())
+                    && let Some(skip) = skip(Cause::GIT_CRYPT)
                 {
                     return Err(skip);
                 }
@@ -180,7 +182,7 @@ impl Project {
         let result =
             buffers.formatter.format_in_style(&source.text, file.entry.file_type, file.style);
         if let Some(cause) = self.skip_cause(file, &source.text, &result)
-            && let Some(skip) = self.skip(file, cause, &Directives::default())
+            && let Some(skip) = skip(cause)
         {
             return Err(skip);
         }
@@ -218,7 +220,7 @@ impl Project {
             FormatMode::Check => FormatOutcome::Changed(path),
             // The file is a symlink whose target is outside of the searched directories.
             FormatMode::Write if file.purpose == Purpose::ReadOnly => {
-                let root = self.paths.get(file.entry.argument).cloned().unwrap_or(".".into());
+                let root = self.scope.paths.get(file.entry.argument).cloned().unwrap_or(".".into());
                 let target = file.entry.target.clone().unwrap_or_default();
                 let kind = ProblemKind::OutsideRoot { root, target, first: None, more: 0 };
                 FormatOutcome::NotRead(Problem { path, kind })

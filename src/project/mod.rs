@@ -5,127 +5,66 @@
 //!
 //! A unit is a set of files that are checked together, such as a Terraform module or a Rootform source root.
 
-mod affected;
 mod analyzers;
-mod baseline;
-mod bisection;
 mod check;
-mod checked;
-mod conclusive;
 mod diagnostics;
-pub mod discover;
-pub mod discovery_error;
-mod duplicates;
+mod discovery;
 mod editor;
-pub(crate) mod environments;
 mod file;
-mod file_list;
 mod fix;
-mod fixer;
 mod format;
-mod guard;
-mod ignore_files;
-mod migrate;
 #[cfg(test)]
 #[path = "../../tests/migrations/rows.rs"]
 mod migration_tests;
 mod not_hcl;
-mod omissions;
 mod open;
 mod options;
 mod pinned;
-mod providers;
-mod reload;
-mod round;
-mod save_schemas;
-mod schedule;
 pub mod schemas;
 mod secrets;
 mod settings;
 mod skipped;
-mod superseded;
-mod symbols;
-mod unrelated;
-mod walk;
-mod watch;
-mod write;
+mod threads;
 
 pub use crate::lint::settings::LintOverrides;
-pub use discovery_error::Problem;
+pub use discovery::error::Problem;
+pub use discovery::{discover, error as discovery_error};
+pub(crate) use editor::symbols::FileEdits;
+pub use editor::symbols::FileOccurrences;
 pub use file::FileDiagnostics;
 pub(crate) use file::FullDiagnostics;
+pub use fix::migrate::{Conflict, Migrated, Migration};
 pub use fix::{Change, Fixes, Text};
 pub use format::{FormatMode, FormatOutcome};
-pub use migrate::{Conflict, Migrated, Migration};
 pub use options::Overrides;
 pub(crate) use options::RunOptions;
 pub(crate) use secrets::in_configuration as secrets_in_configuration;
 pub(crate) use settings::FileSettings;
 pub(crate) use skipped::SkippedFile;
-pub(crate) use symbols::FileEdits;
-pub use symbols::FileOccurrences;
 
 use crate::config::ConfigError;
-use crate::db::{STACK_SIZE, Workspace, parent};
-use crate::path::SharedPath;
+use crate::db::{STACK_SIZE, Workspace};
 use crate::syntax::other_format::OtherFormat;
-use file::{File, State};
+use diagnostics::baseline::Baselines;
+use discovery::{Discovery, FileList, Scope};
+use file::State;
+use fix::write::WriteGroups;
 use foldhash::HashMap;
-use rayon::prelude::*;
-use rayon::{ThreadPool, ThreadPoolBuilder};
-use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
-use std::sync::{Arc, OnceLock};
-
-/// Up to this number of files, starting threads costs more than it saves.
-const MAX_SEQUENTIAL_ITEMS: usize = 8;
-
-/// Maximum number of items that a thread takes at once.
-const MAX_ITEMS_PER_JOB: usize = 128;
+use threads::{MAX_SEQUENTIAL_ITEMS, Threads};
 
 /// A set of HCL files and the results of checking them.
 pub struct Project {
-    /// The paths that it was opened with.
-    paths: Vec<PathBuf>,
-    options: RunOptions,
+    scope: Scope,
     workspace: Workspace,
-    baselines: baseline::Baselines,
-    /// The files that were found, in the order of their paths, followed by those that were added.
-    files: Vec<File>,
-    /// The indexes of the files by their [keys](Project::key).
-    positions: HashMap<SharedPath, usize>,
-    /// The indexes of the files that have to be checked.
-    unchecked: Vec<usize>,
-    /// The keys of the files with a syntax error, and of those that are encrypted.
-    broken: BTreeSet<PathBuf>,
-    /// Whether a check has run before.
-    has_checked: bool,
-    /// The indexes of the files that were checked since an editor last asked.
-    rechecked: BTreeSet<usize>,
+    files: FileList,
+    baselines: Baselines,
+    write_groups: WriteGroups,
     /// For each unsaved text that was set through a symlink: maps the real path to the path that was given.
     opened_as: HashMap<PathBuf, PathBuf>,
-    searched: Vec<SearchedDirectory>,
-    /// The keys of the changed files, if the project was opened with [`Project::open_changed`]. This includes
-    /// removed and excluded files, which are not in `files`.
-    changed: Option<Vec<PathBuf>>,
-    write_groups: write::WriteGroups,
-    /// The requested files and directories that could not be read.
-    problems: Vec<Problem>,
-    /// The files that were not requested, but are needed by a unit and could not be read.
-    root_problems: Vec<Problem>,
-    /// The number of files that have been checked or formatted so far.
-    progress: Arc<AtomicU64>,
-    /// Started on first use; `None` if that has failed.
-    threads: OnceLock<Option<ThreadPool>>,
-}
-
-/// A directory among the paths that a project was opened with.
-struct SearchedDirectory {
-    /// The path as it was given.
-    given: PathBuf,
-    /// The absolute path without symlinks.
-    real: PathBuf,
+    threads: Threads,
 }
 
 impl Project {
@@ -137,7 +76,7 @@ impl Project {
 
     /// Like [`Project::set_text`], but does not mark the outdated results yet.
     fn set_document(&mut self, path: &Path, text: Option<&str>) {
-        let key = self.key(path);
+        let key = self.workspace.key(path);
         let real = self.workspace.files().real_path(&key);
         self.workspace.set_text(&key, text);
 
@@ -152,15 +91,14 @@ impl Project {
         }
     }
 
-    /// Returns the key that identifies a file: its absolute path, without symlinks to directories.
-    fn key(&self, path: &Path) -> PathBuf {
-        let path = self.workspace.finder.absolute(path);
-        self.workspace.files().real_path(parent(&path)).join(path.file_name().unwrap_or_default())
-    }
-
     /// Returns the index of the file at `path`.
     fn position(&self, path: &Path) -> Option<usize> {
-        self.positions.get(self.key(path).as_os_str()).copied()
+        self.files.position(&self.workspace.key(path))
+    }
+
+    /// Returns the means to change the list of files.
+    const fn discovery(&mut self) -> Discovery<'_> {
+        Discovery { scope: &mut self.scope, workspace: &mut self.workspace, files: &mut self.files }
     }
 
     /// Returns the text that was set for the file at `path`.
@@ -170,18 +108,18 @@ impl Project {
 
     /// Returns the paths of the requested files.
     pub fn paths(&self) -> impl Iterator<Item = &Path> {
-        self.files.iter().filter(|file| file.is_requested()).map(|file| &*file.entry.path)
+        self.files.requested().map(|file| &*file.entry.path)
     }
 
     /// Returns the requested files and directories that could not be read.
     pub fn problems(&self) -> &[Problem] {
-        &self.problems
+        &self.files.problems
     }
 
     /// Returns the requested files that are named like HCL but are written in another format. They
     /// are detected by [`Project::check`].
     pub fn other_formats(&self) -> impl Iterator<Item = (&Path, OtherFormat)> {
-        let files = self.files.iter().filter(|file| file.is_requested());
+        let files = self.files.requested();
         files.filter_map(|file| match file.state {
             State::Skipped(skip) => Some((&*file.entry.path, skip.cause.format())),
             _ => None,
@@ -190,7 +128,7 @@ impl Project {
 
     /// Returns other files of the units that could not be read.
     pub fn root_problems(&self) -> &[Problem] {
-        &self.root_problems
+        &self.files.root_problems
     }
 
     #[cfg(test)]
@@ -200,7 +138,7 @@ impl Project {
 
     /// Returns the counter of processed files, for showing progress.
     pub fn progress(&self) -> Arc<AtomicU64> {
-        Arc::clone(&self.progress)
+        Arc::clone(&self.threads.progress)
     }
 
     /// Frees the memory in the background, so that a program that is about to end does not wait.
@@ -217,34 +155,7 @@ impl Project {
         items: &[I],
         work: impl Fn(&I) -> T + Sync,
     ) -> Vec<T> {
-        self.map_with(items, |(), item| work(item))
-    }
-
-    /// Like [`Project::map`], with buffers that are reused for many items.
-    fn map_with<B: Default, I: Sync, T: Send>(
-        &self,
-        items: &[I],
-        work: impl Fn(&mut B, &I) -> T + Sync,
-    ) -> Vec<T> {
-        let threads = self.options.overrides.threads;
-        let build_pool =
-            || ThreadPoolBuilder::new().num_threads(threads).stack_size(STACK_SIZE).build().ok();
-
-        if items.len() > MAX_SEQUENTIAL_ITEMS
-            && threads != 1
-            && let Some(pool) = self.threads.get_or_init(build_pool)
-        {
-            return pool.install(|| {
-                items
-                    .par_iter()
-                    .with_max_len(MAX_ITEMS_PER_JOB)
-                    .map_init(B::default, &work)
-                    .collect()
-            });
-        }
-
-        let mut buffers = B::default();
-        items.iter().map(|item| work(&mut buffers, item)).collect()
+        self.threads.map(items, work)
     }
 }
 

@@ -1,14 +1,18 @@
 //! Opening a project from paths, texts or standard input.
 
-use super::discover::{self, FileEntry};
-use super::file::{File, Purpose};
+use super::diagnostics::baseline::Baselines;
+use super::discovery::discover;
+use super::discovery::{FileList, Scope};
+use super::file::File;
+use super::fix::write::WriteGroups;
+use super::threads::Threads;
 use super::{OpenError, Overrides, Problem, Project, RunOptions, Stdin};
 use crate::config::{self, ConfigError, ConfigFinder};
 use crate::db::{Storage, Workspace, parent};
 use crate::languages::{UNNAMED, is_template, name_of_stdin};
 use crate::schema::find::Schemas;
 use crate::source::{Documents, Source};
-use std::collections::BTreeSet;
+use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -24,7 +28,7 @@ impl Project {
         options: RunOptions,
     ) -> Result<Self, Vec<ConfigError>> {
         let mut project = Self::empty(paths, options);
-        project.search_paths();
+        project.discovery().search_paths();
         project.check_config()?;
         Ok(project)
     }
@@ -36,8 +40,8 @@ impl Project {
         options: RunOptions,
     ) -> Result<Self, Vec<ConfigError>> {
         let mut project = Self::empty(paths, options);
-        project.changed = Some(Vec::new());
-        project.search_paths();
+        project.scope.changed = Some(Vec::new());
+        project.discovery().search_paths();
         project.check_config()?;
         Ok(project)
     }
@@ -60,8 +64,10 @@ impl Project {
         let mut project = Self::empty(&[], options);
         project.workspace.storage = Storage::Memory;
         let here = crate::path::current_directory();
-        project.searched =
-            vec![super::SearchedDirectory { given: PathBuf::from("."), real: here.clone() }];
+        project.scope.searched = vec![super::discovery::scope::SearchedDirectory {
+            given: PathBuf::from("."),
+            real: here.clone(),
+        }];
         for (path, text) in texts {
             project.set_text(path, Some(text));
         }
@@ -75,8 +81,7 @@ impl Project {
                 || discover::selected_type_with(path, &config, || Some((*text).to_owned()))
                     .is_some();
             if is_source && !is_hidden && !finder.excludes(&absolute) {
-                let entry = FileEntry { named: false, ..project.named_entry(path.clone()) };
-                project.add(entry, Purpose::Requested);
+                project.discovery().add_found(path.clone(), super::file::Purpose::Requested);
             }
         }
 
@@ -108,7 +113,7 @@ impl Project {
                 || discover::belongs_to_tool(finder.relative(&absolute))
                 || path.is_some_and(|path| discover::is_skipped(path, &finder.for_file(path)))
         };
-        if is_template(name) || (project.options.overrides.force_exclude && is_excluded()) {
+        if is_template(name) || (project.scope.options.overrides.force_exclude && is_excluded()) {
             project.check_config()?;
             return Ok(Stdin::Excluded(Source::read_stdin_bytes(name).map_err(Problem::from)?));
         }
@@ -118,17 +123,17 @@ impl Project {
             Some(path) => (path.to_owned(), Storage::Disk),
             None => (name_of_stdin(&text).into(), Storage::Excerpt),
         };
-        project.note_named_exclusions();
+        project.scope.note_named_exclusions(&mut project.workspace);
         let mut project = project.with_texts(vec![(name, text)], storage)?;
 
         // A user who gives standard input a JSON name wants it to be read as HCL. So JSON is only skipped as
         // unrelated if a program, such as pre-commit, has chosen the path.
         let is_unrelated = |file: &File| {
-            (!file.entry.file_type.is_json || project.is_list_of_changes())
-                && project.is_unrelated(&file.entry)
+            (!file.entry.file_type.is_json || project.scope.is_list_of_changes())
+                && super::discovery::is_unrelated(&file.entry, &project.scope, &project.workspace)
         };
         if project.files.first().is_some_and(is_unrelated) {
-            project.skip_last_as_unrelated();
+            project.discovery().skip_last_as_unrelated();
         }
         Ok(Stdin::Project(Box::new(project)))
     }
@@ -146,14 +151,13 @@ impl Project {
         }
 
         for (path, _) in texts.into_iter().filter(|(path, _)| !path.ends_with(config::FILE_NAME)) {
-            self.add(self.named_entry(path), Purpose::Requested);
+            self.discovery().add_named(path);
         }
         self.check_config()?;
         Ok(self)
     }
 
     /// Creates a project for `paths` that has no files yet.
-    #[expect(clippy::default_trait_access, reason = "the fields name the types")]
     pub(super) fn empty(paths: &[PathBuf], options: RunOptions) -> Self {
         let overrides = &options.overrides;
         let documents = Arc::<Documents>::default();
@@ -174,40 +178,33 @@ impl Project {
         super::analyzers::install(&mut workspace);
 
         Self {
-            paths: paths.to_vec(),
-            options,
+            threads: Threads::new(overrides.threads),
+            scope: Scope::new(paths, options),
             workspace,
-            files: Vec::new(),
-            positions: Default::default(),
-            broken: BTreeSet::new(),
-            has_checked: false,
-            unchecked: Vec::new(),
-            rechecked: Default::default(),
-            opened_as: Default::default(),
-            searched: Vec::new(),
-            changed: None,
-            write_groups: Default::default(),
-            problems: Vec::new(),
-            baselines: super::baseline::Baselines::default(),
-            root_problems: Vec::new(),
-            progress: Arc::default(),
-            threads: Default::default(),
+            files: FileList::default(),
+            baselines: Baselines::default(),
+            write_groups: WriteGroups::default(),
+            opened_as: HashMap::default(),
         }
     }
 
     /// Returns the errors in all configurations that were read.
     pub(crate) fn config_errors(&self) -> Vec<ConfigError> {
-        [self.workspace.finder.errors(), self.environment_errors()].concat()
+        config_errors(&self.workspace)
     }
 
     pub(super) fn check_config(&self) -> Result<(), Vec<ConfigError>> {
         let errors = self.config_errors();
         if errors.is_empty() { Ok(()) } else { Err(errors) }
     }
+}
 
-    pub(super) fn has_invalid_config(&self, entry: &FileEntry) -> bool {
-        self.workspace.finder.loaded_for_file(&entry.path).is_invalid
+pub(super) fn config_errors(workspace: &Workspace) -> Vec<ConfigError> {
+    let (configs, mut errors) = (workspace.finder.all(), workspace.finder.errors());
+    for analyzer in super::analyzers::ALL {
+        errors.extend(analyzer.config_errors(&configs, workspace.files()));
     }
+    errors
 }
 
 /// Returns the directories that are treated as the root for files that are not in a repository: the current

@@ -1,6 +1,6 @@
-//! Queries about the configuration: the effective settings of a file, and the custom lints.
+//! What a run is set up with: the effective settings of a file, the custom lints, the providers and the environments.
 
-use super::discover::{self, Bounds, LeavesOut, belongs_to_tool, is_skipped};
+use super::discovery::discover::{self, Bounds, LeavesOut, belongs_to_tool, is_skipped};
 use super::file::State;
 use super::{Project, RunOptions};
 use crate::analysis::custom::CustomLint;
@@ -11,6 +11,12 @@ use crate::lint::Level;
 use crate::lint::custom::CustomLints;
 use crate::lint::settings::Settings;
 use crate::lints::CATALOGUE;
+use crate::providers::{Catalog, Options, Upgrade, Use};
+use crate::terraform::environments::declared::{Environment, Flags};
+use crate::terraform::environments::listing::Overview;
+use crate::terraform::providers::save::SchemaFile;
+use foldhash::HashSet;
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -26,6 +32,78 @@ pub(crate) struct FileSettings {
 }
 
 impl Project {
+    /// Sets the options for providers, and reads the exported schemas that they and the configurations
+    /// name. Call it before the first check. Returns an error if an export cannot be read, or
+    /// an upgrade has no schema.
+    pub(crate) fn load_providers(&mut self, mut options: Options) -> Result<(), String> {
+        for path in &mut options.exports {
+            *path = self.workspace.finder.absolute(path);
+        }
+
+        let any_file = self.files.first().map_or_else(
+            || self.workspace.key(Path::new(FILE_NAME)),
+            |file| file.key.to_path_buf(),
+        );
+        for upgrade in &mut options.upgrades {
+            upgrade.resolve(parent(&any_file), self.workspace.files())?;
+        }
+        self.workspace.set_option(options);
+
+        // One file of each configuration is enough to read all of its exports.
+        let mut seen_configs = HashSet::default();
+        for file in
+            self.files.iter().filter(|file| seen_configs.insert(Arc::as_ptr(&file.entry.config)))
+        {
+            if let Some(error) = &Catalog::of(&file.key, self.workspace.files()).error {
+                return Err(error.clone());
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the [`Options::upgrades`], with their complete names and versions.
+    pub(crate) fn upgrades(&self) -> &[Upgrade] {
+        self.workspace.files().option::<Options>().map_or(&[], |options| &options.upgrades)
+    }
+
+    /// Returns the providers of the units of the requested files, each with the path of its unit.
+    pub(crate) fn providers(&self) -> Vec<(PathBuf, Use)> {
+        let files = self.workspace.files();
+        let mut seen = HashSet::default();
+        let mut found = Vec::new();
+        for file in self.files.requested() {
+            if let Some(analyzer) = super::analyzers::of(&file.key, files)
+                && let Some(unit) = analyzer.unit_of(&file.key, files)
+                && seen.insert((std::ptr::from_ref(analyzer), unit.clone()))
+            {
+                let uses = analyzer.providers(&unit, files).into_iter();
+                found.extend(uses.map(|provider| (files.shown(&unit).to_owned(), provider)));
+            }
+        }
+        found
+    }
+
+    /// See [`SchemaFile::all`].
+    pub(crate) fn schema_files(
+        &self,
+        export: BTreeMap<String, String>,
+        directory: &Path,
+    ) -> Result<Vec<SchemaFile>, String> {
+        SchemaFile::all(export, &self.workspace.key(directory), self.workspace.files())
+    }
+
+    /// Replaces the environments of all root modules. Call it before the first check.
+    pub(crate) fn set_environment(&mut self, environment: Environment) {
+        let flags = Flags::new(environment, |path| self.workspace.key(path));
+        self.workspace.set_option(flags);
+        self.scope.has_one_environment = true;
+    }
+
+    pub(crate) fn environments(&self) -> Overview {
+        let paths: Vec<&Path> = self.files.iter().map(|file| &*file.key).collect();
+        Overview::of(&paths, &self.workspace.finder.all(), self.workspace.files())
+    }
+
     /// Returns the custom lints of the current directory, or the errors in its configuration.
     pub(crate) fn custom_lints_here(
         options: RunOptions,
@@ -54,7 +132,8 @@ impl Project {
         self.check();
 
         let config = self.workspace.finder.loaded_for_file(path);
-        let language = super::analyzers::language_of(&self.key(path), self.workspace.files());
+        let language =
+            super::analyzers::language_of(&self.workspace.key(path), self.workspace.files());
         let levels = self.lint_levels(path, language, &config);
         let skipped = match self.why_not_found(path, &config) {
             Some(reason) => Some(reason.to_owned()),
@@ -81,7 +160,7 @@ impl Project {
         let custom = custom.iter().filter(|lint| lint.applies_to(language));
         let names = built_in.map(|lint| lint.name).chain(custom.map(|lint| lint.name));
 
-        let settings = Settings::of(&self.key(path), config, self.workspace.files());
+        let settings = Settings::of(&self.workspace.key(path), config, self.workspace.files());
         let level =
             |name| if settings.reports(name) { settings.levels.level(name) } else { Level::Allow };
         let mut levels: Vec<_> = names.map(|name| (name, level(name))).collect();
@@ -113,14 +192,14 @@ impl Project {
         let contains_file = |(found, links): (discover::Discovered, Vec<discover::FileEntry>)| {
             found.files.iter().chain(&links).any(|entry| entry.path == absolute)
         };
-        if contains_file(self.discover(std::slice::from_ref(&start))) {
+        if contains_file(self.scope.discover(std::slice::from_ref(&start), &self.workspace)) {
             return None;
         }
 
         let is_hidden =
             |path: &Path| path.iter().any(|name| name.as_encoded_bytes().starts_with(b"."));
         let search_with_ignored = || {
-            let options = self.discover_options(LeavesOut::Excluded);
+            let options = self.scope.search_options(LeavesOut::Excluded, &self.workspace);
             discover::discover_with(
                 std::slice::from_ref(&start),
                 &options,

@@ -29,7 +29,7 @@ struct Values {
     /// Number of bodies that set the attribute.
     count: usize,
     /// Common type of the known values, or `None` if they have different types.
-    of: Option<Type>,
+    pub(crate) of: Option<Type>,
     /// Whether any value is known.
     known: bool,
 }

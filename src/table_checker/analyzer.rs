@@ -105,7 +105,7 @@ pub(super) fn analysis(path: &Path, files: Files<'_>) -> (Arc<Analysis>, FileId)
 
 /// A unit as lints see it.
 struct Unit<'a> {
-    path: &'a Path,
+    pub(crate) path: &'a Path,
     files: Files<'a>,
 }
 

@@ -7,9 +7,11 @@
 pub(crate) mod address;
 pub(crate) mod analyzer;
 mod checks;
-pub(crate) mod declared;
+
 pub(crate) mod deployment;
 pub(crate) mod editor;
+pub(crate) mod environments;
+pub(crate) mod evaluation;
 pub(crate) mod examples;
 pub(crate) mod grammar;
 pub(crate) mod identifiers;
@@ -20,6 +22,7 @@ pub(crate) mod pass;
 pub(crate) mod policies;
 pub(crate) mod provider_functions;
 pub(crate) mod providers;
+pub(crate) mod reporter;
 pub(crate) mod scripts;
 mod test_run;
 pub(crate) mod tool;

@@ -1,12 +1,13 @@
 //! Finds the places in a repository that can set the variables of a module: calls, Terragrunt units,
 //! stacks, tests, scripts and files of values. In doubt, a variable counts as set.
 
-use super::declared::Environments;
 use super::deployment::orchestrator;
 use super::editor::{follow, owning_module};
+use super::environments::declared::Environments;
+use super::environments::value_files::hidden_value_files;
 use super::model::{
     Argument, Call, CallingFiles, FileDefinitions, FileReferences, Module, Role, SymbolKind,
-    callers, hidden_value_files,
+    callers,
 };
 use super::scripts::Scripts;
 use crate::db::{Derived, Files, Listing};

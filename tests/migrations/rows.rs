@@ -5,9 +5,9 @@
 
 use super::{Overrides, Project};
 use crate::analysis::custom::Header;
-use crate::analysis::migration::{Change, FILES, Migration};
 use crate::db::ParsedFile;
 use crate::languages::FileType;
+use crate::migration::rows::{Change, FILES, Migration};
 use crate::providers::{Catalog, Kind, Leaf, Member, Options, Provider, Upgrade, flag};
 use crate::syntax::document::Node;
 use crate::types::{Collection, Type, infer_constant};
@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use std::sync::Arc;
 
 /// The manual of the rows, which lists all of their arguments.
-const FORMAT: &str = include_str!("../../src/providers/migrations/README.md");
+const FORMAT: &str = include_str!("../../src/migration/providers/README.md");
 
 /// Maximum number of examples of one migration. A pattern can match hundreds of types.
 const MAX_EXAMPLES: usize = 6;

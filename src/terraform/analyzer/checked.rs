@@ -15,9 +15,10 @@ use crate::languages::Family;
 use crate::omission::Omissions;
 use crate::span::Span;
 use crate::terraform::deployment::orchestrator;
+use crate::terraform::evaluation::{ScenarioResults, evaluated_callers};
 use crate::terraform::model::{Module, References, Sources};
 use crate::terraform::pass::Analysis;
-use crate::terraform::typing::{Interface, ScenarioResults, evaluated_callers};
+use crate::terraform::typing::Interface;
 use std::path::Path;
 use std::sync::Arc;
 

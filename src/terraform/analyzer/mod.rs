@@ -11,28 +11,29 @@ mod shared;
 
 pub(super) use deployed::with_added_files;
 pub(super) use roots::Roots;
-pub(crate) use secrets::{SecretNames, secrets_in_declared_file};
+pub(crate) use secrets::SecretNames;
 
-use super::declared::users_of;
 use super::deployment::orchestrator;
 use super::editor::owning_module;
+use super::environments::declared::{all_tables, all_users_of, missing_file_errors, users_of};
 use super::grammar;
 use super::model::{
-    FileDefinitions, FileReferences, Module, is_hidden_code, local_calls, module_directory,
-    module_paths, modules_with_inputs,
+    FileDefinitions, FileReferences, Module, Role, SymbolKind, callers, is_hidden_code,
+    local_calls, module_directory, module_paths, modules_with_inputs, reachable,
 };
 use super::providers::{self, LOCK_FILE, Locks};
 use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, FileReport, SingleFile, UnitReport};
-use crate::db::Files;
+use crate::config::{ConfigError, LoadedConfig};
+use crate::db::{Files, parent};
 use crate::languages::{FileType, Semantics};
 use crate::omission::OmissionKind;
 use crate::path::file_name;
 use crate::providers::Use;
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
-use crate::terraform::model::Role;
 use crate::terraform::tool::Toolchain;
+use crate::text::find_word;
 use checked::CheckedModule;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -73,6 +74,35 @@ impl Analyzer for Terraform {
         modules_with_inputs(&owner, files)
     }
 
+    fn units_with_values_in(&self, path: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        all_users_of(path, files).iter().flat_map(|user| modules_with_inputs(user, files)).collect()
+    }
+
+    fn may_lack_values(&self, path: &Path, has_broken_files: bool, files: Files<'_>) -> bool {
+        // A test can run any module.
+        if has_broken_files && Role::of_file(path) == Role::Test {
+            return true;
+        }
+
+        // Outputs can come from a module that is not known, through other calls.
+        reachable(module_directory(path), |caller| local_calls(caller, files)).skip(1).any(
+            |directory| {
+                let module = files.get::<Module>(&directory);
+                !module.is_complete
+                    || module
+                        .symbols(SymbolKind::Module)
+                        .any(|call| module.called(call, files).is_none())
+            },
+        )
+    }
+
+    fn may_concern_other_units(&self, broken: &Path, files: Files<'_>) -> bool {
+        Role::of_file(broken) != Role::Values
+            && (files.text(broken).is_none_or(|text| find_word(&text, "source").is_some())
+                || !callers(parent(broken), files).is_empty()
+                || !orchestrator(files).deployments_of(parent(broken), files).is_empty())
+    }
+
     fn unit_of(&self, path: &Path, _: Files<'_>) -> Option<PathBuf> {
         (self.is_attachment(path) || !is_hidden_code(path))
             .then(|| module_directory(path).to_owned())
@@ -101,6 +131,16 @@ impl Analyzer for Terraform {
 
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
         secrets::of_file(path, files)
+    }
+
+    fn secrets_in_inputs(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
+        secrets::in_declared_file(path, files)
+    }
+
+    fn config_errors(&self, configs: &[Arc<LoadedConfig>], files: Files<'_>) -> Vec<ConfigError> {
+        all_tables(configs)
+            .flat_map(|(table, directory)| missing_file_errors(table, directory, files))
+            .collect()
     }
 
     fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<Use> {

@@ -2,11 +2,12 @@
 
 use crate::db::{Files, parent};
 use crate::omission::{NO_MODULE, OmissionKind, Omissions};
-use crate::terraform::declared::{Environments, users_of};
 use crate::terraform::editor::nearest_module;
-use crate::terraform::model::{Absence, Module, ModuleFile, Purpose, References, Role, SymbolKind};
+use crate::terraform::environments::declared::{Environments, users_of};
+use crate::terraform::environments::value_files::Purpose;
+use crate::terraform::evaluation::add_declared_omissions;
+use crate::terraform::model::{Absence, Module, ModuleFile, References, Role, SymbolKind};
 use crate::terraform::pass::ModuleQueries;
-use crate::terraform::typing::add_declared_omissions;
 use std::collections::BTreeSet;
 
 /// Adds everything in a module that goes unchecked to `omissions`.

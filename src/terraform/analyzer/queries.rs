@@ -8,7 +8,7 @@ use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::unwrapped;
-use crate::terraform::declared::users_of;
+use crate::terraform::environments::declared::users_of;
 use crate::terraform::model::{Declaration, Module, ModuleFile, References, Sources};
 use crate::terraform::pass::{Analysis, ModuleQueries};
 use crate::types::{Marks, Type};

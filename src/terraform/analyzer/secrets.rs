@@ -10,8 +10,8 @@ use crate::span::Span;
 use crate::suggest::{Budget, MOST};
 use crate::syntax::document::{Document, Node};
 use crate::syntax::named_values::named_values;
-use crate::terraform::declared::users_of;
 use crate::terraform::editor::owning_module;
+use crate::terraform::environments::declared::users_of;
 use crate::terraform::model::{
     Absence, Declaration, FileDefinitions, Module, Role, SymbolKind, module_directory,
 };
@@ -43,7 +43,7 @@ pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
 }
 
 /// Returns the spans of the secret values in a file with any name, if an environment loads it as a file of values.
-pub(crate) fn secrets_in_declared_file(path: &Path, files: Files<'_>) -> Vec<Span> {
+pub(super) fn in_declared_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     if users_of(path, files).is_empty() {
         return Vec::new();
     }

@@ -10,11 +10,12 @@ use crate::db::ParsedFile;
 use crate::languages::{FileType, Semantics};
 use crate::span::Span;
 use crate::syntax::selections::Selections;
-use crate::terraform::declared::{Environments, ValueSource, all_users_of};
 use crate::terraform::deployment::orchestrator;
+use crate::terraform::environments::declared::{Environments, ValueSource, all_users_of};
+use crate::terraform::environments::value_files::hidden_value_files;
 use crate::terraform::model::{
     FileDefinitions, FileReferences, Module, References, Role, Selector, SymbolKind, callers,
-    hidden_value_files, module_directory, module_paths,
+    module_directory, module_paths,
 };
 use crate::text::find_word;
 use std::path::{Path, PathBuf};

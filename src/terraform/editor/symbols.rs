@@ -5,8 +5,8 @@ use crate::analysis::symbols::{Rename, Symbols, check_identifier};
 use crate::db::{Files, ParsedFile};
 use crate::symbol::{Occurrence, Symbol};
 use crate::terraform::analyzer::Terraform;
-use crate::terraform::declared::users_of;
 use crate::terraform::deployment::orchestrator;
+use crate::terraform::environments::declared::users_of;
 use crate::terraform::grammar::RESERVED;
 use crate::terraform::model::{
     FileDefinitions, FileReferences, Module, ModuleFile, Role, SymbolKind, module_directory,

@@ -4,10 +4,10 @@
 
 use crate::analysis::editor::Cursor;
 use crate::span::Span;
+use crate::terraform::evaluation::values_in_scenarios;
 use crate::terraform::model::{
     FileDefinitions, FileReferences, Role, SymbolKind, module_directory,
 };
-use crate::terraform::typing::values_in_scenarios;
 use crate::text::counted;
 use indexmap::IndexMap;
 

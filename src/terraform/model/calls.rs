@@ -4,7 +4,7 @@ use super::{CallingFiles, Declaration, FileDefinitions, Module, SymbolKind, inst
 use crate::db::{Derived, Files};
 use crate::omission::{NOT_CHECKED_OUT, NOT_INSTALLED};
 use crate::path::is_same_path;
-use crate::terraform::declared::takes_inputs;
+use crate::terraform::environments::declared::takes_inputs;
 use foldhash::{HashMap, HashSet};
 use std::collections::{BTreeSet, VecDeque};
 use std::iter;

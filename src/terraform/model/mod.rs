@@ -21,7 +21,6 @@ mod requirements;
 mod role;
 mod sources;
 mod symbol;
-mod value_files;
 
 pub(crate) use absence::Absence;
 pub(crate) use calling_files::CallingFiles;
@@ -47,6 +46,3 @@ pub(crate) use requirements::{Demand, Requirements};
 pub use role::Role;
 pub(crate) use sources::Sources;
 pub use symbol::{Place, Reference, Symbol, SymbolKind, Usage, Variable};
-pub(crate) use value_files::{
-    Purpose, hidden_value_files, is_loaded_automatically, is_placeholder,
-};

@@ -1,13 +1,14 @@
 //! A module: the files of a directory, and the symbols that they declare together.
 
 use super::{
-    Call, Definition, Details, Gap, ModuleFile, ModuleSource, Purpose, Requirements, Role, Symbol,
+    Call, Definition, Details, Gap, ModuleFile, ModuleSource, Requirements, Role, Symbol,
     SymbolKind, VersionText, gaps, module_paths,
 };
 use crate::db::{Derived, Files, Listing, Storage};
 use crate::id::{DeclarationId, FileId, Id};
 use crate::span::Span;
 use crate::syntax::document::NodeId;
+use crate::terraform::environments::value_files::Purpose;
 use foldhash::{HashMap, HashMapExt, HashSet};
 use smallvec::SmallVec;
 use std::borrow::Borrow;

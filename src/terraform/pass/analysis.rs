@@ -4,14 +4,14 @@ use crate::db::Files;
 use crate::full_diagnostic::FullDiagnostic;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::span::Span;
-use crate::terraform::declared::users_of;
 use crate::terraform::editor::nearest_module;
+use crate::terraform::environments::declared::users_of;
+use crate::terraform::evaluation::{Cause, CauseSearch, Purpose, ScenarioResults, ScenarioValues};
 use crate::terraform::model::{Declaration, Module, ModuleFile, Sources};
 use crate::terraform::policies::Policies;
+use crate::terraform::reporter::InstanceId;
 use crate::terraform::tool::Toolchain;
-use crate::terraform::typing::{
-    Cause, CauseSearch, InstanceId, Plans, Purpose, ScenarioResults, Typing,
-};
+use crate::terraform::typing::Typing;
 use crate::types::{StepBudget, Type};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
@@ -26,9 +26,9 @@ pub(crate) struct Analysis<'a> {
     pub(in crate::terraform) toolchain: Toolchain<'a>,
     typing: OnceCell<Arc<Typing>>,
     /// The values of the module in each scenario.
-    plans: OnceCell<Arc<Plans>>,
-    /// The plans from which [`Self::possible_values_at`] proves that a fix is right.
-    plans_for_proof: OnceCell<Plans>,
+    scenario_values: OnceCell<Arc<ScenarioValues>>,
+    /// The values from which [`Self::possible_values_at`] proves that a fix is right.
+    values_for_proof: OnceCell<ScenarioValues>,
     pub(super) policies: OnceCell<Policies>,
     /// The blocks of the declarations and of their overrides, by the index of their file and their start.
     blocks: OnceCell<BTreeMap<(FileId, u32), IndexedBlock>>,
@@ -57,8 +57,8 @@ impl<'a> Analysis<'a> {
             files,
             toolchain: Toolchain::of(module, files),
             typing: OnceCell::new(),
-            plans: OnceCell::new(),
-            plans_for_proof: OnceCell::new(),
+            scenario_values: OnceCell::new(),
+            values_for_proof: OnceCell::new(),
             policies: OnceCell::new(),
             blocks: OnceCell::new(),
             owner: OnceCell::new(),
@@ -96,8 +96,8 @@ impl<'a> Analysis<'a> {
             .collect()
     }
 
-    pub(super) fn plans(&self) -> &Plans {
-        self.plans.get_or_init(|| self.files.get(&self.module.directory))
+    pub(super) fn scenario_values(&self) -> &ScenarioValues {
+        self.scenario_values.get_or_init(|| self.files.get(&self.module.directory))
     }
 
     /// Returns the declaration whose block, or one that overrides it, contains a span.
@@ -131,14 +131,14 @@ impl<'a> Analysis<'a> {
             return Some(vec![for_all_inputs]);
         }
 
-        let evaluate = || Plans::new(&self.module.directory, Purpose::Proof, self.files);
-        let plans = self.plans_for_proof.get_or_init(evaluate);
+        let evaluate = || ScenarioValues::new(&self.module.directory, Purpose::Proof, self.files);
+        let proof = self.values_for_proof.get_or_init(evaluate);
         // An input or an instance that was not evaluated could give the expression any other value.
-        if !plans.is_exhaustive {
+        if !proof.is_exhaustive {
             return None;
         }
 
-        let evaluations = plans.evaluations(self.declaration_at(file, span)?);
+        let evaluations = proof.evaluations(self.declaration_at(file, span)?);
         let mut values = Vec::new();
         // A declaration is only evaluated in the scenarios that change it. In the scenarios before its first
         // evaluation, it has the value that holds for all inputs.
@@ -172,6 +172,6 @@ impl<'a> Analysis<'a> {
             budget: &self.budget,
             files: self.files,
         };
-        self.plans().causes(&search, (scenario, index), declaration, (file, span))
+        self.scenario_values().causes(&search, (scenario, index), declaration, (file, span))
     }
 }

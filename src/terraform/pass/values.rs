@@ -9,8 +9,9 @@ use crate::full_diagnostic::FullDiagnostic;
 use crate::id::{FileId, ScenarioId};
 use crate::span::Span;
 use crate::syntax::document::Node;
+use crate::terraform::evaluation::{Cause, Evaluation, ScenarioValues};
 use crate::terraform::model::Declaration;
-use crate::terraform::typing::{Cause, Evaluation, Plans, Typing};
+use crate::terraform::typing::Typing;
 use crate::types::{Marks, Type, infer_constant};
 use std::ops::Deref;
 
@@ -91,7 +92,7 @@ impl<'a> ModuleContext<'a> {
     /// changes any of its values.
     pub(crate) fn instances(&self, declaration: &'a Declaration) -> Vec<Instance<'a>> {
         let mut instances = vec![self.for_all_inputs(declaration)];
-        instances.extend(self.planned_instances(declaration, self.plans()));
+        instances.extend(self.planned_instances(declaration, self.scenario_values()));
         instances
     }
 
@@ -106,7 +107,7 @@ impl<'a> ModuleContext<'a> {
         &self,
         declaration: &Declaration,
     ) -> impl Iterator<Item = ScenarioId> + use<'a> {
-        self.plans().evaluations(declaration).iter().map(|evaluation| evaluation.scenario)
+        self.scenario_values().evaluations(declaration).iter().map(|evaluation| evaluation.scenario)
     }
 
     /// Checks whether a declaration certainly has an instance in a scenario.
@@ -123,7 +124,7 @@ impl<'a> ModuleContext<'a> {
     ) -> Instance<'a> {
         let mut instance = self.for_all_inputs(declaration);
         if let Some(scenario) = scenario
-            && let Some(evaluation) = self.plans().evaluation_in(declaration, scenario)
+            && let Some(evaluation) = self.scenario_values().evaluation_in(declaration, scenario)
             && evaluation.instance_count() == Some(1)
         {
             instance.evaluation = Some(evaluation);
@@ -138,7 +139,7 @@ impl<'a> ModuleContext<'a> {
         declaration: &'a Declaration,
         scenario: ScenarioId,
     ) -> impl Iterator<Item = Instance<'a>> + use<'a> {
-        let evaluation = self.plans().evaluation_in(declaration, scenario);
+        let evaluation = self.scenario_values().evaluation_in(declaration, scenario);
         let count = evaluation.and_then(Evaluation::instance_count);
         let count = count.unwrap_or_else(|| usize::from(declaration.repetition.is_none()));
 
@@ -159,7 +160,7 @@ impl<'a> ModuleContext<'a> {
         let mut values = vec![self.for_all_inputs(declaration).value_of(attribute)];
         // No scenario can change a constant.
         if !values[0].is_constant() {
-            for instance in self.planned_instances(declaration, self.plans()) {
+            for instance in self.planned_instances(declaration, self.scenario_values()) {
                 values.extend(instance.planned_values(attribute));
             }
         }
@@ -236,17 +237,17 @@ impl<'a> ModuleContext<'a> {
         self.queries.analysis().declaration_at(file, span)
     }
 
-    fn plans(&self) -> &'a Plans {
-        self.queries.analysis().plans()
+    fn scenario_values(&self) -> &'a ScenarioValues {
+        self.queries.analysis().scenario_values()
     }
 
     fn planned_instances(
         &self,
         declaration: &'a Declaration,
-        plans: &'a Plans,
+        values: &'a ScenarioValues,
     ) -> Vec<Instance<'a>> {
         let mut instances = Vec::new();
-        for evaluation in plans.evaluations(declaration) {
+        for evaluation in values.evaluations(declaration) {
             let scenario = Some(evaluation.scenario);
             for index in 0..evaluation.instance_count().unwrap_or(0) {
                 let id = InstanceId { declaration: declaration.id, scenario, index };

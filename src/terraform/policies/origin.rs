@@ -5,9 +5,9 @@ use crate::db::{Derived, Files, SMALL_FILE};
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::id::DeclarationId;
 use crate::span::Span;
+use crate::terraform::evaluation::ScenarioResults;
 use crate::terraform::model::{Declaration, SymbolKind, callers, reachable};
 use crate::terraform::pass::ModuleContext;
-use crate::terraform::typing::ScenarioResults;
 use std::path::Path;
 use std::sync::Arc;
 

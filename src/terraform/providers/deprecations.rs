@@ -1,9 +1,9 @@
 //! Diagnostics for the resource types and attributes that a provider deprecates.
 
 use super::SchemaFit;
-use crate::analysis::migration::{Migration, of_member};
 use crate::full_diagnostic::FullDiagnostic;
 use crate::messages::{deprecated_attribute, deprecated_block};
+use crate::migration::rows::{Migration, of_member};
 use crate::providers::{Kind, Member, flag};
 use crate::span::Span;
 use std::sync::Arc;

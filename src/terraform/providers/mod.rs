@@ -10,6 +10,7 @@ mod faults;
 mod functions;
 mod lock_file;
 mod paths;
+pub(crate) mod save;
 mod schema_fit;
 mod usage;
 mod versions;

@@ -3,10 +3,10 @@
 //! A diagnostic gets the name of the schema, such as `(hashicorp/aws 6.46.0)`. It becomes a warning, or
 //! is dropped, if the version in use may accept what the schema rejects.
 
-use crate::analysis::migration::Migration;
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::full_diagnostic::FullDiagnostic;
 use crate::messages::unknown_attribute;
+use crate::migration::rows::Migration;
 use crate::providers::{CORE, Fit, Kind, Provider, is_misspelled};
 use crate::version::Version;
 use std::sync::Arc;

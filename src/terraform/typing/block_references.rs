@@ -106,7 +106,7 @@ pub(super) fn resolve_resource_instance(
 }
 
 /// Returns the type of one instance of a call.
-pub(super) fn call_instance(call: &Declaration, facts: &Facts<'_>) -> Type {
+pub(crate) fn call_instance(call: &Declaration, facts: &Facts<'_>) -> Type {
     facts.called[call.id].as_ref().map_or_else(open_object, |called| called.instance())
 }
 
@@ -119,7 +119,7 @@ pub(super) const fn collection_of(repetition: Repetition) -> Collection {
 }
 
 /// Returns the value of a repeated block whose keys are not known.
-pub(super) fn any_instances(repetition: Repetition, instance: Type) -> Type {
+pub(crate) fn any_instances(repetition: Repetition, instance: Type) -> Type {
     match repetition {
         Repetition::Count => Type::collection(Collection::Sequence, instance),
         Repetition::ForEach => Type::collection(Collection::Mapping, instance),

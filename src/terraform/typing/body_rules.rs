@@ -96,7 +96,7 @@ fn dynamic_blocks<'m>(items: &[Node<'m>]) -> Vec<Dynamic<'m>> {
 }
 
 /// Checks the body of a resource, and the blocks in it.
-pub(super) fn check_body_rules(
+pub(crate) fn check_body_rules(
     evaluator: &mut Evaluator<'_>,
     resource: &Declaration,
     items: &[Node<'_>],

@@ -58,7 +58,7 @@ pub(super) fn check_call(evaluator: &mut Evaluator<'_>, call: &Declaration) -> V
 }
 
 /// Checks the arguments among the items of a call, and returns those for known variables.
-pub(super) fn check_arguments(
+pub(crate) fn check_arguments(
     evaluator: &mut Evaluator<'_>,
     call: &Declaration,
     items: &[Node<'_>],

@@ -7,39 +7,39 @@ use std::rc::Rc;
 
 /// The surroundings of the value that is being checked.
 #[derive(Clone, Default)]
-pub(super) struct Context {
+pub(crate) struct Context {
     /// The part of the owner through which the value makes it depend on others, such as one argument of a call.
-    pub(super) carrier: Carrier,
-    pub(super) section: Section,
-    pub(super) occasions: Occasions,
+    pub(crate) carrier: Carrier,
+    pub(crate) section: Section,
+    pub(crate) occasions: Occasions,
     /// The type of `each`, if there is a `for_each`.
-    pub(super) each: Option<Type>,
+    pub(crate) each: Option<Type>,
     /// The value of `count.index`, if there is a `count`.
-    pub(super) index: Option<Type>,
+    pub(crate) index: Option<Type>,
     /// Whether it is in an action, which can refer to its `caller`.
-    pub(super) is_in_action: bool,
+    pub(crate) is_in_action: bool,
     /// Whether it is in a `run` block of a test file that runs this module, and not a different one.
-    pub(super) is_in_own_run: bool,
+    pub(crate) is_in_own_run: bool,
     /// Whether it is in a `provider` block that nothing uses.
-    pub(super) is_in_unused_provider: bool,
+    pub(crate) is_in_unused_provider: bool,
     /// The iterators of the `dynamic` blocks around it.
-    pub(super) iterators: Vec<BlockIterator>,
+    pub(crate) iterators: Vec<BlockIterator>,
     /// The number of nested blocks around it.
-    pub(super) depth: usize,
+    pub(crate) depth: usize,
     /// The span of the value, if it is the `value` of an output.
-    pub(super) output_value: Option<Span>,
+    pub(crate) output_value: Option<Span>,
 }
 
 /// The name and the type of the element of a `dynamic` block.
 #[derive(Clone)]
-pub(super) struct BlockIterator {
-    pub(super) name: Rc<str>,
-    pub(super) of: Type,
+pub(crate) struct BlockIterator {
+    pub(crate) name: Rc<str>,
+    pub(crate) of: Type,
 }
 
 /// Part of a block with its own rules for references.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(super) enum Section {
+pub(crate) enum Section {
     #[default]
     Arguments,
     /// A list of addresses, such as `depends_on`. They only add dependencies.
@@ -62,7 +62,7 @@ pub(super) enum Section {
 /// A *guard* is a condition with a function such as `can` or `fileexists`, whose purpose may be to avoid that
 /// failure.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Occasions {
+pub(crate) enum Occasions {
     /// In `validate` and in every plan.
     #[default]
     Always,
@@ -78,19 +78,19 @@ pub(super) enum Occasions {
 
 impl Occasions {
     /// Checks whether even `validate` may skip the value.
-    pub(super) const fn may_be_skipped(self) -> bool {
+    pub(crate) const fn may_be_skipped(self) -> bool {
         matches!(self, Self::ForSomeInputs | Self::BehindGuard)
     }
 
     /// Checks whether `validate` evaluates the value, and no guard keeps a plan from evaluating it.
-    pub(super) const fn is_validated_without_guard(self) -> bool {
+    pub(crate) const fn is_validated_without_guard(self) -> bool {
         matches!(self, Self::Always | Self::InSomePlans)
     }
 }
 
 impl Context {
     /// Returns the keys of the current instance and of the elements of the `dynamic` blocks, as far as they are known.
-    pub(super) fn keys(&self) -> Vec<Type> {
+    pub(crate) fn keys(&self) -> Vec<Type> {
         let elements = self.each.iter().chain(self.iterators.iter().map(|iterator| &iterator.of));
         let keys = elements.filter_map(|element| element.field("key")).chain(&self.index);
         keys.filter(|key| key.is_constant()).cloned().collect()

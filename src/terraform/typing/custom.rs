@@ -11,15 +11,15 @@ use crate::terraform::model::{Declaration, Role, Sources};
 use foldhash::HashMap;
 
 /// A top-level block that a custom lint may be about.
-pub(super) struct Subject<'m> {
-    pub(super) block: KnownBlock<'m>,
-    pub(super) declaration: Option<&'m Declaration>,
+pub(crate) struct Subject<'m> {
+    pub(crate) block: KnownBlock<'m>,
+    pub(crate) declaration: Option<&'m Declaration>,
 }
 
 impl Typing {
     /// Returns the top-level blocks of the module's own files that a pattern of a custom lint can match,
     /// after override files are applied.
-    pub(super) fn subjects<'m>(
+    pub(crate) fn subjects<'m>(
         &'m self,
         check: &CustomCheck<'_>,
         sources: &'m Sources<'m>,

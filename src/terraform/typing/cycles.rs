@@ -7,13 +7,13 @@ use super::context::Section;
 use super::evaluator::Evaluator;
 use super::facts::Facts;
 use super::interface::Interface;
-use super::reporter::Finding;
 use super::walk::Note;
 use crate::analysis::cycles::find_cycles;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::messages::reference_cycle;
 use crate::span::Span;
 use crate::terraform::model::{Declaration, Module, SymbolKind};
+use crate::terraform::reporter::Finding;
 use crate::terraform::typing::walk::Dependency;
 use crate::types::{Certainty, Reference};
 use foldhash::HashSet;
@@ -21,14 +21,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 
 /// The dependencies between the declarations of a module.
-pub(super) struct Graph {
+pub(crate) struct Graph {
     /// By the ids of the declarations.
     nodes: Vec<Dependent>,
     /// See [`Facts::called`].
-    pub(super) called: Vec<Option<Arc<Interface>>>,
+    pub(crate) called: Vec<Option<Arc<Interface>>>,
     workspace_uses: WorkspaceUses,
     /// Whether the module, or one that it calls, refers to `terraform.workspace`.
-    pub(super) needs_workspace: bool,
+    pub(crate) needs_workspace: bool,
 }
 
 /// The places of `terraform.workspace` in each declaration.
@@ -60,7 +60,7 @@ enum Part {
 
 /// The part of a declaration that contains a reference, and so depends on its target.
 #[derive(Clone, Copy, Default)]
-pub(super) enum Carrier {
+pub(crate) enum Carrier {
     #[default]
     Whole,
     /// `count`, `for_each` or `enabled`.
@@ -73,11 +73,11 @@ pub(super) enum Carrier {
 
 /// A reference from one declaration to another.
 #[derive(Clone)]
-pub(super) struct Edge {
+pub(crate) struct Edge {
     target: Vertex,
     carrier: Carrier,
-    pub(super) file: FileId,
-    pub(super) span: Span,
+    pub(crate) file: FileId,
+    pub(crate) span: Span,
 }
 
 /// Returns the part of its target that a reference selects, such as the output `id` in `module.db.id`.
@@ -107,21 +107,21 @@ impl Edge {
     }
 
     /// Returns the id of the declaration that it refers to.
-    pub(super) const fn target(&self) -> DeclarationId {
+    pub(crate) const fn target(&self) -> DeclarationId {
         self.target.id
     }
 
     /// Checks whether it decides which instances its declaration has.
-    pub(super) const fn is_in_repetition(&self) -> bool {
+    pub(crate) const fn is_in_repetition(&self) -> bool {
         matches!(self.carrier, Carrier::Repetition)
     }
 
-    pub(super) const fn uses_value(&self) -> bool {
+    pub(crate) const fn uses_value(&self) -> bool {
         !matches!(self.carrier, Carrier::Addresses)
     }
 
     /// Returns the id of the output in the called module, if it refers to exactly one.
-    pub(super) const fn output(&self) -> Option<DeclarationId> {
+    pub(crate) const fn output(&self) -> Option<DeclarationId> {
         if let Part::Output(output) = self.target.part { Some(output) } else { None }
     }
 }
@@ -181,12 +181,12 @@ impl Graph {
         Self { nodes: nodes.collect(), called, workspace_uses, needs_workspace }
     }
 
-    pub(super) fn workspace_uses(&self, id: DeclarationId) -> &[(FileId, Span)] {
+    pub(crate) fn workspace_uses(&self, id: DeclarationId) -> &[(FileId, Span)] {
         self.workspace_uses.get(&id).map_or(&[], Vec::as_slice)
     }
 
     /// Returns the references in a declaration.
-    pub(super) fn references(&self, id: DeclarationId) -> &[Edge] {
+    pub(crate) fn references(&self, id: DeclarationId) -> &[Edge] {
         &self.nodes[id].edges
     }
 

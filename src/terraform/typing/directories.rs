@@ -10,12 +10,12 @@ use crate::types::{Type, UNKNOWN_GAP};
 use std::path::{Path, PathBuf};
 
 /// Returns an argument as the called module sees it. `depth` is the number of calls above the caller.
-pub(super) fn into_called(argument: &Type, depth: usize) -> Type {
+pub(crate) fn into_called(argument: &Type, depth: usize) -> Type {
     argument.replace_gap(MODULE_GAP, CALLER_GAPS.get(depth).copied().unwrap_or(UNKNOWN_GAP))
 }
 
 /// Returns an output as the caller sees it. This undoes [`into_called`].
-pub(super) fn into_caller(output: &Type, depth: usize) -> Type {
+pub(crate) fn into_caller(output: &Type, depth: usize) -> Type {
     let output = output.replace_gap(MODULE_GAP, UNKNOWN_GAP);
     match CALLER_GAPS.get(depth) {
         Some(caller) => output.replace_gap(*caller, MODULE_GAP),

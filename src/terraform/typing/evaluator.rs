@@ -9,13 +9,13 @@ use crate::terraform::model::{Declaration, SymbolKind};
 
 use super::context::{Context, Section};
 use super::facts::{Facts, Values};
-use super::reporter::Finding;
 use super::walk::{Note, Walk};
 use crate::messages::wrong_type;
+use crate::terraform::reporter::Finding;
 use crate::types::{Certainty, Inferred, Problem, Type, constant_bool, convert, infer_attribute};
 
 /// The evaluation of one declaration, or of one other top-level block.
-pub(super) struct Evaluator<'a> {
+pub(crate) struct Evaluator<'a> {
     pub(super) facts: &'a Facts<'a>,
     pub(super) values: &'a Values,
     pub(super) walk: &'a mut dyn Walk,
@@ -23,20 +23,20 @@ pub(super) struct Evaluator<'a> {
     pub(super) owner: Option<&'a Declaration>,
     /// The file of the current value.
     pub(super) file: FileId,
-    pub(super) context: Context,
+    pub(crate) context: Context,
     pub(super) reference_counts: ReferenceCounts,
     problems: Problems,
 }
 
 /// The mistakes that evaluations have found, and what they could not check.
 #[derive(Default)]
-pub(super) struct Problems {
-    pub(super) findings: Vec<Finding>,
-    pub(super) omissions: Omissions,
+pub(crate) struct Problems {
+    pub(crate) findings: Vec<Finding>,
+    pub(crate) omissions: Omissions,
 }
 
 impl Problems {
-    pub(super) fn extend(&mut self, others: Self) {
+    pub(crate) fn extend(&mut self, others: Self) {
         self.findings.extend(others.findings);
         self.omissions.extend(&others.omissions);
     }
@@ -51,7 +51,7 @@ pub(super) struct ReferenceCounts {
 }
 
 /// Returns the item with a name.
-pub(super) fn find<'m>(items: &[Node<'m>], name: &str) -> Option<Node<'m>> {
+pub(crate) fn find<'m>(items: &[Node<'m>], name: &str) -> Option<Node<'m>> {
     items.iter().find(|item| item.is(name)).copied()
 }
 
@@ -66,7 +66,7 @@ pub(super) fn flag(items: &[Node<'_>], name: &str, default: bool) -> Option<bool
 
 impl<'a> Evaluator<'a> {
     /// Runs `check` on a new evaluator, and returns its result with the problems.
-    pub(super) fn run<T>(
+    pub(crate) fn run<T>(
         facts: &'a Facts<'a>,
         values: &'a Values,
         walk: &'a mut dyn Walk,
@@ -107,17 +107,17 @@ impl<'a> Evaluator<'a> {
     }
 
     /// See [`Walk::needs`].
-    pub(super) fn needs(&self, item: Node<'_>) -> bool {
+    pub(crate) fn needs(&self, item: Node<'_>) -> bool {
         self.walk.needs(item, &self.context)
     }
 
     /// Infers the value of an attribute, and reports the mistakes in it.
-    pub(super) fn infer(&mut self, attribute: Node<'_>) -> Type {
+    pub(crate) fn infer(&mut self, attribute: Node<'_>) -> Type {
         self.try_infer(attribute).unwrap_or(Type::UNKNOWN)
     }
 
     /// Like [`Self::infer`], for an attribute whose mistakes are reported by another check.
-    pub(super) fn infer_without_reporting(&mut self, attribute: Node<'_>) -> Type {
+    pub(crate) fn infer_without_reporting(&mut self, attribute: Node<'_>) -> Type {
         self.peek(|evaluator| evaluator.infer(attribute))
     }
 
@@ -127,7 +127,7 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Like [`Self::infer`], but returns `None` if the value has no tree.
-    pub(super) fn try_infer(&mut self, attribute: Node<'_>) -> Option<Type> {
+    pub(crate) fn try_infer(&mut self, attribute: Node<'_>) -> Option<Type> {
         self.file = attribute.file;
         self.walk.note(Note::Attribute { attribute, owner: self.owner, context: &self.context });
 
@@ -150,7 +150,7 @@ impl<'a> Evaluator<'a> {
 
     /// Reports the `value` of an attribute if it is `null`, or cannot be converted to the primitive type
     /// `target`.
-    pub(super) fn expect_type(&mut self, attribute: Node<'_>, value: &Type, target: &Type) {
+    pub(crate) fn expect_type(&mut self, attribute: Node<'_>, value: &Type, target: &Type) {
         let reason = match convert(value, target) {
             Ok(_) if !value.is_null() => return,
             Ok(_) => value.instead_of(target.noun()),
@@ -180,7 +180,7 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Reports that the current value fails when it is evaluated.
-    pub(super) fn fail(&mut self, certainty: Certainty, diagnostic: impl Into<FullDiagnostic>) {
+    pub(crate) fn fail(&mut self, certainty: Certainty, diagnostic: impl Into<FullDiagnostic>) {
         self.report_problem(Problem::failure(certainty, diagnostic));
     }
 
@@ -239,7 +239,7 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Records why some values are not checked.
-    pub(super) fn omit(&mut self, reason: &str) {
+    pub(crate) fn omit(&mut self, reason: &str) {
         self.problems.omissions.add(OmissionKind::Values, reason, None);
     }
 }

@@ -13,14 +13,14 @@ use crate::terraform::providers::Matches;
 
 /// The facts about a module that depend on no value, and do not change while it is evaluated.
 #[derive(Clone, Copy)]
-pub(super) struct Facts<'m> {
-    pub(super) module: &'m Module,
-    pub(super) sources: &'m Sources<'m>,
-    pub(super) files: Files<'m>,
+pub(crate) struct Facts<'m> {
+    pub(crate) module: &'m Module,
+    pub(crate) sources: &'m Sources<'m>,
+    pub(crate) files: Files<'m>,
     /// The schemas of the resources and their arguments.
     pub(super) matches: &'m Matches,
     /// For each declaration of a call, the interface of the called module if that is known.
-    pub(super) called: &'m [Option<Arc<Interface>>],
+    pub(crate) called: &'m [Option<Arc<Interface>>],
     /// For each file, whether all its values are secret.
     pub(super) is_confidential: &'m [bool],
 }
@@ -38,19 +38,19 @@ impl<'m> Facts<'m> {
 }
 
 /// The values of a module in one scenario, or for all inputs.
-pub(super) struct Values {
+pub(crate) struct Values {
     /// For each declaration, its value once that is evaluated.
-    pub(super) of: Vec<Option<Type>>,
+    pub(crate) of: Vec<Option<Type>>,
     /// The value of `terraform.workspace`, if it is declared.
-    pub(super) workspace: Option<Arc<str>>,
+    pub(crate) workspace: Option<Arc<str>>,
     /// The steps that are left for computing values.
-    pub(super) budget: Rc<StepBudget>,
+    pub(crate) budget: Rc<StepBudget>,
     /// Whether any value got its type from a schema that may not match the provider version in use.
     pub(super) has_guess: Cell<bool>,
 }
 
 impl Values {
-    pub(super) fn new(of: Vec<Option<Type>>, budget: Rc<StepBudget>) -> Self {
+    pub(crate) fn new(of: Vec<Option<Type>>, budget: Rc<StepBudget>) -> Self {
         Self { of, workspace: None, budget, has_guess: Cell::new(false) }
     }
 

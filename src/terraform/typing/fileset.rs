@@ -3,8 +3,8 @@
 use super::context::Section;
 use super::directories::{directory_of, split_path};
 use super::evaluator::Evaluator;
-use super::scenarios::MAX_EVALUATIONS;
 use crate::db::{AllEntries, EntryKind, Files};
+use crate::terraform::evaluation::MAX_EVALUATIONS;
 use crate::types::{Collection, Marks, Type, convert};
 use globset::GlobBuilder;
 use std::path::Path;

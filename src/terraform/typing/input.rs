@@ -20,25 +20,25 @@ use std::sync::Arc;
 #[derive(Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub(crate) struct Input {
-    pub(super) name: Box<str>,
+    pub(crate) name: Box<str>,
     /// The file and the span of that name.
     pub(super) declared_at: (FileId, Span),
-    pub(super) constraint: Type,
+    pub(crate) constraint: Type,
     /// The marks that the variable gives its value.
     pub(super) marks: Marks,
     /// Whether it, or a variable that it is passed on to, is sensitive or ephemeral.
     pub(super) is_secret: bool,
-    pub(super) is_nullable: bool,
-    pub(super) has_default: bool,
+    pub(crate) is_nullable: bool,
+    pub(crate) has_default: bool,
     pub(super) may_be_ephemeral: bool,
-    pub(super) validations: Vec<Validation>,
+    pub(crate) validations: Vec<Validation>,
     /// The variables of called modules to which the value is passed on unchanged.
     pub(super) forwards: Vec<Forward>,
 }
 
 /// A `validation` block. It keeps its parsed file, since it is evaluated with the values of all callers.
 #[derive(Clone)]
-pub(super) struct Validation {
+pub(crate) struct Validation {
     pub(super) file: FileId,
     pub(super) parsed: Arc<ParsedFile>,
     pub(super) block: NodeId,
@@ -52,7 +52,7 @@ impl Validation {
 
 /// A variable of a called module.
 #[derive(Clone)]
-pub(super) struct Forward {
+pub(crate) struct Forward {
     pub(super) module: Arc<Interface>,
     pub(super) variable: DeclarationId,
 }
@@ -86,7 +86,7 @@ impl Input {
     }
 
     /// Checks whether a value stands for the default, as `null` does with `nullable = false`.
-    pub(super) fn selects_default(&self, value: &Type) -> bool {
+    pub(crate) fn selects_default(&self, value: &Type) -> bool {
         value.is_null() && !self.is_nullable
     }
 

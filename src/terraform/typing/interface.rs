@@ -16,15 +16,15 @@ use std::sync::{Arc, OnceLock};
 
 /// The variables and outputs of a module, with their types.
 pub(crate) struct Interface {
-    pub(super) module: Arc<Module>,
-    pub(super) graph: Graph,
+    pub(crate) module: Arc<Module>,
+    pub(crate) graph: Graph,
     /// By the id of the declaration of a variable.
     pub(super) inputs: Vec<Option<Box<Input>>>,
     /// By the id of the declaration of an output.
-    pub(super) outputs: Vec<Option<Type>>,
+    pub(crate) outputs: Vec<Option<Type>>,
     /// The ids of the outputs that have a sensitive value, but no `sensitive = true`. Callers only see them
     /// as sensitive in a plan.
-    pub(super) unmarked_sensitive_outputs: Vec<DeclarationId>,
+    pub(crate) unmarked_sensitive_outputs: Vec<DeclarationId>,
     /// The ids of the variables and local values that are [secret](super::secrets).
     secrets: HashSet<DeclarationId>,
     /// The cached result of [`Self::instance`].
@@ -78,7 +78,7 @@ impl Interface {
     }
 
     /// Returns the id of a variable or an output, if Terraform and OpenTofu agree on its type.
-    pub(super) fn find(&self, kind: SymbolKind, name: &str) -> Option<DeclarationId> {
+    pub(crate) fn find(&self, kind: SymbolKind, name: &str) -> Option<DeclarationId> {
         let first = self.module.named(kind, &[name])?;
         let chosen = self.module.resolve(first, Flavor::OpenTofu)?;
         if !self.module.is_reliable(chosen) {
@@ -106,11 +106,11 @@ impl Interface {
         &self.module.directory
     }
 
-    pub(super) fn input(&self, id: DeclarationId) -> Option<&Input> {
+    pub(crate) fn input(&self, id: DeclarationId) -> Option<&Input> {
         self.inputs[id].as_deref()
     }
 
-    pub(super) fn is_secret(&self, id: DeclarationId) -> bool {
+    pub(crate) fn is_secret(&self, id: DeclarationId) -> bool {
         self.secrets.contains(&id)
     }
 
@@ -207,7 +207,7 @@ impl Interface {
     }
 
     /// Returns the type of one instance of the module: the object with its outputs.
-    pub(super) fn instance(&self) -> Type {
+    pub(crate) fn instance(&self) -> Type {
         if self.module.may_hide(&["output"]) {
             return open_object();
         }

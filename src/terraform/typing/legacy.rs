@@ -1,16 +1,16 @@
 //! Detects modules that are written for Terraform before 1.0, whose rules for values are different.
 
-use super::reporter::Finding;
 use crate::db::Files;
 use crate::messages::unknown_function;
 use crate::terraform::model::{Module, Requirements, callers, pinned_version, reachable};
+use crate::terraform::reporter::Finding;
 use crate::version::{Clause, Operator, Version};
 
 /// Returns whether a module is written for Terraform before 1.0. It is if it, or a module that calls it:
 ///
 /// - requires or pins such a version, as in `required_version = "~> 0.13"`, or
 /// - has a minimum version before 0.15, and `findings` show a call of a function that 0.15 removed.
-pub(super) fn is_legacy(module: &Module, findings: &[Finding], files: Files<'_>) -> bool {
+pub(crate) fn is_legacy(module: &Module, findings: &[Finding], files: Files<'_>) -> bool {
     let uses_removed_function =
         findings.iter().any(|finding| is_removed_function(finding, module, files));
 
@@ -36,7 +36,7 @@ pub(super) fn is_legacy(module: &Module, findings: &[Finding], files: Files<'_>)
 }
 
 /// Returns whether a module asks for a version before 0.12, in which all primitive values are strings.
-pub(super) fn is_untyped(module: &Module, files: Files<'_>) -> bool {
+pub(crate) fn is_untyped(module: &Module, files: Files<'_>) -> bool {
     let is_old = |version: &Version| version.major == 0 && version.minor < 12;
     let is_upper_bound = |clause: &Clause| {
         !matches!(

@@ -4,54 +4,47 @@
 //! unknown values of their types. Callers only read its [`Interface`]. After that, it is evaluated
 //! in its [`ScenarioResults`].
 
-mod block_references;
-mod bodies;
-mod body_rules;
-mod calls;
-mod context;
+pub(super) mod block_references;
+pub(super) mod bodies;
+pub(super) mod body_rules;
+pub(super) mod calls;
+pub(super) mod context;
 mod custom;
-mod cycles;
-mod directories;
-mod evaluator;
-mod facts;
+pub(super) mod cycles;
+pub(super) mod directories;
+pub(super) mod evaluator;
+pub(super) mod facts;
 mod fileset;
 mod ignored_changes;
-mod input;
-mod inputs;
+pub(super) mod input;
+pub(super) mod inputs;
 mod interface;
-mod legacy;
+pub(super) mod legacy;
 mod named_attributes;
 mod provider_schemas;
 mod query;
 mod read_files;
 mod recorder;
 mod references;
-mod repetition;
-mod reporter;
+pub(super) mod repetition;
 mod resources;
-mod scenarios;
 mod secrets;
-mod template_source;
+pub(super) mod template_source;
 mod test_files;
 mod validation;
 mod value_rules;
-mod variables;
-mod walk;
+pub(super) mod variables;
+pub(super) mod walk;
 
 pub(crate) use crate::types::STANDARD_FUNCTIONS as FUNCTIONS;
 pub(crate) use inputs::Written;
 pub(crate) use interface::Interface;
 pub(crate) use query::{Position, type_at, type_of};
-pub(crate) use reporter::{InstanceId, Reporter};
-pub(crate) use scenarios::{
-    Cause, CauseSearch, Evaluation, KnownInputs, Plans, Purpose, ScenarioResults,
-    add_declared_omissions, evaluated_callers, failures_with_defaults, known_inputs, overview,
-    values_in_scenarios,
-};
 pub(crate) use value_rules::broken_rules;
 
 use super::model::{Declaration, Module, ModuleFile, Sources};
 use super::providers::Matches;
+use super::reporter::Finding;
 use crate::db::{Derived, Files};
 use crate::diagnostic::Severity;
 use crate::id::{DeclarationId, FileId};
@@ -64,7 +57,6 @@ use crate::terraform::providers::{Bound, SchemaFit};
 use crate::types::{Functions, STANDARD_TABLE, Type, TypeTable, infer_constant};
 use facts::Facts;
 use foldhash::HashSet;
-use reporter::Finding;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 use validation::GivenValues;
@@ -87,19 +79,19 @@ pub(crate) struct Typing {
     /// The data files and templates that were read, each with the id of the declaration that reads it.
     pub(crate) read_files: Vec<(DeclarationId, PathBuf)>,
     pub(crate) omissions: Omissions,
-    findings: Vec<Finding>,
+    pub(crate) findings: Vec<Finding>,
     /// For each file, the values that Terraform may never look at: those in `dynamic` blocks that may
     /// have no elements, and in unused providers.
     optional: Vec<Areas>,
 
     // What the evaluation of scenarios starts from.
-    declaration_values: Vec<Option<Type>>,
-    given: GivenValues,
-    with_known_instances: HashSet<DeclarationId>,
+    pub(crate) declaration_values: Vec<Option<Type>>,
+    pub(crate) given: GivenValues,
+    pub(crate) with_known_instances: HashSet<DeclarationId>,
     matches: Matches,
     is_confidential: Vec<bool>,
     /// The part of the step budget that inference has not spent.
-    steps_left: usize,
+    pub(crate) steps_left: usize,
 }
 
 impl Derived for Typing {
@@ -127,7 +119,7 @@ impl Typing {
         }
     }
 
-    fn facts<'m>(&'m self, sources: &'m Sources<'m>, files: Files<'m>) -> Facts<'m> {
+    pub(crate) fn facts<'m>(&'m self, sources: &'m Sources<'m>, files: Files<'m>) -> Facts<'m> {
         let Self { matches, is_confidential, interface, .. } = self;
         let called = &interface.graph.called;
         Facts { module: sources.module, sources, files, matches, called, is_confidential }

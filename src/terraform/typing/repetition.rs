@@ -65,7 +65,7 @@ pub(super) fn check_repetition(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]
 }
 
 /// Checks a `count`, and returns it as a number. It is unknown if it is invalid.
-pub(super) fn check_count(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) -> Type {
+pub(crate) fn check_count(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) -> Type {
     let value = evaluator.infer(attribute);
     let span = attribute.value_span();
     let is_invalid =
@@ -94,7 +94,7 @@ pub(super) fn check_count(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) ->
 
 /// Checks that a `for_each` is a map or a set of strings, and returns its value. It is unknown if it
 /// is invalid.
-pub(super) fn check_for_each(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) -> Type {
+pub(crate) fn check_for_each(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) -> Type {
     let value = evaluator.infer(attribute);
     let span = attribute.value_span();
     let is_set = value.kind() == Some(Collection::Set);
@@ -133,7 +133,7 @@ pub(super) fn check_for_each(evaluator: &mut Evaluator<'_>, attribute: Node<'_>)
 }
 
 /// Checks a `for_each` that accepts any collection, and returns its value.
-pub(super) fn check_collection(evaluator: &mut Evaluator<'_>, for_each: Node<'_>) -> Type {
+pub(crate) fn check_collection(evaluator: &mut Evaluator<'_>, for_each: Node<'_>) -> Type {
     let value = evaluator.infer(for_each);
     if value.is_null() || value.is_primitive() {
         let reason = value.instead_of("a collection");

@@ -8,7 +8,7 @@ use crate::types::{Marks, Problem, TemplateSpans, Type, check_template_file, inf
 
 /// Checks the template of a `template_file` with `template = file(…)` against its `vars`. Does nothing for
 /// the items of any other block.
-pub(super) fn check_template_source(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]) {
+pub(crate) fn check_template_source(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]) {
     let Some(owner) = evaluator.owner.map(|owner| &owner.symbol) else { return };
     if owner.kind != SymbolKind::Data || owner.type_name() != Some("template_file") {
         return;

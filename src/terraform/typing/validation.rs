@@ -31,13 +31,13 @@ pub(super) struct Validated {
 
 /// The values for variables that are written in the module, converted to the types of the variables.
 #[derive(Default)]
-pub(super) struct GivenValues {
+pub(crate) struct GivenValues {
     /// By the id of the variable.
-    pub(super) defaults: HashMap<DeclarationId, DefaultValue>,
+    pub(crate) defaults: HashMap<DeclarationId, DefaultValue>,
     /// By the id of the call.
-    pub(super) arguments: HashMap<DeclarationId, Vec<Given>>,
+    pub(crate) arguments: HashMap<DeclarationId, Vec<Given>>,
     /// By the id of the `*.tfvars` file.
-    pub(super) files: HashMap<FileId, Vec<Given>>,
+    pub(crate) files: HashMap<FileId, Vec<Given>>,
 }
 
 /// Evaluates all code of a module.

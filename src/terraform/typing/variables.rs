@@ -13,10 +13,10 @@ use crate::version::Release;
 use std::sync::Arc;
 
 /// The valid default of a variable, converted to its type.
-pub(super) struct DefaultValue {
-    pub(super) value: Type,
+pub(crate) struct DefaultValue {
+    pub(crate) value: Type,
     /// Whether it is written as `null` or is empty. Validations may then reject it on purpose.
-    pub(super) is_empty: bool,
+    pub(crate) is_empty: bool,
 }
 
 /// Returns the type for a single word such as `string`. Most types are written so, and need no parsing.

@@ -15,7 +15,7 @@ use crate::types::{Problem, Reference, Type};
 use std::path::{Path, PathBuf};
 
 /// What a walk needs from an evaluation. The provided methods are those of a validation.
-pub(super) trait Walk {
+pub(crate) trait Walk {
     /// Receives the value of each expression.
     fn observe(&mut self, file: FileId, span: Span, value: &Type);
 
@@ -60,7 +60,7 @@ pub(super) trait Walk {
 }
 
 /// Something besides values and problems that an evaluation comes across.
-pub(super) enum Note<'a> {
+pub(crate) enum Note<'a> {
     /// An attribute is about to be inferred.
     Attribute {
         attribute: Node<'a>,
@@ -91,7 +91,7 @@ pub(super) enum Note<'a> {
 }
 
 /// A reference from the `owner` of a value to another declaration.
-pub(super) struct Dependency<'a> {
+pub(crate) struct Dependency<'a> {
     pub(super) owner: DeclarationId,
     pub(super) carrier: Carrier,
     pub(super) target: &'a Declaration,

@@ -5,9 +5,8 @@ use super::dependency_references::as_stored;
 use crate::db::{Derived, Files};
 use crate::syntax::comments::without_comments;
 use crate::terraform::deployment::{Generated, UNKNOWN_NAME};
-use crate::terraform::model::{
-    FileDefinitions, Module, ModuleFile, SymbolKind, hidden_value_files,
-};
+use crate::terraform::environments::value_files::hidden_value_files;
+use crate::terraform::model::{FileDefinitions, Module, ModuleFile, SymbolKind};
 use crate::terraform::typing::Interface;
 use crate::terragrunt::Unit;
 use crate::text::find_word;

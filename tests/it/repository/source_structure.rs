@@ -34,22 +34,31 @@ fn code(path: &Path) -> String {
     text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default().to_owned()
 }
 
+/// Returns the top-level module under which the module at a path counts.
+fn layer_name(path: &str) -> String {
+    let name = match path.split([':', '.']).next().unwrap_or_default() {
+        "migration" if path.starts_with("migration::rows") => "analysis",
+        "migration" => "lint",
+        name => name,
+    };
+    name.to_owned()
+}
+
 /// Returns the top-level modules that each top-level module imports.
 fn imports() -> BTreeMap<String, BTreeSet<String>> {
     let package = Path::new(env!("CARGO_MANIFEST_DIR"));
     // `pub use` and the macros of `compat` only give items their released paths.
     let comment = Regex::new(r"//.*|pub use [^;]*;|\$crate::compat").expect("a valid pattern");
-    let import = Regex::new(r"crate::(\w+)").expect("a valid pattern");
+    let import = Regex::new(r"crate::([\w:]+)").expect("a valid pattern");
     let mut imports: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for path in sources(&package.join("src")).into_iter().chain(sources(&package.join("lints"))) {
         let below = path.strip_prefix(package).expect("a file of the package");
         let below = below.strip_prefix("src").unwrap_or(below);
-        let module = below.iter().next().expect("a name").to_string_lossy();
-        let module = module.trim_end_matches(".rs").to_owned();
+        let module = layer_name(&below.to_string_lossy().replace(['/', '\\'], "::"));
         let code = code(&path);
         let code = comment.replace_all(&code, "");
         let used = imports.entry(module.clone()).or_default();
-        used.extend(import.captures_iter(&code).map(|found| found[1].to_owned()));
+        used.extend(import.captures_iter(&code).map(|found| layer_name(&found[1])));
         used.remove(&module);
     }
     imports

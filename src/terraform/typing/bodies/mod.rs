@@ -17,7 +17,7 @@ use crate::types::{Type, infer};
 use std::rc::Rc;
 
 pub(super) use other_blocks::check_other_blocks;
-pub(super) use outputs::{OutputValue, check_output, output_value};
+pub(crate) use outputs::{OutputValue, check_output, output_value};
 
 /// Maximum depth of nested blocks that are checked.
 const MAX_DEPTH: usize = 32;
@@ -41,7 +41,7 @@ pub(super) fn check_item(evaluator: &mut Evaluator<'_>, item: Node<'_>) {
 }
 
 /// Checks an item that is an argument. For a nested block, runs `check_block` inside of it.
-pub(super) fn check_argument_or_enter(
+pub(crate) fn check_argument_or_enter(
     evaluator: &mut Evaluator<'_>,
     item: Node<'_>,
     check_block: impl FnOnce(&mut Evaluator<'_>),

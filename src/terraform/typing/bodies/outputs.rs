@@ -12,11 +12,11 @@ use crate::terraform::typing::walk::Note;
 use crate::types::{Certainty, Marks, Type};
 
 /// The value of an output.
-pub(in crate::terraform::typing) struct OutputValue {
+pub(crate) struct OutputValue {
     /// The value as callers see it before a plan: only with the marks that the output declares.
-    pub(in crate::terraform::typing) value: Type,
+    pub(crate) value: Type,
     /// Whether it is sensitive although the output has no `sensitive = true`.
-    pub(in crate::terraform::typing) is_unmarked: bool,
+    pub(crate) is_unmarked: bool,
 }
 
 /// The `sensitive` and `ephemeral` arguments of an output. Each is `None` if it is not a literal, and nothing
@@ -28,7 +28,7 @@ struct OutputFlags {
 }
 
 /// Checks an `output` block, and returns its value.
-pub(in crate::terraform::typing) fn check_output(
+pub(crate) fn check_output(
     evaluator: &mut Evaluator<'_>,
     output: &Declaration,
 ) -> Option<OutputValue> {
@@ -45,7 +45,7 @@ pub(in crate::terraform::typing) fn check_output(
 }
 
 /// Checks the `value` among the items of an output, and returns it.
-pub(in crate::terraform::typing) fn output_value(
+pub(crate) fn output_value(
     evaluator: &mut Evaluator<'_>,
     output: &Declaration,
     items: &[Node<'_>],

@@ -9,17 +9,17 @@ use crate::diagnostic::Diagnostic;
 use crate::full_diagnostic::FullDiagnostic;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::syntax::document::Node;
-use crate::terraform::declared;
-use crate::terraform::grammar::non_constant;
-use crate::terraform::model::{
-    FileDefinitions, Module, Purpose, Role, SymbolKind, hidden_value_files,
-    is_loaded_automatically, is_placeholder,
+use crate::terraform::environments::declared;
+use crate::terraform::environments::value_files::{
+    Purpose, hidden_value_files, is_loaded_automatically, is_placeholder,
 };
+use crate::terraform::grammar::non_constant;
+use crate::terraform::model::{FileDefinitions, Module, Role, SymbolKind};
+use crate::terraform::reporter::Finding;
 use crate::terraform::typing::Interface;
 use crate::terraform::typing::context::Occasions;
 use crate::terraform::typing::facts::Facts;
 use crate::terraform::typing::input::Input;
-use crate::terraform::typing::reporter::Finding;
 use crate::text::shorten;
 use crate::types::{Inferred, StepBudget, Type, infer_constant};
 use foldhash::{HashMap, HashSet};
@@ -29,19 +29,19 @@ use std::path::Path;
 use std::rc::Rc;
 
 /// A file of values, and the module that it is checked against.
-pub(in crate::terraform::typing) struct ValueFile<'a> {
-    pub(in crate::terraform::typing) path: &'a Path,
+pub(crate) struct ValueFile<'a> {
+    pub(crate) path: &'a Path,
     /// Whether all of its values are secret.
-    pub(in crate::terraform::typing) is_confidential: bool,
-    pub(in crate::terraform::typing) placement: Placement,
-    pub(in crate::terraform::typing) interface: &'a Interface,
-    pub(in crate::terraform::typing) budget: &'a Rc<StepBudget>,
-    pub(in crate::terraform::typing) files: Files<'a>,
+    pub(crate) is_confidential: bool,
+    pub(crate) placement: Placement,
+    pub(crate) interface: &'a Interface,
+    pub(crate) budget: &'a Rc<StepBudget>,
+    pub(crate) files: Files<'a>,
 }
 
 /// The check that reports the mistakes at the values of a file.
 #[derive(Clone, Copy)]
-pub(in crate::terraform::typing) enum Placement {
+pub(crate) enum Placement {
     /// That of the module, which has the file under this id.
     WithModule(FileId),
     /// That of the directory of the file, which asks the module for them.
@@ -52,19 +52,16 @@ pub(in crate::terraform::typing) enum Placement {
 
 /// The result of [`ValueFile::check`].
 #[derive(Default)]
-pub(in crate::terraform::typing) struct CheckedValues {
-    pub(in crate::terraform::typing) given: Vec<Given>,
+pub(crate) struct CheckedValues {
+    pub(crate) given: Vec<Given>,
     /// The mistakes for [`Placement::WithModule`].
     findings: Vec<Finding>,
     /// The mistakes for [`Placement::OwnDirectory`].
-    pub(in crate::terraform::typing) warnings: Vec<FullDiagnostic>,
+    pub(crate) warnings: Vec<FullDiagnostic>,
 }
 
 impl ValueFile<'_> {
-    pub(in crate::terraform::typing) fn check<'t>(
-        &self,
-        attributes: impl Iterator<Item = Node<'t>>,
-    ) -> CheckedValues {
+    pub(crate) fn check<'t>(&self, attributes: impl Iterator<Item = Node<'t>>) -> CheckedValues {
         let module = &self.interface.module;
         let set_later = LazyCell::new(|| variables_set_after(self.path, module, self.files));
 
@@ -155,7 +152,7 @@ impl ValueFile<'_> {
 }
 
 /// Checks the files in the directory of a module, and returns their values.
-pub(in crate::terraform::typing) fn check_own_files(
+pub(crate) fn check_own_files(
     facts: &Facts<'_>,
     interface: &Interface,
     budget: &Rc<StepBudget>,
@@ -198,7 +195,7 @@ fn variables_set_after(path: &Path, module: &Module, files: Files<'_>) -> HashSe
 
 /// Returns a sort key for the order in which Terraform loads the automatic `*.tfvars` files:
 /// `terraform.tfvars` is first, and the others follow by name.
-pub(in crate::terraform::typing) fn load_order(path: &Path) -> (bool, &OsStr) {
+pub(crate) fn load_order(path: &Path) -> (bool, &OsStr) {
     let (_, stem) = Role::of(path);
     (stem != "terraform", path.as_os_str())
 }

@@ -20,7 +20,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 pub(crate) use conversion::Written;
-pub(super) use files::{Placement, ValueFile, check_own_files, load_order};
+pub(crate) use files::{Placement, ValueFile, check_own_files, load_order};
 
 /// Maximum number of variables that a value is followed to, when modules pass it on unchanged.
 const MAX_FORWARDS: usize = 32;
@@ -108,29 +108,29 @@ impl Checked {
 /// A checked value for a variable, with the place in a file where it is written. Its marks say whether it is
 /// secret.
 #[derive(Clone)]
-pub(super) struct Given {
-    pub(super) variable: DeclarationId,
+pub(crate) struct Given {
+    pub(crate) variable: DeclarationId,
     /// The value, which is unknown if it has a mistake.
-    pub(super) value: Type,
-    pub(super) name_span: Span,
-    pub(super) value_span: Span,
+    pub(crate) value: Type,
+    pub(crate) name_span: Span,
+    pub(crate) value_span: Span,
     /// The [rejection](Checked::rejection), which each scenario with this value reports.
-    pub(super) rejection: Option<Arc<UnitDiagnostic>>,
+    pub(crate) rejection: Option<Arc<UnitDiagnostic>>,
 }
 
 impl Given {
     /// Returns an unknown value for a variable, without a place in a file.
-    pub(super) fn unknown(variable: DeclarationId) -> Self {
+    pub(crate) fn unknown(variable: DeclarationId) -> Self {
         let (name_span, value_span) = (Span::at(0), Span::at(0));
         Self { variable, value: Type::UNKNOWN, name_span, value_span, rejection: None }
     }
 
-    pub(super) fn new(variable: DeclarationId, attribute: Node<'_>, value: Type) -> Self {
+    pub(crate) fn new(variable: DeclarationId, attribute: Node<'_>, value: Type) -> Self {
         let (name_span, value_span) = (attribute.name_span(), attribute.value_span());
         Self { variable, value, name_span, value_span, rejection: None }
     }
 
-    pub(super) fn with(self, Checked { value, rejection, .. }: Checked) -> Self {
+    pub(crate) fn with(self, Checked { value, rejection, .. }: Checked) -> Self {
         Self { value: value.unwrap_or(Type::UNKNOWN), rejection, ..self }
     }
 }

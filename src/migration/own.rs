@@ -1,0 +1,237 @@
+//! Finds the blocks that migrations are for, and reports the settings that those of a team replace.
+
+use super::in_place::title;
+use super::refusal::{Attempt, Refusal};
+use super::rewriter::{Rewriter, Rule};
+use super::setting::{Setting, name_span};
+use super::terraform::MAX_COPIES;
+use crate::analysis::custom::{BlockSchema, Condition, Header, KnownBlock, Recorded, nested};
+use crate::diagnostic::Diagnostic;
+use crate::edit::{Fix, are_disjoint};
+use crate::full_diagnostic::{FullDiagnostic, UnitDiagnostic};
+use crate::languages::FileType;
+use crate::messages::{deprecated_attribute, deprecated_block};
+use crate::migration::rows::Migration;
+use crate::providers::Member;
+use crate::schema::built_in::BuiltIn;
+use crate::span::Span;
+use crate::syntax::document::{Document, Node};
+use crate::terraform::grammar;
+use crate::terraform::pass::{ModuleContext, NOT_BY_HAND, is_written_by_hand};
+use foldhash::HashSet;
+use std::sync::Arc;
+
+/// A setting in a block that a migration applies to. The setting need not be written.
+pub(crate) struct Match<'a> {
+    pub(crate) migration: &'a Migration,
+    pub(crate) setting: Setting<'a>,
+    pub(crate) block: Node<'a>,
+    /// The header of the top-level block.
+    header: Span,
+    /// The types of the blocks that lead from there to `block`.
+    parents: Vec<String>,
+}
+
+/// Checks whether a condition is known to be true for a block, which a provider may define as `member`.
+pub(super) fn holds(
+    condition: Option<&Condition>,
+    block: Node<'_>,
+    member: Option<&Member>,
+    module: Option<&ModuleContext<'_>>,
+) -> bool {
+    let Some(condition) = condition else { return true };
+    let block = KnownBlock::new(block, BlockSchema { grammar: None, member });
+    condition.is_true(&block, &mut Recorded(|attribute| Some(module?.value_of(attribute))))
+}
+
+/// The search for the blocks that some migrations apply to.
+struct Search<'s, 'a> {
+    migrations: &'s [&'a Migration],
+    module: Option<&'s ModuleContext<'a>>,
+    /// The blocks around the current one.
+    headers: Vec<Header<'a>>,
+    /// The header of the outermost of them.
+    outermost: Span,
+    found: Vec<Match<'a>>,
+}
+
+impl<'s, 'a> Search<'s, 'a> {
+    fn new(migrations: &'s [&'a Migration], module: Option<&'s ModuleContext<'a>>) -> Self {
+        Self {
+            migrations,
+            module,
+            headers: Vec::new(),
+            outermost: Span::default(),
+            found: Vec::new(),
+        }
+    }
+
+    fn visit(&mut self, items: &mut dyn Iterator<Item = Node<'a>>, schema: BlockSchema<'a>) {
+        for KnownBlock { node: block, mut schema, .. } in nested(items, schema, &|_| true) {
+            if self.headers.is_empty() {
+                self.outermost = block.header();
+            }
+            if self.headers.is_empty()
+                && let Some(module) = self.module
+                && let Some(declaration) = module.declaration_at(block.file, block.header())
+            {
+                schema.member = module.schema(declaration);
+            }
+
+            self.headers.push(Header::of(block));
+            for &migration in self.migrations {
+                if migration.is_for(&self.headers)
+                    && holds(migration.condition.as_ref(), block, schema.member, self.module)
+                {
+                    let (header, inner) = (self.outermost, &self.headers[1..]);
+                    self.found.extend(migration.from.iter().map(|name| Match {
+                        migration,
+                        setting: Setting::of(block, name),
+                        block,
+                        header,
+                        parents: inner.iter().map(|inner| inner.block_type().to_owned()).collect(),
+                    }));
+                }
+            }
+
+            let mut patterns = self.migrations.iter().flat_map(|migration| &migration.blocks);
+            if patterns.any(|pattern| pattern.leads_through(&self.headers)) {
+                self.visit(&mut block.items().iter(), schema);
+            }
+            self.headers.pop();
+        }
+    }
+}
+
+/// Returns the matches of migrations in the own files of a Terraform module.
+pub(crate) fn matches_in<'a>(
+    context: &ModuleContext<'a>,
+    migrations: &[&'a Migration],
+) -> Vec<Match<'a>> {
+    if migrations.is_empty() {
+        return Vec::new();
+    }
+
+    let sources = context.sources();
+    matches_among(
+        context.module.file_ids().flat_map(|file| sources.top_level(file)),
+        context,
+        migrations,
+    )
+}
+
+/// Like [`matches_in`], for some of the top-level items.
+pub(crate) fn matches_among<'a>(
+    items: impl IntoIterator<Item = Node<'a>>,
+    context: &ModuleContext<'a>,
+    migrations: &[&'a Migration],
+) -> Vec<Match<'a>> {
+    let mut search = Search::new(migrations, Some(context));
+    for item in items {
+        let file = &context.module.files[item.file];
+        if file.is_own() && !file.is_broken() {
+            let schema = BlockSchema::of(grammar::of_file(&file.path).map(BuiltIn::root));
+            search.visit(&mut std::iter::once(item), schema);
+        }
+    }
+    search.found
+}
+
+/// Returns the settings of a Terraform module that the migrations of its team replace.
+pub(super) fn own_matches<'a>(context: &ModuleContext<'a>) -> Vec<Match<'a>> {
+    let migrations = for_language(context.migrations, FileType::TERRAFORM.language.name);
+    first_for_each_setting(matches_in(context, &migrations))
+}
+
+/// Returns the diagnostics of one lint for [`own_matches`]. Their fixes are added later, with those of providers.
+pub(crate) fn own_diagnostics(context: &ModuleContext<'_>, lint: &str) -> Vec<UnitDiagnostic> {
+    let mut all = Vec::new();
+    for found in own_matches(context) {
+        let file = found.block.file;
+        let diagnostics = found.diagnostics().filter(|diagnostic| {
+            diagnostic.lint == lint && !context.typing().has_mistake_at(file, diagnostic.span)
+        });
+        all.extend(diagnostics.map(|diagnostic| UnitDiagnostic { file, diagnostic }));
+    }
+    all
+}
+
+/// Returns the diagnostics for a file of any other language, with their fixes.
+pub(crate) fn check_file(
+    migrations: &[Arc<Migration>],
+    language: &str,
+    document: Document<'_>,
+    schema: BlockSchema<'_>,
+) -> Vec<Diagnostic> {
+    let migrations = &for_language(migrations, language);
+    let mut search = Search::new(migrations, None);
+    search.visit(&mut document.top_level().iter(), schema);
+
+    let can_rewrite = is_written_by_hand(document);
+    let mut all = Vec::new();
+    for found in first_for_each_setting(search.found) {
+        let fix = if can_rewrite { found.fix() } else { Err(Refusal::new(NOT_BY_HAND)) };
+        for (index, mut diagnostic) in found.diagnostics().enumerate() {
+            match &fix {
+                Ok(fix) if index < MAX_COPIES => diagnostic.set_fix(fix.clone()),
+                Ok(_) => {}
+                Err(refusal) => {
+                    refusal.explain(&mut diagnostic, found.block.file, |_, span| span.into())
+                }
+            }
+            all.push(diagnostic.text);
+        }
+    }
+    all
+}
+
+fn for_language<'a>(migrations: &'a [Arc<Migration>], language: &str) -> Vec<&'a Migration> {
+    migrations
+        .iter()
+        .map(Arc::as_ref)
+        .filter(|migration| migration.is_for_language(language))
+        .collect()
+}
+
+fn first_for_each_setting(mut matches: Vec<Match<'_>>) -> Vec<Match<'_>> {
+    let mut seen = HashSet::default();
+    matches.retain(|found| {
+        found.setting.items.first().is_some_and(|item| seen.insert((item.file, item.extent())))
+    });
+    matches
+}
+
+impl Match<'_> {
+    fn diagnostics(&self) -> impl Iterator<Item = FullDiagnostic> {
+        let name = &self.setting.name;
+        let advice = match self.migration.replacement(name) {
+            Some(replacement) => deprecated_attribute::advice(Some(&replacement)),
+            None => "remove it".to_owned(),
+        };
+        let label = format!("by the migration `{}`", self.migration.name);
+
+        let path = [&self.parents[..], std::slice::from_ref(name)].concat();
+
+        self.setting.items.iter().map(move |item| {
+            let message = if item.is_block() {
+                deprecated_block::block
+            } else {
+                deprecated_attribute::attribute
+            };
+            FullDiagnostic::from(message(name_span(*item), name, &advice).label(&label))
+                .with_subject((item.file, self.header), &path)
+        })
+    }
+
+    fn fix(&self) -> Attempt<Fix> {
+        self.setting.check_not_suppressed(deprecated_block::NAME)?;
+
+        let change = &self.migration.change;
+        let rule = Rule { change, is_required: false };
+        let edits = Rewriter::new(self.block, None).in_place(&self.setting, rule)?;
+        if !are_disjoint(&edits) {
+            return Err(Refusal::overlap());
+        }
+        Ok(Fix::risky(title(&self.setting.name, change), edits))
+    }
+}

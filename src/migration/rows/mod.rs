@@ -1,0 +1,182 @@
+//! Migrations: rows of data that say how an old attribute, block or type becomes a new one.
+//!
+//! Teams write them in `*.lint.hcl`. Those of providers are built in, and have the further arguments that
+//! `src/migration/providers/README.md` describes. The [parent module](super) applies both.
+
+mod built_in;
+mod reader;
+mod value;
+
+#[cfg(test)]
+pub(crate) use built_in::FILES;
+pub(crate) use built_in::{of_member, of_provider};
+pub(crate) use value::NewValue;
+
+use crate::analysis::custom::{BlockPattern, Condition, Header};
+use crate::version::Version;
+
+/// A `migration` block.
+pub(crate) struct Migration {
+    pub(crate) name: String,
+    pub(crate) blocks: Vec<BlockPattern>,
+    /// The names of the languages that it applies to; `None` for all.
+    pub(crate) languages: Option<Vec<String>>,
+    /// The `where`, which must be known to be true for a block.
+    pub(crate) condition: Option<Condition>,
+    /// The old attributes or types of nested blocks. It is empty if the type of the block itself is old.
+    pub(crate) from: Vec<String>,
+    pub(crate) change: Change,
+
+    /// The first release of the provider in which the result is safe.
+    pub(crate) since: Version,
+    /// Like the `where`, for the top-level block around a nested one.
+    pub(crate) resource_condition: Option<Condition>,
+    pub(crate) is_by_hand: bool,
+    /// The advice for a person, if there is no fix.
+    pub(crate) help: Option<String>,
+    /// The source text of the value that the attribute had by default before that release.
+    pub(crate) default: Option<String>,
+    /// Further attributes of the resource whose values change.
+    pub(crate) derived: Vec<String>,
+    /// The argument that must differ between old blocks, since their order starts to matter.
+    pub(crate) unique: Option<String>,
+    pub(crate) companion: Option<Companion>,
+}
+
+/// What becomes of an attribute, or of the blocks of one type.
+#[derive(Default)]
+pub(crate) struct Change {
+    pub(crate) to: Destination,
+    pub(crate) value: Option<NewValue>,
+    /// The constants that the old value must be one of, as strings, unless this is empty.
+    pub(crate) only: Vec<String>,
+    pub(crate) needs: Option<Need>,
+    /// The text that the old string must start with, and that the new one lacks.
+    pub(crate) strip_prefix: Option<String>,
+    pub(crate) reference: Option<OtherAttribute>,
+    /// The source texts of further new items.
+    pub(crate) adds: Vec<String>,
+    /// `None` if the items of a block stay as they are.
+    pub(crate) body: Option<Body>,
+}
+
+#[derive(Default, PartialEq, Eq)]
+pub(crate) enum Destination {
+    #[default]
+    SameName,
+    /// New names, each after those of the blocks around it: `cpu_options.core_count`.
+    Paths(Vec<String>),
+    /// The items of the block take its place.
+    Parent,
+    Nowhere,
+}
+
+/// A property that all possible values of an old attribute must have.
+#[derive(Clone, Copy)]
+pub(crate) enum Need {
+    NotNull,
+    /// None of `null`, `""` and 0, which many old attributes treat as not set.
+    NotEmpty,
+    /// A text that is not empty, and is written or computed in the module.
+    Document,
+}
+
+/// The change from one attribute of a resource to another, as from `a.b.name` to `a.b.id`.
+pub(crate) struct OtherAttribute {
+    /// Types as they start an address: `azuread_group` or `data.azuread_group`.
+    pub(crate) types: Vec<String>,
+    pub(crate) from: String,
+    pub(crate) to: String,
+}
+
+/// The items of an old block. A block with any other item has no fix.
+pub(crate) struct Body {
+    pub(crate) items: Vec<Item>,
+    /// The first of them that fits applies.
+    pub(crate) variants: Vec<Variant>,
+    /// Names of which at least one must be written, unless this is empty.
+    pub(crate) needs_any: Vec<String>,
+    /// The source texts of items that are added unless the result has one with their name.
+    pub(crate) defaults: Vec<String>,
+}
+
+/// One alternative for further items of an old block.
+pub(crate) struct Variant {
+    pub(crate) condition: Option<Condition>,
+    pub(crate) items: Vec<Item>,
+}
+
+pub(crate) struct Item {
+    pub(crate) name: String,
+    pub(crate) is_required: bool,
+    pub(crate) change: Change,
+}
+
+/// The new resource to which a setting of another one moves.
+pub(crate) struct Companion {
+    pub(crate) resource_type: String,
+    /// Its argument that names the old resource.
+    pub(crate) link: String,
+    /// The attribute of the old resource that the link takes.
+    pub(crate) link_to: String,
+    /// Arguments and blocks of the old resource that prevent the move.
+    pub(crate) not_beside: Vec<String>,
+    /// Types of other companions that prevent it.
+    pub(crate) not_with: Vec<String>,
+    /// The types of resources, or of their blocks, that need the setting when they are created. They wait for
+    /// the old resource, but not for the new one. `*` stands for all but other companions.
+    pub(crate) needed_by: Vec<String>,
+}
+
+impl Migration {
+    /// Checks whether it is for the last of some nested blocks, of which the first is at the top level.
+    pub(crate) fn is_for(&self, headers: &[Header<'_>]) -> bool {
+        self.blocks.iter().any(|pattern| pattern.matches(headers))
+    }
+
+    pub(crate) fn is_for_language(&self, language: &str) -> bool {
+        let Some(names) = &self.languages else { return true };
+        names.iter().any(|name| name == language)
+    }
+
+    /// Returns the attribute that an argument needs in place of another, if the name of the argument stays.
+    pub(crate) fn identifier(&self) -> Option<&OtherAttribute> {
+        self.change.reference.as_ref().filter(|_| self.change.to == Destination::SameName)
+    }
+
+    /// Returns the path or the type that messages recommend in place of the name `old`.
+    pub(crate) fn replacement(&self, old: &str) -> Option<String> {
+        match (&self.companion, &self.change.to) {
+            (Some(companion), _) => Some(companion.resource_type.clone()),
+            (None, Destination::Paths(paths)) => Some(paths.first()?.replace('*', old)),
+            (None, _) => None,
+        }
+    }
+}
+
+impl Change {
+    /// Returns the paths of the items that replace the one with the name `old`.
+    pub(crate) fn paths<'a>(&'a self, old: &'a str) -> Vec<&'a str> {
+        match &self.to {
+            Destination::SameName => vec![old],
+            Destination::Paths(paths) => paths.iter().map(String::as_str).collect(),
+            Destination::Parent | Destination::Nowhere => Vec::new(),
+        }
+    }
+
+    /// Returns the name of the only item that replaces `old`, if it is in the same body.
+    pub(crate) fn sibling<'a>(&'a self, old: &'a str) -> Option<&'a str> {
+        match self.paths(old)[..] {
+            [name] if !name.contains('.') && self.adds.is_empty() => Some(name),
+            _ => None,
+        }
+    }
+
+    /// Checks whether an expression reads the same from the new item as from the old one.
+    pub(crate) fn keeps_value(&self) -> bool {
+        self.value.is_none()
+            && self.only.is_empty()
+            && self.reference.is_none()
+            && self.body.is_none()
+    }
+}

@@ -1,0 +1,241 @@
+//! Adds the fixes of migrations to the diagnostics of a Terraform module.
+//!
+//! The subject of a diagnostic is the [`Target`] of its fix. Its settings, the references to it, `ignore_changes` and the mocks in tests
+//! change in one fix, which can span several files.
+
+mod choice;
+mod links;
+mod mocks;
+mod order;
+mod patch;
+mod split;
+mod uses;
+mod versions;
+
+use super::own::{Match, own_matches};
+use super::refusal::{Attempt, Refusal};
+use super::setting::Setting;
+use crate::edit::{Edit, Fix};
+use crate::full_diagnostic::{FullDiagnostic, Subject, UnitDiagnostic};
+use crate::id::FileId;
+use crate::messages::{deprecated_attribute, deprecated_block};
+use crate::migration::rows::Migration;
+use crate::providers::Member;
+use crate::syntax::document::Node;
+use crate::terraform::model::{Absence, Declaration};
+use crate::terraform::pass::ModuleContext;
+use crate::terraform::providers::Bound;
+use foldhash::HashMap;
+use order::Dependents;
+use patch::Patch;
+use std::cell::OnceCell;
+use std::sync::Arc;
+use uses::Uses;
+
+/// Maximum number of diagnostics that get a copy of the same fix.
+pub(super) const MAX_COPIES: usize = 100;
+
+/// Adds the fixes of migrations to the diagnostics of a lint, once the engine has reported them.
+pub(crate) fn offer_fixes(context: &ModuleContext<'_>) {
+    context.fix_with(add_fixes);
+}
+
+/// Checks whether the block of a declaration is all that defines it. A fix only edits that block.
+pub(crate) fn is_fixable_block(declaration: &Declaration, context: &ModuleContext<'_>) -> bool {
+    check_only_definition(declaration, context).is_ok()
+}
+
+fn check_only_definition(declaration: &Declaration, context: &ModuleContext<'_>) -> Attempt<()> {
+    let address = &declaration.symbol.address;
+    if let Some(other) = declaration.overrides.first() {
+        return Err(Refusal::at((other.file, other.span), format!("`{address}` has an override")));
+    }
+    if !declaration.alternatives.is_empty() {
+        return Err(Refusal::new(format!("`{address}` has several definitions")));
+    }
+    if context.module.absence(declaration.symbol.name()) == Absence::Unlikely {
+        return Err(Refusal::new(format!("a file that cannot be read mentions `{address}`")));
+    }
+    Ok(())
+}
+
+fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic]) {
+    let fixer = Fixer {
+        context,
+        own: own_matches(context),
+        uses: Uses::default(),
+        dependents: OnceCell::new(),
+        links: links::LinksByType::default(),
+        test_files: OnceCell::new(),
+        versions: OnceCell::new(),
+    };
+    // The diagnostics of one subject share a patch.
+    let mut patches = HashMap::default();
+    for UnitDiagnostic { file, diagnostic } in diagnostics.iter_mut().map(|found| &mut **found) {
+        let Some(subject) = diagnostic.subject.clone().filter(|_| !diagnostic.is_superseded())
+        else {
+            continue;
+        };
+        let Some(target) = fixer.target(&subject, diagnostic.lint) else { continue };
+
+        let (patch, copies) = patches.entry(subject).or_insert_with(|| (fixer.patch(&target), 0));
+        *copies += 1;
+        let result = match patch {
+            Ok(Patch::Together { .. }) if *copies > MAX_COPIES => Ok(()),
+            Ok(patch) => fixer.set_fix(patch, *file, diagnostic),
+            Err(refusal) => Err(refusal.clone()),
+        };
+        if let Err(refusal) = result {
+            fixer.explain(&refusal, &target, *file, diagnostic);
+        }
+    }
+}
+
+/// The facts about a module that its fixes share. Each is computed when it is first needed.
+struct Fixer<'a> {
+    context: &'a ModuleContext<'a>,
+    own: Vec<Match<'a>>,
+    uses: Uses,
+    dependents: OnceCell<Dependents<'a>>,
+    links: links::LinksByType,
+    test_files: OnceCell<Vec<mocks::TestFile>>,
+    versions: OnceCell<Vec<crate::providers::Use>>,
+}
+
+/// A setting at any depth of a top-level block, or the type of that block.
+struct Target<'a> {
+    block: Node<'a>,
+    declaration: Option<&'a Declaration>,
+    /// The definition of the block by its provider.
+    schema: Option<Bound<'a>>,
+    /// The types of nested blocks, and then the name of the setting. It is empty for the type.
+    path: Vec<String>,
+    built_in: Vec<&'static Migration>,
+    /// The lint that reports it.
+    lint: &'static str,
+}
+
+impl<'a> Target<'a> {
+    fn name(&self) -> &str {
+        self.path.last().map_or("", String::as_str)
+    }
+
+    fn is_deprecated(&self) -> bool {
+        [deprecated_attribute::NAME, deprecated_block::NAME].contains(&self.lint)
+    }
+
+    fn parents(&self) -> &[String] {
+        &self.path[..self.path.len().saturating_sub(1)]
+    }
+
+    fn resource(&self) -> Option<&'a Declaration> {
+        self.declaration.filter(|declaration| declaration.resource().is_some())
+    }
+
+    /// Returns the path as a schema has it, after the name of the definition.
+    fn schema_path(&self) -> Vec<&str> {
+        let type_name = self.resource().and_then(|resource| resource.symbol.type_name());
+        [type_name.unwrap_or_default()]
+            .into_iter()
+            .chain(self.path.iter().map(String::as_str))
+            .collect()
+    }
+
+    /// Returns the definition of the blocks that contain the setting.
+    fn parent_member(&self) -> Option<&'a Member> {
+        let definition = self.schema?.member;
+        self.parents()
+            .iter()
+            .try_fold(definition, |member, name| member.get(name))
+            .map(|member| &**member)
+    }
+
+    /// Returns the setting in each block that has it.
+    fn settings(&self) -> Vec<Setting<'a>> {
+        let mut bodies = vec![self.block];
+        for block_type in self.parents() {
+            bodies =
+                bodies.iter().flat_map(|body| Setting::of(*body, block_type).bodies()).collect();
+        }
+        bodies
+            .iter()
+            .map(|body| Setting::of(*body, self.name()))
+            .filter(Setting::is_written)
+            .collect()
+    }
+}
+
+impl<'a> Fixer<'a> {
+    /// Returns the code and the schema of a subject that `lint` has reported.
+    fn target(&self, subject: &Subject, lint: &'static str) -> Option<Target<'a>> {
+        let (sources, typing) = (self.context.sources(), self.context.typing());
+        let declaration = self.context.declaration_at(subject.file, subject.header);
+        let block = match declaration.and_then(|found| sources.nodes(found).next()) {
+            Some(block) if block.is_block() || block.is_json() => block,
+            _ => sources
+                .top_level(subject.file)
+                .find(|block| block.extent().covers(subject.header))?,
+        };
+
+        let schema = declaration.and_then(|declaration| typing.definition(declaration));
+        let mut target = Target {
+            block,
+            declaration,
+            schema,
+            path: subject.path.clone(),
+            built_in: Vec::new(),
+            lint,
+        };
+        if let Some(schema_fit) = declaration.and_then(|declaration| typing.schema_fit(declaration))
+        {
+            target.built_in = schema_fit.migrations(&target.schema_path());
+        }
+        Some(target)
+    }
+
+    /// Makes a patch the fix of a diagnostic in `file`.
+    fn set_fix(&self, patch: &Patch, file: FileId, diagnostic: &mut FullDiagnostic) -> Attempt<()> {
+        self.check_rewritable(file, diagnostic.span)?;
+
+        match patch {
+            Patch::EachReference { new_name } => {
+                let edit = Edit::replace(diagnostic.span, new_name);
+                diagnostic
+                    .set_migration(deprecated_attribute::replacement(new_name, edit), Vec::new());
+            }
+            Patch::Together { title, files } => {
+                let path = self.context.files().shown(&self.context.module.files[file].path);
+                let (own, others): (Vec<_>, Vec<_>) =
+                    files.iter().map(Arc::clone).partition(|part| part.file.path == path);
+                let edits = own.first().map(|own| own.edits.clone()).unwrap_or_default();
+                diagnostic.set_migration(Fix::risky(title, edits), others);
+            }
+        }
+        Ok(())
+    }
+
+    /// Tells a person what to do about a diagnostic in `file`, and why that is not done for them.
+    fn explain(
+        &self,
+        refusal: &Refusal,
+        target: &Target<'_>,
+        file: FileId,
+        diagnostic: &mut FullDiagnostic,
+    ) {
+        if let Some(help) = target.built_in.iter().find_map(|migration| migration.help.as_ref()) {
+            diagnostic.fix = None;
+            diagnostic.help = Some(help.clone());
+        }
+
+        // An unknown name or a wrong type is usually a typo, for which nobody expects a migration.
+        let is_expected = target.is_deprecated() && diagnostic.help.is_none();
+        if diagnostic.fix.is_none() && (is_expected || !matches!(refusal, Refusal::NoMigration)) {
+            refusal
+                .explain(diagnostic, file, |other, span| self.context.location(other, span, file));
+        }
+    }
+
+    fn dependents(&self) -> &Dependents<'a> {
+        self.dependents.get_or_init(|| Dependents::new(self.context))
+    }
+}

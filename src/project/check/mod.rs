@@ -1,0 +1,164 @@
+//! Checking the files of a project: each by itself, then with its unit.
+//!
+//! A unit is a set of files that are checked together, such as a Terraform module. An attachment is a file
+//! of a unit that a search for HCL files does not find, such as `.terraform.lock.hcl`.
+
+pub(super) mod results;
+mod schedule;
+
+use super::discovery::discover::{LeavesOut, discover};
+use super::file::{Purpose, State};
+use super::{Problem, Project};
+use crate::analysis::UnitReport;
+use crate::db::{Storage, Text};
+use crate::rootform::root::Root;
+use results::CheckedFile;
+use schedule::{Outcome, Scheduler};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+impl Project {
+    /// Adds the files that the requested files can break, so that their errors are reported too.
+    pub(crate) fn add_affected(&mut self) {
+        if self.is_on_disk() {
+            self.discovery().add_affected();
+        }
+    }
+
+    /// Checks the files that the changes since the last check affect.
+    pub fn check(&mut self) {
+        self.mark_outdated_files();
+
+        // The check of a unit can add further files: its attachments.
+        while !self.files.unchecked.is_empty() {
+            let unchecked = std::mem::take(&mut self.files.unchecked);
+
+            // The first check frees the syntax of each unit when it is done. A later check follows an edit,
+            // so it keeps the syntax for the next edit.
+            self.workspace.frees_units = !self.files.were_checked;
+            let outcomes = Scheduler::new(self).check(&unchecked);
+            self.workspace.frees_units = false;
+            self.files.were_checked = true;
+            self.files.rechecked.append(&mut unchecked.iter().copied().collect());
+
+            for report in self.store_outcomes(outcomes) {
+                self.add_attachments(&report);
+                self.add_unit_problems(&report);
+            }
+        }
+    }
+
+    /// Stores the results of a check. Returns the reports of their units, without consecutive duplicates.
+    fn store_outcomes(&mut self, outcomes: Vec<Outcome>) -> Vec<Arc<UnitReport>> {
+        let mut reports: Vec<Arc<UnitReport>> = Vec::new();
+        for Outcome { file: at, state, problem } in outcomes {
+            self.files.set_state(at, state);
+            self.files.problems.extend(problem.map(|problem| *problem));
+
+            if let Some(checked) = self.files[at].checked()
+                && let Some(report) = &checked.unit
+                && reports.last().is_none_or(|last| !Arc::ptr_eq(last, report))
+            {
+                reports.push(Arc::clone(report));
+            }
+        }
+        reports
+    }
+
+    /// Marks the files whose results are outdated.
+    pub(super) fn mark_outdated_files(&mut self) {
+        for key in self.workspace.apply_changes::<CheckedFile>() {
+            if let Some(at) = self.files.position(&key)
+                && !matches!(self.files[at].state, State::Unchecked)
+            {
+                self.files[at].state = State::Unchecked;
+                self.files.unchecked.push(at);
+            }
+        }
+    }
+
+    /// Adds the attachments of a unit to the project, if their directory was searched or the project was
+    /// opened for a list of changed files.
+    fn add_attachments(&mut self, report: &UnitReport) {
+        for path in &report.attachments {
+            if self.workspace.finder.excludes(path) {
+                continue;
+            }
+
+            let searched = self.scope.searched.iter().find_map(|directory| {
+                let relative = path.strip_prefix(&directory.real).ok()?;
+                Some(directory.given.join(relative))
+            });
+            let (shown_path, purpose) = match searched {
+                Some(as_given) => {
+                    (super::discovery::walk::without_leading_dot(&as_given), Purpose::Requested)
+                }
+                None if self.scope.changed.is_some() => {
+                    (self.workspace.files().shown(path).to_owned(), Purpose::Affected)
+                }
+                None => continue,
+            };
+            self.discovery().add_found(shown_path, purpose);
+        }
+    }
+
+    /// Records why files that a unit needs could not be read.
+    fn add_unit_problems(&mut self, report: &UnitReport) {
+        if !self.is_on_disk() {
+            return;
+        }
+
+        for path in &report.unread {
+            let mut known = self.files.problems.iter().chain(&self.files.root_problems);
+            if !known.any(|problem| self.is_about(problem, path))
+                && let Some(problem) = self.find_read_problem(path, &report.unit)
+                && !problem.is_expected_in_checkout(&self.workspace)
+            {
+                self.files.root_problems.push(problem);
+            }
+        }
+    }
+
+    /// Returns why the file or directory at `path`, which `unit` needs, could not be read. Encryption
+    /// with git-crypt is not a problem.
+    fn find_read_problem(&self, path: &Path, unit: &Path) -> Option<Problem> {
+        let files = self.workspace.files();
+        if path.is_file() && files.get::<Text>(path).is_git_crypt {
+            return None;
+        }
+
+        // A search finds broken symlinks, unreadable directories and files that are not regular.
+        let start = if path.starts_with(unit) { unit } else { path };
+        let start = Path::new(".").join(files.shown(start));
+        let problems =
+            discover(&[start], &self.scope.search_options(LeavesOut::Nothing, &self.workspace))
+                .problems;
+        if let Some(problem) = problems.into_iter().find(|problem| self.is_about(problem, path)) {
+            return Some(problem);
+        }
+
+        if !path.is_file() {
+            return None;
+        }
+        files.get::<Text>(path).take_error().map(Problem::from)
+    }
+
+    /// Checks whether `problem` is about the absolute `path`.
+    fn is_about(&self, problem: &Problem, path: &Path) -> bool {
+        self.workspace.finder.absolute(&problem.path) == path
+    }
+
+    /// Returns the dialects that contain requested files, with their directories.
+    pub fn dialect_roots(&self) -> Vec<(PathBuf, Arc<Root>)> {
+        crate::rootform::analyzer::dialects(self.workspace.files())
+    }
+
+    /// Checks whether the other files of the units are known, unlike for standard input without a path.
+    pub(super) fn has_whole_units(&self) -> bool {
+        self.workspace.storage != Storage::Excerpt
+    }
+
+    pub(super) fn is_on_disk(&self) -> bool {
+        self.workspace.storage == Storage::Disk
+    }
+}

@@ -1,0 +1,294 @@
+//! The order in which files are checked: unit by unit, so that the syntax of each can be freed.
+//!
+//! A unit is a group of files that are checked together, such as a Terraform module.
+
+use super::results::{CheckedFile, SingleCheck};
+use crate::analysis::Analyzer;
+use crate::db::{Text, Workspace};
+use crate::project::discovery::Scope;
+use crate::project::file::{File, State};
+use crate::project::skipped::Skip;
+use crate::project::threads::{MAX_SEQUENTIAL_ITEMS, Threads};
+use crate::project::{Problem, Project, analyzers};
+use foldhash::HashMap;
+use std::any::Any;
+use std::mem;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Mutex, PoisonError};
+
+/// Number of files above which a unit is read in parallel, even if there are many other units.
+const LARGE_UNIT: usize = 256;
+
+/// The result of checking a file.
+pub(super) struct Outcome {
+    /// The index of the file.
+    pub(super) file: usize,
+    pub(super) state: State,
+    /// Why the file could not be read or checked.
+    pub(super) problem: Option<Box<Problem>>,
+}
+
+#[derive(Clone)]
+struct Unit {
+    analyzer: &'static dyn Analyzer,
+    pub(crate) path: PathBuf,
+}
+
+/// The files of one unit that have to be checked.
+struct Batch {
+    unit: Unit,
+    files: Vec<usize>,
+    /// The positions of the batches that the check of this batch reads, such as those of called modules.
+    prerequisites: Vec<usize>,
+    /// The number of unfinished checks that need the syntax of this batch, including its own check.
+    pending_readers: AtomicUsize,
+}
+
+/// The result of looking for the unit of a file.
+enum Membership {
+    Unit(Unit),
+    /// The file has no unit, and is already checked.
+    Alone(Outcome),
+}
+
+/// Runs a step that only prepares a check. A panic in it happens again in that check, which reports it.
+fn ignoring_panic<T>(step: impl FnOnce() -> T) -> Option<T> {
+    catch_unwind(AssertUnwindSafe(step)).ok()
+}
+
+/// Runs the checks of the files of a project.
+pub(super) struct Scheduler<'p> {
+    files: &'p [File],
+    scope: &'p Scope,
+    workspace: &'p Workspace,
+    threads: &'p Threads,
+}
+
+impl<'p> Scheduler<'p> {
+    pub(super) fn new(Project { files, scope, workspace, threads, .. }: &'p Project) -> Self {
+        Self { files, scope, workspace, threads }
+    }
+
+    /// Checks the files with these indexes. The results are in the order of the indexes.
+    pub(super) fn check(&self, indexes: &[usize]) -> Vec<Outcome> {
+        let mut outcomes = Vec::with_capacity(indexes.len());
+        let mut batches = self.group_by_unit(indexes, &mut outcomes);
+        self.find_prerequisites(&mut batches);
+
+        let outcomes = Mutex::new(outcomes);
+        self.threads.map(&in_dependency_order(&batches), |batch| {
+            let checked = self.check_batch(batch, &batches);
+            outcomes.lock().unwrap_or_else(PoisonError::into_inner).extend(checked);
+        });
+
+        let mut outcomes = outcomes.into_inner().unwrap_or_else(PoisonError::into_inner);
+        outcomes.sort_unstable_by_key(|outcome| outcome.file);
+        outcomes
+    }
+
+    /// Returns a batch for each unit of the files. Files without a unit are checked at once, and their
+    /// results are added to `outcomes`.
+    fn group_by_unit(&self, indexes: &[usize], outcomes: &mut Vec<Outcome>) -> Vec<Batch> {
+        let memberships = self.threads.map(indexes, |file| self.find_unit_or_check(*file));
+
+        let mut batches: Vec<Batch> = Vec::new();
+        let mut positions = HashMap::default();
+        for (&file, membership) in indexes.iter().zip(memberships) {
+            match membership {
+                Membership::Alone(outcome) => outcomes.push(outcome),
+                Membership::Unit(unit) => {
+                    let key = (Any::type_id(unit.analyzer), unit.path.clone().into_os_string());
+                    let position = *positions.entry(key).or_insert(batches.len());
+                    if position == batches.len() {
+                        batches.push(Batch {
+                            unit,
+                            files: Vec::new(),
+                            prerequisites: Vec::new(),
+                            pending_readers: AtomicUsize::new(1),
+                        });
+                    }
+                    batches[position].files.push(file);
+                }
+            }
+        }
+        batches
+    }
+
+    fn find_unit_or_check(&self, file: usize) -> Membership {
+        let files = self.workspace.files();
+        let path = &self.files[file].key;
+        let find_unit = || {
+            let analyzer = analyzers::of(path, files)?;
+            Some(Unit { analyzer, path: analyzer.unit_of(path, files)? })
+        };
+        if let Some(unit) = ignoring_panic(find_unit).flatten() {
+            return Membership::Unit(unit);
+        }
+
+        let outcome = self.check_file(file);
+        files.release(path);
+        Membership::Alone(outcome)
+    }
+
+    /// Sets the prerequisites of each batch, and counts the batch among their readers.
+    fn find_prerequisites(&self, batches: &mut [Batch]) {
+        let files = self.workspace.files();
+        let positions: HashMap<&Path, usize> =
+            batches.iter().map(|batch| &*batch.unit.path).zip(0..).collect();
+        let by_batch: Vec<Vec<usize>> = self.threads.map(batches, |Batch { unit, .. }| {
+            let needed = ignoring_panic(|| unit.analyzer.prerequisites(&unit.path, files))
+                .unwrap_or_default();
+            needed.iter().filter_map(|path| positions.get(path.as_path()).copied()).collect()
+        });
+
+        for (position, prerequisites) in by_batch.into_iter().enumerate() {
+            for needed in &prerequisites {
+                *batches[*needed].pending_readers.get_mut() += 1;
+            }
+            batches[position].prerequisites = prerequisites;
+        }
+    }
+
+    /// Checks the files of `batch`, and frees the units that no unfinished batch in `batches` needs.
+    fn check_batch(&self, batch: &Batch, batches: &[Batch]) -> Vec<Outcome> {
+        let files = self.workspace.files();
+
+        // If there are only a few batches, they run in sequence, which leaves the threads free to read
+        // the files of this batch in parallel.
+        if batches.len() <= MAX_SEQUENTIAL_ITEMS || batch.files.len() > LARGE_UNIT {
+            self.threads.map(&batch.files, |file| {
+                let path = &self.files[*file].key;
+                ignoring_panic(|| {
+                    files.get::<SingleCheck>(path);
+                    batch.unit.analyzer.index(path, files);
+                })
+            });
+        }
+
+        let outcomes = batch.files.iter().map(|file| self.check_file(*file)).collect();
+
+        for &position in &batch.prerequisites {
+            self.finish_reading(&batches[position]);
+        }
+        self.finish_reading(batch);
+        outcomes
+    }
+
+    /// Removes one reader of a batch, and frees its syntax after the last one.
+    fn finish_reading(&self, batch: &Batch) {
+        let files = self.workspace.files();
+        let was_last_reader = batch.pending_readers.fetch_sub(1, Ordering::Relaxed) == 1;
+        if !was_last_reader || !files.frees_units() {
+            return;
+        }
+
+        // A unit with a file that is open in an editor is going to be checked again.
+        let paths = batch.files.iter().map(|file| &*self.files[*file].key);
+        if paths.clone().any(|path| self.workspace.documents.get(path).is_some()) {
+            return;
+        }
+
+        files.release(&batch.unit.path);
+        for path in paths {
+            files.release(path);
+        }
+    }
+
+    /// Checks the file with this index. A panic fails only this file.
+    fn check_file(&self, index: usize) -> Outcome {
+        let file = &self.files[index];
+        let files = self.workspace.files();
+        let check = || {
+            let checked = files.get::<CheckedFile>(&file.key);
+            if let Some(cause) = checked.skip_cause
+                && let Some(skip) =
+                    Skip::of(file, cause, &checked.linted.directives, self.scope, self.workspace)
+            {
+                return (State::Skipped(skip), None);
+            }
+
+            // A file that cannot be read is checked as an empty text.
+            let problem = if checked.linted.report.text.is_empty() && file.is_requested() {
+                files.get::<Text>(&file.key).take_error().map(Problem::from)
+            } else {
+                None
+            };
+            (State::Checked(AssertUnwindSafe(checked)), problem)
+        };
+
+        let (state, problem) = Problem::catch(&file.entry.path, check)
+            .unwrap_or_else(|problem| (State::Failed, Some(problem)));
+        self.threads.progress.fetch_add(1, Ordering::Relaxed);
+        Outcome { file: index, state, problem: problem.map(Box::new) }
+    }
+}
+
+/// Orders the batches so that each comes after its prerequisites, unless they form a cycle. A prerequisite
+/// is placed close to its first reader, so that its syntax can be freed soon.
+fn in_dependency_order(batches: &[Batch]) -> Vec<&Batch> {
+    // Starting at the batches that no other one needs keeps prerequisites next to their readers.
+    let mut starts: Vec<usize> = (0..batches.len()).collect();
+    let is_prerequisite = |batch: &Batch| batch.pending_readers.load(Ordering::Relaxed) > 1;
+    starts.sort_by_key(|position| is_prerequisite(&batches[*position]));
+
+    let mut is_visited = vec![false; batches.len()];
+    let mut visit = |position: usize| {
+        if mem::replace(&mut is_visited[position], true) {
+            return None;
+        }
+        let batch = &batches[position];
+        Some((batch, batch.prerequisites.iter()))
+    };
+
+    // A depth-first search. The stack has each open batch with its remaining prerequisites.
+    let mut ordered = Vec::with_capacity(batches.len());
+    for start in starts {
+        let mut stack = Vec::from_iter(visit(start));
+        while let Some((batch, prerequisites)) = stack.last_mut() {
+            if let Some(needed) = prerequisites.next() {
+                stack.extend(visit(*needed));
+            } else {
+                ordered.push(*batch);
+                stack.pop();
+            }
+        }
+    }
+    ordered
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::db::{Derived, ParsedFile};
+    use crate::project::Overrides;
+    use std::sync::Arc;
+
+    /// Checks whether a value of a file is gone after a check. `is_open` is whether an editor has it.
+    fn is_freed<T: Derived>(name: &str, text: &str, is_open: bool) -> bool {
+        let directory = tempfile::tempdir().unwrap();
+        let root = directory.path().canonicalize().unwrap();
+        let path = root.join(name);
+        std::fs::write(&path, text).unwrap();
+        let mut project = Project::open(&[root], Overrides::default()).unwrap();
+        project.set_text(&path, is_open.then_some(text));
+        let value = Arc::downgrade(&project.workspace.files().get::<T>(&path));
+        project.check();
+        value.upgrade().is_none()
+    }
+
+    #[test]
+    fn the_syntax_of_a_module_is_freed() {
+        // That of a small file stays for a while, since an equal file may follow.
+        let text = format!("locals {{\n  a = [{}]\n}}\n", "1, ".repeat(30_000));
+        assert!(is_freed::<ParsedFile>("main.tf", &text, false));
+    }
+
+    #[test]
+    fn the_indexes_of_a_source_root_are_freed_unless_it_is_open() {
+        let manifest = "dialect \"a\" {\n}\n";
+        assert!(is_freed::<SingleCheck>("dialect.rf.hcl", manifest, false));
+        assert!(!is_freed::<SingleCheck>("dialect.rf.hcl", manifest, true));
+    }
+}

@@ -1,0 +1,126 @@
+//! Decides whether the silence of a lint means that a file has no such mistake. Only then is a suppression
+//! unused, or an entry of the baseline fixed.
+
+use crate::db::ParsedFile;
+use crate::languages::Semantics;
+use crate::lint::{Declaration, Group, ReportedFor};
+use crate::messages::{invalid_schema, unresolved_schema};
+use crate::omission::OmissionKind;
+use crate::project::check::results::CheckedFile;
+use crate::project::file::File;
+use crate::project::{Project, analyzers};
+use std::path::Path;
+
+/// How much of a file the last check has covered.
+pub(crate) struct Coverage<'p> {
+    file: &'p File,
+    project: &'p Project,
+}
+
+impl<'p> Coverage<'p> {
+    pub(crate) const fn of(file: &'p File, project: &'p Project) -> Self {
+        Self { file, project }
+    }
+
+    /// Checks whether the lint `name` had all that it needs.
+    pub(crate) fn is_conclusive(&self, name: &str) -> bool {
+        let Self { file, project } = self;
+        let is_whole =
+            !project.scope.has_one_environment && !project.files.broken.contains(&*file.key);
+        let Some(checked) = file.checked().filter(|_| is_whole) else { return false };
+
+        let own = &checked.linted.report.diagnostics;
+        let lacks_schema = own
+            .iter()
+            .any(|found| [unresolved_schema::NAME, invalid_schema::NAME].contains(&found.lint));
+
+        // A custom lint has no declaration, and can read anything.
+        let Some(lint) = Declaration::named(name) else {
+            return !lacks_schema && self.omitted(checked).is_empty();
+        };
+        let is_about_structure =
+            matches!(lint.group, Group::Correctness | Group::Schema | Group::Deprecated);
+        if lacks_schema && is_about_structure {
+            return false;
+        }
+
+        // Except in Rootform, inference reports the lints of single files too.
+        let semantics = checked.linted.report.file_type.semantics();
+        let is_inferred =
+            semantics != Semantics::Rootform && is_about_structure && lint.reported_for.is_some();
+        !(lint.needs_unit() || is_inferred)
+            || !self.omitted(checked).into_iter().any(|kind| limits(kind, lint))
+    }
+
+    /// Returns the kinds of things that the check of the file and of its unit had to do without.
+    fn omitted(&self, checked: &CheckedFile) -> Vec<OmissionKind> {
+        let Self { file, project } = self;
+        let (files, broken) = (project.workspace.files(), &project.files.broken);
+        let of_unit = checked.unit.iter().flat_map(|unit| unit.omissions.iter());
+        let mut kinds: Vec<_> =
+            checked.linted.omissions.iter().chain(of_unit).map(|omission| omission.kind).collect();
+
+        if !project.has_whole_units()
+            || checked.lacks_unit()
+            || checked.is_shared
+            || self.needs_broken_file(checked)
+        {
+            kinds.push(OmissionKind::Names);
+        }
+        if checked
+            .linted
+            .analyzer
+            .is_some_and(|analyzer| analyzer.may_lack_values(&file.key, !broken.is_empty(), files))
+        {
+            kinds.push(OmissionKind::Values);
+        }
+
+        // A unit cannot know of a caller that cannot be read.
+        let semantics = file.entry.file_type.semantics();
+        if broken.iter().any(|broken| self.may_concern_other_units(broken, semantics)) {
+            kinds.push(if semantics == Semantics::Terraform {
+                OmissionKind::Values
+            } else {
+                OmissionKind::Names
+            });
+        }
+        kinds
+    }
+
+    /// Checks whether the unit of the file depends on a broken HCL file, which need not be a part of the run.
+    fn needs_broken_file(&self, checked: &CheckedFile) -> bool {
+        let (Some(analyzer), Some(report)) = (checked.linted.analyzer, &checked.unit) else {
+            return false;
+        };
+
+        let files = self.project.workspace.files();
+        let mut needed = analyzer.dependencies(&report.unit, files).into_iter();
+        needed.any(|path| {
+            path.extension() == Some("hcl".as_ref())
+                && files.get::<ParsedFile>(&path).valid_document().is_none()
+        })
+    }
+
+    /// Checks whether a broken file may be connected with other units of a language.
+    fn may_concern_other_units(&self, broken: &Path, language: Semantics) -> bool {
+        let files = self.project.workspace.files();
+
+        // Rootform and the other languages do not read each other.
+        (files.file_type(broken).semantics() == Semantics::Rootform)
+            == (language == Semantics::Rootform)
+            && analyzers::of(broken, files)
+                .is_none_or(|analyzer| analyzer.may_concern_other_units(broken, files))
+    }
+}
+
+/// Checks whether a lint that looks at whole units may miss something because of an omission.
+fn limits(omission: OmissionKind, lint: &Declaration) -> bool {
+    match omission {
+        OmissionKind::File | OmissionKind::Names => true,
+        OmissionKind::Format => false,
+        _ if lint.reads_only_names || lint.is_self_contained => false,
+        // The passes of Rootform get neither schemas nor linked dialects.
+        OmissionKind::Rules | OmissionKind::Dialect => lint.reported_for == Some(ReportedFor::Unit),
+        _ => true,
+    }
+}

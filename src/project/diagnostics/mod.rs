@@ -1,0 +1,182 @@
+//! The diagnostics of the last check as they are reported: without secrets, without those in a baseline,
+//! and without repetitions for files that have several paths.
+
+pub(super) mod baseline;
+pub(super) mod coverage;
+mod omissions;
+pub(super) mod superseded;
+
+use super::Project;
+use super::discovery::affected;
+use super::discovery::discover::by_path;
+use super::file::State;
+use super::file::{File, FileDiagnostics, FullDiagnostics, Purpose, into_public};
+use super::secrets::{CarriedSecrets, Redactor, Secrets, spans_to_hide};
+use super::skipped::SkippedFile;
+use crate::lint::Level;
+use crate::omission::Omission;
+use crate::span::Span;
+use baseline::{Baselines, Comparison, MissingBaseline};
+use foldhash::HashSet;
+use std::path::Path;
+use std::path::PathBuf;
+
+/// The fixes that diagnostics keep.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum FixTexts {
+    /// Those that a report can show.
+    WithoutSecrets,
+    /// All, for an editor that applies them.
+    Exact,
+}
+
+impl Project {
+    /// Returns the diagnostics of the last check, in the order of the paths. Files without any are
+    /// left out.
+    pub fn diagnostics(&self) -> impl Iterator<Item = FileDiagnostics<'_>> {
+        self.full_diagnostics().map(into_public)
+    }
+
+    /// Like [`Self::diagnostics`], with all that the engine knows about them.
+    pub(crate) fn full_diagnostics(&self) -> impl Iterator<Item = FullDiagnostics<'_>> {
+        let files: Vec<&File> =
+            self.files.iter().filter(|file| file.may_have_diagnostics()).collect();
+        let results =
+            self.map(&files, |file| self.reported_diagnostics(file, FixTexts::WithoutSecrets));
+
+        let mut seen = HashSet::default();
+        let mut reported = Vec::new();
+        for (file, found) in files.into_iter().zip(results) {
+            let Some(mut found) = found else { continue };
+
+            // Through symlinks, a file can be checked under several paths. A path that was not requested
+            // does not repeat a diagnostic, unless it is an error from the unit that this path belongs to.
+            if file.entry.is_shared || !file.is_requested() {
+                let real = self.workspace.files().real_path(&file.key);
+                let unit_errors: HashSet<_> = file.unit_errors().map(|error| error.span).collect();
+                found.diagnostics.retain(|(_, diagnostic)| {
+                    let span = diagnostic.span;
+                    let is_first = seen.insert((real.clone(), span, diagnostic.message.clone()));
+                    is_first || file.is_requested() || unit_errors.contains(&span)
+                });
+            }
+
+            if file.is_requested() || !found.diagnostics.is_empty() {
+                reported.push(found);
+            }
+        }
+
+        reported.sort_by(|a, b| by_path(a.path, b.path));
+        reported.into_iter()
+    }
+
+    /// Returns the requested files that the last check has skipped.
+    pub(crate) fn skipped_files(&self) -> impl Iterator<Item = SkippedFile> {
+        self.files.requested().filter_map(|file| {
+            let State::Skipped(mut skip) = file.state else { return None };
+
+            // The skip is not reported if a baseline hides its `skipped-file` diagnostic.
+            if self
+                .reported_diagnostics(file, FixTexts::WithoutSecrets)
+                .is_none_or(|found| found.diagnostics.is_empty())
+            {
+                skip.level = Level::Allow;
+            }
+            Some(SkippedFile { path: file.entry.path.clone(), skip })
+        })
+    }
+
+    /// Returns the checks that could not run, with the paths of their files or units as they are shown, in order.
+    pub(crate) fn omissions(&self) -> Vec<(PathBuf, Omission)> {
+        omissions::of_run(self)
+    }
+
+    /// Reads the baselines, which apply from now on.
+    pub(crate) fn read_baselines(&mut self) {
+        self.baselines = Baselines::read(self, MissingBaseline::Skip);
+    }
+
+    /// Like [`Self::read_baselines`], for a run that writes them: a repository without one gets an empty one.
+    pub(crate) fn read_or_start_baselines(&mut self) {
+        self.baselines = Baselines::read(self, MissingBaseline::StartEmpty);
+    }
+
+    /// Returns the reasons why baselines could not be read.
+    pub(crate) fn baseline_errors(&self) -> &[String] {
+        &self.baselines.errors
+    }
+
+    pub(crate) fn compare_baselines(&self) -> Comparison {
+        self.baselines.compare(self)
+    }
+
+    /// Writes the diagnostics of the last check to the baselines, and reads these again. Returns the written
+    /// path or the error for each baseline.
+    pub(crate) fn write_baselines(&mut self) -> Vec<Result<PathBuf, String>> {
+        let results = self.compare_baselines().write(self.workspace.files());
+        self.read_baselines();
+        results
+    }
+
+    /// Returns the diagnostics of a file that are not in a baseline.
+    pub(super) fn reported_diagnostics<'f>(
+        &self,
+        file: &'f File,
+        fixes: FixTexts,
+    ) -> Option<FullDiagnostics<'f>> {
+        let mut found = self.redacted_diagnostics(file, fixes)?;
+        self.baselines.hide(file, &mut found);
+        found.diagnostics.retain(|(_, found)| {
+            !superseded::by(found, file, self).is_some_and(|other| self.baselines.has(other))
+        });
+        found
+            .diagnostics
+            .extend(file.unformatted().map(|diagnostic| (Level::Deny, diagnostic.clone().into())));
+        Some(found)
+    }
+
+    /// Returns all diagnostics of a file, without its secrets.
+    pub(super) fn redacted_diagnostics<'f>(
+        &self,
+        file: &'f File,
+        fixes: FixTexts,
+    ) -> Option<FullDiagnostics<'f>> {
+        let mut found = file.diagnostics(self)?;
+        if file.purpose == Purpose::Affected {
+            found.diagnostics.retain(|(level, found)| {
+                *level == Level::Deny || affected::is_due_to_change(found, file, self)
+            });
+        }
+
+        let files = self.workspace.files();
+        let mut redactor = Redactor::new(&file.key, found.text, found.sensitive, files);
+        redactor.keeps_fixes = fixes == FixTexts::Exact;
+        for (_, diagnostic) in &mut found.diagnostics {
+            redactor.redact(diagnostic);
+        }
+        Some(found)
+    }
+
+    /// Returns the spans of the secrets in the current text of a file, in order.
+    pub(super) fn secrets(&self, file: &File) -> Vec<Span> {
+        self.workspace.files().get::<Secrets>(&file.key).hidden.clone()
+    }
+
+    /// Records the secrets that a change has carried into a `text`. Call it before that is set.
+    pub(super) fn carry_secrets(&self, text: &str, spans: &[Span]) {
+        if let Some(carried) = self.workspace.files().option::<CarriedSecrets>() {
+            carried.insert(text, spans);
+        }
+    }
+
+    /// Returns the spans of the secrets in `text`, the content of the file at `path`, for quoting it in
+    /// output about the file at `subject`.
+    pub(crate) fn secrets_seen_from(&self, subject: &Path, path: &Path, text: &str) -> Vec<Span> {
+        spans_to_hide(
+            &self.workspace.key(subject),
+            &self.workspace.key(path),
+            text,
+            self.workspace.files(),
+        )
+    }
+}

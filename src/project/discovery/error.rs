@@ -1,0 +1,175 @@
+//! Errors about files and directories that could not be read, with Rootform's codes.
+
+use crate::languages::has_hcl_name;
+use crate::source::{ReadError, sentence};
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::{Path, PathBuf};
+use std::{fmt, io};
+
+/// The codes of these errors and of those that only Rootform reports, with their documentation.
+pub const CODE_PAGES: [(&str, &str); 6] = [
+    ("ARTIFACT_INVALID", include_str!("pages/artifact_invalid.md")),
+    ("COMPILER_FAILED", include_str!("pages/compiler_failed.md")),
+    ("FILE_NOT_REGULAR", include_str!("pages/file_not_regular.md")),
+    ("FILE_UNREADABLE", include_str!("pages/file_unreadable.md")),
+    ("ROOT_UNREADABLE", include_str!("pages/root_unreadable.md")),
+    ("SYMLINK_OUTSIDE_ROOT", include_str!("pages/symlink_outside_root.md")),
+];
+
+/// A file or directory that was skipped because of an error.
+#[derive(Debug)]
+pub struct Problem {
+    /// The path, as it is shown.
+    pub path: PathBuf,
+    /// The error.
+    pub kind: ProblemKind,
+}
+
+/// Reason why a file or directory was skipped.
+#[derive(Debug)]
+pub enum ProblemKind {
+    /// It was given on the command line and does not exist.
+    NotFound,
+    /// It is a symlink whose target does not exist, or part of a cycle of symlinks.
+    Dangling,
+    /// It is a symlink in a directory, and its target is outside of that directory.
+    OutsideRoot {
+        /// The directory, as it is shown.
+        root: PathBuf,
+        /// The target of the symlink.
+        target: PathBuf,
+        /// For a symlink to a directory: the first source in it.
+        first: Option<PathBuf>,
+        /// The number of other sources in it.
+        more: usize,
+    },
+    /// It is a pipe, a socket or a device, although it was given on the command line or has the
+    /// name of a source.
+    NotRegular,
+    /// It is a directory that was skipped because this ignore file in it is a pipe, a socket or a
+    /// device.
+    IgnoreFile(PathBuf),
+    /// It is a directory or symlink that could not be read.
+    Unreadable(io::Error),
+    /// It is a directory that was given on the command line and could not be read.
+    RootUnreadable(io::Error),
+    /// It is a file that could not be read.
+    File(ReadError),
+}
+
+impl From<ReadError> for Problem {
+    fn from(error: ReadError) -> Self {
+        Self { path: error.path.clone(), kind: ProblemKind::File(error) }
+    }
+}
+
+impl Problem {
+    /// Runs `work` for the file at `path`. A panic fails only this file.
+    pub(crate) fn catch<T>(path: &Path, work: impl FnOnce() -> T) -> Result<T, Self> {
+        catch_unwind(AssertUnwindSafe(work)).map_err(|panic| {
+            let message = match panic.downcast_ref::<String>() {
+                Some(message) => message.as_str(),
+                None => panic.downcast_ref::<&str>().copied().unwrap_or("unknown cause"),
+            };
+            let error = io::Error::other(Panic(message.to_owned()));
+            Self { path: path.to_owned(), kind: ProblemKind::Unreadable(error) }
+        })
+    }
+
+    /// Checks whether the problem is normal in a list of changed paths: a removed file, or a broken
+    /// symlink that is not named like HCL.
+    pub(super) fn is_expected_in_change(&self) -> bool {
+        match self.kind {
+            ProblemKind::NotFound => true,
+            ProblemKind::Dangling => !has_hcl_name(&self.path),
+            _ => false,
+        }
+    }
+
+    /// Checks whether the cause is a bug in `rf`.
+    pub(crate) fn is_panic(&self) -> bool {
+        let ProblemKind::Unreadable(error) = &self.kind else { return false };
+        error.get_ref().is_some_and(<dyn std::error::Error + Send + Sync>::is::<Panic>)
+    }
+
+    /// Returns Rootform's diagnostic code, if the compiler reports this error too.
+    pub fn code(&self) -> Option<&'static str> {
+        match &self.kind {
+            _ if self.is_panic() => None,
+            ProblemKind::File(error) => Some(error.code()),
+            ProblemKind::NotFound | ProblemKind::IgnoreFile(_) => None,
+            ProblemKind::OutsideRoot { .. } => Some("SYMLINK_OUTSIDE_ROOT"),
+            ProblemKind::NotRegular => Some("FILE_NOT_REGULAR"),
+            ProblemKind::Dangling | ProblemKind::Unreadable(_) => Some("FILE_UNREADABLE"),
+            ProblemKind::RootUnreadable(_) => Some("ROOT_UNREADABLE"),
+        }
+    }
+}
+
+impl fmt::Display for Problem {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let path = self.path.display();
+        match &self.kind {
+            ProblemKind::File(error) => error.fmt(f),
+            ProblemKind::Unreadable(error) if self.is_panic() => {
+                write!(f, "cannot process `{path}`: {error}")
+            }
+            ProblemKind::NotFound => write!(f, "`{path}` does not exist"),
+            ProblemKind::Dangling => {
+                write!(f, "`{path}` is a broken symlink; restore its target or remove it")
+            }
+            ProblemKind::OutsideRoot { root, target, first, more } => {
+                let root = root.display();
+                let target = target.display();
+                write!(f, "`{path}` is a symlink to `{target}`, which is outside `{root}`: ")?;
+                match (first, more) {
+                    (None, _) => f.write_str("it was skipped")?,
+                    (Some(first), 0) => write!(f, "`{}` was skipped", first.display())?,
+                    (Some(first), more) => {
+                        write!(f, "`{}` and {more} more were skipped", first.display())?;
+                    }
+                }
+                write!(f, "; pass `{path}` as an argument or replace it with a copy")
+            }
+            ProblemKind::NotRegular => write!(
+                f,
+                "`{path}` is not a regular file; exclude it or pass its content on standard input",
+            ),
+            ProblemKind::IgnoreFile(file) => write!(
+                f,
+                "`{path}` was skipped: `{}` is not a regular file; replace it or run with \
+                 `--no-ignore`",
+                file.display(),
+            ),
+            ProblemKind::Unreadable(error) | ProblemKind::RootUnreadable(error) => {
+                write!(f, "cannot read `{path}`: {}", sentence(error))
+            }
+        }
+    }
+}
+
+impl std::error::Error for Problem {}
+
+/// The message of a panic.
+#[derive(Debug)]
+struct Panic(String);
+
+impl fmt::Display for Panic {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "internal error: {}; this is a bug in rf, please report it", self.0)
+    }
+}
+
+impl std::error::Error for Panic {}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn panic_becomes_a_problem_of_its_file() {
+        let problem = Problem::catch(Path::new("a.tf"), || panic!("no {}", 1)).unwrap_err();
+        assert!(problem.is_panic() && problem.code().is_none());
+        assert!(problem.to_string().starts_with("cannot process `a.tf`: internal error: no 1;"));
+    }
+}

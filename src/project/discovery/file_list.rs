@@ -1,0 +1,118 @@
+//! The files of a project, and which of them have to be checked.
+
+use super::discover::FileEntry;
+use super::error::Problem;
+use crate::config::Style;
+use crate::db::{Request, Workspace};
+use crate::path::SharedPath;
+use crate::project::file::{File, Purpose, State};
+use foldhash::HashMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::{Deref, DerefMut};
+use std::path::{Path, PathBuf};
+
+/// It dereferences to the files that were found, in the order of their paths, followed by those that were added.
+#[derive(Default)]
+pub(crate) struct FileList {
+    files: Vec<File>,
+    /// The indexes of the files by their [keys](Workspace::key).
+    positions: HashMap<SharedPath, usize>,
+    /// The indexes of the files that have to be checked.
+    pub(crate) unchecked: Vec<usize>,
+    /// Whether a check has run before.
+    pub(crate) were_checked: bool,
+    /// The indexes of the files that were checked since an editor last asked.
+    pub(crate) rechecked: BTreeSet<usize>,
+    /// The keys of the files with a syntax error, and of those that are encrypted.
+    pub(crate) broken: BTreeSet<PathBuf>,
+    /// The requested files and directories that could not be read.
+    pub(crate) problems: Vec<Problem>,
+    /// The files that were not requested, but are needed by a unit and could not be read.
+    pub(crate) root_problems: Vec<Problem>,
+}
+
+impl Deref for FileList {
+    type Target = [File];
+
+    fn deref(&self) -> &[File] {
+        &self.files
+    }
+}
+
+impl DerefMut for FileList {
+    fn deref_mut(&mut self) -> &mut [File] {
+        &mut self.files
+    }
+}
+
+impl FileList {
+    pub(crate) fn position(&self, key: &Path) -> Option<usize> {
+        self.positions.get(key.as_os_str()).copied()
+    }
+
+    pub(crate) fn requested(&self) -> impl Iterator<Item = &File> {
+        self.files.iter().filter(|file| file.is_requested())
+    }
+
+    pub(super) fn reserve(&mut self, count: usize) {
+        self.positions.reserve(count);
+        self.files.reserve(count);
+    }
+
+    /// Adds a file, unless one has its key.
+    pub(super) fn add(
+        &mut self,
+        key: &Path,
+        entry: FileEntry,
+        purpose: Purpose,
+        workspace: &mut Workspace,
+    ) {
+        let key = SharedPath::from(key);
+        let at = self.files.len();
+        if *self.positions.entry(key.clone()).or_insert(at) != at {
+            return;
+        }
+
+        if entry.named {
+            workspace.set_exists(&key, true);
+        }
+        workspace
+            .set_request(&key, Some(Request { shown: entry.path.clone(), is_named: entry.named }));
+
+        let style = match entry.config.path {
+            Some(_) => workspace.finder.loaded_for_file(&entry.path).style_for(&key),
+            None => Style::default(),
+        };
+        self.unchecked.push(at);
+        self.files.push(File {
+            entry,
+            key,
+            purpose,
+            style,
+            state: State::Unchecked,
+            rejected_fixes: BTreeMap::new(),
+        });
+    }
+
+    /// Removes all files, and returns them.
+    pub(crate) fn take(&mut self, workspace: &mut Workspace) -> Vec<File> {
+        self.positions.clear();
+        self.unchecked.clear();
+        self.rechecked.clear();
+        for file in &self.files {
+            workspace.set_request(&file.key, None);
+        }
+        std::mem::take(&mut self.files)
+    }
+
+    /// Stores the result of checking the file with the index `at`.
+    pub(crate) fn set_state(&mut self, at: usize, state: State) {
+        let file = &mut self.files[at];
+        if state.is_broken() {
+            self.broken.insert(file.key.to_path_buf());
+        } else {
+            self.broken.remove(&*file.key);
+        }
+        file.state = state;
+    }
+}

@@ -1,0 +1,81 @@
+//! Files that are given by name and have nothing to do with HCL, as in the output of `git diff`.
+
+use super::Scope;
+use super::discover::FileEntry;
+use crate::db::{ParsedFile, Workspace};
+use crate::languages::{self, FileType, Semantics};
+use crate::project::analyzers;
+use crate::schema::find::Subject;
+use crate::syntax::token::TokenKind;
+
+/// Checks whether a file that was given by name is something other than HCL, such as a script.
+pub(crate) fn is_unrelated(entry: &FileEntry, scope: &Scope, workspace: &Workspace) -> bool {
+    let FileEntry { path, config, .. } = entry;
+
+    // A template only counts as unrelated if a program has listed it, and not if the user has named it.
+    if languages::is_template(path) {
+        return scope.is_list_of_changes();
+    }
+
+    // The name is that of a known language, or the configuration includes the file.
+    if FileType::recognize(path).is_some()
+        || config.takes(config.for_globs(&workspace.finder.absolute(path)))
+    {
+        return false;
+    }
+
+    let parsed = || workspace.files().get::<ParsedFile>(&workspace.key(path));
+    if languages::has_unrelated_name(path) {
+        return !(entry.file_type.is_json && is_json_for_hcl(entry, &parsed(), workspace));
+    }
+
+    // The name does not show whether the file is HCL, so the content decides.
+    let parsed = parsed();
+    languages::is_script(&parsed.text)
+        || (!languages::has_hcl_name(path) && languages::is_environment(&parsed.text))
+        || (scope.is_list_of_changes() && !may_be_hcl(&parsed))
+}
+
+/// Checks for a `*.rf.json` file of another program, unless the user has named it.
+pub(super) fn is_foreign_json(entry: &FileEntry, scope: &Scope, workspace: &Workspace) -> bool {
+    entry.file_type.is_json
+        && entry.file_type.semantics() == Semantics::Rootform
+        && (!entry.named || scope.is_list_of_changes())
+        && !crate::rootform::analyzer::may_be_source(&workspace.key(&entry.path), workspace.files())
+}
+
+/// Checks whether a file that is only named `*.json` has a schema or belongs to a unit.
+fn is_json_for_hcl(entry: &FileEntry, parsed: &ParsedFile, workspace: &Workspace) -> bool {
+    let FileEntry { path, file_type, config, .. } = entry;
+    let subject = Subject { schemas: &workspace.schemas, path, file_type: *file_type, config };
+
+    // `$schema` usually refers to a JSON Schema, so it only counts if its target is named like HCL.
+    let link = parsed.document().and_then(|document| subject.schema_link(document));
+    let links_hcl_schema = link.is_some_and(|(_, schema)| FileType::recognize(&schema).is_some());
+
+    subject.has_given_schema()
+        || links_hcl_schema
+        || analyzers::of(&workspace.key(path), workspace.files()).is_some()
+}
+
+/// Checks whether a file is valid HCL, or starts like it and is not in the style of nginx.
+fn may_be_hcl(file: &ParsedFile) -> bool {
+    let tokens = file.native.iter().flat_map(|reader| &reader.tokens).map(|token| token.kind);
+    let is_comment =
+        |kind: &TokenKind| matches!(kind, TokenKind::LineComment | TokenKind::BlockComment);
+    let first_line: Vec<TokenKind> = tokens
+        .filter(|kind| !is_comment(kind))
+        .skip_while(|kind| *kind == TokenKind::Newline)
+        .take_while(|kind| *kind != TokenKind::Newline)
+        .collect();
+    let starts_like_hcl = matches!(
+        first_line[..],
+        [TokenKind::Identifier, TokenKind::Equal, ..]
+            | [TokenKind::Identifier, .., TokenKind::OpenBrace]
+    );
+
+    let lines_with_semicolon = file.text.lines().filter(|line| line.trim_end().ends_with(';'));
+    let is_like_nginx = lines_with_semicolon.count() > 1;
+
+    file.valid_document().is_some() || (starts_like_hcl && !is_like_nginx)
+}

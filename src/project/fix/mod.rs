@@ -1,0 +1,167 @@
+//! Fixing the files of a project. Fixes are applied in memory until none remains, and then written.
+
+pub(super) mod bisection;
+pub(super) mod fixer;
+mod guard;
+pub(super) mod migrate;
+mod round;
+pub(super) mod write;
+
+use super::Project;
+use super::file::File;
+use crate::config::{BlankLines, Style};
+use crate::edit::Safety;
+use crate::fmt::{Formatted, Formatter};
+use crate::full_diagnostic::FullDiagnostic;
+use crate::languages::Form;
+use crate::source::atomic_write::ReplaceError;
+use crate::source::text::strip_bom;
+use crate::span::Span;
+use fixer::Fixer;
+use migrate::{Migrated, Migration};
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+
+/// Result of fixing a project.
+#[derive(Default, Debug)]
+pub struct Fixes {
+    /// The changed files, in the order of their paths.
+    pub changes: Vec<Change>,
+    /// Lints whose fixes caused errors and were undone, by file.
+    pub undone: BTreeMap<PathBuf, BTreeSet<&'static str>>,
+}
+
+/// A changed file.
+#[derive(Debug)]
+pub struct Change {
+    /// The path, as it is shown.
+    pub path: PathBuf,
+    /// The number of applied fixes.
+    pub fixes: usize,
+    /// The text before.
+    pub before: Text,
+    /// The text after.
+    pub after: Text,
+}
+
+/// A text with the spans of its sensitive values.
+#[derive(Clone, Debug)]
+pub struct Text {
+    /// The text.
+    pub text: String,
+    /// The spans, in order.
+    pub sensitive: Vec<Span>,
+}
+
+/// The fixes to apply.
+#[derive(Clone, Copy)]
+pub(super) struct FixSelection<'a> {
+    pub(super) allowed: Safety,
+    /// The index of the only file to fix.
+    pub(super) file: Option<usize>,
+    pub(super) source: FixSource<'a>,
+}
+
+/// The diagnostics whose fixes are applied.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum FixSource<'a> {
+    All,
+    Lint(&'a str),
+    /// Those of legacy syntax. Changed files are then always formatted, and fixes are kept even if errors
+    /// increase: legacy syntax can hide errors, which only appear once it is fixed.
+    LegacySyntax,
+    /// Those with a migration to the version of a provider that `--provider-version` names.
+    Upgrade,
+}
+
+impl<'a> FixSelection<'a> {
+    pub(super) const fn in_all_files(source: FixSource<'a>, allowed: Safety) -> Self {
+        Self { allowed, file: None, source }
+    }
+
+    /// Checks whether the fix of a diagnostic in a file with this `text` is selected.
+    pub(super) fn includes(self, diagnostic: &FullDiagnostic, text: &str) -> bool {
+        let is_selected = match self.source {
+            FixSource::All => true,
+            FixSource::Lint(lint) => diagnostic.lint == lint,
+            FixSource::LegacySyntax => migrate::is_old_syntax(diagnostic, text),
+            FixSource::Upgrade => diagnostic.is_for_upgrade && diagnostic.has_migration(),
+        };
+        let is_in_reach = self.file.is_none() || diagnostic.other_edits().is_empty();
+        is_selected
+            && is_in_reach
+            && diagnostic.fix.as_ref().is_some_and(|fix| fix.safety <= self.allowed)
+    }
+}
+
+impl Project {
+    /// Applies fixes in memory until none remains that is allowed.
+    ///
+    /// After each round, the files are checked again. If a file, its unit or a unit that depends on it has more
+    /// errors than before, the fixes that cause them are found and left out.
+    pub fn fix(&mut self, allowed: Safety) -> Fixes {
+        Fixer::run(self, FixSelection::in_all_files(FixSource::All, allowed))
+    }
+
+    /// Applies the migrations to the versions of providers that the run upgrades to in memory, and no other fixes.
+    pub(crate) fn upgrade_providers(&mut self) -> Fixes {
+        Fixer::run(self, FixSelection::in_all_files(FixSource::Upgrade, Safety::Unsafe))
+    }
+
+    /// Returns the different errors that the reverted fixes of the file at `path` have caused.
+    pub(crate) fn errors_of_reverted_fixes(&self, path: &Path) -> BTreeSet<&str> {
+        let file = self.position(path).map(|at| &self.files[at]);
+        file.iter().flat_map(|file| file.rejected_fixes.values()).map(String::as_str).collect()
+    }
+
+    /// Writes the files that [`Project::fix`] has changed. Files that cannot be written are removed
+    /// from `fixes`, and their text is read from the disk again. The same happens to files whose
+    /// fixes may depend on an unwritten file. For example, a variable can only be removed together with
+    /// its last use.
+    pub fn write(&mut self, fixes: &mut Fixes) -> Vec<ReplaceError> {
+        let unit_of = |path: &Path| self.files[self.position(path)?].unit();
+        let errors = self.write_groups.write(&fixes.changes, &unit_of);
+
+        let unwritten: BTreeSet<&Path> = errors.iter().map(|error| &*error.path).collect();
+        fixes.changes.retain(|change| !unwritten.contains(&*change.path));
+        for path in unwritten {
+            self.set_text(path, None);
+        }
+        errors
+    }
+
+    /// Updates the requested Rootform sources in memory. Other files are removed from the project.
+    pub fn migrate(&mut self) -> Migration {
+        migrate::update_sources(self)
+    }
+
+    /// Writes and renames a file of a migration.
+    pub fn write_migrated(&self, file: &Migrated) -> Result<(), ReplaceError> {
+        file.write()
+    }
+}
+
+/// Formats the `fixed` text of `file`, unless the `original` text is given and is not formatted.
+pub(super) fn format_fixed(file: &File, original: Option<&str>, fixed: String) -> String {
+    let mut formatter = Formatter::default();
+    let mut format =
+        |text: &str, style| formatter.format_in_style(text, file.entry.file_type, style);
+
+    // Blank lines are the author's. If they are where the formatter would put them, they stay so after the fix.
+    let mut styles = vec![file.style];
+    if file.entry.file_type.language.form == Form::Rootform
+        && file.style.blank_lines == BlankLines::InSortedBlocks
+    {
+        styles.insert(0, Style { blank_lines: BlankLines::Everywhere, ..file.style });
+    }
+
+    for style in styles {
+        let Formatted::Changed(new_text) = format(&fixed, style) else { return fixed };
+        if original
+            .is_none_or(|original| format(strip_bom(original), style) == Formatted::Unchanged)
+        {
+            return new_text;
+        }
+    }
+    fixed
+}

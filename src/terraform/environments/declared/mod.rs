@@ -1,0 +1,141 @@
+//! The environments that users declare, in the configuration or with flags such as `--var-file`.
+
+mod tables;
+mod users;
+
+pub(crate) use tables::{all_tables, missing_file_errors};
+pub(crate) use users::{all_users_of, users_of};
+
+use super::value_files::is_loaded_automatically;
+use crate::config::terraform::InlineVariable;
+use crate::db::{Files, ParsedFile};
+use crate::diagnostic::Location;
+use crate::terraform::model::{Module, Role, callers};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// The declared environments of one module.
+#[derive(Default)]
+pub(crate) struct Environments {
+    pub(crate) present: Vec<Arc<Environment>>,
+    /// The names of those that the module does not have, each with the file that is missing.
+    pub(crate) absent: Vec<(String, PathBuf)>,
+}
+
+/// One way to run a root module.
+pub(crate) struct Environment {
+    pub(crate) name: String,
+    /// The place of the name in a configuration. `None` for the command line.
+    pub(crate) location: Option<Location>,
+    /// Later ones take precedence.
+    pub(crate) sources: Vec<ValueSource>,
+    pub(crate) workspace: Option<String>,
+    /// Whether the values of [`ValueSource::Variable`] are secret.
+    pub(crate) has_secret_variables: bool,
+}
+
+pub(crate) enum ValueSource {
+    File(PathBuf),
+    /// A file that is not available here, and so may set any variable.
+    Unavailable {
+        path: PathBuf,
+        reason: &'static str,
+    },
+    Variable(InlineVariable),
+}
+
+/// The option of a run that has the environment of the command line.
+pub(crate) struct Flags(pub(crate) Arc<Environments>);
+
+impl Flags {
+    /// Returns the option for an environment whose paths are as they were given. `key` makes one absolute.
+    pub(crate) fn new(mut environment: Environment, key: impl Fn(&Path) -> PathBuf) -> Self {
+        for source in &mut environment.sources {
+            if let ValueSource::File(path) = source {
+                *path = key(path);
+            }
+        }
+        Self(Environments { present: vec![environment.into()], absent: Vec::new() }.into())
+    }
+}
+
+impl Environments {
+    /// Returns the environments of a module in this run, or `None` if they have to be guessed.
+    pub(crate) fn of(module: &Module, files: Files<'_>) -> Option<Arc<Self>> {
+        let configured = Self::configured(&module.directory, files);
+        match files.option() {
+            Some(Flags(flags)) if configured.is_some() || is_root(module, files) => {
+                Some(Arc::clone(flags))
+            }
+            _ => configured,
+        }
+    }
+
+    /// Like [`Self::of`], without the command line.
+    pub(crate) fn configured(directory: &Path, files: Files<'_>) -> Option<Arc<Self>> {
+        let config = files.config_in(directory);
+        let mut tables = config.more.terraform.environments.iter();
+        tables.any(|table| table.modules.matches(directory)).then(|| files.get(directory))
+    }
+
+    pub(crate) fn sources(&self) -> impl Iterator<Item = &ValueSource> {
+        self.present.iter().flat_map(|environment| &environment.sources)
+    }
+
+    /// Checks whether environments load the file at `path`, and each may replace its value for a variable.
+    pub(crate) fn replace(&self, path: &Path, variable: &str, files: Files<'_>) -> bool {
+        let mut later =
+            self.present.iter().filter_map(|found| found.sources_after(path)).peekable();
+        later.peek().is_some()
+            && later.all(|sources| sources.iter().any(|source| source.may_set(variable, files)))
+    }
+}
+
+impl Environment {
+    /// Returns the sources that take precedence over a file, if it is loaded.
+    fn sources_after(&self, path: &Path) -> Option<&[ValueSource]> {
+        match self.sources.iter().rposition(|source| source.path() == Some(path)) {
+            Some(position) => Some(&self.sources[position + 1..]),
+            None => is_loaded_automatically(path).then_some(&self.sources),
+        }
+    }
+}
+
+impl ValueSource {
+    pub(crate) fn path(&self) -> Option<&Path> {
+        match self {
+            Self::File(path) | Self::Unavailable { path, .. } => Some(path),
+            Self::Variable(_) => None,
+        }
+    }
+
+    pub(crate) fn may_set(&self, variable: &str, files: Files<'_>) -> bool {
+        match self {
+            Self::File(path) => {
+                let file = files.get::<ParsedFile>(path);
+                file.valid_document().is_none_or(|valid| valid.top_level().find(variable).is_some())
+            }
+            Self::Unavailable { .. } => true,
+            Self::Variable(inline) => inline.name == variable,
+        }
+    }
+}
+
+/// Checks whether the command line applies to a module. Callers below it are its examples and tests.
+fn is_root(module: &Module, files: Files<'_>) -> bool {
+    let directory = &module.directory;
+    module.has_backend()
+        || module.files.iter().any(|file| file.role == Role::Values)
+        || callers(directory, files).iter().all(|caller| caller.starts_with(directory))
+}
+
+/// Checks whether a scenario can give anything to a module: variables, or a declared workspace.
+pub(crate) fn takes_inputs(module: &Module, files: Files<'_>) -> bool {
+    module.has_variables() || has_declarations(&module.directory, files)
+}
+
+/// Checks whether the command line or the configuration of a directory declares any environment.
+fn has_declarations(directory: &Path, files: Files<'_>) -> bool {
+    files.option::<Flags>().is_some()
+        || !files.config_in(directory).more.terraform.environments.is_empty()
+}

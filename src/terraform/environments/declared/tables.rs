@@ -1,0 +1,154 @@
+//! Applies `[[terraform.environments]]` to a module, and decides what a missing file means.
+
+use super::{Environment, Environments, ValueSource};
+use crate::config::terraform::{
+    EnvironmentTable, InlineVariable, NAME_PLACEHOLDER, has_placeholder,
+};
+use crate::config::{ConfigError, LoadedConfig, Located};
+use crate::db::{AllEntries, Derived, EntryKind, Files, parent};
+use crate::diagnostic::Location;
+use crate::source::{absolute, is_outside};
+use crate::suggest::{did_you_mean, similar_name};
+use crate::terraform::model::{Role, missing_generated_files};
+use indexmap::IndexMap;
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// Returns each table once, with the directory of one of the `configs` that has or inherits it.
+pub(crate) fn all_tables(
+    configs: &[Arc<LoadedConfig>],
+) -> impl Iterator<Item = (&EnvironmentTable, &Path)> {
+    let mut by_place = BTreeMap::new();
+    for config in configs {
+        for table in &config.more.terraform.environments {
+            by_place.insert((&table.source.path, table.span), (&**table, &*config.directory));
+        }
+    }
+    by_place.into_values()
+}
+
+impl Derived for Environments {
+    fn derive(module: &Path, files: Files<'_>) -> Self {
+        let config = files.config_in(module);
+        let tables = config.more.terraform.environments.iter();
+
+        // A later table replaces an environment with the same name.
+        let mut by_name = IndexMap::new();
+        for table in tables.filter(|table| table.modules.matches(module)) {
+            by_name.extend(table.names.iter().map(|name| (&name.value, (table, name))));
+        }
+
+        let mut all = Self::default();
+        for (table, name) in by_name.into_values() {
+            match environment(table, name, module, files) {
+                Ok(environment) => all.present.push(environment.into()),
+                Err(missing) => all.absent.push((name.value.clone(), missing)),
+            }
+        }
+        all
+    }
+}
+
+/// Returns an environment of a module, or the missing file that shows that the module does not have it.
+fn environment(
+    table: &EnvironmentTable,
+    name: &Located<String>,
+    module: &Path,
+    files: Files<'_>,
+) -> Result<Environment, PathBuf> {
+    let expand = |text: &str| table.expand(text, module, &name.value);
+
+    let mut sources = Vec::new();
+    for Located { value: written, .. } in &table.var_files {
+        let path = absolute(table.directory(), expand(written).as_ref());
+        match find_file(&path, module, files) {
+            Some(source) => sources.push(source),
+            None if written.contains(NAME_PLACEHOLDER) => return Err(path),
+            None if has_placeholder(written) => {}
+            // An editor goes on in spite of this error of the configuration.
+            None => sources.push(ValueSource::Unavailable { path, reason: "is missing" }),
+        }
+    }
+    for variable in &table.variables {
+        sources.push(ValueSource::Variable(InlineVariable {
+            text: expand(&variable.text),
+            ..variable.clone()
+        }));
+    }
+
+    let config = files.absolute(&table.source.path);
+    Ok(Environment {
+        name: name.value.clone(),
+        location: Some(Location { file: Some(Arc::clone(&table.source)), span: name.span }),
+        sources,
+        workspace: table.workspace.as_deref().map(expand),
+        has_secret_variables: is_outside(&config, &files.repository(module))
+            || files.is_confidential(&config),
+    })
+}
+
+/// Looks for a file in the repository of the directory `from`. Returns `None` if no real run has it either.
+fn find_file(path: &Path, from: &Path, files: Files<'_>) -> Option<ValueSource> {
+    let name = path.file_name()?;
+    let is_generated = || {
+        missing_generated_files(parent(path), files)
+            .iter()
+            .flatten()
+            .any(|file| file.name_glob.matches(name.as_ref()))
+    };
+
+    let reason = match files.locate(from, path) {
+        // A link to a file of values is checked under its own name.
+        Some((_, EntryKind::File)) if Role::of_file(path) == Role::Values => {
+            return Some(ValueSource::File(files.real_path(parent(path)).join(name)));
+        }
+        Some((target, EntryKind::File)) => return Some(ValueSource::File(target)),
+        Some((_, EntryKind::Unreadable)) => "is not a file of the repository",
+        None if files.is_ignored(path, false) => "is missing and ignored by Git",
+        None if is_generated() => "is not generated yet",
+        Some((_, EntryKind::Directory)) | None => return None,
+    };
+    Some(ValueSource::Unavailable { path: path.to_owned(), reason })
+}
+
+/// Returns an error for each missing file without a placeholder, for the configuration in `directory`.
+pub(crate) fn missing_file_errors(
+    table: &EnvironmentTable,
+    directory: &Path,
+    files: Files<'_>,
+) -> Vec<ConfigError> {
+    let source = &table.source;
+
+    let mut errors = Vec::new();
+    for written in table.var_files.iter().filter(|written| !has_placeholder(&written.value)) {
+        // Before a project is reloaded, only the disk knows of a new file.
+        let path = absolute(table.directory(), written.value.as_ref());
+        if find_file(&path, directory, files).is_some() || path.is_file() {
+            continue;
+        }
+
+        let message = format!("cannot find the file `{}`", written.value);
+        let error =
+            ConfigError::new(&source.path, &source.text.as_str().into(), written.span, message);
+        if is_outside(&files.absolute(&source.path), &files.repository(directory)) {
+            errors.push(error.without_source());
+        } else {
+            errors.push(error.help(help_for_missing(&path, files)));
+        }
+    }
+    errors
+}
+
+fn help_for_missing(path: &Path, files: Files<'_>) -> String {
+    let entries = files.get::<AllEntries>(parent(path));
+    let siblings = entries.0.iter().filter(|(_, kind)| **kind == EntryKind::File);
+    let names: Vec<&str> = siblings.filter_map(|(name, _)| name.to_str()).collect();
+
+    match similar_name(&path.file_name().unwrap_or_default().to_string_lossy(), &names) {
+        Some(name) => did_you_mean(name),
+        None => {
+            "paths start at this file; for a file of each module, start with `{module}/`".to_owned()
+        }
+    }
+}

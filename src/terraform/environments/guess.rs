@@ -1,0 +1,212 @@
+//! Guesses with which `*.tfvars` files a root module is run. It only looks at paths and at the names of
+//! variables; the [values](crate::terraform::evaluation::value_files) are read afterwards.
+
+use super::value_files::{Purpose, hidden_value_files, is_loaded_automatically};
+use crate::db::{EntryKind, Files, Listing, parent};
+use crate::id::DeclarationId;
+use crate::languages::FileType;
+use crate::omission::Omissions;
+use crate::terraform::evaluation::MAX_EVALUATIONS;
+use crate::terraform::model::{FileDefinitions, Module, Role, SymbolKind, callers};
+use crate::terraform::typing::inputs::load_order;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+/// Maximum number of environments. It exceeds [`MAX_EVALUATIONS`], since files with the same values share one
+/// scenario.
+pub(crate) const MAX_ENVIRONMENTS: usize = 4 * MAX_EVALUATIONS;
+
+/// Maximum number of directories between a module and a file of values for it.
+const MAX_DEPTH: usize = 3;
+
+/// The directories whose files can be invalid on purpose.
+const TEST_DIRECTORIES: [&str; 3] = ["tests", "testdata", "fixtures"];
+
+/// The first words in the names of files that are used together with others, which can override them.
+const SHARED_FILES: [&str; 5] = ["common", "base", "default", "global", "shared"];
+
+/// The files of values of a module, by the way in which they are used.
+#[derive(Default)]
+pub(crate) struct Guess {
+    /// The files that Terraform loads by itself, such as `terraform.tfvars`, in the order of loading.
+    pub(crate) automatic: Vec<PathBuf>,
+    /// The files that `-var-file` selects together with others, such as `common.tfvars`.
+    pub(crate) shared: Vec<PathBuf>,
+    pub(crate) selected: Vec<GuessedEnvironment>,
+    /// Whether no environment was left out because of a limit.
+    pub(crate) is_complete: bool,
+    pub(crate) omissions: Omissions,
+}
+
+/// A run with a file that `-var-file` selects, such as `prod.tfvars`.
+pub(crate) struct GuessedEnvironment {
+    pub(crate) path: PathBuf,
+    /// Whether users copy the file and fill it in, so that its values are not the real ones.
+    pub(crate) is_sample: bool,
+    /// The variables that other files may set in the same run.
+    pub(crate) set_elsewhere: BTreeSet<DeclarationId>,
+}
+
+/// A file that `-var-file` may select.
+struct Candidate {
+    path: PathBuf,
+    variables: BTreeSet<DeclarationId>,
+    is_sample: bool,
+}
+
+impl Guess {
+    pub(crate) fn of(module: &Module, files: Files<'_>) -> Self {
+        let own = module.files.iter().filter(|file| file.role == Role::Values);
+        let mut paths: Vec<PathBuf> = own.map(|file| file.path.clone()).collect();
+        let own_count = paths.len();
+        paths.extend(hidden_value_files(&module.directory, files));
+        collect_files_below(&module.directory, MAX_DEPTH, &mut paths, files);
+
+        let mut found = Self::default();
+        let mut candidates = Vec::new();
+        for (position, path) in paths.into_iter().enumerate() {
+            // The check of the module lists its own broken files.
+            let file = files.get::<FileDefinitions>(&path);
+            let is_left_out = file.is_broken() && position >= own_count;
+            if is_left_out {
+                found.omissions.add_unreadable(&path);
+            }
+
+            if is_loaded_automatically(&path) && parent(&path) == module.directory {
+                found.automatic.push(path);
+            } else if !is_left_out {
+                candidates.extend(Candidate::new(path, &file, module));
+            }
+        }
+
+        found.automatic.sort_by(|a, b| load_order(a).cmp(&load_order(b)));
+        found.select(candidates);
+        found
+    }
+
+    /// Sorts the candidates into environments and shared files.
+    fn select(&mut self, candidates: Vec<Candidate>) {
+        // Samples are only used if the repository has no real file for an environment.
+        let (samples, mut used): (Vec<_>, Vec<_>) =
+            candidates.into_iter().partition(|file| file.is_sample);
+        if used.iter().all(|file| file.is_shared(&used)) {
+            used.extend(samples);
+        }
+
+        // If there are only shared files, each of them counts as an environment.
+        let (shared, unshared): (Vec<_>, Vec<_>) =
+            used.iter().partition(|file| file.is_shared(&used));
+        let environments = if unshared.is_empty() { &shared } else { &unshared };
+        self.is_complete = environments.len() <= MAX_ENVIRONMENTS;
+        self.shared
+            .extend(shared.iter().filter(|file| !file.is_sample).map(|file| file.path.clone()));
+
+        for file in environments.iter().take(MAX_ENVIRONMENTS) {
+            // A file that sets none of its variables may be selected together with it too.
+            let disjoint =
+                unshared.iter().filter(|other| other.variables.is_disjoint(&file.variables));
+            let companions = shared.iter().chain(disjoint);
+            let set_elsewhere =
+                companions.flat_map(|other| &other.variables - &file.variables).collect();
+            let path = file.path.clone();
+            self.selected.push(GuessedEnvironment {
+                path,
+                is_sample: file.is_sample,
+                set_elsewhere,
+            });
+        }
+    }
+
+    /// Checks for a root module. One with a backend or its own inputs counts even if examples or tests call it.
+    pub(crate) fn is_root(&self, module: &Module, files: Files<'_>) -> bool {
+        module.has_backend() || self.has_inputs() || callers(&module.directory, files).is_empty()
+    }
+
+    /// Checks whether the module has a file with real inputs.
+    fn has_inputs(&self) -> bool {
+        !self.automatic.is_empty()
+            || !self.shared.is_empty()
+            || self.selected.iter().any(|environment| !environment.is_sample)
+    }
+}
+
+impl Candidate {
+    /// Returns `None` for backend settings, and unless most names are meant for variables of the module.
+    fn new(path: PathBuf, file: &FileDefinitions, module: &Module) -> Option<Self> {
+        let kind = SymbolKind::Variable;
+        let names: Vec<&str> = file.values.iter().map(|value| &*value.name.name).collect();
+        let variables: BTreeSet<DeclarationId> = if file.is_broken() {
+            module.symbols(kind).map(|variable| variable.id).collect()
+        } else {
+            names.iter().filter_map(|name| Some(module.named(kind, &[name])?.id)).collect()
+        };
+
+        // In a short file, a single typo would decide this.
+        let unknown = names.iter().filter(|name| module.named(kind, &[name]).is_none());
+        let typos = unknown.take(1).filter(|name| module.name_correction(kind, name).is_some());
+        if 2 * (variables.len() + typos.count()) <= names.len() {
+            return None;
+        }
+
+        let purpose = Purpose::of(&path, &names, module);
+        let is_sample = purpose == Purpose::Sample;
+        (purpose != Purpose::BackendSettings).then_some(Self { path, variables, is_sample })
+    }
+
+    /// Checks whether a file is used together with others, as `common.tfvars` is. A name such as
+    /// `shared-services.tfvars` is ambiguous: if the file sets the same variables as the file of an
+    /// environment, it counts as an environment too.
+    fn is_shared(&self, all: &[Self]) -> bool {
+        let is_alike =
+            |other: &Self| shared_name(other).is_none() && other.variables == self.variables;
+        match shared_name(self) {
+            Some(SharedName::Whole) => true,
+            Some(SharedName::Start) => !all.iter().any(is_alike),
+            None => false,
+        }
+    }
+}
+
+/// The part of the name of a file that is one of [`SHARED_FILES`].
+enum SharedName {
+    /// As in `common.tfvars` or `defaults.tfvars`.
+    Whole,
+    /// As in `common-tags.tfvars` or `shared-services.tfvars`.
+    Start,
+}
+
+fn shared_name(file: &Candidate) -> Option<SharedName> {
+    let (_, stem) = Role::of(&file.path);
+    match SHARED_FILES.iter().find_map(|word| stem.strip_prefix(word))? {
+        "" | "s" => Some(SharedName::Whole),
+        _ => Some(SharedName::Start),
+    }
+}
+
+/// Collects the files of values up to `depth` levels below `directory`. Skips a subdirectory that has other
+/// files of a tool, such as `main.tf`, since its values are meant for those files.
+fn collect_files_below(directory: &Path, depth: usize, found: &mut Vec<PathBuf>, files: Files<'_>) {
+    for entry in &files.get::<Listing>(directory).entries {
+        let is_searched = entry.kind == EntryKind::Directory
+            && entry.target.is_none()
+            && !TEST_DIRECTORIES.iter().any(|name| entry.path.ends_with(name));
+        if !is_searched {
+            continue;
+        }
+
+        let listing = files.get::<Listing>(&entry.path);
+        let tool_files = listing
+            .entries
+            .iter()
+            .filter(|file| file.file_type.is_some_and(|file_type| file_type != FileType::HCL));
+        let paths: Vec<&PathBuf> = tool_files.map(|file| &file.path).collect();
+        if listing.is_foreign || paths.iter().any(|path| Role::of_file(path) != Role::Values) {
+            continue;
+        }
+
+        found.extend(paths.into_iter().cloned());
+        if depth > 1 {
+            collect_files_below(&entry.path, depth - 1, found, files);
+        }
+    }
+}

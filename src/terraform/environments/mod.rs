@@ -1,0 +1,10 @@
+//! Environments: the ways in which a root module is run, such as with `prod.tfvars`.
+//!
+//! Users [declare](declared) them, or else they are [guessed](guess) from the [files of values](value_files). This
+//! directory only decides which inputs belong together. [`super::evaluation`] runs the module with them.
+
+pub(crate) mod declared;
+pub(super) mod guess;
+pub(crate) mod listing;
+pub(crate) mod overview;
+pub(crate) mod value_files;

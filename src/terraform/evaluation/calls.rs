@@ -1,0 +1,219 @@
+//! The calls of modules in a scenario. Each instance of a call is a scenario for the called module.
+
+use super::MAX_EVALUATIONS;
+use super::planner::{Planner, Visit};
+use super::scenario::{CallSite, Layer, Scenario, Unset};
+use super::values::{Observed, Purpose};
+use crate::path::is_same_path;
+use crate::syntax::document::Node;
+use crate::syntax::fingerprint::Fingerprint;
+use crate::syntax::parse::unwrapped;
+use crate::terraform::model::Declaration;
+use crate::terraform::typing::calls::check_arguments;
+use crate::terraform::typing::directories::into_called;
+use crate::terraform::typing::evaluator::find;
+use crate::terraform::typing::inputs::Given;
+use crate::types::{Marks, Shape, Type};
+use hcl_edit::expr::{BinaryOperator, Expression};
+use std::path::PathBuf;
+use std::sync::Arc;
+
+/// A scenario for the module in a directory.
+#[derive(Clone)]
+pub(super) struct Call {
+    pub(super) directory: PathBuf,
+    pub(super) scenario: Scenario,
+}
+
+pub(super) fn is_local(call: &Declaration) -> bool {
+    call.source().is_some_and(|source| source.local_path().is_some())
+}
+
+impl Planner<'_> {
+    /// Evaluates the arguments and the outputs of each instance of a call, and returns the values in the
+    /// arguments.
+    pub(super) fn plan_call(&mut self, visit: &mut Visit<'_>) -> Option<Vec<Observed>> {
+        let Visit { declaration: call, scenario, .. } = *visit;
+        let items = self.facts.sources.items(call);
+        let mut arguments = self.typing.given.arguments.get(&call.id).cloned().unwrap_or_default();
+
+        let Some(instances) = self.evaluate_repetition(visit, &items) else {
+            // The instances are not known. The arguments as inferred without a scenario still hold whenever
+            // the module is called, so the called module is evaluated with them.
+            assume_enabled(&items, &mut arguments);
+            let without_environment =
+                Scenario { environment: None, declared: None, workspace: None, ..scenario.clone() };
+            let runs =
+                Vec::from_iter(self.scenario_of_call(visit, &arguments, &without_environment));
+            self.values.of[call.id] = self.call_value(visit, None, &runs);
+            self.add_runs(call, runs);
+            return None;
+        };
+
+        let mut observed = Vec::new();
+        let mut runs = Vec::new();
+        for instance in instances.contexts() {
+            visit.instance = instance;
+            for new in self.evaluate(visit, |evaluator| check_arguments(evaluator, call, &items)) {
+                if let Some(old) = arguments.iter_mut().find(|old| old.variable == new.variable) {
+                    *old = new;
+                }
+            }
+
+            runs.extend(self.scenario_of_call(visit, &arguments, scenario));
+            self.check_custom(visit);
+            observed.push(visit.finish_instance());
+        }
+
+        self.values.of[call.id] = self.call_value(visit, Some(&instances), &runs);
+        self.add_runs(call, runs);
+        Some(observed)
+    }
+
+    /// Returns the scenario that one instance of a call gives to the called module, if that module is known.
+    fn scenario_of_call(
+        &self,
+        visit: &Visit<'_>,
+        arguments: &[Given],
+        outer: &Scenario,
+    ) -> Option<Scenario> {
+        let call = visit.declaration;
+        let called = self.facts.called[call.id].as_ref()?;
+        let module = self.facts.module;
+
+        // The arguments of a call with overrides are in several files, and a layer has only one.
+        let (arguments, unset) = if call.overrides.is_empty() {
+            (arguments, Unset::Default)
+        } else {
+            (&[][..], Unset::Unknown)
+        };
+        let depth = outer.callers.len();
+        let passed =
+            |given: &Given| Given { value: into_called(&given.value, depth), ..given.clone() };
+
+        let path = module.files[call.file].path.clone();
+        let layer = Layer {
+            call: Some(CallSite {
+                caller: Arc::clone(&self.typing.interface),
+                id: call.id,
+                keys: visit.instance.keys(),
+                layers: outer.layers.as_slice().into(),
+            }),
+
+            ..Layer::new(path, arguments.iter().map(passed).collect(), self.facts.files)
+        };
+        Some(Scenario {
+            layers: vec![layer],
+            unset,
+            environment: outer.environment.clone(),
+            declared: outer.declared.clone(),
+            // Runs that only differ in a workspace which they do not use are one scenario.
+            workspace: outer.workspace.clone().filter(|_| called.graph.needs_workspace),
+            callers: outer.callers.iter().chain([&module.directory]).cloned().collect(),
+            is_test: outer.is_test,
+        })
+    }
+
+    /// Records the scenarios that a call gives to a local module.
+    fn add_runs(&mut self, call: &Declaration, runs: Vec<Scenario>) {
+        let Some(called) = self.facts.called[call.id].as_ref() else { return };
+        if self.purpose == Purpose::Outputs || !is_local(call) {
+            return;
+        }
+
+        let directory = &called.module.directory;
+        for scenario in runs {
+            let earlier =
+                || self.calls.iter().filter(|other| is_same_path(&other.directory, directory));
+            // Keep one scenario beyond the limit, so that the called module notices that there are too many.
+            if earlier().count() <= MAX_EVALUATIONS
+                && !earlier().any(|other| other.scenario.has_same_inputs(&scenario))
+            {
+                self.calls.push(Call { directory: directory.clone(), scenario });
+            }
+        }
+    }
+}
+
+/// Refines the arguments by the condition under which a call has instances. With `count = var.on ? 1 : 0` and
+/// `enabled = var.on`, the module only runs if `enabled` is true.
+fn assume_enabled(items: &[Node<'_>], arguments: &mut [Given]) {
+    let Some(repetition) =
+        find(items, "count").or_else(|| find(items, "for_each")).and_then(Node::tree)
+    else {
+        return;
+    };
+    let Expression::Conditional(choice) = unwrapped(repetition.expression()) else { return };
+    let holds = is_nothing(&choice.false_expr);
+    if !holds && !is_nothing(&choice.true_expr) {
+        return;
+    }
+
+    for given in arguments {
+        if let Some(argument) = items.iter().find(|item| item.value_span() == given.value_span)
+            && let Some(tree) = argument.tree()
+            && let Some(value) = implied_value(
+                &choice.cond_expr,
+                holds,
+                &Fingerprint::of(tree.expression()),
+                &given.value,
+            )
+        {
+            given.value = value;
+        }
+    }
+}
+
+/// Checks for `0`, `{}`, `[]` or `toset([])`.
+fn is_nothing(branch: &Expression) -> bool {
+    match unwrapped(branch) {
+        Expression::Number(number) => number.as_u64() == Some(0),
+        Expression::Object(object) => object.is_empty(),
+        Expression::Array(items) => items.is_empty(),
+        Expression::FuncCall(call) => {
+            call.name.name.as_str() == "toset" && call.args.iter().all(is_nothing)
+        }
+        _ => false,
+    }
+}
+
+/// Returns the `value` of an `argument` with what follows for it if `condition` has the result `holds`.
+fn implied_value(
+    condition: &Expression,
+    holds: bool,
+    argument: &Fingerprint,
+    value: &Type,
+) -> Option<Type> {
+    if Fingerprint::of(condition) == *argument {
+        return matches!(value.shape(), Shape::Bool(None))
+            .then(|| Type::bool(holds).marked(value.marks()));
+    }
+
+    let operation = match unwrapped(condition) {
+        Expression::UnaryOp(negation) => {
+            return implied_value(&negation.expr, !holds, argument, value);
+        }
+        Expression::BinaryOp(operation) => operation,
+        _ => return None,
+    };
+    let sides = [&operation.lhs_expr, &operation.rhs_expr];
+    match (*operation.operator, holds) {
+        (BinaryOperator::And, true) | (BinaryOperator::Or, false) => {
+            sides.into_iter().find_map(|side| implied_value(side, holds, argument, value))
+        }
+        // No value can say "not empty", so the mark says that a test has been passed.
+        (BinaryOperator::NotEq | BinaryOperator::Greater, true) | (BinaryOperator::Eq, false) => {
+            let is_tested =
+                sides.into_iter().any(|side| Fingerprint::of(without_length(side)) == *argument);
+            is_tested.then(|| value.clone().marked(Marks::GUARD))
+        }
+        _ => None,
+    }
+}
+
+/// Returns `x` for `length(x)`.
+fn without_length(operand: &Expression) -> &Expression {
+    let length =
+        unwrapped(operand).as_func_call().filter(|call| call.name.name.as_str() == "length");
+    length.and_then(|call| call.args.get(0)).unwrap_or(operand)
+}

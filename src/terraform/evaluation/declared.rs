@@ -1,0 +1,108 @@
+//! Turns the [declared environments](crate::terraform::environments::declared) of a module into scenarios.
+
+use super::scenario::{Layer, Scenario, Unset, quoted_path};
+use super::value_files::ValueReader;
+use crate::config::terraform::InlineVariable;
+use crate::db::{Files, ParsedFile};
+use crate::languages::FileType;
+use crate::omission::{MAY_SET_ANY, NO_ENVIRONMENT, OmissionKind, Omissions};
+use crate::terraform::environments::declared::{Environment, Environments, ValueSource};
+use crate::terraform::grammar::non_constant;
+use crate::terraform::model::{FileDefinitions, Sources, SymbolKind};
+use crate::terraform::typing::Written;
+use crate::terraform::typing::evaluator::find;
+use crate::terraform::typing::inputs::Given;
+use crate::types::{Type, infer_constant};
+use std::sync::Arc;
+
+impl ValueReader<'_> {
+    /// Returns the scenario of an environment, on top of the files that Terraform loads by itself.
+    pub(crate) fn declared_scenario(
+        &mut self,
+        environment: &Arc<Environment>,
+        automatic: &[Layer],
+    ) -> Scenario {
+        let mut layers = automatic.to_vec();
+        for source in &environment.sources {
+            match source {
+                ValueSource::File(path) => {
+                    layers.push(Layer::new(path.clone(), self.read(path), self.files));
+                }
+                ValueSource::Unavailable { path, .. } => {
+                    layers.push(self.unknown_layer(path.clone()));
+                }
+                ValueSource::Variable(inline) => {
+                    layers.extend(self.read_inline(inline, environment));
+                }
+            }
+        }
+
+        let needs_workspace = self.typing.interface.graph.needs_workspace;
+        Scenario {
+            layers,
+            unset: Unset::RealDefault,
+            declared: Some(Arc::clone(environment)),
+            workspace: environment.workspace.as_deref().filter(|_| needs_workspace).map(Arc::from),
+            ..Scenario::default()
+        }
+    }
+
+    /// Returns `None` if the module does not have the variable, which may be meant for other modules.
+    fn read_inline(&self, inline: &InlineVariable, environment: &Environment) -> Option<Layer> {
+        let interface = &self.typing.interface;
+        let variable = interface.find(SymbolKind::Variable, &inline.name)?;
+        let input = interface.input(variable)?;
+
+        // Terraform parses the text of `-var` for every type that is not primitive, including `any`.
+        let sources = Sources::new(&interface.module, self.files);
+        let has_type =
+            find(&sources.items(&interface.module.declarations[variable]), "type").is_some();
+        let text = Type::string(inline.text.as_str());
+        let value = if inline.is_expression {
+            parse_value(&inline.text).unwrap_or(Type::UNKNOWN)
+        } else if has_type && !input.constraint.is_primitive() {
+            parse_value(&inline.text).unwrap_or(text)
+        } else {
+            text
+        };
+
+        let is_secret = environment.has_secret_variables || interface.is_secret(variable);
+        let value = if is_secret { value.hidden() } else { value };
+        let given = Given::unknown(variable);
+        let written =
+            Written { name: inline.name.as_str().into(), span: given.value_span, syntax: None };
+        Some(Layer::inline(given.with(input.check(&written, &value, &self.budget))))
+    }
+}
+
+/// Returns the value of a text, if it is a constant expression.
+fn parse_value(text: &str) -> Option<Type> {
+    ParsedFile::read_once(format!("value = (\n{text}\n)\n").into(), FileType::HCL, |file| {
+        let attribute = file.valid_document()?.top_level().find("value")?;
+        let is_constant = non_constant(attribute.document(), "value", attribute.value()?).is_none();
+        is_constant.then(|| infer_constant(attribute).of)
+    })
+}
+
+/// Records the environments and the files that cannot be evaluated.
+pub(crate) fn add_declared_omissions(
+    declared: &Environments,
+    omissions: &mut Omissions,
+    files: Files<'_>,
+) {
+    if declared.present.is_empty() {
+        omissions.add(OmissionKind::Values, NO_ENVIRONMENT, None);
+    }
+
+    for source in declared.sources() {
+        let (path, reason) = match source {
+            ValueSource::Unavailable { path, reason } => (path, *reason),
+            ValueSource::File(path) if files.get::<FileDefinitions>(path).is_broken() => {
+                (path, "cannot be read as HCL")
+            }
+            _ => continue,
+        };
+        let reason = format!("{} {reason}, {MAY_SET_ANY}", quoted_path(path, files));
+        omissions.add(OmissionKind::Values, &reason, None);
+    }
+}

@@ -1,0 +1,58 @@
+//! The evaluation of a module as a call runs it that only sets the required variables.
+
+use super::planner::Planner;
+use super::scenario::{Scenario, Unset};
+use super::value_files::ValueReader;
+use super::{Purpose, ScenarioResults};
+use crate::analysis::cycles::{Order, dependencies_first};
+use crate::db::Files;
+use crate::full_diagnostic::UnitDiagnostic;
+use crate::id::{DeclarationId, Id};
+use crate::terraform::environments::guess::Guess;
+use crate::terraform::model::{Sources, SymbolKind};
+use crate::terraform::typing::cycles::Edge;
+use crate::terraform::typing::{Interface, Typing};
+
+/// Returns the failures of a plan in which each variable has its default, unless a file such as
+/// `terraform.tfvars` always sets it. The required variables are unknown. Only the declarations that use a
+/// default of `null` are searched.
+///
+/// Most of them are no mistakes, since many defaults are meant to be replaced.
+pub(crate) fn failures_with_defaults(
+    typing: &Typing,
+    sources: &Sources<'_>,
+    files: Files<'_>,
+) -> Vec<UnitDiagnostic> {
+    let order = users_of_null_defaults(typing);
+    let mut planner = Planner::with_order(typing, sources, Purpose::Mistakes, order, files);
+    let layers = ValueReader::new(typing, files).read_automatic(&Guess::of(sources.module, files));
+    planner.run(&Scenario { layers, unset: Unset::Default, ..Scenario::default() });
+
+    let mut results = ScenarioResults::default();
+    planner.finish(&mut results);
+
+    let findings = results.findings.into_iter();
+    findings
+        .map(|found| UnitDiagnostic { file: found.file, diagnostic: found.diagnostic })
+        .collect()
+}
+
+/// Returns the declarations that refer to a variable that is `null` by default, also through local values,
+/// with all declarations that they need.
+fn users_of_null_defaults(typing: &Typing) -> Order {
+    let Interface { module, graph, .. } = &*typing.interface;
+    let count = module.declarations.len();
+    let targets_of =
+        |id| graph.references(id).iter().filter(|edge| edge.uses_value()).map(Edge::target);
+
+    let mut is_user = vec![false; count];
+    for id in dependencies_first(count, DeclarationId::all(count), targets_of).vertices {
+        let passes_null_on = |target: DeclarationId| {
+            let kind = module.declarations[target].symbol.kind;
+            is_user[target] && matches!(kind, SymbolKind::Variable | SymbolKind::Local)
+        };
+        is_user[id] = typing.is_null_by_default(&module.declarations[id])
+            || targets_of(id).any(passes_null_on);
+    }
+    dependencies_first(count, DeclarationId::all(count).filter(|id| is_user[*id]), targets_of)
+}

@@ -1,0 +1,103 @@
+//! The parts of a declaration that are evaluated again in a scenario.
+
+use super::scenario::Scenario;
+use super::values::Observed;
+use crate::id::{DeclarationId, FileId};
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::terraform::typing::context::{Context, Occasions};
+use crate::terraform::typing::walk::{Note, Walk};
+use crate::types::{Certainty, Marks, Problem, Type};
+use std::path::PathBuf;
+use std::sync::Arc;
+
+/// The walk over one declaration in a scenario.
+#[derive(Default)]
+pub(super) struct Focus {
+    /// The file index and the span of each reference to a [refined](super#terms) declaration, sorted.
+    pub(super) references: Vec<(FileId, Span)>,
+    /// Whether a secret was evaluated in the declaration. Its inputs may then be secret even without a mark.
+    pub(super) has_secret: bool,
+    /// The values in the current instance, if a lint may ask for them.
+    pub(super) observed: Option<Observed>,
+    pub(super) read_files: Vec<(DeclarationId, PathBuf)>,
+    /// See [`Scenario::callers`].
+    callers: Arc<[PathBuf]>,
+    /// Whether a value depends on the `callers`, which can differ between scenarios with the same inputs.
+    pub(super) depends_on_callers: bool,
+}
+
+impl Focus {
+    pub(super) fn on(
+        mut references: Vec<(FileId, Span)>,
+        scenario: &Scenario,
+        is_observed: bool,
+    ) -> Self {
+        references.sort_unstable();
+        Self {
+            references,
+            observed: is_observed.then(Observed::default),
+            callers: Arc::clone(&scenario.callers),
+            ..Self::default()
+        }
+    }
+
+    fn has_reference_in(&self, item: Node<'_>) -> bool {
+        let extent = item.extent();
+        let is_before =
+            |(file, span): &(FileId, Span)| (*file, span.start) < (item.file, extent.start);
+        match self.references.get(self.references.partition_point(is_before)) {
+            Some((file, span)) => *file == item.file && extent.covers(*span),
+            None => false,
+        }
+    }
+
+    /// Takes the values in the instance that was just evaluated, and narrows the focus: for the next
+    /// instance, only the items that use `each` or `count` are evaluated again.
+    pub(super) fn finish_instance(&mut self) -> Observed {
+        self.references.clear();
+        self.observed.as_mut().map(std::mem::take).unwrap_or_default()
+    }
+}
+
+impl Walk for Focus {
+    fn observe(&mut self, file: FileId, span: Span, value: &Type) {
+        self.has_secret |= value.all_marks().has(Marks::CONFIDENTIAL);
+        if let Some(observed) = &mut self.observed {
+            observed.record(file, span, value);
+        }
+    }
+
+    fn note(&mut self, note: Note<'_>) {
+        match note {
+            Note::Secret(_) => self.has_secret = true,
+            Note::ReadFile(reader, path) => self.read_files.push((reader, path.to_owned())),
+            _ => {}
+        }
+    }
+
+    /// Only an item that refers to a refined declaration or to an iterator can have a new value.
+    fn needs(&self, item: Node<'_>, context: &Context) -> bool {
+        self.has_reference_in(item)
+            || (context.each.is_some() && item.has_name_in_code("each"))
+            || (context.index.is_some() && item.has_name_in_code("count"))
+            || context.iterators.iter().any(|iterator| item.has_name_in_code(&iterator.name))
+    }
+
+    /// A scenario only reports what makes its plan fail. Other problems were reported without the scenario, or
+    /// may not happen in it.
+    fn keeps(&self, problem: &Problem, occasions: Occasions) -> bool {
+        !problem.is_reported_in_try
+            && problem.certainty >= Certainty::Evaluated
+            && occasions.is_validated_without_guard()
+    }
+
+    fn has_inputs(&self) -> bool {
+        true
+    }
+
+    fn read_callers(&mut self) -> &[PathBuf] {
+        self.depends_on_callers = true;
+        &self.callers
+    }
+}

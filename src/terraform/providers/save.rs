@@ -1,0 +1,72 @@
+//! Saves the schemas in an export of Terraform in the repository.
+
+use crate::db::{Files, parent};
+use crate::providers::saved::relative_path;
+use crate::providers::{CORE, is_built_in_release};
+use crate::source::temp_file::write_whole;
+use crate::terraform::providers::{LOCK_FILE, Locks};
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
+
+/// The new text of a saved schema.
+pub(crate) struct SchemaFile {
+    /// The path, as it is shown.
+    pub(crate) path: PathBuf,
+    text: String,
+}
+
+impl SchemaFile {
+    /// Returns the files for an `export` of the module in `directory`, or why none can be written.
+    pub(crate) fn all(
+        export: BTreeMap<String, String>,
+        directory: &Path,
+        files: Files<'_>,
+    ) -> Result<Vec<Self>, String> {
+        let lock_file = directory.join(LOCK_FILE);
+        let lock_file = files.shown(&lock_file).display();
+
+        let locks = files.get::<Locks>(directory);
+        if locks.is_broken || locks.providers.is_empty() {
+            return Err(format!(
+                "cannot read the versions in the lock file `{lock_file}`; run `terraform init`, or name the \
+                 directory in which it has run"
+            ));
+        }
+
+        let repository = files.repository(directory);
+        let mut all = Vec::new();
+        for (address, text) in export.into_iter().filter(|(address, _)| address != CORE) {
+            let Some(lock) = locks.providers.iter().find(|lock| lock.address == address) else {
+                return Err(format!(
+                    "`{lock_file}` has no version of `{address}`; name the directory in which the export was made"
+                ));
+            };
+            let Some(relative) = relative_path(&address, &lock.version) else {
+                return Err(format!(
+                    "`{address}` {} cannot be a path; use `provider-schemas` for it",
+                    lock.version
+                ));
+            };
+
+            let path = repository.join(relative);
+            if let Some(link) = path
+                .ancestors()
+                .take_while(|part| *part != repository)
+                .find(|part| part.is_symlink())
+            {
+                return Err(format!("`{}` is a symlink; remove it", files.shown(link).display()));
+            }
+            if !is_built_in_release(&address, &lock.version) {
+                all.push(Self { path: files.shown(&path).to_owned(), text });
+            }
+        }
+        Ok(all)
+    }
+
+    pub(crate) fn write(&self) -> io::Result<()> {
+        fs::create_dir_all(parent(&self.path))?;
+        write_whole(&self.path, true, |file| file.write_all(self.text.as_bytes()))
+    }
+}

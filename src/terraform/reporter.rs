@@ -1,0 +1,325 @@
+//! The way from a mistake in a module to its report: this file decides the level, merges repeats, and adds
+//! the inputs that cause it.
+
+use super::evaluation::Cause;
+use super::evaluation::ScenarioResults;
+use super::typing::context::Occasions;
+use super::typing::{Typing, legacy};
+use crate::db::Files;
+use crate::diagnostic::{Diagnostic, Related, RelatedFile, Severity};
+use crate::full_diagnostic::{FullDiagnostic, Precedence, UnitDiagnostic};
+use crate::id::{DeclarationId, FileId, ScenarioId};
+use crate::messages::exposed_value;
+use crate::span::Span;
+use crate::terraform::model::{Module, callers};
+use crate::types::{Certainty, Problem, Type};
+use foldhash::HashMap;
+use indexmap::IndexMap;
+use indexmap::map::Entry;
+use std::cell::LazyCell;
+use std::sync::Arc;
+
+/// The number of related places from which a report gets no further ones.
+const ENOUGH_RELATED: usize = 10;
+
+/// A mistake in a value.
+pub(crate) struct Finding {
+    pub(super) file: FileId,
+    pub(super) diagnostic: FullDiagnostic,
+    /// The [keys](super::typing::context::Context::keys) of the instance that has it.
+    pub(super) keys: Vec<Type>,
+    /// Whether it is only a mistake in a root module.
+    pub(super) only_in_root: bool,
+}
+
+impl Finding {
+    pub(super) fn new(file: FileId, diagnostic: impl Into<FullDiagnostic>) -> Self {
+        Self { file, diagnostic: diagnostic.into(), keys: Vec::new(), only_in_root: false }
+    }
+
+    /// Returns the finding for a problem in a value that Terraform evaluates on these occasions. It is a
+    /// warning, or there is none, if Terraform may not get to the problem.
+    pub(super) fn of(file: FileId, problem: Problem, occasions: Occasions) -> Option<Self> {
+        // A test such as `fileexists` can keep Terraform from evaluating the value when it would fail.
+        let is_guarded = match occasions {
+            Occasions::InGuardedPlans => problem.certainty < Certainty::Always,
+            Occasions::BehindGuard => true,
+            _ => false,
+        };
+        if is_guarded && !problem.is_reported_in_try {
+            return None;
+        }
+
+        // A problem is at most a warning if only some inputs reach it. This includes unknown names, since
+        // Terraform does not even resolve the names in a `dynamic` block without elements.
+        let diagnostic = problem.into_diagnostic(occasions == Occasions::Always);
+        Some(Self::new(file, diagnostic.at_most(Severity::warning_if(occasions.may_be_skipped()))))
+    }
+
+    pub(super) fn overlaps(&self, file: FileId, span: Span) -> bool {
+        self.file == file && self.diagnostic.span.overlaps(span)
+    }
+}
+
+/// One instance of a declaration in one scenario, or the declaration as it is for all inputs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct InstanceId {
+    pub(super) declaration: DeclarationId,
+    /// Without a scenario, the values hold for all inputs.
+    pub(crate) scenario: Option<ScenarioId>,
+    pub(super) index: usize,
+}
+
+/// The reports about a module, with one for each mistake.
+#[derive(Default)]
+pub(crate) struct Reporter {
+    reports: IndexMap<(Place, String), Finding, foldhash::fast::RandomState>,
+    first_at: HashMap<Place, First>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+struct Place {
+    file: FileId,
+    span: Span,
+    lint: &'static str,
+    is_superseded: bool,
+}
+
+impl Place {
+    fn of(Finding { file, diagnostic, .. }: &Finding) -> Self {
+        let is_superseded = diagnostic.is_superseded();
+        Self { file: *file, span: diagnostic.span, lint: diagnostic.lint, is_superseded }
+    }
+}
+
+/// The first report at a [`Place`].
+#[derive(Clone, Copy)]
+struct First {
+    position: usize,
+    origin: Origin,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Origin {
+    /// The mistake is there whatever the inputs are.
+    AllInputs,
+    /// It shows in the plan of a scenario.
+    Plan,
+    /// A lint has found it in one instance, which can have several mistakes at one place.
+    Instance(InstanceId),
+}
+
+impl Reporter {
+    /// Reports a mistake that is there for all inputs. A repeat with the same place and message only adds its
+    /// related places: a loop or a local value can be checked several times.
+    pub(crate) fn report(&mut self, file: FileId, diagnostic: impl Into<FullDiagnostic>) {
+        self.insert(Finding::new(file, diagnostic), Origin::AllInputs);
+    }
+
+    /// Reports the first of several mistakes with one cause. It refers to the others, which it supersedes.
+    pub(crate) fn report_together(
+        &mut self,
+        mistakes: Vec<UnitDiagnostic>,
+        related_file: impl Fn(FileId) -> Arc<RelatedFile>,
+    ) {
+        let mut mistakes = mistakes.into_iter();
+        let Some(mut first) = mistakes.next() else { return };
+        for UnitDiagnostic { file, diagnostic } in mistakes {
+            let other_file = (file != first.file).then(|| related_file(file));
+            let place = Related {
+                file: other_file,
+                span: diagnostic.span,
+                message: "also here".to_owned(),
+            };
+            add_related(&mut first.diagnostic, vec![place]);
+            self.report(file, diagnostic.superseded());
+        }
+        self.report(first.file, first.diagnostic);
+    }
+
+    /// Reports a mistake of a lint that only shows in a scenario. See [`Self::report_failure`].
+    pub(crate) fn report_in(
+        &mut self,
+        instance: InstanceId,
+        file: FileId,
+        diagnostic: FullDiagnostic,
+        causes: impl FnOnce() -> Cause,
+    ) {
+        self.report_failure(Finding::new(file, diagnostic), Origin::Instance(instance), causes);
+    }
+
+    /// Reports a mistake that depends on the inputs of one scenario. It is a warning, and has no fix, since
+    /// other inputs may need the code as it is.
+    pub(super) fn report_failure(
+        &mut self,
+        mut finding: Finding,
+        origin: Origin,
+        causes: impl FnOnce() -> Cause,
+    ) {
+        // A value is sensitive whatever its content is.
+        finding.diagnostic.mild |= finding.diagnostic.lint != exposed_value::NAME;
+        finding.diagnostic.fix_in_words();
+        self.report_with_causes(finding, origin, causes);
+    }
+
+    /// Reports a mistake with the inputs that cause it. Other scenarios and instances would repeat the report at
+    /// this place, so they only add their inputs.
+    pub(super) fn report_with_causes(
+        &mut self,
+        finding: Finding,
+        origin: Origin,
+        causes: impl FnOnce() -> Cause,
+    ) {
+        let position = match self.first_at.get(&Place::of(&finding)).copied() {
+            Some(first) if first.origin == Origin::AllInputs => return,
+            Some(first) if first.origin != origin || origin == Origin::Plan => {
+                add_superseders(
+                    &mut self.reports[first.position].diagnostic,
+                    finding.diagnostic.precedence,
+                );
+                first.position
+            }
+            _ => self.insert(finding, origin),
+        };
+
+        let diagnostic = &mut self.reports[position].diagnostic;
+        if diagnostic.related.len() < ENOUGH_RELATED {
+            let Cause { places, environment } = causes();
+            add_related(diagnostic, places);
+            add_environments(diagnostic, environment);
+        }
+    }
+
+    /// Reports the mistakes that inference has found, also those in scenarios. Their levels depend on how the
+    /// module is run.
+    pub(crate) fn report_type_errors(
+        &mut self,
+        typing: &Typing,
+        scenarios: &ScenarioResults,
+        module: &Module,
+        files: Files<'_>,
+        is_wanted: impl Fn(FileId, &Diagnostic) -> bool,
+    ) {
+        let is_root = module.has_backend() || module.is_deployed;
+        // These search the repository, so they are only computed for a finding that needs them.
+        let is_called = LazyCell::new(|| {
+            (!is_root && is_library(module, files)) || !callers(&module.directory, files).is_empty()
+        });
+        let is_legacy = LazyCell::new(|| legacy::is_legacy(module, &typing.findings, files));
+
+        let earlier_count = self.reports.len();
+        for finding in typing.findings.iter().chain(&scenarios.findings) {
+            let file = &module.files[finding.file];
+            let first = self.first_at.get(&Place::of(finding));
+            let is_reported_by_lint = first.is_some_and(|first| first.position < earlier_count);
+            if !file.is_own()
+                || file.is_broken()
+                || is_reported_by_lint
+                || (finding.only_in_root && *is_called)
+                || !is_wanted(finding.file, &finding.diagnostic)
+            {
+                continue;
+            }
+
+            // A mistake that only a root module can make is a warning unless the module has a backend or
+            // is deployed, since it may still be called from elsewhere. All mistakes in a legacy module
+            // are warnings, since its version of Terraform has different rules.
+            let is_error = finding.diagnostic.severity() == Severity::Error
+                && (is_root || !finding.only_in_root)
+                && !*is_legacy;
+            let diagnostic = finding.diagnostic.clone().at_most(Severity::error_if(is_error));
+            self.report(finding.file, diagnostic);
+        }
+    }
+
+    /// Reports a mistake unless its lint has reported this place.
+    pub(crate) fn report_once(&mut self, UnitDiagnostic { file, diagnostic }: UnitDiagnostic) {
+        self.report_with_causes(Finding::new(file, diagnostic), Origin::Plan, Cause::default);
+    }
+
+    /// Checks whether the lint of a finding has a report at exactly its place.
+    pub(super) fn has_place_of(&self, finding: &Finding) -> bool {
+        self.first_at.contains_key(&Place::of(finding))
+    }
+
+    /// Adds a report, or merges it into an equal one. Returns its position.
+    fn insert(&mut self, finding: Finding, origin: Origin) -> usize {
+        let place = Place::of(&finding);
+        let entry = self.reports.entry((place, finding.diagnostic.message.clone()));
+        let position = entry.index();
+        match entry {
+            Entry::Vacant(entry) => _ = entry.insert(finding),
+            Entry::Occupied(first) => {
+                let (first, repeat) = (&mut first.into_mut().diagnostic, finding.diagnostic);
+                add_related(first, repeat.text.related);
+                add_environments(first, repeat.environments);
+                add_superseders(first, repeat.precedence);
+            }
+        }
+        self.first_at.entry(place).or_insert(First { position, origin });
+        position
+    }
+
+    pub(super) fn into_findings(self) -> Vec<Finding> {
+        self.reports.into_values().collect()
+    }
+
+    pub(crate) fn into_diagnostics(self) -> Vec<UnitDiagnostic> {
+        let reports = self.reports.into_values();
+        reports
+            .map(|Finding { file, diagnostic, .. }| UnitDiagnostic { file, diagnostic })
+            .collect()
+    }
+}
+
+impl Extend<UnitDiagnostic> for Reporter {
+    fn extend<I: IntoIterator<Item = UnitDiagnostic>>(&mut self, all: I) {
+        all.into_iter().for_each(|found| self.report(found.file, found.diagnostic));
+    }
+}
+
+fn add_environments(
+    diagnostic: &mut FullDiagnostic,
+    environments: impl IntoIterator<Item = String>,
+) {
+    for environment in environments {
+        if !diagnostic.environments.contains(&environment) {
+            diagnostic.environments.push(environment);
+        }
+    }
+}
+
+/// Adds the reports that supersede a repeat of a diagnostic.
+fn add_superseders(diagnostic: &mut FullDiagnostic, of_repeat: Precedence) {
+    if let (Precedence::Superseded { by }, Precedence::Superseded { by: more }) =
+        (&mut diagnostic.precedence, of_repeat)
+    {
+        by.extend(more);
+    }
+}
+
+/// Adds related places without repeats, unless enough are shown already.
+fn add_related(diagnostic: &mut Diagnostic, places: Vec<Related>) {
+    if diagnostic.related.len() >= ENOUGH_RELATED {
+        return;
+    }
+
+    let identity =
+        |place: &Related| (place.span, place.file.as_ref().map(|file| file.path.clone()));
+    for place in places {
+        if diagnostic.related.iter().all(|known| identity(known) != identity(&place)) {
+            diagnostic.related.push(place);
+        }
+    }
+}
+
+/// Checks whether a module is laid out for others to call: it is below `modules`, and configures no provider.
+fn is_library(module: &Module, files: Files<'_>) -> bool {
+    let configures_provider = module
+        .declarations
+        .iter()
+        .filter_map(|declaration| declaration.provider())
+        .any(|block| !block.is_passed);
+    !configures_provider
+        && files.ancestors(&module.directory).skip(1).any(|above| above.ends_with("modules"))
+}

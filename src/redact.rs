@@ -162,3 +162,61 @@ pub(crate) fn hide_related_labels(diagnostic: &mut Diagnostic) {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::edit::Fix;
+
+    const TEXT: &str = "pin = \"hunter2\" # `odd`";
+    const SECRET: Span = Span { start: 7, end: 14 };
+
+    fn hidden(mut diagnostic: Diagnostic) -> Diagnostic {
+        SecretSource { text: TEXT, secrets: &[SECRET] }.hide_in(&mut diagnostic);
+        diagnostic
+    }
+
+    #[test]
+    fn text_that_may_quote_a_secret_is_withheld_as_a_whole() {
+        let found = hidden(
+            Diagnostic::new("wrong-type", SECRET, "found `hunter2`").help("write `HUNTER2`"),
+        );
+        assert_eq!((&*found.message, found.help), ("wrong type in a sensitive value", None));
+    }
+
+    #[test]
+    fn names_and_syntax_stay() {
+        for (span, message) in
+            [(SECRET, "expected `]` in `pin`"), (Span::new(0, 3), "use `code` instead")]
+        {
+            assert_eq!(hidden(Diagnostic::new("one", span, message)).message, message);
+        }
+    }
+
+    #[test]
+    fn without_the_text_no_quotation_is_public() {
+        let mut all = [
+            Diagnostic::new("one", SECRET, "found `a`b`"),
+            Diagnostic::new("one", SECRET, "too long"),
+        ];
+        hide(&mut all, &[SECRET]);
+        assert_eq!(all.map(|found| found.message), ["one in a sensitive value", "too long"]);
+    }
+
+    #[test]
+    fn fixes_may_remove_a_secret_but_not_move_it() {
+        let is_kept = |edits: &[Edit]| {
+            hidden(Diagnostic::new("one", Span::new(0, 3), "x").fix(Fix::safe("x", edits)))
+                .fix
+                .is_some()
+        };
+
+        assert!(is_kept(&[Edit::delete(Span::new(0, 15))]));
+        assert!(is_kept(&[Edit::replace(Span::new(0, 3), "code")]));
+        assert!(!is_kept(&[Edit::delete(Span::new(7, 9))]));
+        assert!(!is_kept(&[
+            Edit::delete(Span::new(0, 15)),
+            Edit::insert(23, "code = \"hunter2\"")
+        ]));
+    }
+}

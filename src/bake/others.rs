@@ -4,6 +4,7 @@ use super::BAKE;
 use crate::db::{Derived, Files, ParsedFile, SMALL_FILE, parent};
 use crate::languages::FileType;
 use crate::syntax::token::TokenKind;
+use crate::types::{Type, decode_yaml};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -22,9 +23,15 @@ pub(crate) fn is_service(directory: &Path, name: &str, files: Files<'_>) -> bool
         .iter()
         .filter_map(|file| files.text_up_to(&files.file(directory, file)?, SMALL_FILE));
     texts.any(|text| {
-        let mut keys =
-            text.split(':').filter_map(|before| before.rsplit([' ', '\n', '{', ',']).next());
-        keys.any(|key| key == "include" || key.trim_matches(['"', '\'']).replace('.', "_") == name)
+        // Other files can add services, and so can a part that is not understood.
+        let Some(compose) = decode_yaml(&text) else { return true };
+        let may_have_service = |services: &Type| match services.fields() {
+            Some(fields) => fields.iter().any(|service| service.name.replace('.', "_") == name),
+            None => services.is_unknown(),
+        };
+        compose.is_unknown()
+            || compose.field("include").is_some()
+            || compose.field("services").is_some_and(may_have_service)
     })
 }
 

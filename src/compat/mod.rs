@@ -11,6 +11,7 @@ pub(crate) mod file_index;
 pub(crate) mod lint;
 pub(crate) mod linter;
 pub(crate) mod module;
+mod renamed;
 #[cfg(test)]
 mod tests;
 

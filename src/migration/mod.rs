@@ -1,4 +1,5 @@
-//! The fixes that [migrations](crate::migration::rows) describe.
+//! Migrations: the [`rows`] that say how old code becomes new code, and the fixes that follow them. `providers/` has
+//! the built-in rows.
 //!
 //! A *setting* is an attribute of a body, or all its blocks of one type. The files in this directory rewrite
 //! one in any language. Those in `terraform` add what a module needs: schemas, references, mocks and new

@@ -7,7 +7,7 @@ use crate::edit::Edit;
 use crate::source::text::strip_bom;
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueRef};
-use crate::syntax::json::Value;
+use crate::syntax::json::{self, Value};
 use crate::syntax::token::{Token, TokenKind as T};
 use std::ops::Range;
 
@@ -22,7 +22,7 @@ pub fn removal(document: Document<'_>, span: Span) -> Option<Edit> {
         Document::Native { text, tokens, .. } => native(text, tokens, span).map(Edit::delete),
         // An item without a name is an element of an array.
         Document::Json { text, .. } if text.get(span.range())?.starts_with('"') => {
-            json(text, span).map(Edit::delete)
+            Some(json::removal(text, span))
         }
         Document::Json { .. } => None,
     }
@@ -108,20 +108,6 @@ fn is_repeated_property(text: &str, root: &Value, span: Span) -> bool {
         pending.push(&own.value);
     }
     false
-}
-
-/// Returns the span of a property or an array element, including the comma after it, or the comma
-/// before it if it is the last one.
-pub(super) fn json(text: &str, span: Span) -> Option<Span> {
-    let start = span.start as usize;
-    let end = span.end as usize;
-    let after = text.get(end..)?.trim_start();
-    if let Some(rest) = after.strip_prefix(',') {
-        return Some(Span::new(start, text.len() - rest.trim_start().len()));
-    }
-
-    let before = text.get(..start)?.trim_end();
-    Some(Span::new(before.strip_suffix(',').map_or(start, str::len), end))
 }
 
 fn native(text: &str, tokens: &[Token], span: Span) -> Option<Span> {
@@ -281,7 +267,7 @@ mod tests {
         let without = |item: &str| {
             let start = text.find(item).unwrap();
             let span = Span::new(start, start + item.len());
-            json(text, span).map(|span| apply(text, &[Edit::delete(span)]).unwrap())
+            apply(text, &[json::removal(text, span)])
         };
         assert_eq!(without("\"a\": 1").unwrap(), "{\"b\": [{}], \"c\": 3}");
         assert_eq!(without("\"c\": 3").unwrap(), "{\"a\": 1, \"b\": [{}]}");

@@ -41,7 +41,7 @@ impl<'t> Decoder<'_, 't> {
         self.unique_members(&members);
 
         let misread = found.is_misread("member")
-            || found.strangers(true).next().is_some()
+            || found.foreign_names(true).next().is_some()
             || self.is_misplaced(&found, "member");
         self.unordered_members(&members, misread);
         Composition { members }

@@ -84,7 +84,7 @@ impl<'a, 't> Decoder<'a, 't> {
     ) {
         let schema = &self.structure.schema;
         let quoted = self.document.is_json();
-        let full = found.full();
+        let full = found.taken_names();
         let place =
             FaultContext { block_type, header, body: found.declared, schema, full: &full, quoted };
 

@@ -54,7 +54,7 @@ impl<'t> Decoder<'_, 't> {
         }
         self.unique_providers(&providers);
 
-        let names_provider = found.stands("provider");
+        let names_provider = found.mentions("provider");
         let header = block.header;
         let span = block.span;
         let name = name.filter(|_| !is_reserved);

@@ -73,7 +73,7 @@ impl<'t> Decoder<'_, 't> {
     }
 
     fn may_have(&self, found: &BodyContents<'t, 'static>, name: &str, is_block: bool) -> bool {
-        found.stands(name)
+        found.mentions(name)
             || self.candidates_for(found, name, is_block).next().is_some()
             || self.is_misplaced(found, name)
     }
@@ -107,7 +107,7 @@ impl<'t> Decoder<'_, 't> {
         name: &str,
         is_block: bool,
     ) -> impl Iterator<Item = Span> {
-        let strangers: Vec<Span> = found.strangers(is_block).map(|name| name.span).collect();
+        let strangers: Vec<Span> = found.foreign_names(is_block).map(|name| name.span).collect();
         let fits = |fault: &Fault<'t, 'static>| {
             let place = fault.unknown_name()?.0.span;
             let fits = match fault {

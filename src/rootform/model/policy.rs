@@ -87,7 +87,7 @@ impl<'t> Decoder<'_, 't> {
         let dialects = self.dialects(&found);
         let unread = self.diagnostics.len() > start
             || !found.faults.is_empty()
-            || (rules.is_none() && found.stands("rules"));
+            || (rules.is_none() && found.mentions("rules"));
 
         let may_have = |name: &str| self.may_have_attribute(&found, name);
         if !may_have("concept") && !may_have("rules") {

@@ -39,8 +39,8 @@ impl<'t> Decoder<'_, 't> {
 
         // Unknown items may be or contain references.
         let too_many = found.faults.iter().any(|f| matches!(f, Fault::TooManyBlocks { .. }));
-        let has_unknown_items =
-            too_many || [false, true].iter().any(|form| found.strangers(*form).next().is_some());
+        let has_unknown_items = too_many
+            || [false, true].iter().any(|form| found.foreign_names(*form).next().is_some());
         self.unread_reference |= unread.concept || has_unknown_items;
 
         let emissions = found

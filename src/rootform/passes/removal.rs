@@ -2,9 +2,10 @@
 
 use crate::edit::Edit;
 use crate::schema::removal::is_set_again;
+use crate::source::text::strip_bom;
 use crate::span::Span;
 use crate::syntax::document::Document;
-use crate::syntax::json::Value;
+use crate::syntax::json;
 use crate::syntax::token::{Token, TokenKind};
 
 /// Returns the edit that replaces a part of an expression and keeps the comments in it, and whether
@@ -16,53 +17,58 @@ pub fn keeping_comments(
     replacement: &str,
 ) -> Option<(Edit, bool)> {
     let text = document.text();
-    let tokens = match document {
-        Document::Native { tokens, .. } => tokens,
-        Document::Json { .. } => {
-            let inside = text.get(span.range())?;
-            let comment = ["/*", "//", "#", "\\/"].iter().any(|sign| inside.contains(sign));
-            return (!comment).then(|| (Edit::replace(span, replacement), false));
-        }
+    let comments = match document {
+        Document::Native { tokens, .. } => comments_in(tokens, span),
+        Document::Json { .. } if may_have_comment(text.get(span.range())?) => return None,
+        Document::Json { .. } => Vec::new(),
     };
-
-    let mut out = replacement.to_owned();
-    let comments = comments(tokens, span);
-    for comment in comments.clone() {
-        if !out.is_empty() && !out.ends_with('\n') {
-            out.push(' ');
-        }
-        out.push_str(comment.text(text));
+    if comments.is_empty() {
+        return Some((Edit::replace(span, replacement), false));
     }
 
-    let any = comments.clone().next().is_some();
-    let after = text[span.end as usize..].trim_start_matches([' ', '\t', '\r']);
-    let line_comments = comments.filter(|comment| comment.kind == TokenKind::LineComment).count();
-    let ends_line = line_comments == 1 && out.ends_with('\n') && after.starts_with('\n');
-    if line_comments > 0 && !ends_line {
+    let (before, after) = (&text[..span.start as usize], &text[span.end as usize..]);
+    if !can_move(&comments, after) {
         return None;
     }
 
-    if any {
-        // Keep the tokens around the replacement separate.
-        let apart = |c: char| c.is_whitespace() || matches!(c, '(' | ')');
-        if text[..span.start as usize].ends_with(|c| !apart(c)) {
-            out.insert(0, ' ');
+    // `a && /* why */ true` becomes `a /* why */`.
+    let mut kept = replacement.to_owned();
+    for comment in comments {
+        if !kept.is_empty() && !kept.ends_with('\n') {
+            kept.push(' ');
         }
-        if !out.ends_with('\n') && text[span.end as usize..].starts_with(|c| !apart(c)) {
-            out.push(' ');
-        }
+        kept.push_str(comment.text(text));
     }
-    Some((Edit::replace(span, out), any))
+
+    let needs_space = |c: char| !c.is_whitespace() && !matches!(c, '(' | ')');
+    if before.ends_with(needs_space) {
+        kept.insert(0, ' ');
+    }
+    if after.starts_with(needs_space) && !kept.ends_with('\n') {
+        kept.push(' ');
+    }
+    Some((Edit::replace(span, kept), true))
 }
 
-/// Returns the comments among `tokens` that begin in `span`.
-fn comments(tokens: &[Token], span: Span) -> impl Iterator<Item = Token> + Clone {
+/// Checks whether an expression in a JSON string may have a comment. There, `/` can be escaped.
+fn may_have_comment(source: &str) -> bool {
+    ["/*", "//", "#", "\\/"].iter().any(|start| source.contains(start))
+}
+
+/// Checks whether `comments` can stand right before the text `after`. A line comment ends its line, so it has to be
+/// the last of them, and the line has to end there anyway.
+fn can_move(comments: &[Token], after: &str) -> bool {
+    let is_at_end_of_line = after.trim_start_matches([' ', '\t', '\r']).starts_with('\n');
+    match comments.iter().position(|comment| comment.kind == TokenKind::LineComment) {
+        Some(position) => position == comments.len() - 1 && is_at_end_of_line,
+        None => true,
+    }
+}
+
+fn comments_in(tokens: &[Token], span: Span) -> Vec<Token> {
     let first = tokens.partition_point(|token| token.span.start < span.start);
-    tokens[first..]
-        .iter()
-        .take_while(move |token| token.span.start < span.end)
-        .filter(|token| token.kind.is_comment())
-        .copied()
+    let inside = tokens[first..].iter().take_while(|token| token.span.start < span.end);
+    inside.filter(|token| token.kind.is_comment()).copied().collect()
 }
 
 /// Returns the edit that removes the attribute at `span` and keeps the comments next to and inside
@@ -73,55 +79,30 @@ pub fn attribute(document: Document<'_>, span: Span) -> Option<Edit> {
         return None;
     }
 
-    let text = document.text();
-    let tokens = match document {
-        Document::Native { tokens, .. } => tokens,
-        Document::Json { value, .. } => return property(value, span),
-    };
-    if comments(tokens, span).next().is_some() {
-        return keeping_comments(document, span, "").map(|(edit, _)| edit);
-    }
-
-    let start = span.start as usize;
-    let end = span.end as usize;
-    let line = text[..start].rfind('\n').map_or(0, |at| at + 1);
-    let first = text[line..start].trim_start_matches('\u{feff}').trim().is_empty();
-    let next = tokens.get(tokens.partition_point(|token| token.span.start < span.end));
-    Some(Edit::delete(match next {
-        Some(next) if next.kind == TokenKind::Newline && first => {
-            let start = text[..start]
-                .rfind(['\n', '\u{feff}'])
-                .map_or(0, |at| at + text[at..].chars().next().map_or(0, char::len_utf8));
-            Span::new(start, next.span.end as usize)
+    match document {
+        Document::Json { text, .. } => Some(json::removal(text, span)),
+        Document::Native { text, tokens, .. } if comments_in(tokens, span).is_empty() => {
+            Some(Edit::delete(with_spaces(text, tokens, span)))
         }
-        // The rest of the line takes the place of the attribute.
-        Some(next) if first => Span::new(start, next.span.start as usize),
-        _ => Span::new(text[..start].trim_end_matches([' ', '\t']).len(), end),
-    }))
+        Document::Native { .. } => keeping_comments(document, span, "").map(|(edit, _)| edit),
+    }
 }
 
-/// Returns the edit that removes the property at `span`, which is anywhere in `value`.
-fn property(value: &Value, span: Span) -> Option<Edit> {
-    let mut value = value;
-    loop {
-        if let Some(elements) = value.as_array() {
-            value = elements.iter().find(|element| element.span.covers(span))?;
-            continue;
-        }
+/// Returns the span of an attribute with the spaces that would be left over without it.
+fn with_spaces(text: &str, tokens: &[Token], attribute: Span) -> Span {
+    let before = text[..attribute.start as usize].trim_end_matches([' ', '\t']);
+    let begins_line = before.ends_with('\n') || strip_bom(before).is_empty();
+    let next = tokens.get(tokens.partition_point(|token| token.span.start < attribute.end));
 
-        let properties = value.as_object()?;
-        let at = properties.iter().position(|property| property.span().covers(span))?;
-        let property = properties[at].span();
-        if property != span {
-            value = &properties[at].value;
-            continue;
+    match next.filter(|_| begins_line) {
+        // It has its line for itself.
+        Some(next) if next.kind == TokenKind::Newline => {
+            Span::new(before.len(), next.span.end as usize)
         }
-
-        return Some(Edit::delete(match properties.get(at + 1) {
-            Some(next) => Span { start: span.start, end: next.span().start },
-            None if at > 0 => Span { start: properties[at - 1].span().end, end: span.end },
-            None => Span { start: value.span.start + 1, end: value.span.end - 1 },
-        }));
+        // In `a = 1 # why`, the comment takes its place.
+        Some(next) => Span { start: attribute.start, end: next.span.start },
+        // As in `b { a = 1 }`.
+        None => Span::new(before.len(), attribute.end as usize),
     }
 }
 

@@ -34,7 +34,7 @@ impl<'t, 's> Walk<'t, 's> {
         };
         if let Some(successor) = renamed(declared, found.declared)
             && is_replacement(&advice.value, &successor.name)
-            && !found.stands(&successor.name)
+            && !found.mentions(&successor.name)
             && !found.faults.iter().any(is_duplicate)
         {
             let mut faults = Vec::new();

@@ -6,11 +6,10 @@ use crate::edit::{Edit, Fix};
 use crate::eval::Value as Constant;
 use crate::messages::missing_attribute;
 use crate::schema::Attribute as Declared;
-use crate::schema::removal::json as json_removal;
 use crate::source::text::LineEnding;
 use crate::span::Span;
 use crate::syntax::document::{Block, BodyRef, Document};
-use crate::syntax::json::{Kind, Property, Value};
+use crate::syntax::json::{self, Kind, Property, Value};
 use crate::syntax::token::TokenKind;
 
 impl<'t> Walk<'t, '_> {
@@ -167,8 +166,7 @@ pub(super) fn removal(document: Document<'_>, block: &Block<'_>) -> Option<Edit>
     let text = match document {
         Document::Native { text, .. } => text,
         Document::Json { text, value } => {
-            let span = whole_json(value, block)?;
-            return json_removal(text, span).map(Edit::delete);
+            return Some(json::removal(text, whole_json(value, block)?));
         }
     };
 

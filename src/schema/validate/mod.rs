@@ -214,7 +214,7 @@ impl<'t, 's> Walk<'t, 's> {
         self.hide(&found);
 
         let unknown = |f: &Fault| matches!(f, Fault::UnknownAttribute(_) | Fault::UnknownBlock(_));
-        let full = if found.faults.iter().any(unknown) { found.full() } else { Vec::new() };
+        let full = if found.faults.iter().any(unknown) { found.taken_names() } else { Vec::new() };
         for fault in &found.faults {
             out.extend(self.fault(fault, body, (&found, &full), position));
         }

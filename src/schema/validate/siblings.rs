@@ -37,7 +37,7 @@ impl<'t, 's> Walk<'t, 's> {
             }
 
             for other in &rules.required_with {
-                if found.stands(&other.value) {
+                if found.mentions(&other.value) {
                     continue;
                 }
                 let diagnostic = missing_companion::missing(span, name, &other.value);
@@ -58,7 +58,7 @@ impl<'t, 's> Walk<'t, 's> {
             let places: Vec<Span> =
                 group.names.iter().filter_map(|name| name_span(found, name)).collect();
             let diagnostic = match &places[..] {
-                [] if group.names.iter().any(|name| found.stands(name)) => continue,
+                [] if group.names.iter().any(|name| found.mentions(name)) => continue,
                 [] => attribute_group::missing(position.header, &group.names, position.block_type),
                 [one, .., other] if group.exactly_one => {
                     attribute_group::several(*one.min(other), *one.max(other), &group.names)

@@ -11,6 +11,7 @@
 mod build;
 mod duplicates;
 mod error;
+mod removal;
 mod string;
 mod tokens;
 mod tree;
@@ -19,6 +20,7 @@ mod tree;
 mod tests;
 
 pub use duplicates::{Dialect, duplicates};
+pub(crate) use removal::removal;
 pub use string::{Decoded, JsonString};
 pub(crate) use tokens::visit_tokens;
 pub use tree::{Document, Kind, Property, Value};

@@ -76,11 +76,16 @@ impl<'a> Causes<'a> {
             variables.iter().map(|variable| self.origin(variable, &steps, reported_in)),
         );
         places.extend(variables.iter().flat_map(|variable| self.outer_inputs(variable, &steps)));
-        if variables.is_empty() {
-            places.extend(
-                of_kind(SymbolKind::Local)
-                    .find_map(|local| self.entry_of_local(local, &steps, reported_in)),
-            );
+        if variables.is_empty() && !self.keys.is_empty() {
+            // A constant is the same in all scenarios, so it is not among the causes.
+            let edges = self.graph.references(declaration.id).iter();
+            let used = edges.filter(|edge| {
+                edge.is_in_repetition() || (edge.file == file && span.covers(edge.span))
+            });
+            let mut locals = used
+                .map(|edge| &module.declarations[edge.target()])
+                .filter(|used| used.symbol.kind == SymbolKind::Local);
+            places.extend(locals.find_map(|local| self.entry_of_local(local, &steps, reported_in)));
         }
         places.extend(of_kind(SymbolKind::Module).next().map(|call| self.call(call, reported_in)));
 
@@ -115,9 +120,15 @@ impl<'a> Causes<'a> {
     /// Returns the entry of a given value that `steps` select, or else the name of the value.
     fn entry(&self, given: &Given, layer: &Layer, steps: &Steps) -> Span {
         let file = self.files.get::<ParsedFile>(&layer.path);
-        file.valid_document()
-            .and_then(|document| steps.entry_in(document, given.value_span))
-            .unwrap_or(given.name_span)
+        let Some(attribute) =
+            file.valid_document().and_then(|document| document.attribute_at(given.value_span))
+        else {
+            return given.name_span;
+        };
+
+        let is_entry = attribute.value_span() != given.value_span;
+        let name = is_entry.then(|| attribute.text(given.name_span).trim_matches('"'));
+        steps.entry_in(attribute, name).unwrap_or(given.name_span)
     }
 
     /// Returns the entry of a local value that `steps` select.
@@ -128,7 +139,7 @@ impl<'a> Causes<'a> {
         reported_in: &Path,
     ) -> Option<Related> {
         let attribute = self.sources.nodes(local).last()?;
-        let span = steps.entry_in(attribute.document(), attribute.value_span())?;
+        let span = steps.entry_in(attribute, None)?;
 
         let path = &self.sources.module.files[attribute.file].path;
         let message = "the value is set here".to_owned();
@@ -179,9 +190,7 @@ impl<'a> Causes<'a> {
                         .nodes(variable)
                         .next()
                         .and_then(|block| block.attribute("default"));
-                    let entry = default.and_then(|default| {
-                        steps.entry_in(default.document(), default.value_span())
-                    });
+                    let entry = default.and_then(|default| steps.entry_in(default, None));
                     (
                         declared_in,
                         entry.unwrap_or(variable.name),

@@ -6,14 +6,17 @@
 //! queues = {
 //!   orders = { days = 7 }
 //!   mail   = { days = 100 }
-//! #            ^^^^
+//! #                   ^^^
 //! }
 //! ```
 
+use crate::schema::evaluate::place;
+use crate::schema::types::fit::Step;
 use crate::span::Span;
-use crate::syntax::document::{Document, Node, ValueRef};
+use crate::syntax::document::Node;
 use crate::syntax::selections::selections;
-use crate::types::{Type, convert};
+use crate::types::{Collection, Key, Type, convert, infer_constant};
+use std::sync::Arc;
 
 /// The keys and the attribute names that lead to a part of an input, in any order.
 #[derive(Clone, Default)]
@@ -38,39 +41,34 @@ impl Steps {
         }
     }
 
-    /// Returns the innermost entry that the steps lead to in the value at a span, if they lead anywhere.
-    pub(super) fn entry_in(&self, document: Document<'_>, value_span: Span) -> Option<Span> {
-        let mut value = document.attribute_at(value_span)?.value()?;
+    /// Returns the innermost part of the value of an attribute that the steps lead to, if they lead anywhere. If only
+    /// the entry `name` of that value is meant, as in the `inputs` of Terragrunt, they start there.
+    pub(super) fn entry_in(&self, attribute: Node<'_>, name: Option<&str>) -> Option<Span> {
+        let whole = infer_constant(attribute).of;
+        let mut path = Vec::from_iter(name.map(|name| Key::Name(name.into())));
+        let mut value = name.map_or(Some(&whole), |name| whole.field(name))?;
 
-        // The value can be an entry itself, as in the `inputs` of Terragrunt.
-        while value.span() != value_span {
-            let entries = document.entries(value)?;
-            (_, value) = entries.into_iter().find(|(_, inner)| inner.span().covers(value_span))?;
+        let depth = path.len();
+        while let Some((key, inner)) = self.step_into(value) {
+            path.push(key);
+            value = inner;
         }
 
-        let mut entry = None;
-        while let Some((span, inner)) = self.step_into(document, value) {
-            (entry, value) = (Some(span), inner);
-        }
-        entry
+        let span = place(attribute.document().text(), attribute.value()?, &Step::path(&path));
+        (path.len() > depth && span != attribute.value_span()).then_some(span)
     }
 
-    /// Returns the only entry of a value that one of the steps selects, with the span to mark.
-    fn step_into<'t>(
-        &self,
-        document: Document<'t>,
-        value: ValueRef<'t>,
-    ) -> Option<(Span, ValueRef<'t>)> {
-        let mut selected = Vec::new();
-        for (key, inner) in document.entries(value).unwrap_or_default() {
-            selected.extend(self.has(&key.text).then_some((key.span, inner)));
-        }
-        for (index, inner) in
-            value.elements(document.text()).unwrap_or_default().into_iter().enumerate()
-        {
-            selected.extend(self.has(&index.to_string()).then_some((inner.span(), inner)));
-        }
-        if let [only] = selected[..] { Some(only) } else { None }
+    /// Returns the only part of a value that one of the steps selects.
+    fn step_into<'v>(&self, value: &'v Type) -> Option<(Key, &'v Type)> {
+        let fields =
+            value.fields().unwrap_or_default().iter().filter(|field| self.has(&field.name));
+        let items =
+            value.items().filter(|_| value.kind() != Some(Collection::Set)).unwrap_or_default();
+        let items = items.iter().enumerate().filter(|(index, _)| self.has(&index.to_string()));
+
+        let named = fields.map(|field| (Key::Name(Arc::clone(&field.name)), &field.of));
+        let mut selected = named.chain(items.map(|(index, item)| (Key::Index(index), item)));
+        selected.next().filter(|_| selected.next().is_none())
     }
 
     fn has(&self, name: &str) -> bool {

@@ -133,7 +133,7 @@ impl<'t> Rules<'_, 't> {
     /// destroyed, which is not the default.
     pub(super) fn require_when(&mut self, block: &Block<'t>, contents: &BodyContents<'t, '_>) {
         // A misspelled `when` counts as present, since it has a diagnostic of its own.
-        let has_when = contents.stands("when");
+        let has_when = contents.mentions("when");
         if !has_when {
             let example = "when = destroy";
             self.out.push(missing_attribute::missing(

@@ -124,7 +124,7 @@ impl<'m> BodyChecker<'_, 'm> {
 
         self.record_former_secrets(matched);
 
-        let taken_names = matched.contents.full();
+        let taken_names = matched.contents.taken_names();
         for fault in &matched.contents.faults {
             let mut diagnostic = self.diagnose_fault(fault, matched, &taken_names);
             if let Fault::UnknownAttribute(attribute) = fault {

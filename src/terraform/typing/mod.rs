@@ -2,7 +2,7 @@
 //!
 //! As in `terraform validate`, a module is analyzed once, whoever calls it: its variables are
 //! unknown values of their types. Callers only read its [`Interface`]. After that, it is evaluated
-//! in its [`ScenarioResults`].
+//! with its inputs, by [`super::evaluation`].
 
 pub(super) mod block_references;
 pub(super) mod bodies;

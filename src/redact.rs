@@ -138,8 +138,9 @@ impl<'a> SecretSource<'a> {
     fn visible_code(self, place: Span) -> Vec<&'a str> {
         let first =
             self.touched(place).next().map_or(place.start, |secret| secret.start.min(place.start));
+        let earliest = (first as usize).saturating_sub(MAX_NAME_DISTANCE);
         let mut start =
-            self.text.floor_char_boundary((first as usize).saturating_sub(MAX_NAME_DISTANCE));
+            (0..=earliest).rfind(|offset| self.text.is_char_boundary(*offset)).unwrap_or(0);
 
         let mut parts = Vec::new();
         for secret in overlapping(self.secrets, Span { start: start as u32, end: place.end + 1 }) {

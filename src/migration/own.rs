@@ -176,7 +176,7 @@ pub(crate) fn check_file(
                 Ok(fix) if index < MAX_COPIES => diagnostic.set_fix(fix.clone()),
                 Ok(_) => {}
                 Err(refusal) => {
-                    refusal.explain(&mut diagnostic, found.block.file, |_, span| span.into())
+                    refusal.explain(&mut diagnostic, found.block.file, |_, span| span.into());
                 }
             }
             all.push(diagnostic.text);

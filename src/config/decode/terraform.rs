@@ -241,7 +241,7 @@ pub(crate) fn variable_values(text: &str) -> Option<Vec<Span>> {
         for (key, value) in outer.as_table().into_iter().flatten() {
             match value.get_ref().as_table() {
                 _ if !key.get_ref().starts_with("var") || key.get_ref().ends_with("files") => {
-                    pending.push(value.get_ref())
+                    pending.push(value.get_ref());
                 }
                 Some(table) => spans.extend(table.values().map(|value| Span::from(value.span()))),
                 None => spans.push(value.span().into()),

@@ -204,9 +204,9 @@ impl<'a> Fixer<'a> {
                     .set_migration(deprecated_attribute::replacement(new_name, edit), Vec::new());
             }
             Patch::Together { title, files } => {
-                let path = self.context.files().shown(&self.context.module.files[file].path);
+                let own_path = self.context.files().shown(&self.context.module.files[file].path);
                 let (own, others): (Vec<_>, Vec<_>) =
-                    files.iter().map(Arc::clone).partition(|part| part.file.path == path);
+                    files.iter().map(Arc::clone).partition(|part| part.file.path == own_path);
                 let edits = own.first().map(|own| own.edits.clone()).unwrap_or_default();
                 diagnostic.set_migration(Fix::risky(title, edits), others);
             }

@@ -32,7 +32,7 @@ struct Found {
 #[derive(Default)]
 pub(super) struct Uses(RefCell<HashMap<String, Attempt<Rc<Found>>>>);
 
-impl<'a> Fixer<'a> {
+impl Fixer<'_> {
     /// Returns the places at which references select the attribute at `path`. Refuses if it may also be
     /// read where the resource is not named, as in `[for r in a.b : r.name]`.
     pub(super) fn references(

@@ -148,8 +148,8 @@ impl Project {
             });
         }
 
-        let files = self.workspace.files();
-        let mut redactor = Redactor::new(&file.key, found.text, found.sensitive, files);
+        let mut redactor =
+            Redactor::new(&file.key, found.text, found.sensitive, self.workspace.files());
         redactor.keeps_fixes = fixes == FixTexts::Exact;
         for (_, diagnostic) in &mut found.diagnostics {
             redactor.redact(diagnostic);

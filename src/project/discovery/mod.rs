@@ -101,7 +101,7 @@ impl Discovery<'_> {
                 _ if entry.named => self.add(entry, Purpose::Requested),
                 // A symlink that leads out of all searched directories is checked, but not written.
                 Some(target) if !writable_roots.iter().any(|root| target.starts_with(root)) => {
-                    self.add(entry, Purpose::ReadOnly)
+                    self.add(entry, Purpose::ReadOnly);
                 }
                 // There is no symlink to resolve, so the absolute path is the key.
                 None if roots_have_no_symlinks => {

@@ -127,8 +127,7 @@ impl Round<'_> {
 
     /// Applies the parts that `fixes` have in the file with the index `at`. Returns `None` if nothing changes.
     fn fix_file(&self, at: usize, fixes: &[&Chosen<'_>]) -> Option<PendingFile> {
-        let files = &self.project.files;
-        let file: &File = &files[at];
+        let file = &self.project.files[at];
         let text = file.text()?;
         let parts: Vec<&[Edit]> = fixes
             .iter()
@@ -153,11 +152,12 @@ impl Round<'_> {
         let mut origins = BTreeSet::new();
         for fix in fixes {
             let (origin, diagnostic) = fix.source;
+            let reported_in: &File = &self.project.files[*origin];
             if fix.parts[0].file == at {
-                tried.insert((FixId::of(diagnostic, files[*origin].text()?), *origin));
+                tried.insert((FixId::of(diagnostic, reported_in.text()?), *origin));
             }
             if !diagnostic.other_edits().is_empty() {
-                origins.insert(files[*origin].unit_or_self().to_owned());
+                origins.insert(reported_in.unit_or_self().to_owned());
             }
         }
 

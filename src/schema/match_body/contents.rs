@@ -32,8 +32,8 @@ pub struct BodyContents<'t, 's> {
 }
 
 /// The positions in a list of items by their names. It is empty until the list has more than [`FEW`].
+/// It is boxed, since contents are moved often.
 #[derive(Clone, Default, Debug)]
-#[expect(clippy::box_collection, reason = "contents are moved often, and few have an index")]
 struct Index<'s>(Option<Box<HashMap<&'s str, Vec<usize>>>>);
 
 impl<'s> Index<'s> {

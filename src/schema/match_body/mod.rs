@@ -95,10 +95,12 @@ fn match_block<'t>(block: Block<'t>, text: &str, contents: &mut BodyContents<'t,
 fn find_missing(contents: &mut BodyContents<'_, '_>) {
     for item in &contents.declared.items {
         match item {
-            DeclaredItem::Attribute(declared) if declared.required => {
-                if contents.attribute_of(declared).is_none() && !contents.mentions(&declared.name) {
-                    contents.faults.push(Fault::MissingAttribute(declared));
-                }
+            DeclaredItem::Attribute(declared)
+                if declared.required
+                    && contents.attribute_of(declared).is_none()
+                    && !contents.mentions(&declared.name) =>
+            {
+                contents.faults.push(Fault::MissingAttribute(declared));
             }
             DeclaredItem::Block(declared) if declared.min > 0 => {
                 let (count, _) = contents.count(&declared.block_type);

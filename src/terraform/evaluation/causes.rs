@@ -72,9 +72,8 @@ impl<'a> Causes<'a> {
         variables.truncate(MAX_CAUSES);
 
         let steps = self.steps(file, span);
-        let mut places = Vec::from_iter(
-            variables.iter().map(|variable| self.origin(variable, &steps, reported_in)),
-        );
+        let mut places: Vec<_> =
+            variables.iter().map(|variable| self.origin(variable, &steps, reported_in)).collect();
         places.extend(variables.iter().flat_map(|variable| self.outer_inputs(variable, &steps)));
         if variables.is_empty() && !self.keys.is_empty() {
             // A constant is the same in all scenarios, so it is not among the causes.

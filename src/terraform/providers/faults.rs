@@ -336,7 +336,7 @@ impl<'m> BodyChecker<'_, 'm> {
 /// Returns the arguments in a block that its `definition` calls sensitive, at any depth.
 pub(crate) fn sensitive_arguments<'m>(block: Node<'m>, definition: &Member) -> Vec<Node<'m>> {
     let mut found = Vec::new();
-    add_sensitive(&Vec::from_iter(block.items().iter()), definition, &mut found);
+    add_sensitive(&block.items().iter().collect::<Vec<_>>(), definition, &mut found);
     found
 }
 

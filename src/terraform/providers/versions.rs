@@ -161,7 +161,7 @@ impl<'m> Providers<'m> {
                     .ok()
             });
             self.resolutions
-                .insert(name.to_owned(), Resolution { schema, upgrade, before_upgrade });
+                .insert(name.to_owned(), Resolution { before_upgrade, schema, upgrade });
         }
         &self.resolutions[name]
     }

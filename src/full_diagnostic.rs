@@ -139,7 +139,7 @@ impl FullDiagnostic {
         if self.environments.is_empty() {
             return self.message.clone();
         }
-        format!("{} (with {})", self.message, listed(&self.environments, "and"))
+        format!("{} (fails with {})", self.message, listed(&self.environments, "and"))
     }
 
     /// Changes the text with one of the methods of [`Diagnostic`].

@@ -4,7 +4,7 @@ use crate::analysis::custom::CustomLint;
 use crate::omission::{Omission, OmissionKind};
 use crate::path::is_hidden;
 use crate::project::discovery::discover::by_path;
-use crate::project::file::State;
+use crate::project::file::{File, State};
 use crate::project::{Project, analyzers};
 use foldhash::HashSet;
 use std::collections::BTreeSet;
@@ -29,6 +29,7 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
             all.push((path.clone(), omission.clone()));
         }
 
+        all.extend(unchecked_inputs(file, project).map(|omission| (path.clone(), omission)));
         if checked.lacks_unit() {
             let reason = if is_hidden(path) {
                 "it is hidden, so it is not read with the other files of its directory"
@@ -52,6 +53,30 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
     all.extend(unmatched_custom_lints(project).map(|omission| (".".into(), omission)));
     all.sort_by(|a, b| by_path(&a.0, &b.0).then_with(|| a.1.cmp(&b.1)));
     all
+}
+
+/// Returns an omission for a file of values with an unusual name, if the run has none of the modules that load it.
+fn unchecked_inputs(file: &File, project: &Project) -> Option<Omission> {
+    let files = project.workspace.files();
+    if !file.entry.named
+        || analyzers::of(&file.key, files).is_some()
+        || file.entry.config.path.is_none() && !project.scope.has_one_environment
+    {
+        return None;
+    }
+
+    let users: Vec<_> = analyzers::ALL
+        .iter()
+        .flat_map(|analyzer| analyzer.units_with_values_in(&file.key, files))
+        .collect();
+    let is_checked = project
+        .files
+        .iter()
+        .filter_map(File::unit)
+        .any(|unit| users.iter().any(|user| user == unit));
+    let user = files.shown(users.first().filter(|_| !is_checked)?).display();
+    let reason = format!("its values are only checked with their module; pass `./{user}` too");
+    Some(Omission { kind: OmissionKind::Values, reason, names: Arc::default() })
 }
 
 /// Returns an omission for the custom lints whose `blocks` cannot match any block. These are probably

@@ -5,7 +5,10 @@ use super::guard::{ChangedFile, Guard};
 use super::round::{PendingFile, next_round};
 use super::{FixSelection, FixSource};
 use crate::analysis::CountsErrors;
+use crate::project::secrets::carried_secrets;
 use crate::project::{Change, Fixes, Project, Text};
+use crate::redact::SecretSource;
+use crate::span::merged;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
@@ -172,12 +175,18 @@ impl<'p> Fixer<'p> {
 
     fn finish(self) -> Fixes {
         let mut changes = Vec::new();
-        for (at, FixedFile { original, fix_count }) in self.fixed {
+        for (at, FixedFile { mut original, fix_count }) in self.fixed {
             let file = &self.project.files[at];
             let path = file.entry.path.clone();
 
             if let Some(text) = self.project.text(&path).filter(|text| **text != original.text) {
                 let after = Text { text: text.to_string(), sensitive: self.project.secrets(file) };
+
+                // A fix can show that a value is secret, as when it corrects the name of its argument.
+                let source = SecretSource { text: &after.text, secrets: &after.sensitive };
+                original.sensitive = merged(
+                    [carried_secrets(source, &[], &original.text), original.sensitive].concat(),
+                );
                 changes.push(Change { path, fixes: fix_count, before: original, after });
             }
         }

@@ -12,7 +12,7 @@
 
 use crate::schema::evaluate::place;
 use crate::schema::types::fit::Step;
-use crate::span::Span;
+use crate::span::{Name, Span};
 use crate::syntax::document::Node;
 use crate::syntax::selections::selections;
 use crate::types::{Collection, Key, Type, convert, infer_constant};
@@ -31,14 +31,16 @@ impl Steps {
 
     /// Adds the names that the part of an attribute at `span` selects, such as `days` in `each.value.days`.
     pub(super) fn add_selected(&mut self, attribute: Node<'_>, span: Span) {
-        let span =
-            if span.overlaps(attribute.value_span()) { span } else { attribute.value_span() };
-        for selection in attribute.tree().iter().flat_map(selections) {
-            // The first step is the name of the variable or the local value, or `value` of an iterator.
-            let names =
-                selection.steps.iter().skip(1).flatten().filter(|name| name.span.overlaps(span));
-            self.0.extend(names.map(|name| name.text.to_string()));
-        }
+        let all: Vec<_> = attribute.tree().iter().flat_map(selections).collect();
+        // The first step is the name of the variable or the local value, or `value` of an iterator.
+        let names = || all.iter().flat_map(|selection| selection.steps.iter().skip(1).flatten());
+
+        // In `cidrsubnet(var.nets["b"], 4, 1)`, the mistake is reported at the `4`.
+        let is_near = |name: &&Name<'_>| name.span.overlaps(span);
+        let takes_all = !names().any(|name| is_near(&name));
+        self.0.extend(
+            names().filter(|name| takes_all || is_near(name)).map(|name| name.text.to_string()),
+        );
     }
 
     /// Returns the innermost part of the value of an attribute that the steps lead to, if they lead anywhere. If only

@@ -145,7 +145,16 @@ impl Scenario {
     /// module that has none of these is an environment of the modules that it calls.
     pub(super) fn environment_name(&self, files: Files<'_>) -> Option<String> {
         if let Some(declared) = &self.declared {
-            return Some(declared.name.clone());
+            // The command line has no name, but usually a file.
+            let file = declared
+                .sources
+                .iter()
+                .rev()
+                .find_map(|source| source.path())
+                .filter(|_| declared.location.is_none());
+            return Some(file.map_or(declared.name.clone(), |path| {
+                from_repository(path, files).display().to_string()
+            }));
         }
         let path = from_repository(self.environment.as_ref().or(self.callers.first())?, files);
         (!path.as_os_str().is_empty()).then(|| path.display().to_string())

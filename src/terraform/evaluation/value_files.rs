@@ -121,8 +121,9 @@ impl<'a> ValueReader<'a> {
         // A search skips hidden and ignored files, so their mistakes are reported at the variables.
         let is_confidential = files.is_confidential(path)
             || (self.declared.is_some() && is_outside(path, &files.repository(&module.directory)));
-        let is_shown =
-            !is_confidential && parent(path) != module.directory && self.is_checked_in_place(path);
+        let is_shown = (!is_confidential || files.is_requested(path))
+            && parent(path) != module.directory
+            && self.is_checked_in_place(path);
 
         let placement = if is_shown { Placement::OwnDirectory } else { Placement::Nowhere };
 

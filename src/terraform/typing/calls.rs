@@ -81,8 +81,8 @@ pub(crate) fn check_arguments(
             arguments.push(Given::new(variable, item, value));
         } else {
             evaluator.infer_unless_literal(item);
-            // A variable stays secret if its file has a syntax error.
-            if called.as_ref().is_some_and(|called| called.is_secret_variable(&name)) {
+            // A variable stays secret if its file has a syntax error, or if its name is misspelled.
+            if called.as_ref().is_some_and(|called| called.may_mean_secret_variable(&name)) {
                 evaluator.walk.note(Note::Secret(item));
             }
         }

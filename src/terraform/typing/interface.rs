@@ -7,6 +7,7 @@ use super::input::Input;
 use super::resources::open_object;
 use crate::db::{Derived, Files};
 use crate::id::{DeclarationId, FileId};
+use crate::providers::is_misspelled;
 use crate::span::Span;
 use crate::terraform::model::{Declaration, Flavor, Module, SymbolKind};
 use crate::types::{Field, Marks, Type};
@@ -118,6 +119,13 @@ impl Interface {
     pub(crate) fn is_secret_variable(&self, name: &str) -> bool {
         let Some(first) = self.module.named(SymbolKind::Variable, &[name]) else { return false };
         self.is_secret(first.id) || first.alternatives.iter().any(|id| self.is_secret(*id))
+    }
+
+    /// Checks whether a name is that of a secret variable, or a misspelling of one.
+    pub(crate) fn may_mean_secret_variable(&self, name: &str) -> bool {
+        let is_meant =
+            |id: &DeclarationId| is_misspelled(name, self.module.declarations[*id].symbol.name());
+        self.is_secret_variable(name) || self.secrets.iter().any(is_meant)
     }
 
     /// Returns the requirements of the variable with a name.

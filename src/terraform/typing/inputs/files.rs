@@ -8,6 +8,7 @@ use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::full_diagnostic::FullDiagnostic;
 use crate::id::{DeclarationId, FileId, Id};
+use crate::messages::duplicate_attribute;
 use crate::syntax::document::Node;
 use crate::terraform::environments::declared;
 use crate::terraform::environments::value_files::{
@@ -66,6 +67,7 @@ impl ValueFile<'_> {
         let set_later = LazyCell::new(|| variables_set_after(self.path, module, self.files));
 
         let mut all = CheckedValues::default();
+        let mut seen = HashSet::default();
         for attribute in attributes {
             let Some(variable) = self.interface.find(SymbolKind::Variable, &attribute.name())
             else {
@@ -74,6 +76,14 @@ impl ValueFile<'_> {
             let Some(input) = self.interface.input(variable) else { continue };
 
             let mut checked = self.check_value(attribute, variable, input);
+            // The check of the file itself reports this as a syntax error.
+            if !seen.insert(variable) {
+                let message = format!("`{}` is set twice in one file of values", input.name);
+                let repeated =
+                    Diagnostic::new(duplicate_attribute::NAME, attribute.name_span(), message);
+                checked.rejection = Some(input.rejection(repeated.into()));
+                all.given.retain(|earlier| earlier.variable != variable);
+            }
             let failure = checked.problems.iter().find(|problem| !problem.is_reported_in_try);
             let place = failure.map_or(attribute.value_span(), |failure| failure.diagnostic.span);
 

@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Plants mistakes in the resources of Terraform modules, and counts how many of those that `terraform validate`
-rejects are reported by `rf lint`. Each module must be pinned to one provider, and call no other module.
+rejects are reported by `rf lint`. Each module must use one provider, and call no other module.
 
-`rf` gets the module with one mistake at a time. `validate` is slow, and skips what depends on a failed resource.
+`rf` gets the module with one mistake at a time: once locked to the release that `validate` has, and once with its
+constraints and its lock file as they are. `validate` is slow, and skips what depends on a failed resource.
 So it gets the unchanged module and many changed resources under new names, on which nothing depends."""
 
 import argparse
@@ -21,6 +22,7 @@ from pathlib import Path
 from typing import Any
 
 Json = dict[str, Any]
+LOCK = ".terraform.lock.hcl"
 PER_RUN = 60  # Mistakes that one run of `validate` judges.
 NOT_CODE = re.compile(r'"(?:\\.|\$\{[^}]*\}|[^"\\\n])*"|(?:#|//)[^\n]*|/\*.*?\*/|<<-?(\w+)\n.*?\n\s*\1\b', re.DOTALL)
 HEADER = re.compile(r'(resource|data)\s+"(\w+)"\s+"[\w-]+"\s*\{[^}]*$')
@@ -51,11 +53,12 @@ class Terraform:
 
     def ask(self, command: str, module: Path, files: dict[str, str]) -> Json:
         """Runs a command in a copy of the module, unless the cache has the answer. Runs `init` once per provider."""
+        files = unconstrained(files)
         key = hashlib.sha256(json.dumps(files, sort_keys=True).encode()).hexdigest()
         answer, provider = self.cache / f"{key}.{command.split()[0]}", provider_of(files)
-        if not answer.exists():
+        if not answer.exists() or provider not in self.locks:
             copy = write_copy(module, files, self.scratch / "terraform")
-            lock = copy / ".terraform.lock.hcl"
+            lock = copy / LOCK
             env = os.environ | {"CHECKPOINT_DISABLE": "1", "TF_DATA_DIR": str(self.scratch / "data" / provider)}
             if provider not in self.locks:
                 init = ["terraform", "init", "-backend=false", "-plugin-dir", str(self.plugins)]
@@ -72,6 +75,16 @@ def provider_of(files: dict[str, str]) -> str:
     return str(re.findall(r'source\s*=\s*"hashicorp/(\w+)"', "".join(files.values()))[0])
 
 
+def unconstrained(files: dict[str, str]) -> dict[str, str]:
+    """Returns the files without the lock file, and with constraints for providers that allow any release."""
+
+    def relax(entry: re.Match[str]) -> str:
+        return re.sub(r'(version\s*=\s*)"[^"]*"', r'\1">= 0"', entry.group())
+
+    requirement = r'\{[^{}]*source\s*=\s*"hashicorp/\w+"[^{}]*\}'
+    return {name: re.sub(requirement, relax, text) for name, text in files.items() if name != LOCK}
+
+
 def write_copy(module: Path, files: dict[str, str], copy: Path) -> Path:
     shutil.rmtree(copy, ignore_errors=True)
     shutil.copytree(module, copy, ignore=shutil.ignore_patterns(".terraform*", "*.tf"))
@@ -80,10 +93,10 @@ def write_copy(module: Path, files: dict[str, str], copy: Path) -> Path:
     return copy
 
 
-def lint(program: Path, module: Path, files: dict[str, str], scratch: Path) -> list[Json]:
+def lint(program: Path, module: Path, files: dict[str, str], scratch: Path) -> Json:
     command = [str(program), "lint", "--no-config", "--format", "json"]
     run = subprocess.run(command, check=False, cwd=write_copy(module, files, scratch / "rf"), capture_output=True)
-    return list(json.loads(run.stdout)["diagnostics"])
+    return dict(json.loads(run.stdout))
 
 
 def items(code: list[str], body: range) -> Iterator[range]:
@@ -107,6 +120,7 @@ def wrong_values(value: str, kind: object, rng: random.Random) -> dict[str, str]
             "long string": text + "a" * rng.choice([70, 300, 5000]),
             "odd character": text[:at] + rng.choice(" !*/_.@é") + text[at:],
             "empty string": "",
+            "other word": rng.choice(["standard-plus", "Automatic", "LEGACY_MODE"]),
         }
         return {name: before + new + after for name, new in texts.items() if new != text}
     if value.isdigit():
@@ -194,30 +208,43 @@ def tflint_files(module: Path, files: dict[str, str], scratch: Path) -> set[str]
     return {found["range"]["filename"] for found in answer["issues"] if found["rule"]["name"] in TFLINT_MISTAKES}
 
 
-def new_reports(before: list[Json], after: list[Json], mistake: Mistake) -> list[Json]:
+def new_reports(before: Json, after: Json, mistake: Mistake) -> list[Json]:
     """Returns what `rf` reports in the changed resource, and did not report there before."""
 
     def inside(reports: list[Json], growth: int) -> list[Json]:
         lines = range(mistake.resource.start + 1, mistake.resource.stop + 1 + growth)
         return [found for found in reports if found["path"] == mistake.file and found["span"]["start"]["line"] in lines]
 
-    known = {found["message"] for found in inside(before, 0)}
+    known = {found["message"] for found in inside(before["diagnostics"], 0)}
     growth = len(mistake.replacement) - len(mistake.lines)
-    return [found for found in inside(after, growth) if found["message"] not in known]
+    return [found for found in inside(after["diagnostics"], growth) if found["message"] not in known]
+
+
+def outcome_as_it_is(before: Json, after: Json, mistake: Mistake) -> str:
+    """Returns what `rf` says about a mistake with the versions that the module allows."""
+    if new_reports(before, after, mistake):
+        return "reported"
+    lacks_schema = any(omission["kind"] == "resources" for omission in after["not_checked"])
+    return "listed" if lacks_schema or after["not_checked"] != before["not_checked"] else "silent"
 
 
 def measure(
     options: argparse.Namespace, terraform: Terraform, module: Path, schemas: Json, turn: int
-) -> Iterator[tuple[str, str, bool]]:
+) -> Iterator[tuple[str, str, list[str]]]:
     """Plants the next mistakes in a module, and prints disagreements.
 
-    Yields the kind and the outcome of each mistake, and whether both `validate` and `tflint` report it."""
+    Yields the kind and the outcome of each mistake, and the further counts that it adds to."""
     program = options.program.resolve()
     files, rng = read(module), random.Random(f"{options.seed} {module.name}")
     if not terraform.ask("validate", module, files)["valid"]:
         raise SystemExit(f"{module.name}: `terraform validate` rejects the unchanged module")
-    before = lint(program, module, files, terraform.scratch)
-    for found in before:
+
+    def lint_locked(texts: dict[str, str]) -> Json:
+        locked = unconstrained(texts) | {LOCK: terraform.locks[provider_of(files)]}
+        return lint(program, module, locked, terraform.scratch)
+
+    before, before_as_it_is = lint_locked(files), lint(program, module, files, terraform.scratch)
+    for found in before["diagnostics"]:
         if found["level"] == "error" and turn == 0:
             print(f"false: {module.name}/{found['path']}:{found['span']['start']['line']}: {describe(found)}")
     mistakes = possible_mistakes(files, schemas, rng)[turn * PER_RUN : (turn + 1) * PER_RUN]
@@ -226,7 +253,7 @@ def measure(
     for mistake, name, rejections in zip(mistakes, planted, judge(terraform, module, files, planted), strict=True):
         lines = files[mistake.file].split("\n")
         changed = files | {mistake.file: "\n".join(mistake.apply(lines, range(len(lines))))}
-        reports = new_reports(before, lint(program, module, changed, terraform.scratch), mistake)
+        reports = new_reports(before, lint_locked(changed), mistake)
         errors = [found for found in reports if found["level"] == "error"]
         if rejections:
             outcome = "error" if errors else "warning" if reports else "missed"
@@ -237,7 +264,14 @@ def measure(
             shown = [f"+ {line}" for line in mistake.replacement[:1]] or [f"- {lines[mistake.lines.start]}"]
             for line in shown + [f"validate: {text}" for text in rejections] + [f"rf: {describe(r)}" for r in reports]:
                 print("    " + re.sub(r"a{40,}", lambda run: f"<{len(run.group())} times a>", line))
-        yield mistake.kind, outcome, bool(rejections) and name in reported
+
+        further = ["tflint"] if rejections and name in reported else []
+        if rejections and reports:
+            as_it_is = lint(program, module, changed, terraform.scratch)
+            further.append(outcome_as_it_is(before_as_it_is, as_it_is, mistake))
+        if "silent" in further:
+            print(f"silent: {module.name}/{mistake.file}:{mistake.lines.start + 1}: {describe(reports[0])}")
+        yield mistake.kind, outcome, further
 
 
 def describe(found: Json) -> str:
@@ -245,7 +279,7 @@ def describe(found: Json) -> str:
 
 
 def read(module: Path) -> dict[str, str]:
-    return {path.name: path.read_text() for path in sorted(module.glob("*.tf"))}
+    return {path.name: path.read_text() for path in sorted([*module.glob("*.tf"), *module.glob(LOCK)])}
 
 
 def rejected(total: Counter[str]) -> int:
@@ -275,7 +309,7 @@ def main() -> None:
     for module in options.modules:
         providers.setdefault(provider_of(read(module)), []).append(module)
     totals: dict[str, Counter[str]] = {}
-    found_by_tflint = 0
+    further: Counter[str] = Counter()
     with tempfile.TemporaryDirectory() as scratch:
         terraform = Terraform(options.plugins.resolve(), options.cache or Path(scratch), Path(scratch))
         terraform.cache.mkdir(parents=True, exist_ok=True)
@@ -287,14 +321,16 @@ def main() -> None:
             while rejected(total) * len(providers) < options.count and total.total() > planted:
                 planted = total.total()
                 for module in modules:
-                    for kind, outcome, is_found_by_tflint in measure(options, terraform, module, schemas, turn):
-                        found_by_tflint += is_found_by_tflint
+                    for kind, outcome, counts in measure(options, terraform, module, schemas, turn):
+                        further.update(counts)
                         for name in (f"provider {provider}", f"change: {kind}", "total"):
                             totals.setdefault(name, Counter())[outcome] += 1
                 turn += 1
     print_totals(totals)
+    as_it_is = ", ".join(f"{further[outcome]} {outcome}" for outcome in ("reported", "listed", "silent"))
+    print(f"\nof the found mistakes, with the constraints and lock files as they are: {as_it_is}")
     if options.tflint:
-        print(f"\ntflint reports {found_by_tflint} of the {rejected(totals['total'])} rejected mistakes")
+        print(f"\ntflint reports {further['tflint']} of the {rejected(totals['total'])} rejected mistakes")
 
 
 if __name__ == "__main__":

@@ -38,6 +38,10 @@ pub(crate) enum OmissionKind {
     Values,
     /// A custom lint that no block can match.
     CustomLint,
+    /// A flag or a setting that applies to nothing, and so is probably misspelled.
+    Setting,
+    /// A file of Terraform Stacks, of which only the syntax is checked.
+    Stack,
     /// The format of a file that must not change.
     Format,
 }
@@ -55,6 +59,8 @@ impl OmissionKind {
             Self::Dialect => "dialect",
             Self::Values => "values",
             Self::CustomLint => "custom-lint",
+            Self::Setting => "setting",
+            Self::Stack => "stack",
             Self::Format => "format",
         }
     }
@@ -71,6 +77,8 @@ impl OmissionKind {
             Self::Dialect => counted(count, "missing dialect"),
             Self::Values => format!("values in {}", counted(count, "place")),
             Self::CustomLint => counted(count, "custom lint"),
+            Self::Setting => format!("{} without an effect", counted(count, "setting")),
+            Self::Stack => format!("{} of stacks", counted(count, "file")),
             Self::Format => format!("the format of {}", counted(count, "file")),
         }
     }
@@ -86,6 +94,11 @@ pub(crate) struct Omission {
 }
 
 impl Omission {
+    /// Returns one that is about a whole file or unit.
+    pub(crate) fn new(kind: OmissionKind, reason: impl Into<String>) -> Self {
+        Self { kind, reason: reason.into(), names: Arc::default() }
+    }
+
     pub(crate) fn is_about_environments(&self) -> bool {
         [NO_ENVIRONMENT, NO_MODULE, MAY_SET_ANY].iter().any(|end| self.reason.ends_with(end))
     }
@@ -93,7 +106,7 @@ impl Omission {
     /// Returns the number that it adds to the summary.
     pub(crate) fn count(&self) -> usize {
         match self.kind {
-            OmissionKind::File | OmissionKind::Names | OmissionKind::Values => 1,
+            OmissionKind::File | OmissionKind::Names => 1,
             _ => self.names.len().max(1),
         }
     }
@@ -132,10 +145,16 @@ impl Omissions {
         }
     }
 
-    /// Frees the spare capacity, before they are kept.
+    /// Frees the spare capacity, before they are kept. Also drops the repeats of arguments and values, which are checked
+    /// once for each instance and environment.
     pub(crate) fn shrink_to_fit(&mut self) {
         for omission in &mut self.0 {
-            Arc::make_mut(&mut omission.names).shrink_to_fit();
+            let names = Arc::make_mut(&mut omission.names);
+            if matches!(omission.kind, OmissionKind::Values | OmissionKind::Arguments) {
+                names.sort_unstable();
+                names.dedup();
+            }
+            names.shrink_to_fit();
         }
     }
 

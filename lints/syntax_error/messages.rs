@@ -16,9 +16,9 @@ pub(crate) fn not_a_body(span: Span, found: &str) -> Diagnostic {
         .help("write `{ … }` with the attributes and blocks of the file")
 }
 
-/// Reports a byte-order mark in JSON for Terraform.
-pub(crate) fn byte_order_mark(span: Span) -> Diagnostic {
-    let message = "Terraform cannot read JSON with a byte-order mark";
+/// Reports a byte-order mark in JSON. `reader` is the program that rejects it.
+pub(crate) fn byte_order_mark(span: Span, reader: &str) -> Diagnostic {
+    let message = format!("{reader} cannot read JSON with a byte-order mark");
     Diagnostic::new(NAME, span, message)
 }
 

@@ -46,10 +46,23 @@ fn check(context: &ModuleContext<'_>) {
     for (file, definition) in configuration_definitions(module) {
         let Some(name) = definition.provider_name() else { continue };
         if handled.insert(name) && !ignored.contains(name) && !is_pinned_by_callers(context, name) {
-            let help = format!("add `{name}` with a `version` to `required_providers`");
+            let help = match other_source_in_caller(context, name) {
+                Some(source) => format!(
+                    "add `{name}` with `source = \"{source}\"` to `required_providers`; a module does not inherit that from its caller"
+                ),
+                None => format!("add `{name}` with a `version` to `required_providers`"),
+            };
             context.report(file, unpinned(name, definition.header).help(help));
         }
     }
+}
+
+/// Returns the address that a caller gives to the local name of a provider, if it is not the default one.
+fn other_source_in_caller(context: &ModuleContext<'_>, name: &str) -> Option<String> {
+    let own = context.module.requirements.address(name);
+    let mut addresses =
+        context.callers().into_iter().map(|caller| caller.requirements.address(name));
+    addresses.find(|address| !address.is_empty() && *address != own)
 }
 
 fn unpinned(name: &str, span: Span) -> Diagnostic {

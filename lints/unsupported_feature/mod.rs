@@ -186,6 +186,15 @@ fn is_computed(item: Node<'_>) -> bool {
 fn check_declarations(context: &ModuleContext<'_>) {
     for data in context.resources("terraform_data") {
         require(features::TERRAFORM_DATA, "`terraform_data`", data.file, data.header, context);
+        for store in context.sources().items(data).iter().filter(|item| item.is("store")) {
+            require(
+                features::DATA_STORE,
+                "`store` in `terraform_data`",
+                store.file,
+                store.name_span(),
+                context,
+            );
+        }
     }
 
     let since = features::OPEN_VALIDATIONS;

@@ -116,6 +116,17 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
         Vec::new()
     }
 
+    /// Returns a message for each flag or setting that applies to nothing, with the path of its configuration. `units`
+    /// are those of the run.
+    fn unused_settings(
+        &self,
+        _configs: &[Arc<LoadedConfig>],
+        _units: &[&Path],
+        _files: Files<'_>,
+    ) -> Vec<(PathBuf, String)> {
+        Vec::new()
+    }
+
     /// Returns the providers that a unit uses.
     fn providers(&self, _unit: &Path, _files: Files<'_>) -> Vec<Use> {
         Vec::new()

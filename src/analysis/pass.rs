@@ -96,7 +96,9 @@ impl Passes {
     /// Checks whether an enabled lint needs the checks that the analyzer of a language has built in:
     /// grammar, types and the like.
     pub(crate) fn need_analysis_of(&self, language: Family) -> bool {
-        self.built_in.iter().any(|languages| languages.contains(&language))
+        self.built_in
+            .iter()
+            .any(|languages| languages.contains(&language) || languages.contains(&Family::All))
     }
 
     /// Returns the names of the lints whose diagnostics do not depend on any file outside of the unit.

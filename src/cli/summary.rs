@@ -1,9 +1,9 @@
 //! The last lines of `rf lint` and `rf check`.
 
 use super::output::Output;
-use crate::omission::Omission;
+use crate::omission::{Omission, OmissionKind};
 use crate::report::{Counts, omissions};
-use crate::text::counted;
+use crate::text::{counted, on_one_line};
 use std::path::PathBuf;
 
 /// Number of warnings from which on a run says how to cope with them.
@@ -51,9 +51,18 @@ impl Summary {
             }
         }
 
+        for setting in self.unused_settings() {
+            output.warning(&on_one_line(setting.reason.clone()));
+        }
+
         for line in omissions::summary(&self.omissions).into_iter().chain(self.last_line()) {
             output.print_error(&format!("{line}\n"));
         }
+    }
+
+    fn unused_settings(&self) -> impl Iterator<Item = &Omission> {
+        let all = self.omissions.iter().map(|(_, omission)| omission);
+        all.filter(|omission| omission.kind == OmissionKind::Setting)
     }
 
     /// Returns `None` if no file was checked completely.
@@ -66,8 +75,10 @@ impl Summary {
         if self.formatted > 0 {
             parts.push(format!("{} {tense}formatted", counted(self.formatted, "file")));
         }
-        if self.counts != Counts::default() || (parts.is_empty() && self.all_read) {
-            parts.push(self.counts.to_string());
+        let warnings = self.counts.warnings + self.unused_settings().count();
+        let counts = Counts { warnings, ..self.counts };
+        if counts != Counts::default() || (parts.is_empty() && self.all_read) {
+            parts.push(counts.to_string());
         }
 
         let baseline = match (self.hidden_by_baseline, self.fixed_in_baseline) {

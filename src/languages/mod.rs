@@ -130,6 +130,10 @@ impl FileType {
         }
     }
 
+    pub(crate) fn is_terraform_stack(self) -> bool {
+        std::ptr::eq(self.language, &raw const terraform::STACKS)
+    }
+
     /// Returns the type of the file at `path`. An unknown name is treated as HCL, in JSON if it
     /// ends with `.json`.
     pub fn of(path: &Path) -> Self {

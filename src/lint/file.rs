@@ -9,6 +9,8 @@ use crate::languages::literal_json::literal_values;
 use crate::lints::{constant_conditional, legacy_index};
 use crate::messages::{duplicate_attribute, duplicate_object_key, syntax_error};
 use crate::schema::find::Subject;
+use crate::source::text::BOM;
+use crate::span::Span;
 use crate::syntax::document::{Document, is_bodies};
 use crate::syntax::json;
 use crate::syntax::native::Reader;
@@ -56,6 +58,15 @@ pub(crate) fn check_file(
 
     if report.diagnostics.iter().any(is_syntax_error) {
         report.diagnostics.iter_mut().for_each(Diagnostic::fix_in_words);
+    }
+
+    // This comes last, so that the fix for the mark stays. The grammar of Terraform reports it itself.
+    let is_json_of_hcl = |subject: &Subject<'_>| {
+        [".rf.json", ".hcl.json"].iter().any(|end| subject.path.to_string_lossy().ends_with(end))
+    };
+    if file.text.starts_with(BOM) && subject.is_some_and(is_json_of_hcl) {
+        let mark = Span::new(0, BOM.len_utf8());
+        report.diagnostics.push(syntax_error::byte_order_mark(mark, "the HCL library"));
     }
     (report, directives)
 }

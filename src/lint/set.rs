@@ -84,7 +84,13 @@ impl LintSet {
                 pass,
                 pass_type: (pass as &dyn Any).type_id(),
             }));
-            if lint.reported_for.is_some() {
+
+            // Of the lints for all languages, only these two get reports from more than the syntax.
+            let is_about_repeats =
+                [lints::duplicate_attribute::NAME, lints::duplicate_object_key::NAME]
+                    .contains(&lint.name);
+            if lint.reported_for.is_some() && (is_about_repeats || lint.languages != [Family::All])
+            {
                 passes.built_in.push(lint.languages);
             }
         }

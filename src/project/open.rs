@@ -42,6 +42,11 @@ impl Project {
         let mut project = Self::empty(paths, options);
         project.scope.changed = Some(Vec::new());
         project.discovery().search_paths();
+
+        // A removed file is not checked, but its configuration may need it.
+        for path in paths {
+            project.workspace.finder.for_file(path);
+        }
         project.check_config()?;
         Ok(project)
     }

@@ -16,6 +16,7 @@ mod release;
 mod replacements;
 mod rules;
 pub(crate) mod saved;
+mod stability;
 mod store;
 mod upgrade;
 
@@ -25,6 +26,7 @@ pub(crate) use choice::stand_in;
 pub(crate) use format::{address, flag};
 pub(crate) use member::{Body, Leaf, Member};
 pub(crate) use rules::{Format, Rules};
+pub(crate) use stability::Changeable;
 pub(crate) use upgrade::Upgrade;
 
 use crate::suggest::similar_name;
@@ -278,6 +280,16 @@ impl Provider {
 /// Checks whether `name` is within two typos of `known`.
 pub(crate) fn is_misspelled(name: &str, known: &str) -> bool {
     name.len().abs_diff(known.len()) <= 2 && similar_name(name, &[known]).is_some()
+}
+
+/// Returns the type that `name` is a misspelling of, if no built-in release of its provider has `name` itself.
+pub(crate) fn corrected_type(kind: Kind, name: &str) -> Option<&'static str> {
+    let (provider, _) = name.split_once('_')?;
+    let releases = builtin::releases(&address(provider));
+    if releases.iter().any(|release| release.get(kind, name).is_some()) {
+        return None;
+    }
+    releases.last()?.names(kind).into_iter().find(|known| is_misspelled(name, known))
 }
 
 /// Checks whether `rf` has a schema for the provider with an [`address`].

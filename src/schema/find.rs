@@ -164,6 +164,20 @@ impl Subject<'_> {
         out
     }
 
+    /// Checks whether a schema of the document is the file at the absolute `path`, or imports it.
+    pub(crate) fn uses(&self, document: Document<'_>, path: &Path) -> bool {
+        let own = SchemaReference::of(document);
+        self.select(document, &own, &mut Vec::new()).into_iter().any(|selected| {
+            let entry = self.schemas.entry(&selected.path, self.config);
+            let imported = match entry.get() {
+                Some(Entry::Loaded { loaded, .. }) => &loaded.schema.files[..],
+                _ => &[],
+            };
+            let mut documents = imported.iter().map(|file| &file.path).chain([&selected.path]);
+            documents.any(|document| in_current_directory(document) == path)
+        })
+    }
+
     /// Calls `read` with the schema that applies to the document, if there is one, and its top level.
     pub fn with_schema<T>(
         &self,

@@ -2,7 +2,7 @@
 //!
 //! A block is a property named after its type, containing one level of objects for each label. An
 //! array of objects at the level of a label or a body contains several blocks. Properties can be
-//! repeated, and `"//"` in a body or next to labels is a comment. The schema of the body determines
+//! repeated, and `"//"` in a body is a comment, but not next to labels. The schema of the body determines
 //! which names are blocks; for unknown names, the shape of the value decides.
 
 use super::{Block as BlockSchema, Body, Labels, Schema};
@@ -59,11 +59,12 @@ fn json_items<'t>(text: &'t str, value: &'t Value, schema: &Schema, of: &Body) -
         }
 
         let declared = of.block(&name.text);
-        if declared.is_some() && matches!(property.value.kind, Kind::Null) {
-            continue;
-        }
-        let empty = property.value.as_array().is_some_and(<[Value]>::is_empty);
-        if !is_bodies(&property.value) || (empty && declared.is_none()) {
+        let is_attribute = if is_nothing(&property.value) {
+            declared.is_none()
+        } else {
+            !is_bodies(&property.value)
+        };
+        if is_attribute {
             items.push(attribute(name));
             continue;
         }
@@ -72,6 +73,11 @@ fn json_items<'t>(text: &'t str, value: &'t Value, schema: &Schema, of: &Body) -
         reader.blocks(&mut items);
     }
     items
+}
+
+/// Checks for `null` or `[]`. In place of a body, these stand for no block. In place of labels, they are invalid.
+fn is_nothing(value: &Value) -> bool {
+    matches!(value.kind, Kind::Null) || value.as_array().is_some_and(<[Value]>::is_empty)
 }
 
 struct Reader<'t, 's> {
@@ -108,8 +114,12 @@ impl<'t> Reader<'t, '_> {
             return self.bodies(value, outer, labels, items);
         }
 
+        if is_nothing(value) {
+            return items.push(self.block(value, outer, labels));
+        }
+
         let mut found = false;
-        for property in json::items(self.text, value) {
+        for property in properties(value) {
             found = true;
             labels.push(Name { text: property.name.value(self.text), span: property.name.span });
             self.level(&property.value, property, labels, left - 1, items);

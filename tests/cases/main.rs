@@ -8,6 +8,8 @@ mod helpers {
     pub(crate) mod worker;
 }
 
+mod variations;
+
 use libtest_mimic::{Arguments, Trial};
 use std::process::ExitCode;
 
@@ -18,5 +20,14 @@ fn main() -> ExitCode {
         let needs_unix = case.variants.iter().any(|variant| !variant.links.is_empty());
         Trial::test(&case.name, || Ok(case.run()?)).with_ignored_flag(needs_unix && !cfg!(unix))
     });
-    libtest_mimic::run(&Arguments::from_args(), trials.collect()).exit_code()
+    let varied =
+        helpers::mdtest::cases().iter().filter(|case| variations::applies_to(case)).map(|case| {
+            let name = format!("variations of {}", case.name);
+            Trial::test(name, || Ok(variations::run(case)?))
+                .with_ignored_flag(!variations::is_in_sample(case))
+        });
+
+    let conclusion = libtest_mimic::run(&Arguments::from_args(), trials.chain(varied).collect());
+    variations::print_counts();
+    conclusion.exit_code()
 }

@@ -15,11 +15,10 @@ pub(crate) use reader::{Reader, normalize};
 use crate::diagnostic::{Diagnostic, Level};
 use crate::full_diagnostic::UnitDiagnostic;
 use crate::omission::{OmissionKind, Omissions};
-use crate::schema::{BodyId, Schema};
 use crate::syntax::document::{Items, Node};
 use crate::types::{NoScope, StepBudget, Type, infer_attribute};
 use condition::Violation;
-use pattern::{declares_match, part_matches};
+use pattern::part_matches;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -45,13 +44,6 @@ impl CustomLint {
     pub(crate) fn applies_to(&self, language: &str) -> bool {
         let Some(names) = &self.languages else { return true };
         names.iter().any(|name| name == language)
-    }
-
-    /// Checks whether a file of a language with this grammar can have a block that the lint is for.
-    pub(crate) fn can_match(&self, language: &str, grammar: (&Schema, BodyId)) -> bool {
-        let (schema, top_level) = grammar;
-        self.applies_to(language)
-            && self.blocks.iter().any(|pattern| declares_match(&pattern.parts, schema, top_level))
     }
 
     /// Returns the documentation in Markdown.

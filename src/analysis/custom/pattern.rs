@@ -1,10 +1,13 @@
 //! The patterns that select the blocks which a custom lint checks.
 
+use crate::providers::{Kind, corrected_type};
 use crate::schema::{BodyId, Item, Labels, Schema};
 use crate::span::{Name, Span};
+use crate::suggest::similar_name;
 use crate::syntax::document::Node;
 use crate::types::may_equal;
 use std::borrow::Cow;
+use std::fmt;
 
 /// The marker that [`may_equal`] matches with any text.
 const WILDCARD: &str = "\0";
@@ -23,6 +26,32 @@ impl BlockPattern {
         parts.iter().all(|part| !part.is_empty()).then_some(Self { parts })
     }
 
+    /// Checks whether a file with this grammar can have a block that it selects.
+    pub(crate) fn can_match(&self, (schema, top_level): (&Schema, BodyId)) -> bool {
+        declares_match(&self.parts, schema, top_level)
+    }
+
+    pub(crate) fn starts_with(&self, block_type: &str) -> bool {
+        part_matches(&self.parts[0], block_type)
+    }
+
+    /// Returns the block type of a grammar that its first part is a misspelling of.
+    pub(crate) fn corrected_block_type<'s>(
+        &self,
+        (schema, top_level): (&'s Schema, BodyId),
+    ) -> Option<&'s str> {
+        let items = schema.body(top_level).items.iter().map(Item::key);
+        let types: Vec<&str> =
+            items.filter(|(is_block, _)| *is_block).map(|(_, name)| &**name).collect();
+        similar_name(&self.parts[0], &types).filter(|similar| *similar != self.parts[0])
+    }
+
+    /// Returns the type of a built-in provider that its first label is a misspelling of.
+    pub(crate) fn corrected_resource_type(&self) -> Option<&'static str> {
+        let [block_type, label, ..] = &self.parts[..] else { return None };
+        corrected_type(Kind::of_block(block_type).filter(|_| !label.contains(WILDCARD))?, label)
+    }
+
     /// Checks whether it selects the last of some nested blocks, of which the first is at the top level.
     pub(crate) fn matches(&self, headers: &[Header<'_>]) -> bool {
         let rest =
@@ -33,6 +62,12 @@ impl BlockPattern {
     /// Like [`Self::matches`], but it may also select blocks inside of the last one.
     pub(crate) fn leads_through(&self, headers: &[Header<'_>]) -> bool {
         headers.iter().try_fold(&self.parts[..], |parts, header| header.strip_from(parts)).is_some()
+    }
+}
+
+impl fmt::Display for BlockPattern {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.parts.join(".").replace(WILDCARD, "*"))
     }
 }
 
@@ -67,7 +102,7 @@ impl<'a> Header<'a> {
 }
 
 /// Checks whether a body declares a block that the `parts` of a pattern match.
-pub(super) fn declares_match(parts: &[String], schema: &Schema, body: BodyId) -> bool {
+fn declares_match(parts: &[String], schema: &Schema, body: BodyId) -> bool {
     let Some((block_type, rest)) = parts.split_first() else { return true };
 
     schema.body(body).items.iter().any(|item| {

@@ -189,7 +189,9 @@ impl<'a> Fixer<'a> {
             };
             new.is_some_and(|new| {
                 convert(&new, &member.constraint()).is_ok()
-                    && broken_rules(item, &new, member, schema.schema_fit).is_empty()
+                    && broken_rules(item, &new, member, schema.schema_fit, &|| None)
+                        .problems
+                        .is_empty()
             })
         })
     }

@@ -5,6 +5,7 @@ pub(super) mod baseline;
 pub(super) mod coverage;
 mod omissions;
 pub(super) mod superseded;
+mod unused_settings;
 
 use super::Project;
 use super::discovery::affected;

@@ -4,13 +4,14 @@
 
 use super::Discovery;
 use crate::config::FILE_NAME;
-use crate::db::{Files, parent};
+use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
 use crate::languages::{FileType, Semantics};
 use crate::lints::{dropped_attribute, missing_argument, unknown_argument};
 use crate::project::check::results::CheckedFile;
 use crate::project::file::{File, Purpose};
 use crate::project::{Project, analyzers};
+use crate::schema::find::Subject;
 use foldhash::{HashMap, HashSet};
 use std::any::Any;
 use std::collections::BTreeSet;
@@ -74,7 +75,18 @@ impl Discovery<'_> {
 
 /// Checks whether a diagnostic in an affected file is caused by one of the given files.
 pub(crate) fn is_due_to_change(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
-    has_cause_in_change(diagnostic, project) || is_about_changed_module(diagnostic, file, project)
+    has_cause_in_change(diagnostic, project)
+        || is_about_changed_module(diagnostic, file, project)
+        || is_about_changed_data(diagnostic, file, project)
+}
+
+/// Checks whether a diagnostic is a mistake in a unit that reads a changed data file. It is only a warning because it
+/// depends on the text of a file, and a value does not say from which file it comes.
+fn is_about_changed_data(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
+    let files = project.workspace.files();
+    let changed = project.scope.changed.iter().flatten().map(PathBuf::as_path);
+    let data: Vec<&Path> = changed.filter(|path| may_be_read_as_data(path, files)).collect();
+    diagnostic.mild && !data.is_empty() && files.readers::<CheckedFile>(&data).contains(&*file.key)
 }
 
 /// Checks whether a diagnostic refers to one of the given files, such as the input that it fails with.
@@ -111,7 +123,28 @@ fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
     let mut units = graph.affected_by(changed, files);
     units.extend(graph.transitive_dependents(graph.readers_of_all(changed, files)));
 
-    units.into_iter().flat_map(|unit| unit.members.iter().cloned()).collect()
+    let members = units.into_iter().flat_map(|unit| unit.members.iter().cloned());
+    members.chain(changed.iter().flat_map(|path| users_of_schema(path, files))).collect()
+}
+
+/// Returns the files that are validated against the file at `path`, if that is a schema.
+fn users_of_schema(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    if FileType::of(path).semantics() != Semantics::Schema {
+        return Vec::new();
+    }
+
+    let uses_schema = |user: &&PathBuf| {
+        let (file, config) = (files.get::<ParsedFile>(user), files.config(user));
+        let subject = Subject {
+            schemas: files.schemas(),
+            path: files.shown(user),
+            file_type: file.file_type,
+            config: &config,
+        };
+        file.valid_document().is_some_and(|document| subject.uses(document, path))
+    };
+    let tree = files.tree(parent(path));
+    tree.files().map(|entry| &entry.path).filter(uses_schema).cloned().collect()
 }
 
 /// Checks whether a file may be read by units that do not list it as a member or dependency. This is the case

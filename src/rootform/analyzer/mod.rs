@@ -92,6 +92,17 @@ impl Analyzer for Rootform {
             .collect()
     }
 
+    fn units_with_inputs_from(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+        // Rules that overlap are reported in only one of their dialects.
+        let source = files.get::<SourceRoot>(unit);
+        let Some(path) = source.paths.first().filter(|_| source.root.kind == RootKind::Dialect)
+        else {
+            return Vec::new();
+        };
+        let is_compared = |other: &&PathBuf| Dialects::peers(other, path, files).contains(unit);
+        Dialects::all(path, files).roots.keys().filter(is_compared).cloned().collect()
+    }
+
     fn grammar(&self, _: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {
         Some((&STRUCTURE.schema, STRUCTURE.file))
     }

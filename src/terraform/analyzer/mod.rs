@@ -15,7 +15,9 @@ pub(crate) use secrets::SecretNames;
 
 use super::deployment::orchestrator;
 use super::editor::owning_module;
-use super::environments::declared::{all_tables, all_users_of, missing_file_errors, users_of};
+use super::environments::declared::{
+    all_tables, all_users_of, missing_file_errors, unused_names, users_of,
+};
 use super::grammar;
 use super::model::{
     FileDefinitions, FileReferences, Module, Role, SymbolKind, callers, is_hidden_code,
@@ -71,7 +73,8 @@ impl Analyzer for Terraform {
     fn units_with_inputs_from(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
         let owner = module_paths(unit, files).first().and_then(|path| owning_module(path, files));
         let Some(owner) = owner else { return Vec::new() };
-        modules_with_inputs(&owner, files)
+        // Even a module without variables gets its versions from its callers.
+        reachable(&owner, |caller| local_calls(caller, files)).collect()
     }
 
     fn units_with_values_in(&self, path: &Path, files: Files<'_>) -> Vec<PathBuf> {
@@ -141,6 +144,15 @@ impl Analyzer for Terraform {
         all_tables(configs)
             .flat_map(|(table, directory)| missing_file_errors(table, directory, files))
             .collect()
+    }
+
+    fn unused_settings(
+        &self,
+        configs: &[Arc<LoadedConfig>],
+        units: &[&Path],
+        files: Files<'_>,
+    ) -> Vec<(PathBuf, String)> {
+        unused_names(configs, units, files)
     }
 
     fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<Use> {

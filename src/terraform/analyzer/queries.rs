@@ -97,6 +97,13 @@ impl ModuleQueries for Queries<'_> {
         self.roots.is_passed_on_all_chains(test)
     }
 
+    fn callers(&self) -> Vec<Arc<Module>> {
+        crate::terraform::model::callers(&self.module.directory, self.files)
+            .iter()
+            .map(|caller| self.files.get(caller))
+            .collect()
+    }
+
     fn text(&self, file: FileId) -> Arc<str> {
         Arc::clone(&self.sources.parsed(file).text)
     }

@@ -9,14 +9,20 @@ use crate::syntax::document::Node;
 use crate::terraform::grammar::{late_reference, non_constant};
 use crate::terraform::model::{ModuleFile, SymbolKind};
 use crate::version::Release;
+use foldhash::HashSet;
 
 /// The first release of OpenTofu that evaluates `prevent_destroy`.
 const COMPUTED_PROTECTION: Release = Release::new(1, 12);
 /// The first release of Terraform with variables in `required_providers`.
 const COMPUTED_REQUIREMENTS: Release = Release::new(1, 17);
 
+/// The first release of Terraform with variables in the `source` and the `version` of a call.
+const COMPUTED_SOURCES: Release = Release::new(1, 15);
+
 impl Checker<'_> {
     pub(super) fn check_computed_settings(&mut self) {
+        self.check_computed_sources();
+
         let has_settings =
             |file: &ModuleFile| file.role.is_configuration() && !file.settings.is_empty();
         for settings in self.sources.blocks("terraform", has_settings) {
@@ -46,6 +52,53 @@ impl Checker<'_> {
                 );
             }
         }
+    }
+
+    /// Reports the variables without `const = true` that select a called module. Only Terraform demands that.
+    fn check_computed_sources(&mut self) {
+        for call in self.module.symbols(SymbolKind::Module) {
+            let items = self.sources.items(call);
+            for item in items.iter().filter(|item| item.is("source") || item.is("version")) {
+                if computed(*item).is_some()
+                    && let Some(variable) = self.late_variable(item.file, item.value_span())
+                    && self.toolchain().is_at_least(COMPUTED_SOURCES)
+                    && !self.toolchain().is_opentofu()
+                {
+                    let found =
+                        non_constant_value::not_constant(item.value_span(), &item.name(), false);
+                    self.report(
+                        item.file,
+                        found.label(format!("`{variable}` needs `const = true`")),
+                    );
+                }
+            }
+        }
+    }
+
+    /// Returns the address of a variable without `const = true` that the value at `span` uses, also through local
+    /// values.
+    fn late_variable(&self, file: FileId, span: Span) -> Option<String> {
+        let mut pending = vec![(file, span)];
+        let mut seen = HashSet::default();
+        while let Some((file, span)) = pending.pop() {
+            let references = self.queries.references().files[file].references.iter();
+            let inside = references.filter(|reference| span.covers(reference.span));
+            for target in
+                inside.filter_map(|reference| self.module.symbol(&reference.symbol.address))
+            {
+                let is_const = |item: &Node<'_>| item.is("const") && item.word() != "false";
+                match target.symbol.kind {
+                    SymbolKind::Variable if !self.sources.items(target).iter().any(is_const) => {
+                        return Some(target.symbol.address.to_string());
+                    }
+                    SymbolKind::Local if seen.insert(target.id) => {
+                        pending.push((target.file, target.span))
+                    }
+                    _ => {}
+                }
+            }
+        }
+        None
     }
 
     fn check_backend(&mut self, block: Node<'_>) {
@@ -83,18 +136,13 @@ impl Checker<'_> {
     /// Returns the severity of the computed value at `span` in `required_providers`, unless it is valid.
     fn severity_in_requirement(&self, file: FileId, span: Span) -> Option<Severity> {
         let references = self.queries.references().files[file].references.iter();
-        let is_known_early =
+        let are_defined =
             references.filter(|reference| span.covers(reference.span)).all(|reference| {
-                let Some(declaration) = self.module.symbol(&reference.symbol.address) else {
-                    return self.module.may_hide(&[reference.symbol.name()]);
-                };
-                declaration.symbol.kind != SymbolKind::Variable
-                    || self
-                        .sources
-                        .items(declaration)
-                        .iter()
-                        .any(|item| item.is("const") && item.word() != "false")
+                let symbol = &reference.symbol;
+                self.module.symbol(&symbol.address).is_some()
+                    || self.module.may_hide(&[symbol.name()])
             });
+        let is_known_early = are_defined && self.late_variable(file, span).is_none();
 
         let toolchain = self.toolchain();
         if !is_known_early || toolchain.is_before(COMPUTED_REQUIREMENTS) {

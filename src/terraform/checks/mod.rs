@@ -4,6 +4,7 @@
 
 mod calls;
 mod computed_settings;
+mod environments;
 mod imports;
 mod local_sources;
 mod providers;
@@ -35,6 +36,7 @@ pub(super) fn check(
     checker.check_settings();
     checker.check_computed_settings();
     checker.check_values();
+    checker.check_environments();
     checker.check_sources();
     checker.check_test_sources();
     checker.check_calls();

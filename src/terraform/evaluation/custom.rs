@@ -49,7 +49,7 @@ impl Planner<'_> {
 
         let mut all = Vec::new();
         self.evaluate(visit, |evaluator| {
-            // The references of a `provider` block are not recorded, so it has no focus.
+            // A `provider` block is checked after all others, without a focus.
             let has_focus = declaration.provider().is_none();
             let cause = &Cell::new(None);
             let mut values = InScenario { evaluator, has_focus, cause, known: HashMap::default() };

@@ -1,4 +1,4 @@
-//! Evaluates a local value, an output or a resource in one scenario. [Variables](super::variables) and
+//! Evaluates a local value, an output, a provider or a resource in one scenario. [Variables](super::variables) and
 //! [calls](super::calls) have modules of their own.
 
 use super::MAX_EVALUATIONS;
@@ -27,7 +27,20 @@ impl Planner<'_> {
             SymbolKind::Resource | SymbolKind::Data | SymbolKind::Ephemeral => {
                 self.plan_resource(visit)
             }
+            SymbolKind::Provider if visit.is_affected && self.purpose == Purpose::Mistakes => {
+                self.plan_provider(visit);
+                None
+            }
             SymbolKind::Local | SymbolKind::Provider => None,
+        }
+    }
+
+    fn plan_provider(&mut self, visit: &mut Visit<'_>) {
+        let items = self.facts.sources.items(visit.declaration);
+        let instances = self.evaluate(visit, |evaluator| plan_instances(evaluator, &items, true));
+        for instance in instances.iter().flat_map(Instances::contexts) {
+            visit.instance = instance;
+            self.evaluate(visit, |evaluator| plan_body(evaluator, &items));
         }
     }
 

@@ -5,6 +5,7 @@ use super::value_files::ValueReader;
 use crate::config::terraform::InlineVariable;
 use crate::db::{Files, ParsedFile};
 use crate::languages::FileType;
+use crate::messages::invalid_value;
 use crate::omission::{MAY_SET_ANY, NO_ENVIRONMENT, OmissionKind, Omissions};
 use crate::terraform::environments::declared::{Environment, Environments, ValueSource};
 use crate::terraform::grammar::non_constant;
@@ -57,21 +58,25 @@ impl ValueReader<'_> {
         let sources = Sources::new(&interface.module, self.files);
         let has_type =
             find(&sources.items(&interface.module.declarations[variable]), "type").is_some();
-        let text = Type::string(inline.text.as_str());
-        let value = if inline.is_expression {
-            parse_value(&inline.text).unwrap_or(Type::UNKNOWN)
-        } else if has_type && !input.constraint.is_primitive() {
-            parse_value(&inline.text).unwrap_or(text)
-        } else {
-            text
-        };
+        let is_parsed = inline.is_expression || (has_type && !input.constraint.is_primitive());
+        let parsed = is_parsed.then(|| parse_value(&inline.text)).flatten();
+        let is_invalid_flag = is_parsed && parsed.is_none() && environment.location.is_none();
+        let unparsed =
+            if inline.is_expression { Type::UNKNOWN } else { Type::string(inline.text.as_str()) };
+        let value = parsed.unwrap_or(unparsed);
 
         let is_secret = environment.has_secret_variables || interface.is_secret(variable);
         let value = if is_secret { value.hidden() } else { value };
         let given = Given::unknown(variable);
         let written =
             Written { name: inline.name.as_str().into(), span: given.value_span, syntax: None };
-        Some(Layer::inline(given.with(input.check(&written, &value, &self.budget))))
+        let mut given = given.with(input.check(&written, &value, &self.budget));
+        if is_invalid_flag && given.rejection.is_none() {
+            let expected = "an expression in `--var`, where a string needs quotes";
+            let invalid = invalid_value::expected(given.value_span, &inline.name, expected);
+            given.rejection = Some(input.rejection(invalid.into()));
+        }
+        Some(Layer::inline(given))
     }
 }
 

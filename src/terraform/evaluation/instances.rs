@@ -69,14 +69,16 @@ impl Instances {
                 Some(Type::object(fields).marked(collection.all_marks() & Marks::ORIGIN))
             }
             Self::Single { exists: true } => values.next(),
-            Self::Single { exists: false } | Self::Unknown(_) => None,
+            Self::Single { exists: false } => Some(Type::NULL),
+            Self::Unknown(_) => None,
         }
     }
 
-    /// Returns a tuple or an object with an unknown element for each instance of a repeated block.
+    /// Returns a tuple or an object with an unknown element for each instance of a repeated block, or `null` for a
+    /// block that is turned off.
     pub(super) fn keys(&self) -> Option<Type> {
         match self {
-            Self::Single { .. } => None,
+            Self::Single { exists: true } => None,
             _ => self.collect(repeat(Type::UNKNOWN)),
         }
     }

@@ -66,7 +66,8 @@ impl Planner<'_> {
         let declared = call_instance(call, &self.facts);
         let mut planned = self.plan_instance_values(visit, runs);
         let are_as_declared = planned.iter().all(|instance| *instance == declared);
-        if are_as_declared && call.repetition.is_none() {
+        let is_turned_off = matches!(instances, Some(Instances::Single { exists: false }));
+        if are_as_declared && call.repetition.is_none() && !is_turned_off {
             return None;
         }
 

@@ -175,7 +175,7 @@ impl<'m> Planner<'m> {
             }
         }
 
-        // The references of a `provider` block are not recorded, so it has no place in the order.
+        // Custom lints also apply to an unused `provider` block, whose references are not recorded.
         if self.custom.is_some() {
             for provider in module.declarations.iter().filter(|found| found.provider().is_some()) {
                 let focus = Focus::on(Vec::new(), scenario, false);

@@ -11,7 +11,9 @@ use crate::path::is_same_path;
 use crate::terraform::deployment::{Inputs, orchestrator};
 use crate::terraform::environments::declared::{self, Flags, takes_inputs};
 use crate::terraform::environments::guess::{Guess, MAX_ENVIRONMENTS};
-use crate::terraform::model::{Module, Sources, SymbolKind, callers, has_finite_calls, runs};
+use crate::terraform::model::{
+    Declaration, Module, Sources, SymbolKind, callers, has_finite_calls, runs,
+};
 use crate::terraform::typing::evaluator::find;
 use crate::terraform::typing::inputs::Given;
 use crate::terraform::typing::{Typing, Written};
@@ -168,6 +170,10 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
     let needs_guess = (units.is_empty() && declared.is_none()) || purpose == Purpose::Proof;
     if needs_guess && environments.is_root(module, files) {
         found.is_complete &= environments.is_complete;
+        if !environments.selected.is_empty() && only_shares_variables(module, files) {
+            let reason = "other modules link to these variables, but are not checked with the files of values; declare their environments";
+            found.omissions.add(OmissionKind::Values, reason, None);
+        }
         for scenario in reader.scenarios(&environments, &automatic) {
             found.add(&scenario);
         }
@@ -178,6 +184,13 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
         match orchestrator(files).inputs_of(unit, files) {
             Ok(inputs) => {
                 let scenario = scenario_of_unit(&inputs, &automatic, &reader);
+                let is_unset = |variable: &Declaration| scenario.given(variable.id).is_none();
+                if scenario.unset == Unset::Unknown
+                    && module.symbols(SymbolKind::Variable).any(is_unset)
+                {
+                    let reason = "some keys of the `inputs` of a unit are not known, so these may set any variable";
+                    found.omissions.add(OmissionKind::Values, reason, None);
+                }
                 found.add(&Scenario { environment, ..scenario });
             }
             Err(reason) => {
@@ -202,6 +215,12 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
         found.add(&Scenario::default());
     }
     found
+}
+
+/// Checks whether a directory has nothing but variables, which other modules have through symlinks.
+fn only_shares_variables(module: &Module, files: Files<'_>) -> bool {
+    module.declarations.iter().all(|declaration| declaration.variable().is_some())
+        && module.configuration().any(|(_, file)| files.is_target_of_links(&file.path))
 }
 
 /// Returns the scenario of a Terragrunt unit, from the `inputs` of its configurations.

@@ -119,6 +119,34 @@ impl<'t> Rules<'_, 't> {
         }
     }
 
+    /// Checks the `events` of an `action_trigger`.
+    pub(super) fn check_events(&mut self, attribute: &Attribute<'t>) {
+        const EVENTS: [&str; 6] = [
+            "before_create",
+            "after_create",
+            "before_update",
+            "after_update",
+            "before_destroy",
+            "after_destroy",
+        ];
+        for value in self.expect_list("events", attribute.value) {
+            self.check_keyword(&Attribute { value, ..attribute.clone() }, &EVENTS);
+        }
+    }
+
+    /// Checks the `actions` of an `action_trigger`.
+    pub(super) fn check_actions(&mut self, attribute: &Attribute<'t>) {
+        for element in self.expect_list("actions", attribute.value) {
+            if !self
+                .source_text(element)
+                .trim_start_matches(['"', '$', '{', '('])
+                .starts_with("action.")
+            {
+                self.expect_address(element, Quotes::Rejected, "an action", |_| false);
+            }
+        }
+    }
+
     pub(super) fn check_depends_on(&mut self, attribute: &Attribute<'t>) {
         let elements = self.expect_list("depends_on", attribute.value);
         if self.role == Role::Override && !elements.is_empty() {

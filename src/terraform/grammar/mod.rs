@@ -29,6 +29,7 @@ pub(super) use names::is_provider_name;
 
 static MODULE: BuiltIn = BuiltIn::new(include_str!("module.schema.hcl"));
 static TEST: BuiltIn = BuiltIn::new(include_str!("test.schema.hcl"));
+static QUERY: BuiltIn = BuiltIn::new(include_str!("query.schema.hcl"));
 static BACKENDS: BuiltIn = BuiltIn::new(include_str!("backends.schema.hcl"));
 static PROVISIONERS: BuiltIn = BuiltIn::new(include_str!("provisioners.schema.hcl"));
 
@@ -45,6 +46,7 @@ pub(crate) fn of_file(path: &Path) -> Option<&'static BuiltIn> {
     match file_kind(path) {
         "tf" | "tofu" => Some(&MODULE),
         "tftest" | "tofutest" => Some(&TEST),
+        "tfquery" => Some(&QUERY),
         _ => None,
     }
 }
@@ -92,7 +94,10 @@ pub fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
     }
 
     if document.is_json() && document.text().starts_with(BYTE_ORDER_MARK) {
-        out.push(syntax_error::byte_order_mark(Span::new(0, BYTE_ORDER_MARK.len_utf8())));
+        out.push(syntax_error::byte_order_mark(
+            Span::new(0, BYTE_ORDER_MARK.len_utf8()),
+            "Terraform",
+        ));
     }
 
     if role == Role::Test {
@@ -197,6 +202,8 @@ impl<'t> Rules<'_, 't> {
             }
             (_, "provider") => self.check_provider_reference(attribute.value),
             (_, "providers") => self.check_providers_argument(attribute),
+            ("action_trigger", "events") => self.check_events(attribute),
+            ("action_trigger", "actions") => self.check_actions(attribute),
             (_, "ignore_changes") => self.check_ignore_changes(attribute),
             (_, "replace_triggered_by") => self.check_replace_triggered_by(attribute),
             (_, "expect_failures") | ("plan_options", "target" | "replace") => {

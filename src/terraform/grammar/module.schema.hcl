@@ -217,7 +217,21 @@ body {
           attribute "destroy" { type = bool }
           block_header "precondition" { ref = block_header.condition }
           block_header "postcondition" { ref = block_header.condition }
-          block_header "action_trigger" {}
+          block_header "action_trigger" {
+            description = "Actions that run when the resource changes."
+            body {
+              attribute "events" {
+                description = "Keywords such as `after_create`."
+                required    = true
+              }
+              attribute "actions" {
+                description = "Actions to run, in order."
+                required    = true
+              }
+              attribute "condition" { description = "Whether they run." }
+              attribute "on_failure" { description = "What happens if one of them fails." }
+            }
+          }
         }
       }
       block_header "connection" {

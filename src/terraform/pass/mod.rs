@@ -63,6 +63,11 @@ pub(crate) trait ModuleQueries {
         false
     }
 
+    /// Returns the modules that call this one. Searches the repository.
+    fn callers(&self) -> Vec<Arc<Module>> {
+        Vec::new()
+    }
+
     fn text(&self, file: FileId) -> Arc<str>;
 
     /// Returns a file in the form in which diagnostics in other files refer to it.

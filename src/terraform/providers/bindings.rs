@@ -130,10 +130,14 @@ pub(crate) struct Bindings<'m> {
 
 impl<'m> Bindings<'m> {
     /// Checks the blocks of a module against the schemas of its providers, and binds their names.
-    pub(crate) fn new(sources: &'m Sources<'m>, files: Files<'m>) -> Self {
+    pub(crate) fn new(
+        sources: &'m Sources<'m>,
+        providers: Providers<'m>,
+        files: Files<'m>,
+    ) -> Self {
         let module = sources.module;
         let mut bindings = Self {
-            providers: Providers::new(module, files),
+            providers,
             found: Vec::new(),
             unbound_secrets: Vec::new(),
             misspelled_secrets: Vec::new(),

@@ -8,7 +8,7 @@ use crate::diagnostic::Severity;
 use crate::full_diagnostic::FullDiagnostic;
 use crate::id::FileId;
 use crate::messages::{deprecated_block, unknown_attribute};
-use crate::providers::{Kind, Member, flag};
+use crate::providers::{Fit, Kind, Member, flag};
 use crate::schema::Schema;
 use crate::schema::match_body::{self, BodyContents};
 use crate::span::{Name, Span};
@@ -169,9 +169,12 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
 
     /// Records that `member` defines an argument.
     fn bind_attribute(&mut self, attribute: &Attribute<'m>, member: &Arc<Member>) {
-        // In JSON, a member that can be a block looks the same when it is written as an attribute. The two
-        // forms have different rules, so it is left unbound.
-        if self.document.is_json() && member.is(flag::BLOCK) {
+        // In JSON, Terraform reads a member that can be both as an attribute. But among several versions, it may be
+        // only a block in the one that is in use. That looks the same and has different rules, so it is left unbound.
+        if self.document.is_json()
+            && member.is(flag::BLOCK)
+            && self.schema_fit.provider.fit != Fit::Exact
+        {
             return;
         }
 

@@ -4,6 +4,7 @@ use super::{Providers, SchemaFit};
 use crate::diagnostic::Severity;
 use crate::full_diagnostic::FullDiagnostic;
 use crate::messages::{invalid_call, unknown_function, wrong_type};
+use crate::omission::{OmissionKind, Omissions};
 use crate::providers::{Kind, Member, flag};
 use crate::span::Span;
 use crate::suggest::similar_name;
@@ -18,6 +19,7 @@ pub(crate) fn check_call(
     span: Span,
     arguments: &[(Type, Span)],
     problems: &mut Vec<Problem>,
+    omissions: &mut Omissions,
 ) -> Option<Type> {
     let [prefix, local_name, ..] = &call.name.namespace[..] else { return None };
     if prefix.as_str() != "provider" {
@@ -27,7 +29,12 @@ pub(crate) fn check_call(
     let schema_fit = providers.schema_fit(local_name, Kind::Function).ok()?;
     let name = call.name.name.as_str();
     let Some(function) = schema_fit.provider.get(Kind::Function, name) else {
-        problems.extend(unknown(&schema_fit, name, span).map(Problem::mistake));
+        if let Some(diagnostic) = unknown(&schema_fit, name, span) {
+            problems.push(Problem::mistake(diagnostic));
+        } else {
+            let called = format!("provider::{}::{name}", local_name.as_str());
+            omissions.add(OmissionKind::Values, &schema_fit.unchecked_reason(), [called]);
+        }
         return None;
     };
 

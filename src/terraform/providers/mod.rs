@@ -23,5 +23,5 @@ pub(super) use functions::check_call;
 pub(crate) use lock_file::{LOCK_FILE, Locks};
 pub(crate) use schema_fit::SchemaFit;
 pub(super) use usage::is_used;
-pub(super) use versions::Providers;
 pub(crate) use versions::usage;
+pub(super) use versions::{Providers, SingleVersion};

@@ -24,6 +24,8 @@ pub(crate) struct PathOutcome {
     /// Terraform finds the mistake before it evaluates anything.
     pub(crate) is_computed: bool,
     pub(crate) deprecation: Option<FullDiagnostic>,
+    /// The path up to a name that the schema lacks, but that a newer version may have.
+    pub(crate) unchecked: Option<String>,
 }
 
 /// The result of one step of a path.
@@ -206,6 +208,10 @@ impl<'a> SchemaCursor<'a> {
             let diagnostic = unknown_attribute::of_named(span, &self.member.name, name, &known);
             let path = [&self.path[..], &[name]].concat();
             let mistake = self.schema_fit.adjust_unknown_name(diagnostic, &path, &known);
+            if mistake.is_none() {
+                self.result.unchecked =
+                    Some(format!("{}.{}", self.resource.symbol.address, path[1..].join(".")));
+            }
             return StepOutcome::Invalid(mistake.map(|mistake| self.about(&path, mistake)));
         };
 

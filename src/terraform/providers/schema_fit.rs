@@ -18,7 +18,7 @@ const NEWER_IN_CORE: [&[&str]; 1] = [&["terraform_data", "store"]];
 #[derive(Clone)]
 pub(crate) struct SchemaFit {
     pub(crate) provider: Arc<Provider>,
-    pub(super) kind: Kind,
+    pub(crate) kind: Kind,
     /// The version that `--provider-version` names for the provider.
     pub(crate) upgrade: Option<Arc<Version>>,
 }
@@ -31,9 +31,14 @@ impl SchemaFit {
     }
 
     /// Returns the reason that is shown when an unknown name is left unchecked.
-    pub(super) fn unchecked_reason(&self) -> String {
+    pub(crate) fn unchecked_reason(&self) -> String {
         let label = self.provider.label.replace(CORE, "Terraform");
         format!("it is not in {label}, but a newer version may be in use")
+    }
+
+    /// Returns the reason that is shown when a value breaks a rule that the version in use may not have.
+    pub(crate) fn unchecked_value_reason(&self) -> String {
+        format!("{} rejects the value, but the version in use may accept it", self.provider.label)
     }
 
     /// Appends the name of the newest schema to a diagnostic that may not apply to older versions.

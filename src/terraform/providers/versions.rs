@@ -6,7 +6,7 @@
 use super::{Locks, SchemaFit};
 use crate::config::FILE_NAME;
 use crate::db::{Derived, Files};
-use crate::providers::{CORE, Catalog, Kind, NoSchema, Provider, Use};
+use crate::providers::{CORE, Catalog, Fit, Kind, NoSchema, Provider, Use};
 use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::model::{Module, ModuleFile, Requirements, callers, local_calls, reachable};
 use crate::version::{Constraint, Operator, Version};
@@ -110,6 +110,18 @@ pub(crate) struct Providers<'m> {
     files: Files<'m>,
     pub(super) catalog: Arc<Catalog>,
     resolutions: HashMap<String, Resolution>,
+    /// The one way of running the module that is checked, instead of all ways at once.
+    only: Option<&'m SingleVersion>,
+    /// The versions that reject more than all versions together do.
+    pub(crate) stricter: Vec<SingleVersion>,
+}
+
+/// The version of a provider in one of several ways to run a module.
+#[derive(Clone)]
+pub(crate) struct SingleVersion {
+    address: String,
+    pub(crate) constraint: Constraint,
+    schema: Arc<Provider>,
 }
 
 /// The schema that is selected for a local name.
@@ -123,7 +135,19 @@ struct Resolution {
 impl<'m> Providers<'m> {
     pub(crate) fn new(module: &'m Module, files: Files<'m>) -> Self {
         let catalog = Catalog::of(&module.directory.join(FILE_NAME), files);
-        Self { module, files, catalog, resolutions: HashMap::default() }
+        Self {
+            module,
+            files,
+            catalog,
+            resolutions: HashMap::default(),
+            only: None,
+            stricter: Vec::new(),
+        }
+    }
+
+    /// Selects one version of a provider, if there is one.
+    pub(crate) fn with_only(self, only: Option<&'m SingleVersion>) -> Self {
+        Self { only, ..self }
     }
 
     pub(crate) fn get(&mut self, name: &str) -> Option<Arc<Provider>> {
@@ -150,7 +174,10 @@ impl<'m> Providers<'m> {
     fn resolve(&mut self, name: &str) -> &Resolution {
         if !self.resolutions.contains_key(name) {
             let address = self.module.requirements.address(name);
-            let schema = self.choose(&address, || self.find_constraints(name));
+            let schema = match self.only.filter(|only| only.address == address) {
+                Some(only) => Ok(Arc::clone(&only.schema)),
+                None => self.choose_for_all_runs(name, &address),
+            };
             let upgrade =
                 self.catalog.upgrade(&address).map(|upgrade| Arc::clone(&upgrade.version));
             let before_upgrade = upgrade.as_ref().and_then(|_| {
@@ -164,6 +191,35 @@ impl<'m> Providers<'m> {
                 .insert(name.to_owned(), Resolution { before_upgrade, schema, upgrade });
         }
         &self.resolutions[name]
+    }
+
+    /// Returns a schema that accepts what any version in use does. Records the versions that accept less.
+    fn choose_for_all_runs(
+        &mut self,
+        name: &str,
+        address: &str,
+    ) -> Result<Arc<Provider>, NoSchema> {
+        let mut constraints = Vec::new();
+        let common = self.choose(address, || {
+            constraints = self.find_constraints(name);
+            constraints.clone()
+        });
+        if constraints.len() < 2 {
+            return common;
+        }
+
+        for constraint in constraints {
+            let Ok(schema) = self.choose(address, || vec![constraint.clone()]) else { continue };
+            let mut known = self.stricter.iter().map(|version| &version.schema).chain(&common);
+            if schema.fit != Fit::Uncertain && !known.any(|known| Arc::ptr_eq(known, &schema)) {
+                self.stricter.push(SingleVersion {
+                    address: address.to_owned(),
+                    constraint,
+                    schema,
+                });
+            }
+        }
+        common
     }
 
     fn choose(

@@ -8,6 +8,8 @@ use std::sync::LazyLock;
 pub(crate) const NEWEST: Since = Since::both(Release::new(1, 16), Release::new(1, 13));
 
 pub(crate) const TERRAFORM_DATA: Since = Since::both(Release::new(1, 4), Release::new(1, 6));
+/// The block `store` of `terraform_data`. Nothing is known about OpenTofu.
+pub(crate) const DATA_STORE: Since = Since::both(Release::new(1, 16), Release::new(0, 0));
 pub(crate) const PROVIDER_FUNCTIONS: Since = Since::both(Release::new(1, 8), Release::new(1, 7));
 /// Validations that refer to more than their own variable.
 pub(crate) const OPEN_VALIDATIONS: Since = Since::both(Release::new(1, 9), Release::new(1, 9));

@@ -8,6 +8,7 @@ use super::resources::{as_created, open_object};
 use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::missing_instance;
+use crate::omission::OmissionKind;
 use crate::terraform::model::{Declaration, Repetition, SymbolKind};
 use crate::terraform::providers::Bound;
 use crate::types::{Access, Certainty, Collection, Marks, Problem, Reference, Type};
@@ -51,7 +52,7 @@ pub(super) fn resolve_block(
 
     // A scenario records the whole value of a call, but only the instance keys of a resource.
     match (&evaluator.values.of[declaration.id], declaration.repetition) {
-        (Some(planned), _) if is_call => planned.clone(),
+        (Some(planned), _) if is_call || planned.is_null() => planned.clone(),
         (Some(keys), _) => with_instances(keys, &instance),
         (None, Some(repetition)) => any_instances(repetition, instance),
         (None, None) => instance,
@@ -90,6 +91,9 @@ pub(super) fn resolve_resource_instance(
         evaluator.values.has_guess.set(true);
     }
 
+    if let Some(path) = followed.unchecked {
+        evaluator.omissions().add(OmissionKind::Arguments, &schema_fit.unchecked_reason(), [path]);
+    }
     if let Some(diagnostic) = followed.deprecation {
         evaluator.report(diagnostic);
     }

@@ -372,11 +372,7 @@ fn infer_presence(evaluator: &mut Evaluator<'_>, body: &Body<'_, '_>, name: &str
     if value.is_null() {
         Presence::Absent
     } else if !value.is_present() {
-        if value.is_never_null() && !value.is_primitive() {
-            Presence::Set(Certainty::Possible)
-        } else {
-            Presence::Unknown
-        }
+        if value.is_never_null() { Presence::Set(Certainty::Possible) } else { Presence::Unknown }
     } else if !value.is_constant() && !evaluator.walk.has_inputs() {
         // `terraform validate` assumes that a string whose text is unknown may be `null`.
         Presence::Set(Certainty::Possible)

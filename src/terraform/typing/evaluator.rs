@@ -211,8 +211,8 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Returns the top-level block with an argument, and the names that lead from it to that.
-    fn path_to(&self, argument: Node<'_>) -> Option<(Node<'a>, Vec<String>)> {
-        // A `provider` block is evaluated without an owner.
+    pub(super) fn path_to(&self, argument: Node<'_>) -> Option<(Node<'a>, Vec<String>)> {
+        // Blocks such as `action` are evaluated without an owner.
         let blocks: Vec<_> = match self.owner {
             Some(owner) => self
                 .facts
@@ -236,6 +236,22 @@ impl<'a> Evaluator<'a> {
                 .findings
                 .extend(finding.map(|finding| Finding { keys: self.context.keys(), ..finding }));
         }
+    }
+
+    pub(super) const fn omissions(&mut self) -> &mut Omissions {
+        &mut self.problems.omissions
+    }
+
+    /// Records why the value of an argument is not checked.
+    pub(super) fn omit_argument(&mut self, argument: Node<'_>, reason: &str) {
+        let path = self
+            .path_to(argument)
+            .map_or_else(|| argument.name().into_owned(), |(_, path)| path.join("."));
+        let address = match self.owner {
+            Some(owner) => format!("{}.{path}", owner.symbol.address),
+            None => path,
+        };
+        self.problems.omissions.add(OmissionKind::Values, reason, [address]);
     }
 
     /// Records why some values are not checked.

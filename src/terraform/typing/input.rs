@@ -116,7 +116,7 @@ impl Input {
     }
 
     /// Returns a report about a value, moved to the name of the variable.
-    pub(super) fn rejection(&self, mut diagnostic: FullDiagnostic) -> Arc<UnitDiagnostic> {
+    pub(crate) fn rejection(&self, mut diagnostic: FullDiagnostic) -> Arc<UnitDiagnostic> {
         let (file, span) = self.declared_at;
         diagnostic.span = span;
         diagnostic.fix_in_words();

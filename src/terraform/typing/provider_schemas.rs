@@ -6,8 +6,8 @@ use super::inputs::Written;
 use super::value_rules::broken_rules;
 use super::walk::Note;
 use crate::diagnostic::Diagnostic;
-use crate::messages::{exposed_value, missing_attribute, unknown_attribute};
-use crate::providers::{Leaf, Member, flag};
+use crate::messages::{exposed_value, missing_attribute, unknown_attribute, wrong_type};
+use crate::providers::{Kind, Leaf, Member, flag};
 use crate::syntax::document::Node;
 use crate::terraform::address::Address;
 use crate::terraform::model::{SymbolKind, callers};
@@ -94,7 +94,13 @@ fn check_argument_value(
 
     let mut problems = adjusted_value_problems(evaluator, argument, value, bound);
     if problems.is_empty() {
-        problems = broken_rules(argument, value, member, schema_fit);
+        let broken = broken_rules(argument, value, member, schema_fit, &|| {
+            schema_path(evaluator, argument, schema_fit.kind)
+        });
+        if broken.has_doubt {
+            evaluator.omit_argument(argument, &schema_fit.unchecked_value_reason());
+        }
+        problems = broken.problems;
     }
     let deprecation = if member.is(flag::DEPRECATED) && !value.is_null() {
         Some(schema_fit.deprecated(
@@ -112,6 +118,14 @@ fn check_argument_value(
     if let Some(deprecation) = deprecation {
         evaluator.report_in_argument(argument, Problem::mistake(deprecation));
     }
+}
+
+/// Returns the name of the definition that has an argument, and the names that lead from there to the argument.
+fn schema_path(evaluator: &Evaluator<'_>, argument: Node<'_>, kind: Kind) -> Option<Vec<String>> {
+    let (block, mut path) = evaluator.path_to(argument)?;
+    let definition = if kind == Kind::Configuration { "".into() } else { block.label()?.text };
+    path.insert(0, definition.into_owned());
+    Some(path)
 }
 
 /// Returns the [`value_problems`] of an argument, adjusted to how certain it is that the schema
@@ -160,7 +174,7 @@ fn value_problems(
     let owner_kind = evaluator.owner.map(|owner| owner.symbol.kind);
 
     if value.is_null() {
-        if !member.is(flag::REQUIRED) || owner_kind.is_none() {
+        if !member.is(flag::REQUIRED) || matches!(owner_kind, None | Some(SymbolKind::Provider)) {
             return Vec::new();
         }
         let diagnostic = missing_attribute::null(argument.value_span(), &member.name);
@@ -190,6 +204,20 @@ fn value_problems(
     if value.is_unknown() {
         return Vec::new();
     }
+    // The schema allows any value here, but Terraform does not.
+    let is_remote_state = || {
+        evaluator
+            .owner
+            .is_some_and(|owner| owner.symbol.type_name() == Some("terraform_remote_state"))
+    };
+    if matches!(&*member.name, "config" | "defaults") && !value.is_keyed() && is_remote_state() {
+        let reason = value.instead_of("an object");
+        return failure(
+            certainty,
+            wrong_type::mismatch(argument.value_span(), &member.name, &reason, None),
+        );
+    }
+
     let marks = Marks::SENSITIVE.when(member.contains(flag::SENSITIVE));
     Written::of(argument).convert(&value.clone().marked(marks), &member.constraint()).problems
 }

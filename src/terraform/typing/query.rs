@@ -13,7 +13,7 @@ use crate::providers::Member;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::terraform::model::{Declaration, Module, Sources};
-use crate::terraform::providers::Bindings;
+use crate::terraform::providers::{Bindings, Providers};
 use crate::terraform::typing::walk::Note;
 use crate::types::{Type, TypeTable, infer_tree};
 
@@ -73,7 +73,7 @@ fn ask<T>(
     answer: impl FnOnce(&Facts<'_>, Validated, Query) -> T,
 ) -> T {
     let sources = &Sources::new(module, files);
-    let matches = &Bindings::new(sources, files).matches;
+    let matches = &Bindings::new(sources, Providers::new(module, files), files).matches;
     let (called, _) = &called_modules(module, files);
     let is_confidential = &confidential_files(module, files);
     let facts = Facts { module, sources, files, matches, called, is_confidential };

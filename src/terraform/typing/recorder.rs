@@ -18,12 +18,15 @@ use crate::span::{Areas, Span};
 use crate::syntax::document::Node;
 use crate::terraform::identifiers::plain_reference;
 use crate::terraform::model::{Module, Sources, SymbolKind};
-use crate::terraform::providers::Bindings;
+use crate::terraform::providers::{Bindings, Providers, SingleVersion};
 use crate::terraform::reporter::Finding;
 use crate::types::{StepBudget, Type, TypeTable};
 use foldhash::HashSet;
 use std::path::PathBuf;
 use std::sync::Arc;
+
+/// Maximum number of times that a module is checked again, for single versions of its providers.
+const MAX_VERSIONS: usize = 6;
 
 /// What the validation has come across so far. See [`Note`].
 struct Recorder<'m> {
@@ -114,8 +117,47 @@ fn record(facts: &Facts<'_>, unbound_secrets: &[Node<'_>]) -> (Validated, Record
 
 /// Infers the types of a module. The result does not borrow the syntax.
 pub(super) fn infer_module(module: &Arc<Module>, files: Files<'_>) -> Typing {
+    let (mut typing, stricter) = infer_for(None, module, files);
+
+    // A mistake for the version of one root module breaks that one, even if the others accept it.
+    for version in stricter.iter().take(MAX_VERSIONS) {
+        let known: HashSet<_> =
+            typing.findings.iter().map(|known| (known.file, known.diagnostic.span)).collect();
+        let (single, _) = infer_for(Some(version), module, files);
+        let new = single.findings.into_iter().filter(|found| {
+            found.diagnostic.severity() == Severity::Error
+                && !known.contains(&(found.file, found.diagnostic.span))
+        });
+        typing.findings.extend(new.map(|found| only_for(version, found)));
+    }
+    if stricter.len() > MAX_VERSIONS {
+        let reason =
+            format!("only the first {MAX_VERSIONS} versions of providers are checked one by one");
+        typing.omissions.add(OmissionKind::Values, &reason, None);
+    }
+    typing
+}
+
+/// Turns a mistake for one version into a warning without a fix, since the other versions need the code as it is.
+fn only_for(version: &SingleVersion, mut finding: Finding) -> Finding {
+    let diagnostic = &mut finding.diagnostic;
+    diagnostic.fix_in_words();
+    diagnostic.mild = true;
+    diagnostic.subject = None;
+    diagnostic.label = format!("the module is also run with version `{}`", version.constraint);
+    finding
+}
+
+/// Infers the types for one version of a provider, or else for all at once. Also returns the versions that reject
+/// more than that.
+fn infer_for(
+    version: Option<&SingleVersion>,
+    module: &Arc<Module>,
+    files: Files<'_>,
+) -> (Typing, Vec<SingleVersion>) {
     let sources = &Sources::new(module, files);
-    let mut bindings = Bindings::new(sources, files);
+    let providers = Providers::new(module, files).with_only(version);
+    let mut bindings = Bindings::new(sources, providers, files);
     let (called, mut omissions) = called_modules(module, files);
     let is_confidential = confidential_files(module, files);
     let matches = &bindings.matches;
@@ -161,7 +203,7 @@ pub(super) fn infer_module(module: &Arc<Module>, files: Files<'_>) -> Typing {
         secrets[file].push(span);
     }
 
-    Typing {
+    let typing = Typing {
         interface: Arc::new(interface),
         types: records.types,
         secrets,
@@ -175,5 +217,6 @@ pub(super) fn infer_module(module: &Arc<Module>, files: Files<'_>) -> Typing {
         matches: bindings.matches,
         is_confidential,
         steps_left: values.budget.left(),
-    }
+    };
+    (typing, bindings.providers.stricter)
 }

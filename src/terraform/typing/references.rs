@@ -86,7 +86,7 @@ impl Scope for Evaluator<'_> {
         problems: &mut Vec<Problem>,
     ) -> Option<Type> {
         let mut providers = Providers::new(self.facts.module, self.facts.files);
-        providers::check_call(&mut providers, call, name, arguments, problems)
+        providers::check_call(&mut providers, call, name, arguments, problems, self.omissions())
     }
 
     fn evaluate_call(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {

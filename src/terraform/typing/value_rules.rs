@@ -7,7 +7,7 @@
 use crate::diagnostic::Diagnostic;
 use crate::messages::value_not_permitted::{self, Accepted};
 use crate::messages::{invalid_value, out_of_bounds, pattern_mismatch};
-use crate::providers::{Fit, Member, Rules, flag, is_misspelled};
+use crate::providers::{Changeable, Fit, Member, Rules, flag, is_misspelled};
 use crate::schema::evaluate::place;
 use crate::schema::types::fit::Step;
 use crate::span::Span;
@@ -25,25 +25,47 @@ use std::sync::Arc;
 /// Maximum number of allowed values that are listed.
 const MAX_LISTED: usize = 12;
 
-/// Returns a problem for each part of `value` that breaks a rule. The value must have the right type.
+/// The parts of a value that break rules.
+#[derive(Default)]
+pub(crate) struct BrokenRules {
+    pub(crate) problems: Vec<Problem>,
+    /// Whether one of the rules is not reported, because the version in use may not have it.
+    pub(super) has_doubt: bool,
+}
+
+/// Returns the name of the definition that has an argument, and the names that lead from there to the argument.
+type SchemaPath<'a> = &'a dyn Fn() -> Option<Vec<String>>;
+
+/// Checks each part of `value` against its rules. The value must have the right type.
 pub(crate) fn broken_rules(
     argument: Node<'_>,
     value: &Type,
     member: &Member,
     schema_fit: &SchemaFit,
-) -> Vec<Problem> {
-    let mut checker = RuleChecker { argument, schema_fit, path: Vec::new(), problems: Vec::new() };
+    schema_path: SchemaPath<'_>,
+) -> BrokenRules {
+    let mut checker = RuleChecker {
+        argument,
+        schema_fit,
+        schema_path,
+        path: Vec::new(),
+        fields: Vec::new(),
+        found: BrokenRules::default(),
+    };
     checker.visit(value, member, 0);
-    checker.problems
+    checker.found
 }
 
 /// A visitor for the parts of the value of one argument.
 struct RuleChecker<'a> {
     argument: Node<'a>,
     schema_fit: &'a SchemaFit,
+    schema_path: SchemaPath<'a>,
     /// The keys that lead from the value of the argument to the current part.
     path: Vec<Key>,
-    problems: Vec<Problem>,
+    /// Those of the keys that name members in the schema.
+    fields: Vec<Arc<str>>,
+    found: BrokenRules,
 }
 
 /// A string or a number in the value of an argument, with the rules that apply to it.
@@ -96,7 +118,9 @@ impl RuleChecker<'_> {
             if depth < member.layers.len() {
                 self.visit(&part, member, depth + 1);
             } else if let Some(field) = name.and_then(|name| member.get(name)) {
+                self.fields.push(Arc::clone(&field.name));
                 self.visit(&part, field, 0);
+                self.fields.pop();
             }
             self.path.pop();
         }
@@ -123,11 +147,28 @@ impl RuleChecker<'_> {
             certainty = Certainty::Evaluated;
         }
 
-        self.problems.push(Problem::failure(certainty, diagnostic));
+        self.found.problems.push(Problem::failure(certainty, diagnostic));
+    }
+
+    /// Checks whether a rule that the current part breaks can be expected in the version in use, which is not that of
+    /// the schema. Records a doubt if it cannot.
+    fn is_expected_in_other_versions(&mut self, rule: Changeable) -> bool {
+        let is_stable = (self.schema_path)().is_some_and(|outer| {
+            let inner = self.fields.iter().map(|name| &**name);
+            let path: Vec<&str> = outer.iter().map(String::as_str).chain(inner).collect();
+            self.schema_fit.provider.is_stable(rule, self.schema_fit.kind, &path)
+        });
+        self.found.has_doubt |= !is_stable;
+        is_stable
     }
 
     /// Returns the diagnostic for the first rule that a string or a number breaks.
-    fn check_primitive(&self, value: &Type, member: &Member, rules: &Rules) -> Option<Diagnostic> {
+    fn check_primitive(
+        &mut self,
+        value: &Type,
+        member: &Member,
+        rules: &Rules,
+    ) -> Option<Diagnostic> {
         let is_number = member.is_number();
         let target = if is_number { Type::NUMBER } else { Type::STRING };
         let converted = convert(value, &target).ok()?;
@@ -157,16 +198,19 @@ impl RuleChecker<'_> {
             .or_else(|| primitive.check_characters())
             .or_else(|| primitive.check_format());
 
-        // Patterns change between versions more often than the other rules, so a pattern is only checked if
-        // it is known to hold for the version in use.
-        if diagnostic.is_none() && self.schema_fit.has_certain_rules() {
-            return primitive.check_pattern();
+        if diagnostic.is_some() {
+            return diagnostic;
         }
-        diagnostic
+
+        // Patterns change between versions more often than the other rules.
+        let mismatch = primitive.check_pattern()?;
+        let applies = self.schema_fit.has_certain_rules()
+            || self.is_expected_in_other_versions(Changeable::Pattern);
+        applies.then_some(mismatch)
     }
 
     /// Checks that a value is one of those that the rules list.
-    fn check_allowed(&self, primitive: &Primitive<'_>) -> Option<Diagnostic> {
+    fn check_allowed(&mut self, primitive: &Primitive<'_>) -> Option<Diagnostic> {
         let Primitive { name, rules, text, .. } = *primitive;
 
         // Fast path: an exact match needs no list of strings.
@@ -184,12 +228,15 @@ impl RuleChecker<'_> {
         let words: Vec<&str> = allowed.iter().map(String::as_str).collect();
         let respelled = words.iter().copied().find(|known| normalize(known) == normalize(text));
 
-        // If the version in use may be newer than the schema, it may allow more values. Then only a near miss
-        // is reported, since a new value rarely looks like a typo of an old one, unless it has a number.
+        // If the version in use may be newer than the schema, it may allow more values. A near miss is
+        // still reported, since a new value rarely looks like a typo of an old one, unless it has a number.
         let is_typo = !text.contains(|c: char| c.is_ascii_digit())
             && words.iter().any(|known| is_misspelled(text, known));
         let is_near_miss = primitive.is_constant && (respelled.is_some() || is_typo);
-        if self.schema_fit.provider.fit_of_rules() == Fit::Uncertain && !is_near_miss {
+        if self.schema_fit.provider.fit_of_rules() == Fit::Uncertain
+            && !is_near_miss
+            && !self.is_expected_in_other_versions(Changeable::Values)
+        {
             return None;
         }
 

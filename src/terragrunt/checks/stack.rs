@@ -32,7 +32,10 @@ pub(super) fn check(checker: &mut Checker<'_>) {
         }
 
         // With `enabled` or `expansion`, the block may be generated several times, or not at all.
-        if block.children().any(|item| matches!(item.name(), "enabled" | "expansion")) {
+        let may_be_off = block
+            .attribute("enabled")
+            .is_some_and(|enabled| checker.type_of(enabled).as_bool() != Some(true));
+        if may_be_off || block.children().any(|item| item.name() == "expansion") {
             continue;
         }
 

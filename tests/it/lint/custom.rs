@@ -211,7 +211,9 @@ fn a_lint_whose_blocks_can_match_nothing_is_listed() {
         let dir = with_lint(blocks, "self.a == 1", &[("main.tf", UNTAGGED), (other, "")]);
         dir.rf(&["lint", "--format", "json", "main.tf", other]).out.contains("\"custom-lint\"")
     };
-    for blocks in ["aws_vpc", "resources.aws_vpc", "output.*.preconditions"] {
+    // Plain HCL can have any block, but a near miss of a known type is taken for a typo.
+    assert!(is_listed("resources.aws_vpc", "any.hcl"));
+    for blocks in ["aws_vpc", "output.*.preconditions"] {
         assert!(is_listed(blocks, "a.tfvars"), "{blocks}");
         assert!(!is_listed(blocks, "any.hcl"), "{blocks}");
     }

@@ -174,13 +174,13 @@ fn misspelled_member_or_link_attribute_is_not_missing() {
 }
 
 #[test]
-fn json_comment_is_allowed_beside_labels() {
+fn json_comment_beside_labels_is_one_error() {
     let json = "{\"concept\": {\"//\": \"Why.\", \"c\": {\"description\": \"C.\"}}}";
-    assert_eq!(found(&with("acme/c.rf.json", json)), [""; 0]);
+    assert_eq!(found(&with("acme/c.rf.json", json)), ["c.rf.json:1:14 unknown-attribute"]);
     let json = "{\"rule\": {\"j\": {\"match\": {\"type\": \"u\"}, \"context\": {\"//\": \"Why.\", \"x\": {\"to\": \
                 \"${concept.c}\", \"via\": \"${source.a}\", \"on_null\": \"absent\", \"on_empty\": \
                 \"absent\"}}}}}";
-    assert_eq!(found(&with("acme/j.rf.json", json)), [""; 0]);
+    assert_eq!(found(&with("acme/j.rf.json", json)), ["j.rf.json:1:53 unknown-attribute"]);
 }
 
 #[test]

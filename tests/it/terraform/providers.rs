@@ -54,7 +54,7 @@ fn a_rule_is_an_error_if_the_version_certainly_has_it() {
         ("6.3.0", "1e 2e"),
         ("~> 4.0", "1e 2e"),
         ("5.1.0", "1w 2w"),
-        ("~> 6.0", "1w"),
+        ("~> 6.0", "1w 2w"),
     ] {
         assert_eq!(levels(&pinned(version, text), &[]), expected, "{version}");
     }
@@ -250,9 +250,9 @@ fn lock_files_callers_and_siblings_decide() {
         ("b/main.tf", requiring("aws", "~> 3.0"), ""),
         ("b/main.tf", requiring("aws", ">= 4.0"), "2w"),
         ("root/.terraform.lock.hcl", lock("6.50.0"), "2w 4w"),
-        ("a/.terraform.lock.hcl", lock("6.1.0"), "2w 4w"),
+        ("a/.terraform.lock.hcl", lock("6.1.0"), "2w 3w 4w"),
         ("root/.terraform.lock.hcl", lock("6.46.0"), "2e 3e 4e"),
-        ("other/main.tf", requiring("aws", "5.100.0") + calls, "2w"),
+        ("other/main.tf", requiring("aws", "5.100.0") + calls, "2w 3w 4w"),
     ] {
         dir.write(path, text);
         assert_eq!(levels(&dir, &["a/main.tf"]), expected, "{path}");
@@ -295,7 +295,7 @@ fn json_has_the_same_checks() {
     let dir = pinned("6.46.0", "");
     let write = |rule: &str, flag: Value| {
         let resources = json!({"resource": {
-            "aws_security_group": {"a": {"//": 1, "count": 1, "tags": {"dynamic": "a"}, "ingress": [{"from_port": 1, "to_port": 1, "protocol": "tcp"}], "timeouts": null, "revoke_rules_on_delete": flag}},
+            "aws_security_group": {"a": {"//": 1, "count": 1, "tags": {"dynamic": "a"}, "ingress": [], "timeouts": null, "revoke_rules_on_delete": flag}},
             "aws_s3_bucket_ownership_controls": {"a": [{"bucket": "a", "dynamic": {"rule": {"for_each": [1], "content": {rule: "ObjectWriter"}}}}]},
         }});
         dir.write("a.tf.json", resources.to_string());

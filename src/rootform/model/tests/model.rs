@@ -56,8 +56,7 @@ fn all_forms_of_json_bodies_are_read() {
         format!(
             r#"{{"rule": {{"r": {{"match": {{"type": "t"}}, "context": {{"match": {{{emission}}}}}}}}}}}"#
         ),
-        r#"{"//": 1, "concept": {"a": {"//": {}}}, "concept": {"b": {}}, "relation": null}"#
-            .to_owned(),
+        r#"{"//": 1, "concept": {"a": {"//": {}}}, "concept": {"b": {}}}"#.to_owned(),
         r#"[{"concept": {"a": {}}}, {"context": [{"b": {}, "c": {}}]}]"#.to_owned(),
     ] {
         assert_eq!(in_json(&text), [], "{text}");

@@ -1,9 +1,11 @@
 //! The environments that users declare, in the configuration or with flags such as `--var-file`.
 
 mod tables;
+mod unused;
 mod users;
 
 pub(crate) use tables::{all_tables, missing_file_errors};
+pub(crate) use unused::unused_names;
 pub(crate) use users::{all_users_of, users_of};
 
 use super::value_files::is_loaded_automatically;

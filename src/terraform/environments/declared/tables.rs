@@ -140,7 +140,7 @@ pub(crate) fn missing_file_errors(
     errors
 }
 
-fn help_for_missing(path: &Path, files: Files<'_>) -> String {
+pub(super) fn help_for_missing(path: &Path, files: Files<'_>) -> String {
     let entries = files.get::<AllEntries>(parent(path));
     let siblings = entries.0.iter().filter(|(_, kind)| **kind == EntryKind::File);
     let names: Vec<&str> = siblings.filter_map(|(name, _)| name.to_str()).collect();

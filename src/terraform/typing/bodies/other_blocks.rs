@@ -7,6 +7,7 @@ use crate::syntax::document::Node;
 use crate::terraform::providers;
 use crate::terraform::typing::context::{Context, Occasions, Section};
 use crate::terraform::typing::evaluator::Evaluator;
+use crate::terraform::typing::facts::Facts;
 use crate::terraform::typing::repetition::check_repetition;
 
 /// Checks the `import`, `check`, `provider` and `action` blocks of a file.
@@ -46,13 +47,11 @@ fn check_assertions(evaluator: &mut Evaluator<'_>, check: Node<'_>) {
 }
 
 fn check_provider(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
-    let definitions = &evaluator.facts.module.files[block.file].definitions;
-    let is_used = match definitions.iter().find(|other| other.node == Some(block.id())) {
-        Some(definition) => {
-            providers::is_used(definition, evaluator.facts.module, evaluator.facts.files)
-        }
-        None => false,
-    };
+    let Facts { module, files, .. } = *evaluator.facts;
+    let definitions = &module.files[block.file].definitions;
+    let definition = definitions.iter().find(|other| other.node == Some(block.id()));
+    let is_used =
+        definition.is_some_and(|definition| providers::is_used(definition, module, files));
 
     // Terraform may never look at the arguments of an unused provider.
     if !is_used {
@@ -60,7 +59,12 @@ fn check_provider(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
         evaluator.context.limit(Occasions::ForSomeInputs);
     }
 
+    // With an owner, its references are recorded, so that it is evaluated in each scenario too.
+    let declaration = definition.and_then(|definition| module.symbol(&definition.symbol.address));
+    evaluator.owner = declaration
+        .filter(|first| is_used && first.file == block.file && block.extent().covers(first.header));
     check_provider_or_action_body(evaluator, block);
+    evaluator.owner = None;
 }
 
 fn check_action(evaluator: &mut Evaluator<'_>, block: Node<'_>) {

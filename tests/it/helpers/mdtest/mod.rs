@@ -109,6 +109,13 @@ impl Variant {
         dir
     }
 
+    /// Checks whether its first command is `rf lint` for the whole repository, without any flag.
+    #[allow(dead_code, reason = "only `tests/cases` uses it")]
+    pub(crate) fn starts_with_plain_lint(&self) -> bool {
+        let first = self.commands.first().filter(|command| command.status != Some(2));
+        first.is_some_and(|command| command.args == ["lint"] || command.args == ["lint", "."])
+    }
+
     /// Returns the texts of the files by their paths.
     pub(crate) fn sources(&self) -> BTreeMap<PathBuf, String> {
         self.files.iter().map(|(path, file)| (path.into(), file.text.clone())).collect()

@@ -1,0 +1,122 @@
+//! The flags, settings, custom lints and migrations that apply to nothing. They are probably misspelled, and would
+//! silently leave unchecked what they are meant for.
+
+use crate::analysis::custom::BlockPattern;
+use crate::db::ParsedFile;
+use crate::lint::custom::{CustomLints, grammar_of};
+use crate::omission::{Omission, OmissionKind};
+use crate::project::file::File;
+use crate::project::{Project, analyzers};
+use crate::suggest::did_you_mean;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// Returns an omission for each of them, with the path of its configuration if that is known.
+pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
+    let (files, configs) = (project.workspace.files(), project.workspace.finder.all());
+    let mut units: Vec<&Path> = project.files.iter().filter_map(File::unit).collect();
+    units.dedup();
+
+    let mut messages = BTreeSet::new();
+    for analyzer in analyzers::ALL {
+        messages.extend(analyzer.unused_settings(&configs, &units, files));
+    }
+
+    let mut unmatched_lints = BTreeSet::new();
+    for own in configs.iter().map(|config| CustomLints::of(config, files)) {
+        let mut add = |owner: String, pattern: &BlockPattern| {
+            let help = correction(pattern).map(|name| format!("; {}", did_you_mean(&name)));
+            let message = format!(
+                "no block can match `{pattern}` of the {owner}{}",
+                help.unwrap_or_default()
+            );
+            messages.insert((PathBuf::from("."), message));
+        };
+
+        for lint in &own.all {
+            let is_unmatched = |pattern: &&BlockPattern| {
+                !can_match(pattern, &|language| lint.applies_to(language), project)
+            };
+            if lint.blocks.iter().all(|pattern| is_unmatched(&pattern)) {
+                unmatched_lints.insert(lint.name.to_owned());
+            } else {
+                lint.blocks
+                    .iter()
+                    .filter(is_unmatched)
+                    .for_each(|pattern| add(format!("lint `{}`", lint.name), pattern));
+            }
+        }
+        for migration in &own.migrations {
+            let is_unmatched = |pattern: &&BlockPattern| {
+                !can_match(pattern, &|language| migration.is_for_language(language), project)
+            };
+            migration
+                .blocks
+                .iter()
+                .filter(is_unmatched)
+                .for_each(|pattern| add(format!("migration `{}`", migration.name), pattern));
+        }
+    }
+
+    let mut all: Vec<_> = messages
+        .into_iter()
+        .map(|(path, message)| (path, Omission::new(OmissionKind::Setting, message)))
+        .collect();
+    if !unmatched_lints.is_empty() {
+        let reason = "its `blocks` match no block that the language of any checked file has";
+        let names = Arc::new(unmatched_lints.into_iter().collect());
+        all.push((
+            ".".into(),
+            Omission { names, ..Omission::new(OmissionKind::CustomLint, reason) },
+        ));
+    }
+    all
+}
+
+/// Checks whether a built-in language or a requested file can have a block that a pattern selects.
+fn can_match(pattern: &BlockPattern, is_for: &dyn Fn(&str) -> bool, project: &Project) -> bool {
+    if pattern.corrected_resource_type().is_some() {
+        return false;
+    }
+
+    let is_in_grammar = analyzers::grammars().into_iter().any(|(name, grammar)| {
+        // The grammar `terraform-test` also belongs to the language `terraform`.
+        let language = name.split('-').next().unwrap_or(name);
+        (is_for(name) || is_for(language)) && pattern.can_match(grammar.root())
+    });
+
+    let files = project.workspace.files();
+    let is_in_file = |file: &File| {
+        if !is_for(analyzers::language_of(&file.key, files)) || grammar_of(&file.key).is_some() {
+            return false;
+        }
+        match analyzers::of(&file.key, files) {
+            Some(analyzer) => {
+                analyzer.grammar(&file.key, files).is_some_and(|grammar| pattern.can_match(grammar))
+            }
+            // A file without a built-in grammar can have any block. But a near miss of a known type is a typo, unless
+            // the file really has it.
+            None => {
+                correction(pattern).is_none() || has_first_block(pattern, &files.get(&file.key))
+            }
+        }
+    };
+    is_in_grammar || project.files.requested().any(is_in_file)
+}
+
+fn has_first_block(pattern: &BlockPattern, file: &ParsedFile) -> bool {
+    file.valid_document().is_none_or(|document| {
+        document.top_level().iter().any(|item| pattern.starts_with(&item.name()))
+    })
+}
+
+/// Returns the type that a pattern probably means.
+fn correction(pattern: &BlockPattern) -> Option<String> {
+    let in_grammar = || {
+        analyzers::grammars()
+            .into_iter()
+            .find_map(|(_, grammar)| pattern.corrected_block_type(grammar.root()))
+    };
+    pattern.corrected_resource_type().or_else(in_grammar).map(str::to_owned)
+}

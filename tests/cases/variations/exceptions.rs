@@ -1,0 +1,25 @@
+//! The variations that need not hold, each with its reason.
+
+use super::rewrite::{FROM_LOCAL, FROM_VALUES, IGNORED_VALUES};
+
+/// The kind of a variation, a lint, and the start of the names of the cases.
+const EXCEPTIONS: [(&str, &str, &str); 8] = [
+    // These lints are about how a literal is written for one argument. Elsewhere it is an ordinary value.
+    (FROM_LOCAL, "lost-leading-zero", ""),
+    (FROM_VALUES, "lost-leading-zero", ""),
+    (FROM_VALUES, "reference-in-string", ""),
+    // A value from a file only counts for the instances that a plan certainly has, and these blocks have a `count`.
+    (FROM_VALUES, "duplicate-resource", "cloud/conflicts"),
+    (FROM_VALUES, "failed-validation", "terraform/module_calls"),
+    // A file that is named is checked whatever it looks like, and an ignored one is not found.
+    ("one file", "skipped-file", ""),
+    (IGNORED_VALUES, "skipped-file", ""),
+    // A sample only counts where it repeats a default, and the values of an ignored file are not compared.
+    (IGNORED_VALUES, "wrong-type", "terraform/value_files - Sample file hides value"),
+];
+
+pub(super) fn covers(kind: &str, lint: &str, case: &str) -> bool {
+    let mut for_lint =
+        EXCEPTIONS.iter().filter(|(of_kind, of_lint, _)| (*of_kind, *of_lint) == (kind, lint));
+    for_lint.any(|(_, _, cases)| case.starts_with(cases))
+}

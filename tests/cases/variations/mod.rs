@@ -1,0 +1,221 @@
+//! Runs each case in other forms, so that a check cannot work for its example and be silent elsewhere.
+//! `README.md` in the directory above lists the variations.
+
+mod exceptions;
+mod repository;
+mod rewrite;
+
+use crate::helpers::mdtest::{Case, Variant};
+use repository::{Diagnostic, Report, Repository};
+use rewrite::Rewritten;
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::path::Path;
+use std::sync::Mutex;
+
+/// One in so many cases is in the sample that `cargo test` runs.
+const SAMPLE: u64 = 24;
+
+/// The formats besides the default one.
+const FORMATS: [&str; 7] = ["concise", "json", "sarif", "github", "gitlab", "junit", "checkstyle"];
+
+/// The number of variations that have run, by their kinds.
+static COUNTS: Mutex<BTreeMap<&str, usize>> = Mutex::new(BTreeMap::new());
+
+pub(crate) fn applies_to(case: &Case) -> bool {
+    case.variants.iter().any(is_varied)
+}
+
+fn is_varied(variant: &Variant) -> bool {
+    variant.starts_with_plain_lint() && variant.links.is_empty()
+}
+
+/// Checks whether `cargo test` varies a case. `PROPTEST_RNG_SEED` selects another sample.
+pub(crate) fn is_in_sample(case: &Case) -> bool {
+    let mut hasher = DefaultHasher::new();
+    (&case.name, std::env::var("PROPTEST_RNG_SEED").ok()).hash(&mut hasher);
+    hasher.finish().is_multiple_of(SAMPLE)
+}
+
+pub(crate) fn print_counts() {
+    for (kind, count) in COUNTS.lock().unwrap().iter() {
+        eprintln!("{count:6} variations: {kind}");
+    }
+}
+
+/// Runs all variations of a case. The error lists those that fail.
+pub(crate) fn run(case: &Case) -> Result<(), String> {
+    let mut failures = Vec::new();
+    for variant in case.variants.iter().filter(|variant| is_varied(variant)) {
+        let repository = Repository::of(variant);
+        let original = repository.lint(&[]);
+        let mut check = Check {
+            case,
+            line: variant.line,
+            repository: &repository,
+            original: &original,
+            failures: &mut failures,
+        };
+
+        check.rewritten_files();
+        check.parts_of_the_run();
+        check.fixes();
+        check.secrets();
+    }
+    if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
+}
+
+/// The variations of one variant of a case.
+struct Check<'a> {
+    case: &'a Case,
+    line: usize,
+    repository: &'a Repository,
+    /// The result of `rf lint` for the case as it is written.
+    original: &'a Report,
+    failures: &'a mut Vec<String>,
+}
+
+impl Check<'_> {
+    /// Counts a variation, and records its faults. Each of them has the lint that it is about, and a description.
+    fn record(&mut self, kind: &'static str, faults: Vec<(&str, String)>) {
+        *COUNTS.lock().unwrap().entry(kind).or_default() += 1;
+        for (lint, fault) in faults {
+            if !exceptions::covers(kind, lint, &self.case.name) {
+                self.failures
+                    .push(format!("{}:{}: {kind}: {lint}: {fault}", self.case.document, self.line));
+            }
+        }
+    }
+
+    /// Expects that each of the `mistakes` is reported, or that the run says what it could not check.
+    fn expect(
+        &mut self,
+        kind: &'static str,
+        mistakes: &[&Diagnostic],
+        varied: &Report,
+        is_same: impl Fn(&Diagnostic, &Diagnostic) -> bool,
+    ) {
+        let is_silent = |mistake: &&&Diagnostic| {
+            !varied.diagnostics.iter().any(|found| is_same(mistake, found))
+                && !varied.has_new_omission_for(mistake, self.original)
+        };
+        let silent = mistakes.iter().filter(is_silent);
+        let faults =
+            silent.map(|mistake| (&*mistake.lint, format!("silent about {}", mistake.message)));
+        self.record(kind, faults.collect());
+    }
+
+    /// Changes the versions of providers, the files of values, and the places of wrong literals.
+    fn rewritten_files(&mut self) {
+        let mistakes: Vec<_> = self.original.mistakes().collect();
+        if mistakes.is_empty() {
+            return;
+        }
+
+        // The place of a report can move with the code.
+        let has_same_lint = |mistake: &Diagnostic, found: &Diagnostic| mistake.lint == found.lint;
+        for Rewritten { kind, repository, flags } in rewrite::whole(self.repository) {
+            let flags: Vec<&str> = flags.iter().map(String::as_str).collect();
+            self.expect(kind, &mistakes, &repository.lint(&flags), has_same_lint);
+        }
+        for mistake in mistakes {
+            for Rewritten { kind, repository, .. } in
+                rewrite::moved_literal(self.repository, mistake)
+            {
+                self.expect(kind, &[mistake], &repository.lint(&[]), has_same_lint);
+            }
+        }
+    }
+
+    /// Checks only a file, a directory, a lint, or what a file affects.
+    fn parts_of_the_run(&mut self) {
+        let mut runs: BTreeMap<(&'static str, Vec<&str>), Vec<&Diagnostic>> = BTreeMap::new();
+        for mistake in self.original.mistakes() {
+            let mut add = |kind, args| runs.entry((kind, args)).or_default().push(mistake);
+            add("one file", vec![&*mistake.path]);
+            add("one lint", vec!["--select", &mistake.lint]);
+
+            let directory = Path::new(&mistake.path).parent().and_then(Path::to_str);
+            if let Some(directory) = directory.filter(|directory| !directory.is_empty()) {
+                add("one directory", vec![directory]);
+            }
+            for cause in mistake.related.iter().map(|related| &related.path).chain([&mistake.path])
+            {
+                add("affected", vec!["--affected", cause]);
+            }
+        }
+
+        // If an ignored file of values is in the run, its mistakes move from their variables into it.
+        let has_same_place = |mistake: &Diagnostic, found: &Diagnostic| {
+            let is_at_cause = found.path != mistake.path
+                && mistake.related.iter().any(|cause| cause.path == found.path);
+            let is_in_place = found.path == mistake.path && found.span.start == mistake.span.start;
+            found.lint == mistake.lint && (is_in_place || is_at_cause)
+        };
+        for ((kind, args), mistakes) in runs {
+            self.expect(kind, &mistakes, &self.repository.lint(&args), has_same_place);
+        }
+    }
+
+    /// Applies all fixes, and those of each lint. They must not add an error, and must be complete after one run.
+    fn fixes(&mut self) {
+        let fixable = self.original.diagnostics.iter().filter(|found| found.fix.is_some());
+        let lints: BTreeSet<&str> = fixable.map(|found| &*found.lint).collect();
+        if lints.is_empty() {
+            return;
+        }
+
+        for lint in lints.into_iter().map(Some).chain([None]) {
+            let mut args = vec!["lint", "--fix", "--unsafe-fixes"];
+            args.extend(lint.into_iter().flat_map(|lint| ["--select", lint]));
+            let fixed = self.repository.after(&args);
+
+            let mut faults = Vec::new();
+            let report = fixed.lint(&[]);
+            for error in report.errors() {
+                let count = |report: &Report| {
+                    report.errors().filter(|other| other.lint == error.lint).count()
+                };
+                if count(&report) > count(self.original) {
+                    faults.push((&*error.lint, format!("{args:?} causes {}", error.message)));
+                }
+            }
+            if fixed.after(&args) != fixed {
+                faults.push((lint.unwrap_or("all"), format!("a second {args:?} changes more")));
+            }
+            self.record("fixes", faults);
+        }
+    }
+
+    /// Makes one string at a time a secret, which no output may show.
+    fn secrets(&mut self) {
+        if self.original.mistakes().next().is_none() {
+            return;
+        }
+
+        let reports = FORMATS.map(|format| format!("--report={format}=.git/{format}"));
+        let lint: Vec<&str> =
+            ["lint"].into_iter().chain(reports.iter().map(String::as_str)).collect();
+        let commands = [
+            &lint[..],
+            &["lint", "--diff", "--unsafe-fixes"],
+            &["fmt", "--diff"],
+            &["environments"],
+        ];
+
+        for (repository, secret) in rewrite::with_secrets(self.repository) {
+            let dir = repository.write();
+            let mut outputs: Vec<String> =
+                commands.iter().map(|args| repository::output(&dir, args)).collect();
+            outputs.extend(FORMATS.map(|format| dir.read(&format!(".git/{format}"))));
+
+            // SARIF starts with the pages of all lints, whose examples can have the same string.
+            let results = outputs.iter().filter_map(|output| output.rsplit("\"results\"").next());
+            let leaks = results.flat_map(str::lines).filter(|line| line.contains(&secret));
+            self.record(
+                "secret",
+                leaks.take(1).map(|line| ("all", format!("{secret:?} is in {line}"))).collect(),
+            );
+        }
+    }
+}

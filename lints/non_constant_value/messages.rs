@@ -11,6 +11,11 @@ pub(crate) fn not_constant(span: Span, name: &str, is_function: bool) -> Diagnos
     Diagnostic::new(NAME, span, message)
 }
 
+/// Reports a `variable` without `const` that the value of `name` depends on.
+pub(crate) fn lacks_const(span: Span, name: &str, variable: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("`{name}` uses `{variable}`, which needs `const = true`"))
+}
+
 /// Reports a reference to a resource or a module in a value that `init` needs.
 pub(crate) fn not_known_yet(span: Span, name: &str) -> Diagnostic {
     let message = format!("`{name}` must be known during `init`");

@@ -282,14 +282,22 @@ pub(crate) fn is_misspelled(name: &str, known: &str) -> bool {
     name.len().abs_diff(known.len()) <= 2 && similar_name(name, &[known]).is_some()
 }
 
-/// Returns the type that `name` is a misspelling of, if no built-in release of its provider has `name` itself.
-pub(crate) fn corrected_type(kind: Kind, name: &str) -> Option<&'static str> {
-    let (provider, _) = name.split_once('_')?;
+/// Returns the name that the first wrong one in `path` is a misspelling of, unless a built-in release has the path.
+/// The path starts with a type, and goes on with its members.
+pub(crate) fn corrected_name(kind: Kind, path: &[&str]) -> Option<String> {
+    let (provider, _) = path.first()?.split_once('_')?;
     let releases = builtin::releases(&address(provider));
-    if releases.iter().any(|release| release.get(kind, name).is_some()) {
-        return None;
-    }
-    releases.last()?.names(kind).into_iter().find(|known| is_misspelled(name, known))
+    let exists =
+        |path: &[&str]| releases.iter().any(|release| release.member_at(kind, path).is_some());
+    let wrong = (0..path.len()).find(|last| !exists(&path[..=*last]))?;
+
+    let newest = releases.last()?;
+    let parent = newest.member_at(kind, &path[..wrong]);
+    let known = match &parent {
+        Some(parent) => parent.members().iter().map(|member| &*member.name).collect(),
+        None => newest.names(kind),
+    };
+    known.into_iter().find(|known| is_misspelled(path[wrong], known)).map(str::to_owned)
 }
 
 /// Checks whether `rf` has a schema for the provider with an [`address`].

@@ -4,7 +4,7 @@
 
 use super::{Kind, Provider, Rules, builtin};
 
-/// Parts of the names of arguments whose allowed values follow the offers of a cloud.
+/// Words in the names of arguments whose allowed values follow the offers of a cloud.
 const GROWING_LISTS: [&str; 9] = [
     "instance_class",
     "instance_type",
@@ -38,8 +38,15 @@ impl Provider {
             .chain(in_use)
             .filter_map(|release| release.member_at(kind, path))
             .collect();
-        let rules: Option<Vec<&Rules>> = members.iter().map(|member| member.rules()).collect();
-        let Some([first, later @ ..]) = rules.as_deref() else { return false };
+
+        // Rules were not learned for old releases, and a release that had none yet says nothing about a later change.
+        let has_rule = |rules: &&Rules| match rule {
+            Changeable::Values => !rules.values.is_empty(),
+            Changeable::Pattern => rules.pattern.is_some(),
+        };
+        let rules: Vec<&Rules> =
+            members.iter().filter_map(|member| member.rules()).filter(has_rule).collect();
+        let [first, later @ ..] = &rules[..] else { return false };
 
         let is_unchanged = |other: &&Rules| match rule {
             Changeable::Values => has_same_values(first, other),
@@ -62,6 +69,6 @@ fn is_growing_list(name: &str, rules: &Rules) -> bool {
         text.contains(|c: char| c.is_ascii_digit()) && text.contains(char::is_alphabetic)
     };
     let numbered = rules.values.iter().filter_map(|value| value.as_str()).filter(is_numbered);
-    GROWING_LISTS.iter().any(|part| name.contains(part))
+    GROWING_LISTS.iter().any(|words| format!("_{name}_").contains(&format!("_{words}_")))
         || 2 * numbered.count() > rules.values.len()
 }

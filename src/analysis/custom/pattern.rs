@@ -1,6 +1,6 @@
 //! The patterns that select the blocks which a custom lint checks.
 
-use crate::providers::{Kind, corrected_type};
+use crate::providers::{Kind, corrected_name};
 use crate::schema::{BodyId, Item, Labels, Schema};
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
@@ -46,10 +46,14 @@ impl BlockPattern {
         similar_name(&self.parts[0], &types).filter(|similar| *similar != self.parts[0])
     }
 
-    /// Returns the type of a built-in provider that its first label is a misspelling of.
-    pub(crate) fn corrected_resource_type(&self) -> Option<&'static str> {
-        let [block_type, label, ..] = &self.parts[..] else { return None };
-        corrected_type(Kind::of_block(block_type).filter(|_| !label.contains(WILDCARD))?, label)
+    /// Returns the type or the nested block of a built-in provider that one of its parts is a misspelling of.
+    pub(crate) fn corrected_provider_name(&self) -> Option<String> {
+        let [block_type, resource_type, rest @ ..] = &self.parts[..] else { return None };
+
+        // The name of the resource comes before its nested blocks.
+        let path = [resource_type].into_iter().chain(rest.iter().skip(1)).map(String::as_str);
+        let path: Vec<&str> = path.take_while(|part| !part.contains(WILDCARD)).collect();
+        corrected_name(Kind::of_block(block_type)?, &path)
     }
 
     /// Checks whether it selects the last of some nested blocks, of which the first is at the top level.

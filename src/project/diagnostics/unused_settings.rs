@@ -76,7 +76,7 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
 
 /// Checks whether a built-in language or a requested file can have a block that a pattern selects.
 fn can_match(pattern: &BlockPattern, is_for: &dyn Fn(&str) -> bool, project: &Project) -> bool {
-    if pattern.corrected_resource_type().is_some() {
+    if pattern.corrected_provider_name().is_some() {
         return false;
     }
 
@@ -118,5 +118,5 @@ fn correction(pattern: &BlockPattern) -> Option<String> {
             .into_iter()
             .find_map(|(_, grammar)| pattern.corrected_block_type(grammar.root()))
     };
-    pattern.corrected_resource_type().or_else(in_grammar).map(str::to_owned)
+    pattern.corrected_provider_name().or_else(|| in_grammar().map(str::to_owned))
 }

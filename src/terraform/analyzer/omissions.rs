@@ -73,7 +73,7 @@ fn add_values(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omis
         } else if file.role == Role::Test && !is_module {
             "a test is only compared with its module if it is next to that, or in its `tests`"
         } else if file.role == Role::Test && file.is_json() {
-            "the values of a test in JSON are not compared with its module"
+            "the values of a test or a query in JSON are not compared with its module"
         } else {
             continue;
         };

@@ -59,16 +59,14 @@ impl Checker<'_> {
         for call in self.module.symbols(SymbolKind::Module) {
             let items = self.sources.items(call);
             for item in items.iter().filter(|item| item.is("source") || item.is("version")) {
-                if computed(*item).is_some()
+                if item.literal().is_none_or(|literal| literal.text.contains("${"))
                     && let Some(variable) = self.late_variable(item.file, item.value_span())
                     && self.toolchain().is_at_least(COMPUTED_SOURCES)
                     && !self.toolchain().is_opentofu()
                 {
-                    let found =
-                        non_constant_value::not_constant(item.value_span(), &item.name(), false);
                     self.report(
                         item.file,
-                        found.label(format!("`{variable}` needs `const = true`")),
+                        non_constant_value::lacks_const(item.value_span(), &item.name(), &variable),
                     );
                 }
             }
@@ -92,7 +90,7 @@ impl Checker<'_> {
                         return Some(target.symbol.address.to_string());
                     }
                     SymbolKind::Local if seen.insert(target.id) => {
-                        pending.push((target.file, target.span))
+                        pending.push((target.file, target.span));
                     }
                     _ => {}
                 }

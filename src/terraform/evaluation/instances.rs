@@ -7,6 +7,7 @@ use crate::terraform::model::Repetition;
 use crate::terraform::typing::bodies::check_argument_or_enter;
 use crate::terraform::typing::context::{BlockIterator, Context};
 use crate::terraform::typing::evaluator::{Evaluator, find};
+use crate::terraform::typing::remote_state::check_remote_state;
 use crate::terraform::typing::repetition::{check_collection, check_count, check_for_each};
 use crate::terraform::typing::template_source::check_template_source;
 use crate::types::{Certainty, Collection, Field, Marks, Type, convert, infer_constant};
@@ -135,6 +136,7 @@ pub(super) fn plan_instances(
 /// postconditions only run in an apply.
 pub(super) fn plan_body(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]) {
     check_template_source(evaluator, items);
+    check_remote_state(evaluator, items);
 
     for &item in items {
         match &*item.name() {

@@ -287,6 +287,8 @@ impl<'m> Planner<'m> {
 
         let refined = used().filter(|edge| self.is_refined_at(edge));
         let mut places: Vec<_> = refined.map(|edge| (edge.file, edge.span)).collect();
+        // The validation checks a `dynamic` block once for all of its elements, even if it knows them.
+        places.extend(self.typing.known_elements.get(&id).into_iter().flatten());
         if scenario.workspace.is_some() {
             places.extend(self.typing.interface.graph.workspace_uses(id));
         }

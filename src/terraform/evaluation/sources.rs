@@ -189,7 +189,12 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
                     && module.symbols(SymbolKind::Variable).any(is_unset)
                 {
                     let reason = "some keys of the `inputs` of a unit are not known, so these may set any variable";
-                    found.omissions.add(OmissionKind::Values, reason, None);
+                    let name = files.shown(&unit.directory).display().to_string();
+                    found.omissions.add(
+                        OmissionKind::Values,
+                        reason,
+                        Some(name).filter(|name| !name.is_empty()),
+                    );
                 }
                 found.add(&Scenario { environment, ..scenario });
             }

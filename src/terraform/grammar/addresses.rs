@@ -4,7 +4,9 @@
 
 use super::Rules;
 use crate::messages::value_not_permitted::{self, Accepted};
-use crate::messages::{invalid_address as message, quoted_reference, unknown_attribute};
+use crate::messages::{
+    invalid_address as message, invalid_value, quoted_reference, unknown_attribute,
+};
 use crate::schema::match_body::BodyContents;
 use crate::span::Name;
 use crate::syntax::document::ValueTree;
@@ -15,6 +17,7 @@ use crate::syntax::token::TokenKind;
 use crate::terraform::address::{Address, Step};
 use crate::terraform::{Role, SymbolKind};
 use crate::text::shorten;
+use foldhash::HashMap;
 
 /// The first names of references that are neither to a resource nor to a module.
 const VALUE_ROOTS: [&str; 6] = ["var", "local", "each", "count", "path", "self"];
@@ -129,14 +132,36 @@ impl<'t> Rules<'_, 't> {
             "before_destroy",
             "after_destroy",
         ];
-        for value in self.expect_list("events", attribute.value) {
-            self.check_keyword(&Attribute { value, ..attribute.clone() }, &EVENTS);
+
+        let mut seen = HashMap::default();
+        for value in self.expect_nonempty_list(attribute) {
+            let word = self.source_text(value);
+            if let Some(first) = seen.insert(word, value.span()) {
+                self.out.push(invalid_value::duplicate_item(value.span(), word, first, None));
+            } else if self.native_string(value).is_some() {
+                self.expect_address(value, Quotes::Rejected, "a keyword", |_| true);
+            } else {
+                self.check_keyword(&Attribute { value, ..attribute.clone() }, &EVENTS);
+            }
         }
+    }
+
+    fn expect_nonempty_list(&mut self, attribute: &Attribute<'t>) -> Vec<ValueRef<'t>> {
+        let reports_before = self.out.len();
+        let elements = self.expect_list(&attribute.name.text, attribute.value);
+        if elements.is_empty() && self.out.len() == reports_before {
+            self.out.push(invalid_value::expected(
+                attribute.value.span(),
+                &attribute.name.text,
+                "at least one element",
+            ));
+        }
+        elements
     }
 
     /// Checks the `actions` of an `action_trigger`.
     pub(super) fn check_actions(&mut self, attribute: &Attribute<'t>) {
-        for element in self.expect_list("actions", attribute.value) {
+        for element in self.expect_nonempty_list(attribute) {
             if !self
                 .source_text(element)
                 .trim_start_matches(['"', '$', '{', '('])

@@ -17,8 +17,14 @@ body {
       }
       attribute "for_each" { description = "Map or set with one element for each instance." }
       attribute "depends_on" { description = "Searches to run first." }
-      attribute "include_resource" { description = "Whether the results have all attributes." }
-      attribute "limit" { description = "Maximum number of results." }
+      attribute "include_resource" {
+        description = "Whether the results have all attributes."
+        type        = bool
+      }
+      attribute "limit" {
+        description = "Maximum number of results."
+        type        = number
+      }
       block_header "config" {
         description = "Arguments of the provider for the search."
         max_items   = 1

@@ -338,6 +338,12 @@ impl<'m> Bindings<'m> {
                         provider.address()
                     );
                     self.omissions.add(OmissionKind::Values, &reason, None);
+                } else if provider.is_outdated() {
+                    let reason = format!(
+                        "{}: no rules for values are known for this major version",
+                        provider.label
+                    );
+                    self.omissions.add(OmissionKind::Values, &reason, None);
                 }
                 Some(schema_fit)
             }

@@ -6,7 +6,7 @@
 use super::{Locks, SchemaFit};
 use crate::config::FILE_NAME;
 use crate::db::{Derived, Files};
-use crate::providers::{CORE, Catalog, Fit, Kind, NoSchema, Provider, Use};
+use crate::providers::{CORE, Catalog, Kind, NoSchema, Provider, Use};
 use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::model::{Module, ModuleFile, Requirements, callers, local_calls, reachable};
 use crate::version::{Constraint, Operator, Version};
@@ -211,7 +211,7 @@ impl<'m> Providers<'m> {
         for constraint in constraints {
             let Ok(schema) = self.choose(address, || vec![constraint.clone()]) else { continue };
             let mut known = self.stricter.iter().map(|version| &version.schema).chain(&common);
-            if schema.fit != Fit::Uncertain && !known.any(|known| Arc::ptr_eq(known, &schema)) {
+            if !known.any(|known| Arc::ptr_eq(known, &schema)) {
                 self.stricter.push(SingleVersion {
                     address: address.to_owned(),
                     constraint,

@@ -26,6 +26,7 @@ mod query;
 mod read_files;
 mod recorder;
 mod references;
+pub(super) mod remote_state;
 pub(super) mod repetition;
 mod resources;
 mod secrets;
@@ -56,7 +57,7 @@ use crate::syntax::document::Node;
 use crate::terraform::providers::{Bound, SchemaFit};
 use crate::types::{Functions, STANDARD_TABLE, Type, TypeTable, infer_constant};
 use facts::Facts;
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 use validation::GivenValues;
@@ -88,6 +89,8 @@ pub(crate) struct Typing {
     pub(crate) declaration_values: Vec<Option<Type>>,
     pub(crate) given: GivenValues,
     pub(crate) with_known_instances: HashSet<DeclarationId>,
+    /// For each declaration, the `for_each` values of its `dynamic` blocks that are the same for all inputs.
+    pub(crate) known_elements: HashMap<DeclarationId, Vec<(FileId, Span)>>,
     matches: Matches,
     is_confidential: Vec<bool>,
     /// The part of the step budget that inference has not spent.

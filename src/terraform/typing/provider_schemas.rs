@@ -6,7 +6,7 @@ use super::inputs::Written;
 use super::value_rules::broken_rules;
 use super::walk::Note;
 use crate::diagnostic::Diagnostic;
-use crate::messages::{exposed_value, missing_attribute, unknown_attribute, wrong_type};
+use crate::messages::{exposed_value, missing_attribute, unknown_attribute};
 use crate::providers::{Kind, Leaf, Member, flag};
 use crate::syntax::document::Node;
 use crate::terraform::address::Address;
@@ -204,20 +204,6 @@ fn value_problems(
     if value.is_unknown() {
         return Vec::new();
     }
-    // The schema allows any value here, but Terraform does not.
-    let is_remote_state = || {
-        evaluator
-            .owner
-            .is_some_and(|owner| owner.symbol.type_name() == Some("terraform_remote_state"))
-    };
-    if matches!(&*member.name, "config" | "defaults") && !value.is_keyed() && is_remote_state() {
-        let reason = value.instead_of("an object");
-        return failure(
-            certainty,
-            wrong_type::mismatch(argument.value_span(), &member.name, &reason, None),
-        );
-    }
-
     let marks = Marks::SENSITIVE.when(member.contains(flag::SENSITIVE));
     Written::of(argument).convert(&value.clone().marked(marks), &member.constraint()).problems
 }

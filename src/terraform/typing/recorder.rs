@@ -13,6 +13,7 @@ use crate::db::Files;
 use crate::diagnostic::Severity;
 use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{DeclarationId, FileId};
+use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::omission::OmissionKind;
 use crate::span::{Areas, Span};
 use crate::syntax::document::Node;
@@ -21,7 +22,7 @@ use crate::terraform::model::{Module, Sources, SymbolKind};
 use crate::terraform::providers::{Bindings, Providers, SingleVersion};
 use crate::terraform::reporter::Finding;
 use crate::types::{StepBudget, Type, TypeTable};
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -47,6 +48,7 @@ struct Records {
     /// For each file, the contents of the `dynamic` blocks that may never produce a block.
     guarded: Vec<Vec<Span>>,
     with_known_instances: HashSet<DeclarationId>,
+    known_elements: HashMap<DeclarationId, Vec<(FileId, Span)>>,
     /// The variables that are passed on unchanged, each with the variable that receives it.
     forwards: Vec<(DeclarationId, Forward)>,
 }
@@ -70,6 +72,13 @@ impl Walk for Recorder<'_> {
             Note::Optional(item) => records.optional[item.file].push(item.value_span()),
             Note::Guarded(content) => records.guarded[content.file].push(content.extent()),
             Note::KnownInstances(block) => records.with_known_instances.extend([block]),
+            Note::KnownElements(block, for_each) => {
+                records
+                    .known_elements
+                    .entry(block)
+                    .or_default()
+                    .push((for_each.file, for_each.value_span()));
+            }
             Note::Passed(argument, forward) => {
                 records.forwards.extend(passed_variable(argument, facts).zip(Some(forward)));
             }
@@ -121,12 +130,19 @@ pub(super) fn infer_module(module: &Arc<Module>, files: Files<'_>) -> Typing {
 
     // A mistake for the version of one root module breaks that one, even if the others accept it.
     for version in stricter.iter().take(MAX_VERSIONS) {
-        let known: HashSet<_> =
-            typing.findings.iter().map(|known| (known.file, known.diagnostic.span)).collect();
+        // Deprecations are left out on both sides: what one version has deprecated, another may have removed.
+        let is_mistake = |known: &&Finding| {
+            ![deprecated_attribute::NAME, deprecated_block::NAME].contains(&known.diagnostic.lint)
+        };
+        let known: HashSet<_> = typing
+            .findings
+            .iter()
+            .filter(is_mistake)
+            .map(|known| (known.file, known.diagnostic.span))
+            .collect();
         let (single, _) = infer_for(Some(version), module, files);
         let new = single.findings.into_iter().filter(|found| {
-            found.diagnostic.severity() == Severity::Error
-                && !known.contains(&(found.file, found.diagnostic.span))
+            is_mistake(&found) && !known.contains(&(found.file, found.diagnostic.span))
         });
         typing.findings.extend(new.map(|found| only_for(version, found)));
     }
@@ -214,6 +230,7 @@ fn infer_for(
         declaration_values: values.of,
         given,
         with_known_instances: records.with_known_instances,
+        known_elements: records.known_elements,
         matches: bindings.matches,
         is_confidential,
         steps_left: values.budget.left(),

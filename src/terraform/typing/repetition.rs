@@ -157,6 +157,9 @@ pub(super) fn check_iteration(evaluator: &mut Evaluator<'_>, for_each: Node<'_>)
             Occasions::BehindGuard
         }
     } else if value.is_present() && Certainty::of(&value) == Certainty::Always {
+        if let Some(owner) = evaluator.owner.filter(|_| value.length() > Some(0)) {
+            evaluator.walk.note(Note::KnownElements(owner.id, for_each));
+        }
         Occasions::InSomePlans
     } else {
         Occasions::ForSomeInputs

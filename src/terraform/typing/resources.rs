@@ -7,6 +7,7 @@ use super::cycles::Carrier;
 use super::evaluator::{Evaluator, find};
 use super::ignored_changes::check_ignored_changes;
 use super::named_attributes::check_triggers;
+use super::remote_state::check_remote_state;
 use super::repetition::check_repetition;
 use super::template_source::check_template_source;
 use crate::messages::exposed_value;
@@ -65,6 +66,7 @@ pub(super) fn check_resource(evaluator: &mut Evaluator<'_>, resource: &Declarati
     check_repetition(evaluator, items);
     check_lifecycle(evaluator, items);
     check_template_source(evaluator, items);
+    check_remote_state(evaluator, items);
 
     let mut connection = None;
     let mut has_destroy_provisioner = false;

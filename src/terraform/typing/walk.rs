@@ -86,6 +86,8 @@ pub(crate) enum Note<'a> {
     Guarded(Node<'a>),
     /// The `count` or `for_each` of a declaration is known.
     KnownInstances(DeclarationId),
+    /// The `for_each` of a `dynamic` block in a declaration is known.
+    KnownElements(DeclarationId, Node<'a>),
     /// An argument of a call always goes to this variable.
     Passed(Node<'a>, Forward),
 }

@@ -140,15 +140,20 @@ pub(crate) fn missing_file_errors(
     errors
 }
 
-pub(super) fn help_for_missing(path: &Path, files: Files<'_>) -> String {
-    let entries = files.get::<AllEntries>(parent(path));
-    let siblings = entries.0.iter().filter(|(_, kind)| **kind == EntryKind::File);
-    let names: Vec<&str> = siblings.filter_map(|(name, _)| name.to_str()).collect();
-
-    match similar_name(&path.file_name().unwrap_or_default().to_string_lossy(), &names) {
-        Some(name) => did_you_mean(name),
+fn help_for_missing(path: &Path, files: Files<'_>) -> String {
+    match similar_file(path, files) {
+        Some(name) => did_you_mean(&name),
         None => {
             "paths start at this file; for a file of each module, start with `{module}/`".to_owned()
         }
     }
+}
+
+/// Returns the name of the file that a missing one is a misspelling of.
+pub(super) fn similar_file(path: &Path, files: Files<'_>) -> Option<String> {
+    let entries = files.get::<AllEntries>(parent(path));
+    let siblings = entries.0.iter().filter(|(_, kind)| **kind == EntryKind::File);
+    let names: Vec<&str> = siblings.filter_map(|(name, _)| name.to_str()).collect();
+
+    similar_name(&path.file_name()?.to_string_lossy(), &names).map(str::to_owned)
 }

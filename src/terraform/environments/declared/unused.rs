@@ -1,7 +1,7 @@
 //! Finds the names in flags and in `[[terraform.environments]]` that apply to no module. Each of them may be meant for
 //! only some modules, so a single module cannot tell that it is misspelled.
 
-use super::tables::{all_tables, help_for_missing};
+use super::tables::{all_tables, similar_file};
 use super::{Environments, Flags, ValueSource};
 use crate::config::LoadedConfig;
 use crate::config::terraform::{EnvironmentTable, InlineVariable};
@@ -74,9 +74,10 @@ fn unused_in_table(table: &EnvironmentTable, modules: &[&Path], files: Files<'_>
         };
         let missing: Option<Vec<PathBuf>> = modules.iter().map(missing_file).collect();
         if let Some([path, ..]) = missing.as_deref() {
-            let (shown, help) = (files.shown(path).display(), help_for_missing(path, files));
+            let (shown, help) =
+                (files.shown(path).display(), hint(similar_file(path, files).as_deref()));
             messages.push(format!(
-                "no module has the environment `{name}`, since `{shown}` is missing; {help}"
+                "no module has the environment `{name}`, since `{shown}` is missing{help}"
             ));
         }
     }
@@ -104,9 +105,12 @@ fn unknown_variable(
         .map(|variable| variable.symbol.name())
         .filter(|known| is_misspelled(name, known))
         .collect();
-    let help = similar_name(name, &near).map(|known| format!("; {}", did_you_mean(known)));
+    let help = hint(similar_name(name, &near));
     Some(format!(
-        "{place} sets `{name}`, but no module has this variable{}",
-        help.unwrap_or_default()
+        "{place} sets `{name}`, but none of the modules that it applies to has this variable{help}"
     ))
+}
+
+fn hint(similar: Option<&str>) -> String {
+    similar.map(|name| format!("; {}", did_you_mean(name))).unwrap_or_default()
 }

@@ -21,6 +21,8 @@ pub(crate) struct Member {
     /// What to use if it is deprecated: a sibling or a resource type.
     pub(crate) replacement: Option<Arc<str>>,
     pub(super) rules: Option<Arc<LazyRules>>,
+    /// In the union of several major versions, the member of the newest one if that has rules. They can be stricter.
+    pub(crate) newest: Option<Arc<Self>>,
 }
 
 /// The type of a member without the collections around it.
@@ -55,6 +57,7 @@ impl Member {
             max: None,
             replacement: None,
             rules: None,
+            newest: None,
         }
     }
 

@@ -39,8 +39,13 @@ impl Merge {
         };
         let rules = old.rules.as_ref().zip(new.rules.as_ref()).map(|(old, new)| new.or_older(old));
 
+        let may_be_stricter =
+            !self.is_same_major && new.contains(flag::VALUE_RULES | flag::BODY_RULES);
+        let newest = new.newest.clone().or_else(|| may_be_stricter.then(|| Arc::clone(new)));
+
         Arc::new(Member {
             name: Arc::clone(&new.name),
+            newest,
             flags: self.flags(old, new),
             layers: if leaf.is_some() { new.layers.clone() } else { Box::default() },
             leaf: leaf.unwrap_or(Leaf::Value(Type::UNKNOWN)),

@@ -64,6 +64,7 @@ impl Store {
             min: record.min_blocks,
             max: (record.max_blocks > 0).then_some(record.max_blocks),
             replacement: (record.replacement > 0).then(|| self.text(record.replacement).into()),
+            newest: None,
             rules: (record.rules > 0).then(|| {
                 let rules = || Arc::new(LazyRules::new(self.text(record.rules)));
                 Arc::clone(decoded.rules.entry(record.rules).or_insert_with(rules))

@@ -10,10 +10,13 @@ use crate::source::text::strip_bom;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
 use crate::types::Type;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// Maximum number of directories between a module and an example below it.
 const MAX_DEPTH: usize = 2;
+
+/// The start of the name of a README, in lower case.
+const README: &str = "readme";
 
 /// The assignments in the examples of the module in a directory.
 #[derive(Default, PartialEq, Eq)]
@@ -32,7 +35,8 @@ impl Derived for Examples {
     fn derive(module: &Path, files: Files<'_>) -> Self {
         let mut examples = Self::default();
 
-        for directory in files.ancestors(module) {
+        let has_examples = |directory: &&Path| !files.get::<ExampleFiles>(directory).0.is_empty();
+        for directory in files.ancestors(module).filter(has_examples) {
             // A README further up also shows other modules, so there the call has to name this one.
             let below = module
                 .strip_prefix(directory)
@@ -49,6 +53,25 @@ impl Derived for Examples {
         }
         examples.add_subdirectories(module, module, MAX_DEPTH, files);
         examples
+    }
+}
+
+/// The READMEs and the samples in a directory, each with its name in lower case. All modules below it need them.
+#[derive(PartialEq, Eq)]
+struct ExampleFiles(Vec<(PathBuf, String)>);
+
+impl Derived for ExampleFiles {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let mut found = Vec::new();
+        for name in files.get::<AllEntries>(directory).0.keys() {
+            let lower_case = name.to_string_lossy().to_lowercase();
+            if lower_case.starts_with(README) || is_sample(&lower_case) {
+                found.extend(files.file(directory, name).map(|path| (path, lower_case)));
+            }
+        }
+        Self(found)
     }
 }
 
@@ -104,18 +127,12 @@ impl Examples {
         is_source: &dyn Fn(&str) -> bool,
         files: Files<'_>,
     ) {
-        for name in files.get::<AllEntries>(directory).0.keys() {
-            let text = || {
-                files
-                    .file(directory, name)
-                    .and_then(|path| files.text_up_to(&path, SMALL_FILE))
-                    .unwrap_or_default()
-            };
-            let name = name.to_string_lossy().to_lowercase();
+        for (path, name) in &files.get::<ExampleFiles>(directory).0 {
+            let text = || files.text_up_to(path, SMALL_FILE).unwrap_or_default();
 
-            if name.starts_with("readme") {
+            if name.starts_with(README) {
                 self.add_calls(strip_bom(&text()), is_source);
-            } else if has_samples && is_sample(&name) {
+            } else if has_samples {
                 // JSON can have all its properties in one line.
                 let separators: &[char] =
                     if name.contains(".json") { &['\n', ',', '{'] } else { &['\n'] };
@@ -155,7 +172,7 @@ impl Examples {
 
 /// Checks for a name such as `terraform.tfvars.sample`. Those that Terraform can read are files of the module.
 fn is_sample(name: &str) -> bool {
-    name.split_once("tfvars").is_some_and(|(_, rest)| !matches!(rest, "" | ".json"))
+    name.contains("tfvars") && !name.ends_with("tfvars") && !name.ends_with("tfvars.json")
 }
 
 impl Assignment {

@@ -36,9 +36,9 @@ impl SchemaFit {
         format!("it is not in {label}, but a newer version may be in use")
     }
 
-    /// Returns the reason that is shown when a value breaks a rule that the version in use may not have.
+    /// Returns the reason that is shown when code breaks a rule that the version in use may not have.
     pub(crate) fn unchecked_value_reason(&self) -> String {
-        format!("{} rejects the value, but the version in use may accept it", self.provider.label)
+        format!("a rule of {} is broken, but the version in use may accept it", self.provider.label)
     }
 
     /// Appends the name of the newest schema to a diagnostic that may not apply to older versions.

@@ -8,6 +8,7 @@ use crate::id::FileId;
 use crate::messages::{
     attribute_group, conflicting_attributes, missing_attribute, missing_companion, too_many_blocks,
 };
+use crate::omission::OmissionKind;
 use crate::providers::{Kind, Member, Rules, flag};
 use crate::span::Span;
 use crate::syntax::document::{Dynamic, Node};
@@ -105,25 +106,37 @@ pub(crate) fn check_body_rules(
 
     // `items` is not the whole body if there are overrides in other files, or an escaping block
     // `_ { … }` with further arguments.
-    if !bound.member.contains(flag::BODY_RULES)
+    if !bound.member.newest.as_ref().unwrap_or(bound.member).contains(flag::BODY_RULES)
         || !resource.overrides.is_empty()
         || items.iter().any(|item| item.is("_"))
     {
         return;
     }
 
-    check_body(
-        evaluator,
-        &Body {
-            items,
-            dynamic: &dynamic_blocks(items),
-            schema: bound.member,
-            schema_fit: bound.schema_fit,
-            file: resource.file,
-            header: resource.header,
-            is_generated: false,
-        },
-    );
+    let body = Body {
+        items,
+        dynamic: &dynamic_blocks(items),
+        schema: bound.member,
+        schema_fit: bound.schema_fit,
+        file: resource.file,
+        header: resource.header,
+        is_generated: false,
+    };
+    let before = evaluator.mistakes_so_far();
+    check_body(evaluator, &body);
+    let reported = evaluator.mistakes_so_far() - before;
+
+    // Of several major versions, the newest can have rules that the others lack.
+    if let Some(schema) = &bound.member.newest
+        && evaluator.count_mistakes(|inner| check_body(inner, &Body { schema, ..body })) > reported
+    {
+        let reason = bound.schema_fit.unchecked_value_reason();
+        evaluator.omissions().add(
+            OmissionKind::Values,
+            &reason,
+            [resource.symbol.address.to_string()],
+        );
+    }
 }
 
 fn check_body(evaluator: &mut Evaluator<'_>, body: &Body<'_, '_>) {

@@ -96,6 +96,18 @@ impl<'a> Evaluator<'a> {
         value
     }
 
+    /// Runs a check, and returns the number of its mistakes without reporting them.
+    pub(super) fn count_mistakes(&mut self, check: impl FnOnce(&mut Evaluator<'_>)) -> usize {
+        self.peek(|inner| {
+            check(inner);
+            inner.problems.findings.len()
+        })
+    }
+
+    pub(super) const fn mistakes_so_far(&self) -> usize {
+        self.problems.findings.len()
+    }
+
     /// Returns the declaration that names refer to in the current file, if that is certain.
     pub(super) fn declaration(&self, kind: SymbolKind, names: &[&str]) -> Option<&'a Declaration> {
         let declaration = self.facts.resolve(self.file, kind, names)?;

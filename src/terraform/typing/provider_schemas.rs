@@ -13,14 +13,17 @@ use crate::terraform::address::Address;
 use crate::terraform::model::{SymbolKind, callers};
 use crate::terraform::providers::{Bound, SchemaFit};
 use crate::types::{Certainty, Collection, Marks, Problem, Type};
+use std::sync::Arc;
 
-/// The flags of arguments that need more checks than that of their type.
-const NEEDS_MORE_CHECKS: u32 = flag::READ_ONLY | flag::DEPRECATED | flag::VALUE_RULES;
+/// Checks whether an argument needs more checks than that of its type.
+fn needs_more_checks(member: &Member) -> bool {
+    member.is(flag::READ_ONLY | flag::DEPRECATED | flag::VALUE_RULES) || member.newest.is_some()
+}
 
 /// Checks whether the value of an argument is certainly valid if it only consists of literals.
 fn accepts_literal(member: &Member, argument: Node<'_>) -> bool {
     let holds_strings = matches!(&member.leaf, Leaf::Value(of) if *of == Type::STRING);
-    if !holds_strings || member.is(NEEDS_MORE_CHECKS) {
+    if !holds_strings || needs_more_checks(member) {
         return false;
     }
 
@@ -51,7 +54,7 @@ fn is_plainly_valid(member: &Member, value: &Type) -> bool {
     matches!(&member.leaf, Leaf::Value(of) if member.layers.is_empty() && of.noun() == value.noun())
         && !value.is_null()
         && !value.all_marks().has(Marks::EPHEMERAL)
-        && !member.is(NEEDS_MORE_CHECKS)
+        && !needs_more_checks(member)
 }
 
 /// Checks an argument against the schema of its provider. Returns `false`, and checks nothing, if no
@@ -94,10 +97,13 @@ fn check_argument_value(
 
     let mut problems = adjusted_value_problems(evaluator, argument, value, bound);
     if problems.is_empty() {
-        let broken = broken_rules(argument, value, member, schema_fit, &|| {
-            schema_path(evaluator, argument, schema_fit.kind)
-        });
-        if broken.has_doubt {
+        let path = || schema_path(evaluator, argument, schema_fit.kind);
+        let broken = broken_rules(argument, value, member, schema_fit, &path);
+        let only_newest_rejects = |newest: &Arc<Member>| {
+            let in_newest = broken_rules(argument, value, newest, schema_fit, &path);
+            broken.problems.is_empty() && (in_newest.has_doubt || !in_newest.problems.is_empty())
+        };
+        if broken.has_doubt || member.newest.as_ref().is_some_and(only_newest_rejects) {
             evaluator.omit_argument(argument, &schema_fit.unchecked_value_reason());
         }
         problems = broken.problems;

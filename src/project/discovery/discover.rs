@@ -127,7 +127,7 @@ pub(super) fn selected_type(path: &Path, config: &Config) -> Option<FileType> {
 }
 
 /// Like [`selected_type`], for a file whose text `read` returns.
-pub(super) fn selected_type_with(
+pub(crate) fn selected_type_with(
     path: &Path,
     config: &Config,
     read: impl Fn() -> Option<String> + Copy,

@@ -39,7 +39,7 @@ impl Provider {
             .filter_map(|release| release.member_at(kind, path))
             .collect();
 
-        // Rules were not learned for old releases, and a release that had none yet says nothing about a later change.
+        // Only releases with the rule are compared: the others predate it, or their rules were not learned.
         let has_rule = |rules: &&Rules| match rule {
             Changeable::Values => !rules.values.is_empty(),
             Changeable::Pattern => rules.pattern.is_some(),

@@ -5,6 +5,7 @@ use crate::edit::{Edit, Fix};
 use crate::id::{FileId, Id};
 use crate::span::Span;
 use crate::text::{listed, on_one_line};
+use crate::version::Version;
 use std::borrow::Borrow;
 use std::ops::{Deref, DerefMut};
 use std::path::PathBuf;
@@ -20,8 +21,10 @@ pub(crate) struct FullDiagnostic {
     pub(crate) environments: Vec<String>,
     pub(crate) precedence: Precedence,
     remedy: Remedy,
-    /// Whether it is about the version of a provider that `--provider-version` names.
+    /// Whether it is about the version of a provider that the run upgrades to.
     pub(crate) is_for_upgrade: bool,
+    /// In an upgrade, the first release that accepts the result of its fix.
+    pub(crate) fix_needs: Option<Arc<ProviderRelease>>,
     /// Whether its check knew which values are secret, so that its texts show none.
     pub(crate) omits_secrets: bool,
 }
@@ -35,6 +38,12 @@ pub(crate) struct Subject {
     pub(crate) header: Span,
     /// The types of nested blocks, and then the name of an item. It is empty for the type of the block itself.
     pub(crate) path: Vec<String>,
+}
+
+#[derive(PartialEq, Eq, Debug)]
+pub(crate) struct ProviderRelease {
+    pub(crate) address: String,
+    pub(crate) version: Version,
 }
 
 /// The role of a report if its mistake has several places, such as a wrong value and its variable.
@@ -103,6 +112,7 @@ impl From<Diagnostic> for FullDiagnostic {
             precedence: Precedence::Only,
             remedy: Remedy::InText,
             is_for_upgrade: false,
+            fix_needs: None,
             omits_secrets: false,
         }
     }
@@ -197,6 +207,11 @@ impl FullDiagnostic {
         self.text.set_fix(fix);
         self.text.assumptions.remove(Assumptions::TYPO);
         self.remedy = Remedy::Migration(others);
+    }
+
+    pub(crate) fn set_fix_needs(&mut self, address: &str, version: &Version) {
+        let release = ProviderRelease { address: address.to_owned(), version: version.clone() };
+        self.fix_needs = Some(Arc::new(release));
     }
 
     pub(crate) const fn has_migration(&self) -> bool {

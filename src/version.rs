@@ -36,6 +36,21 @@ impl Version {
             .then_some((Self { major, minor, patch, prerelease }, numbers.len()))
     }
 
+    pub(crate) fn start_of(major: u64) -> Self {
+        Self { major, ..Self::default() }
+    }
+
+    /// Returns the lowest release after it.
+    pub(crate) fn next(&self) -> Self {
+        Self { patch: self.patch.saturating_add(1), prerelease: String::new(), ..*self }
+    }
+
+    /// Returns the text of its first `count` numbers, such as `6.0`.
+    pub(crate) fn with_numbers(&self, count: usize) -> String {
+        let numbers = self.numbers().map(|number| number.to_string());
+        numbers[..count.min(3)].join(".")
+    }
+
     fn numbers(&self) -> [u64; 3] {
         [self.major, self.minor, self.patch]
     }
@@ -199,6 +214,13 @@ impl Constraint {
     }
 
     /// Returns its lower bound, if it has one.
+    /// Returns the first version from `start` on that it allows.
+    pub(crate) fn lowest_from(&self, start: &Version) -> Option<Version> {
+        let bounds =
+            self.clauses.iter().flat_map(|clause| [clause.version.clone(), clause.version.next()]);
+        bounds.chain([start.clone()]).filter(|bound| bound >= start && self.allows(bound)).min()
+    }
+
     pub(crate) fn oldest(&self) -> Option<&Version> {
         let lower_bounds = self.clauses.iter().filter(|clause| {
             !matches!(clause.operator, Operator::Less | Operator::LessOrEqual | Operator::NotEqual)

@@ -1,8 +1,10 @@
 //! The declaration of `invalid-value`. The engine reports it with the functions in `messages.rs`.
 
 pub(crate) mod messages;
+mod rejected;
 
 use crate::lint::declare_lint;
+use crate::terraform::pass::ModulePass;
 
 declare_lint! {
     name: "invalid-value",
@@ -12,4 +14,5 @@ declare_lint! {
     codes: ["INVALID_VALUE"],
     fix: Unsafe,
     reported_for: File,
+    passes: [ModulePass(rejected::check)],
 }

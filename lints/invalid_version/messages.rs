@@ -4,6 +4,7 @@ pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text;
+use std::fmt::Display;
 
 /// Reports a malformed part of a constraint.
 pub(crate) fn invalid(span: Span, clause: &str) -> Diagnostic {
@@ -70,4 +71,31 @@ pub(crate) fn excluded_lock(
         "the locked version {locked} of provider `{provider}` does not satisfy `{constraint}`"
     );
     Diagnostic::new(NAME, span, message).help("run `terraform init -upgrade`").warning()
+}
+
+/// Reports a constraint that only allows versions before `first`, to which the run upgrades.
+pub(crate) fn excludes_upgrade(
+    span: Span,
+    constraint: &dyn Display,
+    provider: &str,
+    first: &dyn Display,
+) -> Diagnostic {
+    Diagnostic::new(
+        NAME,
+        span,
+        format!("`{constraint}` does not allow {provider} {first} or later"),
+    )
+}
+
+/// Reports a constraint that allows a release which the upgraded code does not work with.
+pub(crate) fn allows_too_old(
+    span: Span,
+    constraint: &dyn Display,
+    provider: &str,
+    needed: &dyn Display,
+) -> Diagnostic {
+    let message = format!(
+        "the upgraded code needs {provider} {needed}, but `{constraint}` allows older releases"
+    );
+    Diagnostic::new(NAME, span, message)
 }

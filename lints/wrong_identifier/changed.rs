@@ -1,15 +1,21 @@
 //! Identifiers that have another form since a release of their provider. The code still passes validation.
+//!
+//! The report is at the reference to the resource, although the argument that takes it can be in another module.
 
 use super::NAME;
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Diagnostic, Location};
 use crate::edit::{Edit, Fix};
 use crate::full_diagnostic::FullDiagnostic;
-use crate::migration::rows::{Migration, of_provider};
-use crate::migration::{Match, ValueReferences, is_fixable_block, matches_among};
+use crate::migration::rows::{Migration, OtherAttribute, of_provider};
+use crate::migration::{is_fixable_block, matches_in_sources};
+use crate::span::Span;
 use crate::syntax::document::Node;
-use crate::terraform::model::Declaration;
+use crate::terraform::model::{Declaration, Module, Sources, callers, local_calls, reachable};
+use crate::terraform::origins::{Origin, ResourceAttribute, Selected, origins};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::SchemaFit;
+use std::collections::BTreeSet;
+use std::path::PathBuf;
 
 /// The start of the types that such migrations are about, for each provider, and their old attributes.
 const TYPES: [(&str, &[&str]); 2] = [
@@ -17,64 +23,174 @@ const TYPES: [(&str, &[&str]); 2] = [
     ("azuread_", &["id", "object_id", "service_principal_object_id"]),
 ];
 
+/// An attribute of a resource of the module that an argument of a migration gets.
+struct Use {
+    migration: &'static Migration,
+    other: &'static OtherAttribute,
+    attribute: ResourceAttribute,
+    argument: String,
+    /// The file and the span of the name of the argument.
+    place: (PathBuf, Span),
+}
+
 pub(super) fn check(context: &ModuleContext<'_>) {
-    let resources =
-        || context.module.declarations.iter().filter(|found| found.resource().is_some());
-
+    let declarations = &context.module.declarations;
     for (start, attributes) in TYPES {
-        let has_type = |found: &Declaration| found.symbol.full_name().starts_with(start);
-        let Some(resource) = resources().find(|found| has_type(found)) else { continue };
-
-        // Reading the migrations costs more than the check of a small module, and few blocks need them.
-        let may_read = |block: &Node<'_>| {
-            block.text(block.extent()).contains(start)
-                && attributes.iter().any(|name| block.has_name_in_code(name))
+        let has_type = |found: &&Declaration| {
+            found.resource().is_some() && found.symbol.full_name().starts_with(start)
         };
-        let blocks: Vec<_> =
-            resources().flat_map(|found| context.sources().nodes(found)).filter(may_read).collect();
-        if !blocks.is_empty()
-            && let Some(schema_fit) = context.typing().schema_fit(resource)
-        {
-            check_provider(schema_fit, blocks, context);
+        let Some(schema_fit) =
+            declarations.iter().find(has_type).and_then(|found| context.typing().schema_fit(found))
+        else {
+            continue;
+        };
+
+        // Reading the migrations costs more than the check of a small module, and few modules need them.
+        let may_read = |node: Node<'_>| {
+            let has_attribute = || attributes.iter().any(|name| node.has_name_in_code(name));
+            node.text(node.extent()).contains(start)
+                && (schema_fit.upgrade.is_some() || has_attribute())
+        };
+        let readers: Vec<_> = declarations
+            .iter()
+            .filter(|found| context.sources().nodes(found).any(may_read))
+            .collect();
+        if readers.is_empty() {
+            continue;
+        }
+
+        let may_leave_module = readers.iter().any(|reader| reader.resource().is_none());
+        let uses = find_uses(schema_fit, may_leave_module, context);
+        for found in &uses {
+            if let Some(name) = found.attribute.selected_as(&found.other.from) {
+                report(found, name, &uses, schema_fit, context);
+            }
         }
     }
 }
 
-fn check_provider<'a>(schema_fit: &SchemaFit, blocks: Vec<Node<'a>>, context: &ModuleContext<'a>) {
-    let provider = &schema_fit.provider;
-    let Some(oldest) = provider.oldest_release() else { return };
+fn find_uses(
+    schema_fit: &SchemaFit,
+    may_leave_module: bool,
+    context: &ModuleContext<'_>,
+) -> Vec<Use> {
+    let (provider, own, files) = (&schema_fit.provider, &context.module.directory, context.files());
+    let Some(oldest) = provider.oldest_release() else { return Vec::new() };
     let applies =
         |migration: &&Migration| migration.identifier().is_some() && migration.since <= *oldest;
-    let migrations: Vec<_> = of_provider(provider.address()).iter().filter(applies).collect();
+    let migrations: Vec<&'static Migration> =
+        of_provider(provider.address()).iter().filter(applies).collect();
 
-    for Match { migration, setting, .. } in matches_among(blocks, context, &migrations) {
-        let (Some(other), &[argument]) = (migration.identifier(), &setting.items[..]) else {
-            continue;
-        };
+    let mut uses = Vec::new();
+    let mut search = |sources: &Sources<'_>| {
+        for found in matches_in_sources(sources, &migrations) {
+            let [argument] = found.setting.items[..] else { continue };
+            let Some(migration) =
+                migrations.iter().copied().find(|known| known.name == found.migration.name)
+            else {
+                continue;
+            };
+            let Some(other) = migration.identifier() else { continue };
 
-        for span in ValueReferences::of(argument, context).to(other) {
-            let message = format!(
-                "`{}` needs the `{}` of the resource since {} {}, found its `{}`",
-                argument.name(),
-                other.to,
-                provider.address(),
-                migration.since.major,
-                other.from,
-            );
-            let fix = Fix::risky(format!("use `{}`", other.to), [Edit::replace(span, &other.to)]);
-            let mut diagnostic = FullDiagnostic::from(Diagnostic::new(NAME, span, message));
-            diagnostic.is_for_upgrade = schema_fit.upgrade.is_some();
-            diagnostic.set_migration(fix, Vec::new());
-
-            let owner = context.declaration_at(argument.file, span);
-            if let Some(reason) = context.why_not_rewritable(argument.file) {
-                diagnostic.withhold_fix(reason);
-            } else if !owner.is_some_and(|owner| is_fixable_block(owner, context)) {
-                diagnostic.withhold_fix("other files may define the block too");
+            for origin in origins(argument, sources, files) {
+                if let Origin::Attribute(attribute) = origin
+                    && attribute.directory == *own
+                    && attribute.is_of(&other.types)
+                {
+                    let place =
+                        (sources.module.files[argument.file].path.clone(), argument.name_span());
+                    uses.push(Use {
+                        migration,
+                        other,
+                        attribute,
+                        argument: found.setting.name.clone(),
+                        place,
+                    });
+                }
             }
-            context.report(argument.file, diagnostic);
+        }
+    };
+
+    search(context.sources());
+    if may_leave_module {
+        let above = reachable(own, |called| callers(called, files));
+        let all: BTreeSet<_> = above
+            .flat_map(|caller| {
+                reachable(&caller, |module| local_calls(module, files)).collect::<Vec<_>>()
+            })
+            .collect();
+        for directory in all.iter().filter(|directory| *directory != own) {
+            search(&Sources::new(&files.get::<Module>(directory), files));
         }
     }
+    uses
+}
+
+fn report(
+    found: &Use,
+    name: &Selected,
+    all: &[Use],
+    schema_fit: &SchemaFit,
+    context: &ModuleContext<'_>,
+) {
+    let Use { migration, other, attribute, argument, place } = found;
+    let (module, address) = (context.module, schema_fit.provider.address());
+
+    let own_file = module
+        .file_ids()
+        .find(|file| module.files[*file].path == name.file)
+        .filter(|_| !name.is_across_modules);
+    let at_resource =
+        || module.symbol(&attribute.address).map(|resource| (resource.file, resource.header));
+    let Some((file, span)) = own_file.map(|file| (file, name.span)).or_else(at_resource) else {
+        return;
+    };
+
+    let OtherAttribute { from, to, .. } = other;
+    let major = migration.since.major;
+    let message = format!(
+        "`{argument}` needs the `{to}` of the resource since {address} {major}, found its `{from}`"
+    );
+    let mut diagnostic = FullDiagnostic::from(Diagnostic::new(NAME, span, message));
+    diagnostic.is_for_upgrade = schema_fit.upgrade.is_some();
+
+    let is_same_file = place.0 == module.files[file].path;
+    let owner = context.declaration_at(file, span);
+    if !is_same_file || owner.is_none_or(|owner| !owner.span.covers(place.1)) {
+        let place = Location {
+            file: (!is_same_file).then(|| context.files().get(&place.0)),
+            span: place.1,
+        };
+        diagnostic.add_related(place, "the value is used here");
+    }
+
+    diagnostic
+        .set_migration(Fix::risky(format!("use `{to}`"), [Edit::replace(span, to)]), Vec::new());
+    // The `object_id` exists in all releases, unlike the new form of an `id`.
+    if to != "object_id" {
+        diagnostic.set_fix_needs(address, &migration.since);
+    }
+
+    let needs_it_as_it_is = |second: &Use| {
+        second.other.to == *from
+            && second
+                .attribute
+                .path
+                .iter()
+                .any(|same| (&same.file, same.span) == (&name.file, name.span))
+    };
+    if own_file.is_none() {
+        diagnostic
+            .withhold_fix("the attribute is selected from a value that is passed on as a whole");
+    } else if all.iter().any(needs_it_as_it_is) {
+        diagnostic
+            .withhold_fix(&format!("another argument needs the `{from}` from the same value"));
+    } else if let Some(reason) = context.why_not_rewritable(file) {
+        diagnostic.withhold_fix(reason);
+    } else if !owner.is_some_and(|owner| is_fixable_block(owner, context)) {
+        diagnostic.withhold_fix("other files may define the block too");
+    }
+    context.report(file, diagnostic);
 }
 
 #[cfg(test)]

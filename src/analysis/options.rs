@@ -42,6 +42,11 @@ pub(crate) struct LintOptions<'a> {
 }
 
 impl<'a> LintOptions<'a> {
+    /// Returns those of a step that is not the pass of a lint.
+    pub(crate) const fn none(all: &'a Options) -> Self {
+        Self { all, lint: "", entries: &[] }
+    }
+
     /// Returns the value of an integer option, or 0 if the lint does not have it.
     pub(crate) fn integer(self, name: &str) -> i64 {
         match (self.value(name), self.default(name)) {

@@ -2,7 +2,7 @@
 
 use super::environment_flags::EnvironmentFlags;
 use super::reports::{self, Wanted};
-use super::{environments, graph, migrate, providers};
+use super::{environments, graph, migrate, providers, upgrade};
 use crate::config::{Globs, Located};
 use crate::lint::Level;
 use crate::report::OutputFormat;
@@ -91,7 +91,10 @@ pub(super) enum Command {
     Environments(environments::EnvironmentsArgs),
     /// List the Terraform providers in use, and the schemas that check them
     Providers(providers::ProvidersArgs),
-    /// Upgrade a provider, or Rootform files from before language 0.1.0
+    /// Update Terraform modules for a new version of a provider
+    #[command(after_help = STATUSES, after_long_help = format!("{}\n\n{STATUSES}", upgrade::EXAMPLES))]
+    Upgrade(upgrade::UpgradeArgs),
+    /// Update Rootform files from before language 0.1.0
     #[command(after_help = STATUSES, after_long_help = format!("{}\n\n{STATUSES}", migrate::EXAMPLES))]
     Migrate(migrate::MigrateArgs),
     /// Draw a Rootform dialect

@@ -1,13 +1,11 @@
-//! `rf migrate`: updates Rootform sources from before language 0.1.0, or upgrades a provider.
+//! `rf migrate`: updates Rootform sources from before language 0.1.0.
 
-use super::args::{Color, glob};
 use super::diff::{listed_name, renamed, unified};
 use super::files::{report_open_error, report_problems, with_progress};
 use super::output::Output;
 use super::status::Status;
-use super::upgrade;
-use crate::config::Globs;
-use crate::full_diagnostic::FullDiagnostic;
+use super::upgrade::{self, Request, SharedArgs};
+use crate::languages::{FileType, Semantics};
 use crate::lint::Level;
 use crate::project::{Conflict, Migrated, OpenError, Overrides, Project};
 use crate::providers::Upgrade;
@@ -18,11 +16,16 @@ use std::path::PathBuf;
 
 pub(super) const EXAMPLES: &str = "\
 Examples:
-  rf migrate --diff dialects/            show what would change
-  rf migrate dialects/                   update Rootform sources
-  rf migrate --provider-version aws=6    update Terraform for a new provider";
+  rf migrate --diff dialects/  show what would change
+  rf migrate dialects/         update Rootform sources";
+
+/// The flags that only apply with `--provider-version`.
+const FOR_PROVIDERS: [&str; 4] = ["exclude", "no_ignore", "config", "no_config"];
 
 #[derive(Args, Debug)]
+#[command(mut_args = |flag| {
+    if FOR_PROVIDERS.contains(&flag.get_id().as_str()) { flag.requires("provider_version").hide(true) } else { flag }
+})]
 pub(super) struct MigrateArgs {
     /// Files and directories [default: the current directory]
     ///
@@ -32,42 +35,26 @@ pub(super) struct MigrateArgs {
     #[arg(value_name = "PATH")]
     pub(super) paths: Vec<PathBuf>,
 
-    /// Update Terraform modules for this version of a provider instead, as in `aws=6`
-    ///
-    /// Files are selected as by `rf lint`. Constraints and lock files are not changed.
-    #[arg(long, value_name = "NAME=VERSION", value_delimiter = ',', value_parser = Upgrade::parse)]
-    pub(super) provider_version: Vec<Upgrade>,
+    /// The former spelling of `rf upgrade --keep-constraints`
+    #[arg(long, value_name = "NAME=VERSION", value_delimiter = ',', value_parser = Upgrade::parse, hide = true)]
+    provider_version: Vec<Upgrade>,
 
-    /// Skip these files and directories, besides those of `exclude`; can be repeated
-    #[arg(long, value_name = "GLOB", value_parser = glob, requires = "provider_version")]
-    pub(super) exclude: Vec<Globs>,
-
-    /// Include files that are ignored by `.gitignore`, `.ignore` or git's excludes
-    #[arg(long, requires = "provider_version")]
-    pub(super) no_ignore: bool,
-
-    /// Use this configuration for all files, instead of the nearest `rf-lint.toml`
-    #[arg(long, value_name = "FILE", requires = "provider_version", conflicts_with = "no_config")]
-    pub(super) config: Option<PathBuf>,
-
-    /// Use no configuration
-    #[arg(long, requires = "provider_version")]
-    pub(super) no_config: bool,
-
-    /// Write nothing; print a unified diff, and exit with status 1 if there are changes
-    #[arg(long)]
-    pub(super) diff: bool,
-
-    /// When to use colors [default: auto]
-    #[arg(long, value_name = "WHEN", default_value = "auto", hide_default_value = true)]
-    pub(super) color: Color,
+    #[command(flatten)]
+    shared: SharedArgs,
 }
 
 /// Runs the command.
 pub(super) fn run(args: &MigrateArgs) -> Status {
-    let mut output = Output::new(args.color);
+    let mut output = Output::new(args.shared.color);
     if !args.provider_version.is_empty() {
-        let status = upgrade::run(args, &mut output);
+        let request = Request {
+            upgrades: args.provider_version.clone(),
+            paths: args.paths.clone(),
+            raises_constraints: false,
+            format: upgrade::Format::Text,
+            flags: &args.shared,
+        };
+        let status = request.run(&mut output);
         return output.finish(status);
     }
 
@@ -81,13 +68,20 @@ pub(super) fn run(args: &MigrateArgs) -> Status {
 }
 
 fn migrate(project: &mut Project, args: &MigrateArgs, output: &mut Output) -> Status {
+    let has = |semantics| project.paths().any(|path| FileType::of(path).semantics() == semantics);
+    if has(Semantics::Terraform) && !has(Semantics::Rootform) {
+        output.note(
+            "this only updates Rootform sources; for a new version of a provider, run `rf upgrade`",
+        );
+    }
+
     let migration = with_progress(project, Project::migrate);
     let mut status = report_problems(project.problems(), output);
 
     let mut migrated = 0;
     for file in &migration.files {
         let Migrated { renamed_from, change } = file;
-        if args.diff {
+        if args.shared.diff {
             status = status.max(Status::Diagnostics);
             output.print(match renamed_from {
                 Some(from) => renamed(from, change, output.diff_style()),
@@ -107,10 +101,10 @@ fn migrate(project: &mut Project, args: &MigrateArgs, output: &mut Output) -> St
         status = status.max(Status::Diagnostics);
     }
 
-    let errors = report_remaining(project, output, |level, _| level == Level::Deny).errors;
+    let errors = report_errors(project, output);
     let files = match migration.files.len() {
         0 => "no files to migrate".to_owned(),
-        count if args.diff => format!("{} would change", counted(count, "file")),
+        count if args.shared.diff => format!("{} would change", counted(count, "file")),
         _ => format!("migrated {}", counted(migrated, "file")),
     };
     if errors == 0 {
@@ -139,22 +133,18 @@ fn report_conflict(Conflict { from, existing }: &Conflict, output: &mut Output) 
     output.error(&format!("cannot rename `{}`: {reason}", from.display()));
 }
 
-/// Reports the wanted ones of the diagnostics that remain, and counts them.
-pub(super) fn report_remaining(
-    project: &mut Project,
-    output: &mut Output,
-    is_wanted: fn(Level, &FullDiagnostic) -> bool,
-) -> Counts {
+/// Reports the errors that remain, and counts them.
+fn report_errors(project: &mut Project, output: &mut Output) -> usize {
     project.check();
 
     let mut reporter = Reporter::new(Format::Text, output.error_style());
     let mut counts = Counts::default();
     for mut file in project.full_diagnostics() {
-        file.diagnostics.retain(|(level, found)| is_wanted(*level, found));
+        file.diagnostics.retain(|(level, _)| *level == Level::Deny);
         let path = file.path.display().to_string();
         let report = FileReport::of(&path, file.text, file.diagnostics).hiding(file.sensitive);
         counts += report.counts();
         output.print_error(&reporter.file(&report));
     }
-    counts
+    counts.errors
 }

@@ -70,6 +70,7 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Status {
         Command::Lints(args) => lints::run(args),
         Command::Providers(args) => providers::run(args),
         Command::Graph(args) => graph::run(args),
+        Command::Upgrade(args) => upgrade::run(args),
         Command::Migrate(args) => migrate::run(args),
         Command::Schema(args) => schema::run(args),
         Command::Init(args) => init::run(args),

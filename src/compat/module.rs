@@ -224,10 +224,6 @@ impl ModuleQueries for ViewQueries<'_, '_> {
         Some(Arc::new((self.local)(&call.source()?.local_path()?)?.to_model()))
     }
 
-    fn all_roots(&self, _: &dyn Fn(&model::Module) -> bool) -> bool {
-        false
-    }
-
     fn text(&self, file: FileId) -> Arc<str> {
         self.related(file).text.as_str().into()
     }

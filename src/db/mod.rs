@@ -253,6 +253,16 @@ impl<'a> Files<'a> {
         self.workspace.options.iter().find_map(|option| option.downcast_ref())
     }
 
+    /// Like [`Self::shown`], with `.` for the current directory.
+    pub(crate) fn shown_directory<'p>(self, path: &'p Path) -> &'p Path
+    where
+        'a: 'p,
+    {
+        Some(self.shown(path))
+            .filter(|shown| !shown.as_os_str().is_empty())
+            .unwrap_or(Path::new("."))
+    }
+
     /// Returns the configuration of the file at `path`.
     pub(crate) fn config(self, path: &Path) -> Arc<LoadedConfig> {
         self.workspace.finder.loaded(parent(path))

@@ -1,15 +1,16 @@
 //! Converts the value of an old attribute to the form that its replacement expects.
 
-use super::other_attribute::ValueReferences;
 use super::refusal::{Attempt, OrRefuse, Refusal};
 use super::rewriter::{Rewriter, Rule};
 use super::setting::comments_in;
 use crate::edit::Edit;
 use crate::eval::Number;
-use crate::migration::rows::{Need, NewValue};
+use crate::migration::rows::{Need, NewValue, OtherAttribute};
 use crate::schema::bundle::literal;
+use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
+use crate::terraform::origins::Origin;
 use crate::text::listed;
 use crate::types::{NoScope, Type, convert, infer, infer_constant};
 use hcl_edit::expr::{Expression, UnaryOperator};
@@ -35,8 +36,7 @@ impl Rewriter<'_> {
 
         let mut edits = Vec::new();
         if let Some(other) = &change.reference {
-            let spans =
-                self.module.and_then(|module| ValueReferences::of(attribute, module).all_to(other));
+            let spans = self.old_names(attribute, other);
             let refusal = || {
                 Refusal::of(attribute, &format!("is not just the `{}` of a resource", other.from))
             };
@@ -50,6 +50,34 @@ impl Rewriter<'_> {
             Some(new) => rewriter.convert(attribute, new, rule.is_required),
             None => rewriter.source(attribute.value_span()),
         }
+    }
+
+    /// Returns the spans in a value that select the old attribute of a resource, if it consists of nothing else.
+    fn old_names(&self, attribute: Node<'_>, other: &OtherAttribute) -> Option<Vec<Span>> {
+        let context = self.module?;
+        let own_file = &context.module.files[attribute.file].path;
+
+        let mut spans = Vec::new();
+        for origin in context.origins(attribute) {
+            let name = match &origin {
+                Origin::Null => continue,
+                Origin::Attribute(found) if found.is_of(&other.types) => {
+                    found.selected_as(&other.from)?
+                }
+                _ => return None,
+            };
+            if name.is_across_modules
+                || name.file != *own_file
+                || !attribute.value_span().covers(name.span)
+            {
+                return None;
+            }
+            spans.push(name.span);
+        }
+
+        spans.sort();
+        spans.dedup();
+        Some(spans)
     }
 
     fn convert(&self, attribute: Node<'_>, new: &NewValue, is_required: bool) -> Attempt<String> {
@@ -114,7 +142,7 @@ impl Rewriter<'_> {
             .unwrap_or_else(|| vec![Type::UNKNOWN])
     }
 
-    fn check_need(&self, attribute: Node<'_>, need: Need) -> Attempt<()> {
+    pub(super) fn check_need(&self, attribute: Node<'_>, need: Need) -> Attempt<()> {
         let values = self.possible_values(attribute);
         let (is_met, predicate) = match need {
             Need::NotNull => (values.iter().all(Type::is_never_null), "may be `null`"),

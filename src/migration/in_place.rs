@@ -29,6 +29,9 @@ impl Rewriter<'_> {
         let Some(new_name) = rule.change.sibling(&setting.name) else {
             return self.restructure(setting, rule);
         };
+        if !rule.change.content.is_empty() {
+            return self.to_blocks(setting, new_name, rule.change);
+        }
         if new_name != setting.name {
             check_not_set(setting.parent, new_name)?;
         }

@@ -8,7 +8,6 @@
 mod conversion;
 mod fragment;
 mod in_place;
-mod other_attribute;
 mod own;
 mod refusal;
 mod rewriter;
@@ -16,8 +15,8 @@ pub(crate) mod rows;
 mod setting;
 mod terraform;
 mod to_attribute;
+mod to_blocks;
 
-pub(crate) use other_attribute::ValueReferences;
-pub(crate) use own::{Match, check_file, matches_among, matches_in, own_diagnostics};
+pub(crate) use own::{Match, check_file, matches_in, matches_in_sources, own_diagnostics};
 pub(crate) use setting::name_of;
-pub(crate) use terraform::{is_fixable_block, offer_fixes};
+pub(crate) use terraform::{is_fixable_block, new_demands, offer_fixes};

@@ -9,6 +9,7 @@ use crate::analysis::custom::{BlockSchema, Condition, Header, KnownBlock, Record
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Fix, are_disjoint};
 use crate::full_diagnostic::{FullDiagnostic, UnitDiagnostic};
+use crate::id::{FileId, Id};
 use crate::languages::FileType;
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::migration::rows::Migration;
@@ -17,7 +18,10 @@ use crate::schema::built_in::BuiltIn;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::terraform::grammar;
+use crate::terraform::model::Sources;
 use crate::terraform::pass::{ModuleContext, NOT_BY_HAND, is_written_by_hand};
+use crate::terraform::upgrade::upgrades;
+use crate::types::Type;
 use foldhash::HashSet;
 use std::sync::Arc;
 
@@ -41,7 +45,18 @@ pub(super) fn holds(
 ) -> bool {
     let Some(condition) = condition else { return true };
     let block = KnownBlock::new(block, BlockSchema { grammar: None, member });
-    condition.is_true(&block, &mut Recorded(|attribute| Some(module?.value_of(attribute))))
+    let value_of = |attribute: Node<'_>| {
+        let module = module?;
+        let value = module.value_of(attribute);
+
+        // As for fixes, an upgrade assumes that a variable is set unless its default or an input says otherwise.
+        let is_set = !upgrades(module.files()).is_empty()
+            && module
+                .possible_values_at(attribute.file, attribute.value_span())
+                .is_some_and(|all| all.iter().all(Type::is_never_null));
+        Some(if is_set { value.not_null() } else { value })
+    };
+    condition.is_true(&block, &mut Recorded(value_of))
 }
 
 /// The search for the blocks that some migrations apply to.
@@ -64,6 +79,16 @@ impl<'s, 'a> Search<'s, 'a> {
             outermost: Span::default(),
             found: Vec::new(),
         }
+    }
+
+    fn in_module(mut self, sources: &'a Sources<'a>) -> Vec<Match<'a>> {
+        for (index, file) in FileId::enumerate(&sources.module.files) {
+            if file.is_own() && !file.is_broken() {
+                let schema = BlockSchema::of(grammar::of_file(&file.path).map(BuiltIn::root));
+                self.visit(&mut sources.top_level(index), schema);
+            }
+        }
+        self.found
     }
 
     fn visit(&mut self, items: &mut dyn Iterator<Item = Node<'a>>, schema: BlockSchema<'a>) {
@@ -112,29 +137,15 @@ pub(crate) fn matches_in<'a>(
         return Vec::new();
     }
 
-    let sources = context.sources();
-    matches_among(
-        context.module.file_ids().flat_map(|file| sources.top_level(file)),
-        context,
-        migrations,
-    )
+    Search::new(migrations, Some(context)).in_module(context.sources())
 }
 
-/// Like [`matches_in`], for some of the top-level items.
-pub(crate) fn matches_among<'a>(
-    items: impl IntoIterator<Item = Node<'a>>,
-    context: &ModuleContext<'a>,
+/// Like [`matches_in`], in any module. Only literals are known in the conditions.
+pub(crate) fn matches_in_sources<'a>(
+    sources: &'a Sources<'a>,
     migrations: &[&'a Migration],
 ) -> Vec<Match<'a>> {
-    let mut search = Search::new(migrations, Some(context));
-    for item in items {
-        let file = &context.module.files[item.file];
-        if file.is_own() && !file.is_broken() {
-            let schema = BlockSchema::of(grammar::of_file(&file.path).map(BuiltIn::root));
-            search.visit(&mut std::iter::once(item), schema);
-        }
-    }
-    search.found
+    Search::new(migrations, None).in_module(sources)
 }
 
 /// Returns the settings of a Terraform module that the migrations of its team replace.
@@ -202,6 +213,12 @@ fn first_for_each_setting(mut matches: Vec<Match<'_>>) -> Vec<Match<'_>> {
 }
 
 impl Match<'_> {
+    /// Makes the setting the subject of a diagnostic.
+    pub(crate) fn about(&self, diagnostic: Diagnostic) -> FullDiagnostic {
+        let path = [&self.parents[..], std::slice::from_ref(&self.setting.name)].concat();
+        FullDiagnostic::from(diagnostic).with_subject((self.block.file, self.header), &path)
+    }
+
     fn diagnostics(&self) -> impl Iterator<Item = FullDiagnostic> {
         let name = &self.setting.name;
         let advice = match self.migration.replacement(name) {
@@ -210,16 +227,13 @@ impl Match<'_> {
         };
         let label = format!("by the migration `{}`", self.migration.name);
 
-        let path = [&self.parents[..], std::slice::from_ref(name)].concat();
-
         self.setting.items.iter().map(move |item| {
             let message = if item.is_block() {
                 deprecated_block::block
             } else {
                 deprecated_attribute::attribute
             };
-            FullDiagnostic::from(message(name_span(*item), name, &advice).label(&label))
-                .with_subject((item.file, self.header), &path)
+            self.about(message(name_span(*item), name, &advice).label(&label))
         })
     }
 

@@ -68,6 +68,19 @@ impl<'a> Setting<'a> {
         }
     }
 
+    /// Returns the edit that writes a missing block, with one attribute.
+    pub(crate) fn block_insertion(&self, attribute: &str, value: &str) -> Option<Edit> {
+        append(
+            self.parent,
+            &format!(
+                "{} {{{1}{attribute} = {value}{1}}}",
+                self.name,
+                line_break(self.parent.document().text())
+            ),
+            Spacing::BlankLine,
+        )
+    }
+
     /// Returns the edit that writes a missing attribute at the end of the first paragraph of plain attributes.
     pub(crate) fn insertion(&self, value: &str) -> Option<Edit> {
         let text = self.parent.document().text();

@@ -9,6 +9,7 @@ use super::fix::bisection::FixId;
 use super::not_hcl::Cause;
 use super::skipped::Skip;
 use crate::config::Style;
+use crate::db::parent;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::edit::Safety;
 use crate::full_diagnostic::FullDiagnostic;
@@ -33,6 +34,8 @@ pub(crate) struct File {
     pub(super) state: State,
     /// The fixes that are not applied again, each with an error that it has caused.
     pub(super) rejected_fixes: BTreeMap<FixId, String>,
+    /// The diagnostics that an upgrade has for its installed modules and generated files.
+    pub(super) obstacles: Vec<FullDiagnostic>,
 }
 
 /// The reason why a file is part of a project.
@@ -47,6 +50,8 @@ pub(super) enum Purpose {
     /// A requested file can break it. Only its errors are reported, and the warnings whose cause is in a
     /// changed file.
     Affected,
+    /// A requested module or unit needs it for an upgrade. It is reported, but not written.
+    Dependency,
 }
 
 /// The progress of the check of a file.
@@ -164,6 +169,7 @@ impl File {
             report.diagnostics.iter().cloned().map(FullDiagnostic::from).collect();
         add_from_unit(&mut found, &checked.from_unit);
         superseded::restore_outside_of_run(&mut found, project);
+        found.extend_from_slice(&self.obstacles);
 
         if checked.needs_newer_tool {
             let from_tables =
@@ -221,6 +227,9 @@ impl File {
             .find(|path| !is_writable(path));
         let reason = if self.purpose == Purpose::ReadOnly {
             "the file is a symlink that leaves the checked directories".to_owned()
+        } else if self.purpose == Purpose::Dependency {
+            let directory = project.workspace.files().shown_directory(parent(&self.key));
+            format!("the file is not in the run; add `{}` to the paths", directory.display())
         } else if checked.is_pinned {
             "a hash pins the text of the file".to_owned()
         } else if let Some(other) = other {

@@ -25,6 +25,7 @@ mod secrets;
 mod settings;
 mod skipped;
 mod threads;
+pub(crate) mod upgrade;
 
 pub use crate::lint::settings::LintOverrides;
 pub use discovery::error::Problem;

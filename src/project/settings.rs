@@ -40,12 +40,8 @@ impl Project {
             *path = self.workspace.finder.absolute(path);
         }
 
-        let any_file = self.files.first().map_or_else(
-            || self.workspace.key(Path::new(FILE_NAME)),
-            |file| file.key.to_path_buf(),
-        );
         for upgrade in &mut options.upgrades {
-            upgrade.resolve(parent(&any_file), self.workspace.files())?;
+            upgrade.resolve(&self.any_directory(), self.workspace.files())?;
         }
         self.workspace.set_option(options);
 
@@ -61,9 +57,16 @@ impl Project {
         Ok(())
     }
 
+    /// Returns a directory in the repository of the files.
+    pub(super) fn any_directory(&self) -> PathBuf {
+        let without_files = || self.workspace.key(Path::new(FILE_NAME));
+        parent(&self.files.first().map_or_else(without_files, |file| file.key.to_path_buf()))
+            .to_owned()
+    }
+
     /// Returns the [`Options::upgrades`], with their complete names and versions.
     pub(crate) fn upgrades(&self) -> &[Upgrade] {
-        self.workspace.files().option::<Options>().map_or(&[], |options| &options.upgrades)
+        crate::terraform::upgrade::upgrades(self.workspace.files())
     }
 
     /// Returns the providers of the units of the requested files, each with the path of its unit.

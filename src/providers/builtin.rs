@@ -31,7 +31,12 @@ const WITH_RULES: [(&str, u64); 3] =
 pub(super) static RELEASES: LazyLock<Vec<Arc<Release>>> = LazyLock::new(|| {
     let stored = Stored::all(Cow::Borrowed(DATA)).into_iter();
     let mut all: Vec<_> = stored.map(|stored| Arc::new(Release::from(stored))).collect();
-    all.sort_by(|a, b| (&a.address, &a.version).cmp(&(&b.address, &b.version)));
+    let order = |a: &Arc<Release>, b: &Arc<Release>| {
+        (&a.address, &a.version).cmp(&(&b.address, &b.version))
+    };
+    all.sort_by(order);
+    all.extend(super::guide::releases(&all));
+    all.sort_by(order);
     all
 });
 

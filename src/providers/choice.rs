@@ -45,6 +45,10 @@ impl<'a> Candidate<'a> {
         }
     }
 
+    pub(super) fn follows_guide(self) -> bool {
+        matches!(self, Self::BuiltIn(release) if release.follows_guide())
+    }
+
     fn is_saved(self) -> bool {
         matches!(self, Self::Saved(..))
     }
@@ -76,7 +80,9 @@ impl<'a> Major<'a> {
 
     /// Returns its first version that a constraint allows.
     fn lowest_in(self, constraint: &Constraint) -> Option<Version> {
-        lowest(constraint, &start_of(self.number())).filter(|lowest| lowest.major == self.number())
+        constraint
+            .lowest_from(&Version::start_of(self.number()))
+            .filter(|lowest| lowest.major == self.number())
     }
 
     fn is_allowed_by(self, constraint: &Constraint) -> bool {
@@ -91,7 +97,7 @@ impl<'a> Major<'a> {
             (candidate.is_saved() || Some(candidate.version()) == last_built_in)
                 && constraints
                     .iter()
-                    .all(|allowed| lowest(allowed, &next(candidate.version())).is_none())
+                    .all(|allowed| allowed.lowest_from(&candidate.version().next()).is_none())
         };
         let newest = self.0.iter().find(is_upper_bound).copied().unwrap_or(self.last());
 
@@ -113,10 +119,12 @@ impl Enclosing<'_> {
     fn fit(&self, address: &str, constraint: &Constraint) -> Fit {
         let newest = self.newest.version();
         let is_finished = builtin::is_last_release(address, newest);
-        let unknown = if is_finished { start_of(newest.major + 1) } else { next(newest) };
+        let unknown = if is_finished { Version::start_of(newest.major + 1) } else { newest.next() };
 
         match self.major.lowest_in(constraint) {
-            _ if lowest(constraint, &unknown).is_some() => Fit::Uncertain,
+            _ if self.newest.follows_guide() || constraint.lowest_from(&unknown).is_some() => {
+                Fit::Uncertain
+            }
             Some(_) if constraint.allows(newest) => Fit::Exact,
             Some(oldest) if oldest >= *self.early.version() => Fit::Between,
             // One release does not show what earlier ones had.
@@ -126,28 +134,11 @@ impl Enclosing<'_> {
     }
 }
 
-fn start_of(major: u64) -> Version {
-    Version { major, ..Version::default() }
-}
-
-fn next(version: &Version) -> Version {
-    Version { patch: version.patch.saturating_add(1), prerelease: String::new(), ..*version }
-}
-
-/// Returns the first version from `start` on that a constraint allows.
-fn lowest(constraint: &Constraint, start: &Version) -> Option<Version> {
-    let bounds = constraint
-        .clauses
-        .iter()
-        .flat_map(|clause| [clause.version.clone(), next(&clause.version)]);
-    bounds.chain([start.clone()]).filter(|bound| bound >= start && constraint.allows(bound)).min()
-}
-
 /// Returns a constraint that selects the newest built-in schema, if `used` only allows newer major versions.
 pub(crate) fn stand_in(address: &str, used: &Constraint) -> Option<Constraint> {
     let newest = &builtin::releases(original(address)).last()?.version;
     let is_newer =
-        lowest(used, &Version::default()).is_some_and(|lowest| lowest.major > newest.major);
+        used.lowest_from(&Version::default()).is_some_and(|lowest| lowest.major > newest.major);
     if is_newer { Constraint::parse(&format!(">= {newest}")).ok() } else { None }
 }
 
@@ -215,7 +206,10 @@ fn used_majors<'a>(
         let likely = if builtin::is_outdated(address, major.number()) { 1 } else { LIKELY_MAJORS };
         constraints.iter().any(|constraint| {
             let allowed = majors.iter().rev().filter(|other| other.is_allowed_by(constraint));
-            allowed.take(likely).any(|other| other.number() == major.number())
+            // A major that only a guide describes is so new that it has not displaced an older one yet.
+            let newer = allowed
+                .filter(|other| other.number() > major.number() && !other.last().follows_guide());
+            major.is_allowed_by(constraint) && newer.count() < likely
         })
     };
     let used: Vec<_> =
@@ -223,7 +217,9 @@ fn used_majors<'a>(
 
     let may_use_missing = builtin::missing_major(address).is_some_and(|missing| {
         missing > newest
-            && constraints.iter().any(|allowed| lowest(allowed, &start_of(missing)).is_some())
+            && constraints
+                .iter()
+                .any(|allowed| allowed.lowest_from(&Version::start_of(missing)).is_some())
     });
     if used.is_empty() || may_use_missing {
         return Err(NoSchema::Version(

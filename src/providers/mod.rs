@@ -10,6 +10,7 @@ mod describe;
 mod export;
 mod format;
 mod formats;
+mod guide;
 mod member;
 mod merge;
 mod release;
@@ -148,6 +149,15 @@ impl Provider {
         self.releases[0].version == Version::default()
     }
 
+    pub(crate) fn spans_majors(&self) -> bool {
+        self.releases.iter().any(|release| release.version.major != self.releases[0].version.major)
+    }
+
+    /// Checks whether its newest release is only known from an upgrade guide.
+    pub(crate) fn follows_guide(&self) -> bool {
+        self.releases.last().is_some_and(|release| release.follows_guide())
+    }
+
     /// Checks whether it is an export that replaces a built-in schema with rules.
     pub(crate) fn lacks_rules(&self) -> bool {
         self.is_export() && builtin::first_major_with_rules(self.address()).is_some()
@@ -165,7 +175,7 @@ impl Provider {
     /// Returns how well the learned rules describe the version in use. A saved release has those of others.
     pub(crate) fn fit_of_rules(&self) -> Fit {
         let fits = self.releases.iter().map(|release| match &release.definitions {
-            Definitions::Stored(_) => Fit::Exact,
+            Definitions::Stored(_) | Definitions::Guide(_) => Fit::Exact,
             Definitions::Saved(saved) => saved.fit_of_rules(),
         });
         fits.fold(self.fit, Fit::max)
@@ -232,6 +242,22 @@ impl Provider {
         Some((self.releases[0].version.major, member))
     }
 
+    /// Like [`Self::removed`], but also for the built-in major versions before the previous one.
+    pub(crate) fn removed_at_any_time(
+        &self,
+        kind: Kind,
+        path: &[&str],
+    ) -> Option<(u64, Arc<Member>)> {
+        let all = builtin::releases(self.address()).iter().rev();
+        let mut earlier =
+            all.filter(|release| release.version.major < self.releases[0].version.major);
+        self.removed(kind, path).or_else(|| {
+            earlier.find_map(|release| {
+                Some((release.version.major + 1, release.member_at(kind, path)?))
+            })
+        })
+    }
+
     /// Checks whether the next major version has the name at `path`.
     pub(crate) fn is_in_next_major(&self, kind: Kind, path: &[&str]) -> bool {
         self.next.as_ref().is_some_and(|next| next.member_at(kind, path).is_some())
@@ -291,7 +317,7 @@ pub(crate) fn corrected_name(kind: Kind, path: &[&str]) -> Option<String> {
         |path: &[&str]| releases.iter().any(|release| release.member_at(kind, path).is_some());
     let wrong = (0..path.len()).find(|last| !exists(&path[..=*last]))?;
 
-    let newest = releases.last()?;
+    let newest = releases.iter().rfind(|release| !release.follows_guide())?;
     let parent = newest.member_at(kind, &path[..wrong]);
     let known = match &parent {
         Some(parent) => parent.members().iter().map(|member| &*member.name).collect(),
@@ -307,5 +333,7 @@ pub(crate) fn is_built_in(address: &str) -> bool {
 
 /// Checks whether exactly this version of a provider is built in.
 pub(crate) fn is_built_in_release(address: &str, version: &Version) -> bool {
-    builtin::releases(address).iter().any(|release| release.version == *version)
+    builtin::releases(address)
+        .iter()
+        .any(|release| release.version == *version && !release.follows_guide())
 }

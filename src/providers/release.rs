@@ -1,5 +1,6 @@
 //! The definitions of one version of a provider, wherever they come from.
 
+use super::guide::Guide;
 use super::saved::Saved;
 use super::store::Stored;
 use super::{Kind, Member};
@@ -16,6 +17,7 @@ pub(super) struct Release {
 pub(super) enum Definitions {
     Stored(Stored),
     Saved(Saved),
+    Guide(Guide),
 }
 
 impl From<Stored> for Release {
@@ -29,10 +31,23 @@ impl From<Stored> for Release {
 }
 
 impl Release {
+    pub(super) const fn follows_guide(&self) -> bool {
+        matches!(self.definitions, Definitions::Guide(_))
+    }
+
+    /// Returns the major version from which its rules for values were learned.
+    pub(super) fn major_of_rules(&self) -> u64 {
+        match &self.definitions {
+            Definitions::Guide(guide) => guide.base.version.major,
+            _ => self.version.major,
+        }
+    }
+
     pub(super) fn names(&self, kind: Kind) -> Vec<&str> {
         match &self.definitions {
             Definitions::Stored(stored) => stored.names(kind).collect(),
             Definitions::Saved(saved) => saved.names(kind).collect(),
+            Definitions::Guide(guide) => guide.names(kind),
         }
     }
 
@@ -40,6 +55,7 @@ impl Release {
         match &self.definitions {
             Definitions::Stored(stored) => stored.get(kind, name),
             Definitions::Saved(saved) => saved.get(kind, name),
+            Definitions::Guide(guide) => guide.get(kind, name),
         }
     }
 

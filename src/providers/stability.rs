@@ -28,8 +28,8 @@ impl Provider {
     /// Checks whether a rule of the member at `path` is stable. The path starts with the name of a definition.
     pub(crate) fn is_stable(&self, rule: Changeable, kind: Kind, path: &[&str]) -> bool {
         let all = builtin::releases(builtin::original(self.address()));
-        let majors =
-            self.releases[0].version.major..=self.releases[self.releases.len() - 1].version.major;
+        let majors = self.releases[0].major_of_rules()
+            ..=self.releases[self.releases.len() - 1].major_of_rules();
         let previous = all.iter().rfind(|release| release.version.major < *majors.start());
         let in_use = all.iter().filter(|release| majors.contains(&release.version.major));
 

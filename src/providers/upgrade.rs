@@ -1,4 +1,4 @@
-//! The version of a provider that `--provider-version` names. It applies whatever version is in use.
+//! The version of a provider that `rf upgrade` or `--provider-version` names. It applies whatever version is in use.
 
 use super::choice::choose;
 use super::saved::SavedFiles;
@@ -13,17 +13,51 @@ use std::sync::Arc;
 pub(crate) struct Upgrade {
     pub(crate) address: String,
     pub(crate) version: Arc<Version>,
-    /// The value of the flag.
+    /// The first release that is wanted: 6.0.0 for `aws=6`, whose `version` is the newest known one.
+    pub(crate) first: Version,
+    /// The major version that created the state, if the user has named it.
+    pub(crate) old_major: Option<u64>,
+    /// The name and the new version, as they are written.
     written: String,
 }
 
 impl Upgrade {
-    /// Parses `NAME=MAJOR` or `NAME=VERSION`. The result still has to be [resolved](Self::resolve).
+    /// Parses `NAME=NEW` or `NAME=OLD..NEW`. The result still has to be [resolved](Self::resolve).
     pub(crate) fn parse(text: &str) -> Result<Self, String> {
-        let expected = "expected a provider and a version, such as `aws=6`";
-        let (name, version) = text.split_once('=').ok_or(expected)?;
-        let version = Version::parse(version).ok_or(expected)?.into();
-        Ok(Self { address: address(name), version, written: text.to_owned() })
+        let expected = "expected a provider and a version, such as `aws=6` or `aws=5..6`";
+        let (name, versions) = text.split_once('=').ok_or(expected)?;
+        let (old, new) =
+            versions.split_once("..").map_or((None, versions), |(old, new)| (Some(old), new));
+
+        let first = Version::parse(new).ok_or(expected)?;
+        let old = old.map(|old| Version::parse(old).ok_or(expected)).transpose()?;
+        if old.as_ref().is_some_and(|old| old.major > first.major) {
+            return Err("the old version must come before the new one".to_owned());
+        }
+
+        Ok(Self {
+            address: address(name),
+            version: first.clone().into(),
+            first,
+            old_major: old.map(|old| old.major),
+            written: format!("{name}={new}"),
+        })
+    }
+
+    /// Returns the upgrade to an earlier major version, which is on the way to this one.
+    pub(crate) fn stopping_at(&self, major: u64) -> Self {
+        let first = Version::start_of(major);
+        Self {
+            version: first.clone().into(),
+            first,
+            written: format!("{}={major}", self.address),
+            ..self.clone()
+        }
+    }
+
+    /// Returns the argument that names it, with `old_major` as its old version.
+    pub(crate) fn written_with(&self, old_major: u64) -> String {
+        self.written.replacen('=', &format!("={old_major}.."), 1)
     }
 
     /// Completes the name and the version from the schemas of the repository that contains `directory`.
@@ -50,7 +84,7 @@ impl Upgrade {
         match choose(&self.address, &candidates, &[Constraint::exactly(&self.version)]) {
             Ok(_) => Ok(()),
             Err(reason) => Err(format!(
-                "invalid `--provider-version {}`: {reason}; `rf providers --save` adds one",
+                "cannot use `{}`: {reason}; `rf providers --save` adds one",
                 self.written
             )),
         }

@@ -11,18 +11,27 @@ use crate::source::text::LineIndex;
 use crate::span::Span;
 use serde::Serialize;
 use std::borrow::Cow;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// The start of the report.
 pub(super) const BEGIN: &str = "{\"version\": 1, \"diagnostics\": [";
 
 /// Returns the end of the report. `any` is whether there were diagnostics.
-pub(super) fn end(counts: &Counts, omissions: &[(PathBuf, Omission)], any: bool) -> String {
+pub(super) fn end(
+    counts: &Counts,
+    omissions: &[(PathBuf, Omission)],
+    changed: Option<&[&Path]>,
+    any: bool,
+) -> String {
     let Counts { errors, warnings, fixable, unsafely_fixable } = counts;
     let before = if any { "\n" } else { "" };
     let not_checked = super::omissions::json(omissions);
+    let changed = changed.map_or_else(String::new, |paths| {
+        let paths: serde_json::Value = paths.iter().map(|path| path.to_string_lossy()).collect();
+        format!("\"changed\": {paths}, ")
+    });
     format!(
-        "{before}], \"not_checked\": {not_checked}, \
+        "{before}], {changed}\"not_checked\": {not_checked}, \
          \"summary\": {{\"errors\": {errors}, \"warnings\": {warnings}, \
          \"fixable\": {fixable}, \"unsafely_fixable\": {unsafely_fixable}}}}}\n"
     )

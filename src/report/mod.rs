@@ -51,7 +51,7 @@ use crate::span::{Span, merged};
 
 use std::borrow::Cow;
 use std::collections::HashSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// Properties of the terminal or other output.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -293,11 +293,21 @@ impl Reporter {
         self.end_with(counts, &[])
     }
 
+    /// Returns the end of a report in JSON that also lists the `changed` files.
+    pub(crate) fn end_with_changes(
+        &self,
+        counts: &Counts,
+        omissions: &[(PathBuf, Omission)],
+        changed: &[&Path],
+    ) -> String {
+        logs::json(json::end(counts, omissions, Some(changed), self.any))
+    }
+
     /// Like [`Reporter::end`], with what was not checked.
     pub(crate) fn end_with(&self, counts: &Counts, omissions: &[(PathBuf, Omission)]) -> String {
         match self.format {
             OutputFormat::Text | OutputFormat::Concise | OutputFormat::Github => String::new(),
-            OutputFormat::Json => logs::json(json::end(counts, omissions, self.any)),
+            OutputFormat::Json => logs::json(json::end(counts, omissions, None, self.any)),
             OutputFormat::Sarif => sarif::end(self.any),
             OutputFormat::Gitlab => gitlab::end(self.any),
             OutputFormat::Junit => junit::end(self.any),

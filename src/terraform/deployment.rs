@@ -33,6 +33,8 @@ pub(crate) struct Deployment {
 pub(crate) struct Generated {
     /// The configuration with the `generate` block.
     pub(crate) origin: PathBuf,
+    /// The span of the header of that block.
+    pub(crate) header: Span,
     pub(crate) name: PathBuf,
     pub(crate) text: Arc<str>,
 }

@@ -18,6 +18,7 @@ pub(crate) mod identifiers;
 pub(crate) mod ignore_changes;
 pub(crate) mod model;
 pub(crate) mod nested_blocks;
+pub(crate) mod origins;
 pub(crate) mod pass;
 pub(crate) mod policies;
 pub(crate) mod provider_functions;
@@ -27,6 +28,7 @@ pub(crate) mod scripts;
 mod test_run;
 pub(crate) mod tool;
 pub(crate) mod typing;
+pub(crate) mod upgrade;
 pub(crate) mod variable_setters;
 
 pub use grammar::check_blocks;

@@ -7,6 +7,7 @@ use super::evaluation::{
 use super::settings::may_copy_files;
 use crate::db::{Derived, Files, Listing, ParsedFile};
 use crate::source::absolute;
+use crate::span::Span;
 use crate::syntax::comments::without_comments;
 use crate::syntax::document::{Document, Items, Node, ValueTree};
 use crate::syntax::parse::{keys, unwrapped};
@@ -257,7 +258,11 @@ impl UnitReader<'_> {
                 Some(attribute) => config.texts_of(attribute),
                 None => unknown_texts(),
             };
-            self.add_generated_file(config.file, &texts("path"), &texts("contents"));
+            self.add_generated_file(
+                (config.file, block.header()),
+                &texts("path"),
+                &texts("contents"),
+            );
         }
     }
 
@@ -273,12 +278,21 @@ impl UnitReader<'_> {
                 let values = alternatives.iter().map(|file| file.field(name).cloned());
                 texts_of_values(values.map(|value| value.unwrap_or(Type::UNKNOWN)))
             };
-            self.add_generated_file(config.file, &texts("path"), &texts("contents"));
+            self.add_generated_file(
+                (config.file, tree.place(key.span)),
+                &texts("path"),
+                &texts("contents"),
+            );
         }
     }
 
     /// Adds a generated file with each of its possible `names` and `texts`, if it is a Terraform file.
-    fn add_generated_file(&mut self, origin: &Path, names: &[String], texts: &[String]) {
+    fn add_generated_file(
+        &mut self,
+        (origin, header): (&Path, Span),
+        names: &[String],
+        texts: &[String],
+    ) {
         for name in names {
             // With an unknown extension, it may be a Terraform file.
             self.deployment.is_partial |= name.ends_with(UNKNOWN);
@@ -286,6 +300,7 @@ impl UnitReader<'_> {
             if is_terraform_file(name) {
                 self.deployment.generated.extend(texts.iter().map(|text| Generated {
                     origin: origin.to_owned(),
+                    header,
                     name: name.into(),
                     text: text.replace(UNKNOWN, UNKNOWN_NAME).into(),
                 }));

@@ -49,7 +49,7 @@ impl<'a> Inference<'a> {
             let operand = self.infer_operand(&operation.expr, &Type::BOOL, "!");
             let result = match operand.as_bool() {
                 Some(value) => Type::bool(!value),
-                None => Type::BOOL,
+                None => Type::BOOL.not_null(),
             };
             return derived(result, operand.marks());
         }
@@ -57,7 +57,7 @@ impl<'a> Inference<'a> {
         let operand = self.infer_operand(&operation.expr, &Type::NUMBER, "-");
         let result = match operand.as_number() {
             Some(number) => Type::number(number.clone().negated()),
-            None => Type::NUMBER,
+            None => Type::NUMBER.not_null(),
         };
         derived(result, operand.marks())
     }
@@ -76,7 +76,7 @@ impl<'a> Inference<'a> {
         let right = self.infer_expression(&operation.rhs_expr);
         let result = match equals(&left, &right) {
             Some(is_equal) => Type::bool(is_equal == (operator == Op::Eq)),
-            None => Type::BOOL,
+            None => Type::BOOL.not_null(),
         };
 
         // The result has the marks of all parts, but is only late if an operand is late as a whole.
@@ -128,7 +128,7 @@ impl<'a> Inference<'a> {
         let result = match (left_bool.as_bool(), right_bool.as_bool()) {
             (Some(value), _) | (_, Some(value)) if value == decisive => Type::bool(decisive),
             (Some(_), Some(_)) => Type::bool(!decisive),
-            _ => Type::BOOL,
+            _ => Type::BOOL.not_null(),
         };
         derived(result, left_bool.marks() | right_bool.marks())
     }

@@ -7,12 +7,13 @@ use super::{Overrides, Project};
 use crate::analysis::custom::Header;
 use crate::db::ParsedFile;
 use crate::languages::FileType;
-use crate::migration::rows::{Change, FILES, Migration};
+use crate::migration::rows::{Change, FILES, Migration, of_member};
 use crate::providers::{Catalog, Kind, Leaf, Member, Options, Provider, Upgrade, flag};
 use crate::syntax::document::Node;
 use crate::types::{Collection, Type, infer_constant};
 use rayon::prelude::*;
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// The manual of the rows, which lists all of their arguments.
@@ -63,7 +64,13 @@ fn rows() -> Vec<Row> {
         releases.iter().for_each(assert_documented);
         let blocks: Vec<_> =
             releases.iter().flat_map(|release| release.items().blocks("migration", 1)).collect();
-        assert_eq!(blocks.len(), migrations.len());
+        let names: BTreeSet<_> = migrations.iter().map(|migration| &migration.name).collect();
+        assert_eq!(
+            blocks.len(),
+            names.len(),
+            "{}: a row is invalid, or has the name of another",
+            file.address
+        );
 
         for (block, migration) in blocks.into_iter().zip(migrations) {
             let text = |name| Some(block.attribute(name)?.literal()?.text.into_owned());
@@ -200,7 +207,7 @@ impl Place {
 /// Returns the source of an old item that a change covers.
 fn old_item(member: &Member, change: &Change) -> String {
     if !member.is(flag::BLOCK) {
-        return format!("{} = {}", member.name, old_value(member, change));
+        return format!("{} = {}", member.name, old_value(member, change, None));
     }
 
     let mut described = Vec::new();
@@ -231,22 +238,24 @@ fn old_item(member: &Member, change: &Change) -> String {
     format!("{} {{\n{}\n}}", member.name, lines.join("\n"))
 }
 
-fn old_value(member: &Member, change: &Change) -> String {
+fn old_value(member: &Member, change: &Change, rejected: Option<&String>) -> String {
     let rules = member.rules();
     let is_string = matches!(&member.leaf, Leaf::Value(of) if *of == Type::STRING);
-    let leaf =
-        match (change.only.first(), &change.reference, rules.and_then(|rules| rules.values.last()))
-        {
-            (Some(only), ..) if is_string => format!("{only:?}"),
-            (Some(only), ..) => only.clone(),
-            (_, Some(other), _) => format!("{}.other.{}", other.types[0], other.from),
-            (_, _, Some(allowed)) => allowed.to_string(),
-            _ if is_string => "\"example\"".to_owned(),
-            _ if member.is_number() => {
-                rules.and_then(|rules| rules.range.min).unwrap_or(0.0).max(2.0).to_string()
-            }
-            _ => "true".to_owned(),
-        };
+    let leaf = match (
+        change.only.first().or(rejected),
+        &change.reference,
+        rules.and_then(|rules| rules.values.last()),
+    ) {
+        (Some(only), ..) if is_string => format!("{only:?}"),
+        (Some(only), ..) => only.clone(),
+        (_, Some(other), _) => format!("{}.other.{}", other.types[0], other.from),
+        (_, _, Some(allowed)) => allowed.to_string(),
+        _ if is_string => "\"example\"".to_owned(),
+        _ if member.is_number() => {
+            rules.and_then(|rules| rules.range.min).unwrap_or(0.0).max(2.0).to_string()
+        }
+        _ => "true".to_owned(),
+    };
 
     member.layers.iter().rfold(leaf, |inner, layer| match layer {
         Collection::Map => format!("{{ key = {inner} }}"),
@@ -273,7 +282,7 @@ fn upgraded(code: &str, old: &Upgrade, new: &Upgrade, migration: &Migration) -> 
     let mut project =
         Project::in_memory(texts, Overrides { threads: 1, ..Overrides::default() }).unwrap();
     project.load_providers(Options { upgrades: vec![new.clone()], ..Options::default() }).unwrap();
-    project.upgrade_providers().changes.pop().map(|change| change.after.text)
+    project.upgrade(false).fixes.changes.pop().map(|change| change.after.text)
 }
 
 /// Returns the items of a block, as the judge takes them.
@@ -370,7 +379,9 @@ impl Row {
                 let former = before.and_then(|old| old.body().get(name));
                 let old = match new.body().get(name) {
                     _ if name.is_empty() => new.body().is(flag::DEPRECATED).then_some(new),
-                    Some(_) if migration.default.is_some() => before,
+                    Some(_) if migration.default.is_some() || !migration.rejects.is_empty() => {
+                        before
+                    }
                     Some(member) if migration.identifier().is_some() => {
                         (!member.is(flag::READ_ONLY | flag::BLOCK)).then_some(new)
                     }
@@ -394,11 +405,21 @@ impl Row {
         let is_read_only =
             member.into_iter().chain(&old.members).any(|member| member.is(flag::READ_ONLY));
         let before = match member {
-            // A conversion of an attribute that is read only gives advice.
-            _ if is_read_only && !migration.change.keeps_value() => return Ok(None),
+            // A conversion or removal of an attribute that is read only gives advice.
+            _ if is_read_only
+                && (!migration.change.keeps_value()
+                    || migration.change.sibling(name).is_none()) =>
+            {
+                return Ok(None);
+            }
             _ if is_read_only => old.reference(name),
             _ => {
-                let generated = member.map(|member| old_item(member, &migration.change));
+                let generated = member.map(|member| match migration.rejects.first() {
+                    Some(rejected) => {
+                        format!("{name} = {}", old_value(member, &migration.change, Some(rejected)))
+                    }
+                    None => old_item(member, &migration.change),
+                });
                 old.code(
                     &self.example.clone().or(generated).unwrap_or_default(),
                     &self.resource_example,
@@ -420,6 +441,7 @@ impl Row {
         let after = fixed.ok_or_else(|| format!("no fix for {} in:\n{before}", to.version))?;
 
         let is_judged = !is_read_only
+            && !new.schema.follows_guide()
             && !name.is_empty()
             && migration.companion.is_none()
             && migration.identifier().is_none();
@@ -454,6 +476,45 @@ impl Row {
 fn has_other_form(old: &Member, new: &Member) -> bool {
     let flags = [flag::ATTRIBUTE, flag::BLOCK, flag::READ_ONLY];
     old.layers != new.layers || flags.iter().any(|flag| old.is(*flag) != new.is(*flag))
+}
+
+/// Adds the paths of the members of `old` that `new` lacks, and that no migration has advice for.
+fn add_without_row(
+    provider: &Provider,
+    kind: Kind,
+    path: &[&str],
+    (old, new): (&Member, Option<&Member>),
+    found: &mut Vec<String>,
+) {
+    let Some(new) = new else {
+        return found.extend(
+            of_member(provider.address(), kind, path)
+                .is_empty()
+                .then(|| format!("{kind:?} {}", path.join("."))),
+        );
+    };
+    for member in old.members() {
+        let pair = (&**member, new.get(&member.name).map(Arc::as_ref));
+        add_without_row(provider, kind, &[path, &[&*member.name]].concat(), pair, found);
+    }
+}
+
+#[test]
+fn all_names_that_a_guide_removes_have_rows() {
+    let [old, new] = [4, 5].map(|major| newest_release("hashicorp/azurerm", major).unwrap().1);
+    let mut found = Vec::new();
+    for kind in [Kind::Configuration, Kind::Resource, Kind::Data] {
+        for name in old.names(kind) {
+            add_without_row(
+                &new,
+                kind,
+                &[name],
+                (&old.get(kind, name).unwrap(), new.get(kind, name).as_deref()),
+                &mut found,
+            );
+        }
+    }
+    assert_eq!(found, [""; 0]);
 }
 
 #[test]

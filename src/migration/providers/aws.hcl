@@ -410,6 +410,19 @@ release "4.0.0" {
     to      = "aws_s3_object"
     by_hand = "remove the object from the state and import it: a plain rename can delete it"
   }
+
+  migration "subnet-ids" {
+    blocks  = ["data.aws_subnet_ids"]
+    to      = "aws_subnets"
+    derived = ["id"]
+    help    = "replace `vpc_id` with a `filter` named `vpc-id`; `ids` is now a list, so `for_each` needs `toset`"
+    item "vpc_id" {
+      to      = "filter"
+      content = ["name = \"vpc-id\"", "values = [old]"]
+    }
+
+    example = "vpc_id = \"example\""
+  }
 }
 
 release "4.67.0" {
@@ -785,14 +798,18 @@ release "5.0.0" {
     blocks  = ["resource.aws_autoscaling_group"]
     from    = "tags"
     to      = "tag"
-    by_hand = "write one block for each element, or a `dynamic` block"
+    content = ["key = each.value.key", "value = each.value.value", "propagate_at_launch = each.value.propagate_at_launch"]
+
+    example          = "tags = [{ key = \"team\", value = \"shop\", propagate_at_launch = true }]"
+    resource_example = "launch_configuration = \"example\""
   }
 
   migration "cost-filters" {
     blocks  = ["resource.aws_budgets_budget"]
     from    = "cost_filters"
     to      = "cost_filter"
-    by_hand = "write one block with `name` and `values` for each key"
+    needs   = "not-null"
+    content = ["name = each.key", "values = [each.value]"]
   }
 
   migration "anomaly-threshold" {
@@ -827,12 +844,6 @@ release "5.0.0" {
     from    = "ipv6_address"
     to      = "ipv6_addresses"
     by_hand = true
-  }
-
-  migration "subnet-ids" {
-    blocks  = ["data.aws_subnet_ids"]
-    to      = "aws_subnets"
-    by_hand = "replace `vpc_id` with a `filter` named `vpc-id`; `ids` is now a list, so `for_each` needs `toset`"
   }
 }
 
@@ -1105,11 +1116,89 @@ release "6.0.0" {
     by_hand = "the rename replaces the authorization"
   }
 
+  migration "number-in-filter" {
+    blocks  = ["resource.aws_accessanalyzer_archive_rule.*.filter"]
+    from    = "exists"
+    rejects = [0, 1]
+    value   = tonumber(old) == 1
+  }
+
+  migration "number-in-resource" {
+    blocks = [
+      "resource.aws_alb_target_group",
+      "resource.aws_cloudtrail_event_data_store",
+      "resource.aws_elasticache_cluster",
+      "resource.aws_elasticache_replication_group",
+      "resource.aws_launch_template",
+      "resource.aws_lb_target_group",
+      "resource.aws_spot_fleet_request",
+    ]
+    from = [
+      "at_rest_encryption_enabled",
+      "auto_minor_version_upgrade",
+      "ebs_optimized",
+      "preserve_client_ip",
+      "suspend",
+      "terminate_instances_on_delete",
+    ]
+    rejects = [0, 1]
+    value   = tonumber(old) == 1
+  }
+
+  migration "number-in-volume" {
+    blocks = [
+      "resource.aws_imagebuilder_container_recipe.*.instance_configuration.block_device_mapping.ebs",
+      "resource.aws_imagebuilder_image_recipe.*.block_device_mapping.ebs",
+      "resource.aws_launch_template.*.block_device_mappings.ebs",
+    ]
+    from    = ["delete_on_termination", "encrypted"]
+    rejects = [0, 1]
+    value   = tonumber(old) == 1
+  }
+
+  migration "number-in-interface" {
+    blocks = ["resource.aws_launch_template.*.network_interfaces"]
+    from = [
+      "associate_carrier_ip_address",
+      "associate_public_ip_address",
+      "delete_on_termination",
+      "primary_ipv6",
+    ]
+    rejects = [0, 1]
+    value   = tonumber(old) == 1
+  }
+
+  migration "number-in-variation" {
+    blocks  = ["resource.aws_evidently_feature.*.variations.value"]
+    from    = "bool_value"
+    rejects = [0, 1]
+    value   = tonumber(old) == 1
+  }
+
+  migration "number-in-logs" {
+    blocks  = ["resource.aws_mq_broker.*.logs"]
+    from    = "audit"
+    rejects = [0, 1]
+    value   = tonumber(old) == 1
+  }
+
+  migration "image-owners" {
+    blocks   = ["data.aws_ami"]
+    from     = "owners"
+    required = true
+    by_hand  = "anybody can publish a newer image with a matching name; set `owners`, or add a `filter` for `owner-id`"
+    where = (
+      self.most_recent == true && self.allow_unsafe_filter != true
+      && !anytrue([for filter in self.filter : contains(["image-id", "owner-id"], filter.name)])
+    )
+  }
+
   migration "queue-environments" {
     blocks  = ["resource.aws_batch_job_queue"]
     from    = "compute_environments"
     to      = "compute_environment_order"
-    by_hand = "write one block for each element, with its index as `order`"
+    value   = tolist(old)
+    content = ["order = each.key", "compute_environment = each.value"]
   }
 
   migration "spot-cpu" {

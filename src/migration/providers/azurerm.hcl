@@ -736,7 +736,7 @@ release "4.0.0" {
     blocks  = ["resource.azurerm_web_application_firewall_policy.*.managed_rules.managed_rule_set.rule_group_override"]
     from    = "disabled_rules"
     to      = "rule"
-    by_hand = "write a `rule` block with `id` and `enabled = false` for each rule"
+    content = ["id = each.value", "enabled = false"]
   }
 
   migration "namespace-id" {
@@ -1655,5 +1655,1028 @@ release "4.74.0" {
     blocks  = ["resource.azurerm_ai_services"]
     to      = "azurerm_cognitive_account"
     by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+}
+
+release "5.0.0" {
+  source = "https://registry.terraform.io/providers/hashicorp/azurerm/5.2.0/docs/guides/5.0-upgrade-guide"
+
+  migration "registrations-by-value" {
+    blocks = ["provider.azurerm"]
+    from   = "skip_provider_registration"
+    to     = "resource_provider_registrations"
+    value  = old ? "none" : "legacy"
+  }
+
+migration "enhanced-validation" {
+    blocks = ["provider.azurerm"]
+    from   = "enhanced_validation"
+    to     = "features.enhanced_validation"
+  }
+
+  migration "daily-data-cap-notifications-enabled" {
+    blocks = ["resource.azurerm_application_insights"]
+    from   = "daily_data_cap_notifications_disabled"
+    to     = "daily_data_cap_notifications_enabled"
+    value  = !old
+  }
+
+  migration "ip-masking-enabled" {
+    blocks = ["resource.azurerm_application_insights"]
+    from   = "disable_ip_masking"
+    to     = "ip_masking_enabled"
+    value  = !old
+  }
+
+  migration "local-authentication-enabled" {
+    blocks = ["resource.azurerm_application_insights", "resource.azurerm_cosmosdb_account"]
+    from   = "local_authentication_disabled"
+    to     = "local_authentication_enabled"
+    value  = !old
+  }
+
+  migration "global-endpoint-routing-enabled" {
+    blocks = ["resource.azurerm_container_registry.*.georeplications"]
+    from   = "regional_endpoint_enabled"
+    to     = "global_endpoint_routing_enabled"
+    needs  = "not-null"
+  }
+
+  migration "monitor-metrics-after-duration" {
+    blocks = ["resource.azurerm_data_factory_pipeline"]
+    from   = "moniter_metrics_after_duration"
+    to     = "monitor_metrics_after_duration"
+  }
+
+  migration "subscription-eventhub" {
+    blocks = [
+      "resource.azurerm_eventgrid_event_subscription",
+      "resource.azurerm_eventgrid_system_topic_event_subscription",
+    ]
+    from = "eventhub_endpoint_id"
+    to   = "eventhub_id"
+  }
+
+  migration "subscription-hybrid-connection" {
+    blocks = [
+      "resource.azurerm_eventgrid_event_subscription",
+      "resource.azurerm_eventgrid_system_topic_event_subscription",
+    ]
+    from = "hybrid_connection_endpoint_id"
+    to   = "hybrid_connection_id"
+  }
+
+  migration "subscription-service-bus-queue" {
+    blocks = [
+      "resource.azurerm_eventgrid_event_subscription",
+      "resource.azurerm_eventgrid_system_topic_event_subscription",
+    ]
+    from = "service_bus_queue_endpoint_id"
+    to   = "service_bus_queue_id"
+  }
+
+  migration "subscription-service-bus-topic" {
+    blocks = [
+      "resource.azurerm_eventgrid_event_subscription",
+      "resource.azurerm_eventgrid_system_topic_event_subscription",
+    ]
+    from = "service_bus_topic_endpoint_id"
+    to   = "service_bus_topic_id"
+  }
+
+  migration "metric-resource-id" {
+    blocks = ["resource.azurerm_eventgrid_system_topic", "data.azurerm_eventgrid_system_topic"]
+    from   = "metric_arm_resource_id"
+    to     = "metric_resource_id"
+  }
+
+  migration "data-source-resource-id" {
+    blocks = ["data.azurerm_eventgrid_system_topic"]
+    from   = "source_arm_resource_id"
+    to     = "source_resource_id"
+  }
+
+  migration "hdinsight-storage-account" {
+    blocks = [
+      "resource.azurerm_hdinsight_*_cluster.*.storage_account",
+      "resource.azurerm_hdinsight_*_cluster.*.storage_account_gen2",
+    ]
+    from = "storage_resource_id"
+    to   = "storage_account_id"
+  }
+
+  migration "hdinsight-identity" {
+    blocks = ["resource.azurerm_hdinsight_*_cluster.*.storage_account_gen2"]
+    from   = "managed_identity_resource_id"
+    to     = "user_assigned_identity_id"
+  }
+
+  migration "storage-container-url" {
+    blocks = ["resource.azurerm_hdinsight_*_cluster.*.storage_account"]
+    from   = "storage_container_id"
+    to     = "storage_container_url"
+    help   = "use the `url` of the container: its `id` is no longer a URL"
+    reference {
+      types = ["azurerm_storage_container", "data.azurerm_storage_container"]
+      from  = "id"
+      to    = "url"
+    }
+  }
+
+  migration "recommendations" {
+    blocks = ["resource.azurerm_iot_security_solution"]
+    from   = "recommendations_enabled"
+    to     = "recommendations"
+  }
+
+  migration "automatic-rollback-enabled" {
+    blocks = ["resource.azurerm_*_virtual_machine_scale_set.*.automatic_os_upgrade_policy"]
+    from   = "disable_automatic_rollback"
+    to     = "automatic_rollback_enabled"
+    value  = !old
+  }
+
+  migration "automatic-os-upgrade-enabled" {
+    blocks = ["resource.azurerm_*_virtual_machine_scale_set.*.automatic_os_upgrade_policy"]
+    from   = "enable_automatic_os_upgrade"
+    to     = "automatic_os_upgrade_enabled"
+  }
+
+  migration "disk-iops-read-write" {
+    blocks = ["resource.azurerm_*_virtual_machine_scale_set.*.data_disk"]
+    from   = "ultra_ssd_disk_iops_read_write"
+    to     = "disk_iops_read_write"
+  }
+
+  migration "disk-mbps-read-write" {
+    blocks = ["resource.azurerm_*_virtual_machine_scale_set.*.data_disk"]
+    from   = "ultra_ssd_disk_mbps_read_write"
+    to     = "disk_mbps_read_write"
+  }
+
+  migration "scale-set-accelerated-networking" {
+    blocks = [
+      "resource.azurerm_*_virtual_machine_scale_set.*.network_interface",
+      "data.azurerm_virtual_machine_scale_set.*.network_interface",
+    ]
+    from = "enable_accelerated_networking"
+    to   = "accelerated_networking_enabled"
+  }
+
+  migration "scale-set-ip-forwarding" {
+    blocks = [
+      "resource.azurerm_*_virtual_machine_scale_set.*.network_interface",
+      "data.azurerm_virtual_machine_scale_set.*.network_interface",
+    ]
+    from = "enable_ip_forwarding"
+    to   = "ip_forwarding_enabled"
+  }
+
+  migration "scale-set-automatic-updates" {
+    blocks = [
+      "resource.azurerm_windows_virtual_machine_scale_set",
+      "resource.azurerm_orchestrated_virtual_machine_scale_set.*.os_profile.windows_configuration",
+    ]
+    from = "enable_automatic_updates"
+    to   = "automatic_updates_enabled"
+  }
+
+  migration "virtual-machine-size" {
+    blocks  = ["resource.azurerm_orchestrated_virtual_machine_scale_set.*.sku_profile"]
+    from    = "vm_sizes"
+    to      = "virtual_machine_size"
+    content = ["name = each.value"]
+  }
+
+  migration "linked-workspace-id" {
+    blocks = ["resource.azurerm_log_analytics_linked_storage_account"]
+    from   = "workspace_resource_id"
+    to     = "workspace_id"
+  }
+
+  migration "internet-ingestion-access-type" {
+    blocks = ["resource.azurerm_log_analytics_workspace"]
+    from   = "internet_ingestion_enabled"
+    to     = "internet_ingestion_access_type"
+    value  = old ? "Enabled" : "Disabled"
+  }
+
+  migration "internet-query-access-type" {
+    blocks = ["resource.azurerm_log_analytics_workspace"]
+    from   = "internet_query_enabled"
+    to     = "internet_query_access_type"
+    value  = old ? "Enabled" : "Disabled"
+  }
+
+  migration "database-email-admins" {
+    blocks = ["resource.azurerm_mssql_database.*.threat_detection_policy"]
+    from   = "email_account_admins"
+    to     = "email_account_admins_enabled"
+    value  = old == "Enabled"
+  }
+
+  migration "server-email-admins" {
+    blocks = ["resource.azurerm_mssql_server_security_alert_policy"]
+    from   = "email_account_admins"
+    to     = "email_account_admins_enabled"
+  }
+
+  migration "blob-storage-endpoint" {
+    blocks = ["resource.azurerm_mssql_*_extended_auditing_policy"]
+    from   = "storage_endpoint"
+    to     = "blob_storage_endpoint"
+  }
+
+  migration "service-endpoint" {
+    blocks  = ["resource.azurerm_subnet", "resource.azurerm_virtual_network.*.subnet"]
+    from    = "service_endpoints"
+    to      = "service_endpoint"
+    value   = toset(old)
+    content = ["service = each.value"]
+  }
+
+  migration "behaviour-on-match" {
+    blocks = ["resource.azurerm_cdn_frontdoor_rule"]
+    from   = "behavior_on_match"
+    to     = "behaviour_on_match"
+  }
+
+  migration "data-key-vault-certificate-id" {
+    blocks = ["data.azurerm_api_management.*.hostname_configuration.*"]
+    from   = "key_vault_id"
+    to     = "key_vault_certificate_id"
+  }
+
+  migration "data-minimum-version" {
+    blocks = ["data.azurerm_cdn_frontdoor_custom_domain.*.tls"]
+    from   = "minimum_tls_version"
+    to     = "minimum_version"
+  }
+
+  migration "data-outbound-tcp-reset" {
+    blocks = ["data.azurerm_lb_outbound_rule"]
+    from   = "enable_tcp_reset"
+    to     = "tcp_reset_enabled"
+  }
+
+  migration "data-bgp" {
+    blocks = ["data.azurerm_virtual_network_gateway", "data.azurerm_virtual_network_gateway_connection"]
+    from   = "enable_bgp"
+    to     = "bgp_enabled"
+  }
+
+  migration "data-batched-operations" {
+    blocks = [
+      "data.azurerm_servicebus_queue",
+      "data.azurerm_servicebus_subscription",
+      "data.azurerm_servicebus_topic",
+    ]
+    from = "enable_batched_operations"
+    to   = "batched_operations_enabled"
+  }
+
+  migration "data-express" {
+    blocks = ["data.azurerm_servicebus_queue", "data.azurerm_servicebus_topic"]
+    from   = "enable_express"
+    to     = "express_enabled"
+  }
+
+  migration "data-partitioning" {
+    blocks = ["data.azurerm_servicebus_queue", "data.azurerm_servicebus_topic"]
+    from   = "enable_partitioning"
+    to     = "partitioning_enabled"
+  }
+
+  migration "storage-id" {
+    blocks = [
+      "resource.azurerm_storage_container",
+      "data.azurerm_storage_container",
+      "resource.azurerm_storage_queue",
+      "data.azurerm_storage_queue",
+      "resource.azurerm_storage_share",
+      "data.azurerm_storage_share",
+    ]
+    from = "resource_manager_id"
+    to   = "id"
+  }
+
+  migration "hsm-key" {
+    blocks = [
+      "resource.azurerm_cosmosdb_account",
+      "resource.azurerm_disk_encryption_set",
+      "resource.azurerm_mssql_*_transparent_data_encryption",
+      "resource.azurerm_mysql_flexible_server.*.customer_managed_key",
+      "resource.azurerm_storage_account.*.customer_managed_key",
+      "resource.azurerm_storage_account_customer_managed_key",
+    ]
+    from = "managed_hsm_key_id"
+    to   = "key_vault_key_id"
+  }
+
+  migration "record-zone" {
+    blocks = ["resource.azurerm_private_dns_*_record"]
+    from   = "zone_name"
+    to     = "private_dns_zone_id"
+    drops  = "resource_group_name"
+    reference {
+      types = ["azurerm_private_dns_zone", "data.azurerm_private_dns_zone"]
+      from  = "name"
+      to    = "id"
+    }
+  }
+
+  migration "link-zone" {
+    blocks = ["resource.azurerm_private_dns_zone_virtual_network_link"]
+    from   = "private_dns_zone_name"
+    to     = "private_dns_zone_id"
+    drops  = "resource_group_name"
+    reference {
+      types = ["azurerm_private_dns_zone", "data.azurerm_private_dns_zone"]
+      from  = "name"
+      to    = "id"
+    }
+  }
+
+  migration "zone-resource-group" {
+    blocks = [
+      "resource.azurerm_private_dns_*_record",
+      "resource.azurerm_private_dns_zone_virtual_network_link",
+    ]
+    from    = "resource_group_name"
+    to      = "private_dns_zone_id"
+    by_hand = "replace it and the name of the zone with the `id` of the zone"
+  }
+
+  migration "hub-namespace" {
+    blocks = ["resource.azurerm_eventhub"]
+    from   = "namespace_name"
+    to     = "namespace_id"
+    drops  = "resource_group_name"
+    reference {
+      types = ["azurerm_eventhub_namespace", "data.azurerm_eventhub_namespace"]
+      from  = "name"
+      to    = "id"
+    }
+  }
+
+  migration "bus-namespace" {
+    blocks = [
+      "data.azurerm_servicebus_namespace_*",
+      "data.azurerm_servicebus_queue",
+      "data.azurerm_servicebus_topic",
+    ]
+    from  = "namespace_name"
+    to    = "namespace_id"
+    drops = "resource_group_name"
+    reference {
+      types = ["azurerm_servicebus_namespace", "data.azurerm_servicebus_namespace"]
+      from  = "name"
+      to    = "id"
+    }
+  }
+
+  migration "blob-container" {
+    blocks = ["resource.azurerm_storage_blob", "data.azurerm_storage_blob"]
+    from   = "storage_container_name"
+    to     = "storage_container_id"
+    drops  = "storage_account_name"
+    reference {
+      types = ["azurerm_storage_container", "data.azurerm_storage_container"]
+      from  = "name"
+      to    = "id"
+    }
+  }
+
+  migration "blob-account" {
+    blocks  = ["resource.azurerm_storage_blob", "data.azurerm_storage_blob"]
+    from    = "storage_account_name"
+    to      = "storage_container_id"
+    by_hand = "replace it and `storage_container_name` with the `id` of the container"
+  }
+
+  migration "table-account" {
+    blocks = [
+      "resource.azurerm_storage_table",
+      "data.azurerm_storage_table",
+      "data.azurerm_storage_container",
+      "data.azurerm_storage_share",
+    ]
+    from    = "storage_account_name"
+    to      = "storage_account_id"
+    derived = ["id"]
+    help    = "use the `id` of the account, which changes the `id` of this object from a URL to a resource ID"
+    reference {
+      types = ["azurerm_storage_account", "data.azurerm_storage_account"]
+      from  = "name"
+      to    = "id"
+    }
+  }
+
+  migration "latest-storage-key" {
+    blocks = ["resource.azurerm_storage_account_customer_managed_key"]
+    from   = "key_name"
+    to     = "key_vault_key_id"
+    where  = self.key_version == null
+    drops  = "key_vault_id"
+    reference {
+      types = ["azurerm_key_vault_key", "data.azurerm_key_vault_key"]
+      from  = "name"
+      to    = "versionless_id"
+    }
+  }
+
+  migration "pinned-storage-key" {
+    blocks = ["resource.azurerm_storage_account_customer_managed_key"]
+    from   = "key_version"
+    to     = "key_vault_key_id"
+    drops  = ["key_name", "key_vault_id"]
+    reference {
+      types = ["azurerm_key_vault_key", "data.azurerm_key_vault_key"]
+      from  = "version"
+      to    = "id"
+    }
+  }
+
+  migration "disabled-metric" {
+    blocks = ["resource.azurerm_monitor_diagnostic_setting"]
+    from   = "metric"
+    to     = null
+    keep   = ["category", "retention_policy"]
+    help   = "write an `enabled_metric` block only for each category that is enabled, without `retention_policy`"
+    item "enabled" {
+      required = true
+      only     = [false]
+    }
+
+    example = "metric {\ncategory = \"AllMetrics\"\nenabled = false\n}"
+  }
+
+  migration "queue-properties" {
+    blocks = ["resource.azurerm_storage_account"]
+    from   = "queue_properties"
+    to     = ""
+    keep   = ["cors_rule", "logging"]
+    help   = "leave out `enabled` in the metrics blocks, and the blocks in which it is false"
+    item "hour_metrics" {
+      keep = ["include_apis", "retention_policy_days", "version"]
+      item "enabled" {
+        only = [true]
+        to   = null
+      }
+    }
+    item "minute_metrics" {
+      keep = ["include_apis", "retention_policy_days", "version"]
+      item "enabled" {
+        only = [true]
+        to   = null
+      }
+    }
+    resource {
+      type = "azurerm_storage_account_queue_properties"
+      link = "storage_account_id"
+    }
+    needs_any = ["cors_rule", "hour_metrics", "logging", "minute_metrics"]
+
+    example = "queue_properties {\nlogging {\nread = true\nwrite = true\ndelete = true\nversion = \"1.0\"\n}\n}"
+  }
+
+  migration "probe-grace-period" {
+    blocks = [
+      "resource.azurerm_container_app*.*.template.container.*_probe",
+      "data.azurerm_container_app.*.template.container.*_probe",
+    ]
+    from = "termination_grace_period_seconds"
+    to   = null
+  }
+
+  migration "trust-policy" {
+    blocks = ["resource.azurerm_container_registry"]
+    from   = "trust_policy_enabled"
+    to     = null
+    only   = [false]
+    help   = "the service no longer supports content trust"
+  }
+
+  migration "immutable-backups" {
+    blocks = [
+      "resource.azurerm_mssql_*database.*.long_term_retention_policy",
+      "data.azurerm_mssql_managed_database.*.long_term_retention_policy",
+    ]
+    from = "immutable_backups_enabled"
+    to   = null
+    only = [false]
+    help = "the provider no longer manages this setting"
+  }
+
+  migration "backup-encryption" {
+    blocks = ["resource.azurerm_mssql_virtual_machine.*.auto_backup"]
+    from   = "encryption_enabled"
+    to     = null
+    help   = "backups are encrypted if `encryption_password` is set"
+    only   = [true]
+  }
+
+  migration "fusion-name" {
+    blocks = ["resource.azurerm_sentinel_alert_rule_fusion"]
+    from   = "name"
+    to     = null
+  }
+
+  migration "nginx-diagnose-support" {
+    blocks = ["resource.azurerm_nginx_deployment", "data.azurerm_nginx_deployment"]
+    from   = ["diagnose_support_enabled", "managed_resource_group"]
+    to     = null
+  }
+
+  migration "log-retention" {
+    blocks = ["resource.azurerm_monitor_*diagnostic_setting.*.enabled_log"]
+    from   = "retention_policy"
+    to     = null
+    keep   = ["days"]
+    help   = "use an `azurerm_storage_management_policy` instead"
+    item "enabled" {
+      required = true
+      only     = [false]
+      to       = null
+    }
+  }
+
+  migration "automatic-update" {
+    blocks = ["resource.azurerm_site_recovery_protection_container_mapping.*.automatic_update"]
+    from   = "enabled"
+    to     = null
+    only   = [true]
+    help   = "to turn it off, remove the whole `automatic_update` block"
+  }
+
+  migration "authentication-certificate" {
+    blocks = [
+      "resource.azurerm_application_gateway",
+      "resource.azurerm_application_gateway.*.backend_http_settings",
+      "data.azurerm_application_gateway",
+      "data.azurerm_application_gateway.*.backend_http_settings",
+    ]
+    from    = "authentication_certificate"
+    by_hand = "use `trusted_root_certificate` and `trusted_root_certificate_names`, which need a v2 SKU"
+  }
+
+  migration "pool-certificate" {
+    blocks  = ["resource.azurerm_batch_pool", "data.azurerm_batch_pool"]
+    from    = "certificate"
+    by_hand = "install the certificates from a key vault with an `extensions` block"
+  }
+
+  migration "kusto-network" {
+    blocks  = ["resource.azurerm_kusto_cluster"]
+    from    = "virtual_network_configuration"
+    by_hand = "use an `azurerm_private_endpoint` instead"
+  }
+
+  migration "ruby-version" {
+    blocks = [
+      "resource.azurerm_linux_web_app*.*.site_config.application_stack",
+      "data.azurerm_linux_web_app.*.site_config.application_stack",
+    ]
+    from    = "ruby_version"
+    by_hand = "run the application from a container, with `docker_image_name`"
+  }
+
+  migration "mysql-public-access" {
+    blocks  = ["resource.azurerm_mysql_flexible_server"]
+    from    = "public_network_access_enabled"
+    to      = "public_network_access"
+    by_hand = "compare it with `Enabled`"
+  }
+
+  migration "data-logic-app-public-access" {
+    blocks  = ["data.azurerm_logic_app_standard.*.site_config"]
+    from    = "public_network_access_enabled"
+    by_hand = "compare `public_network_access` of the data source with `Enabled`"
+  }
+
+  migration "mount-target" {
+    blocks  = ["resource.azurerm_netapp_volume", "data.azurerm_netapp_volume"]
+    from    = "mount_ip_addresses"
+    to      = "mount_target"
+    by_hand = "read `mount_target[*].ip_address`"
+  }
+
+  migration "data-service-endpoint" {
+    blocks  = ["data.azurerm_subnet"]
+    from    = "service_endpoints"
+    to      = "service_endpoint"
+    by_hand = "read `service_endpoint[*].service`"
+  }
+
+  migration "balancer-frontend" {
+    blocks  = ["resource.azurerm_lb"]
+    from    = ["public_ip_address_id", "subnet_id"]
+    by_hand = "use the attribute of a `frontend_ip_configuration`"
+  }
+
+  migration "nginx-logging" {
+    blocks  = ["resource.azurerm_nginx_deployment", "data.azurerm_nginx_deployment"]
+    from    = "logging_storage_account"
+    by_hand = "use an `azurerm_monitor_diagnostic_setting` instead"
+  }
+
+  migration "protected-content" {
+    blocks  = ["data.azurerm_nginx_configuration.*.protected_file"]
+    from    = "content"
+    by_hand = "the service no longer returns it; `content_hash` shows changes"
+  }
+
+  migration "replicated-interface" {
+    blocks = ["resource.azurerm_site_recovery_replicated_vm.*.network_interface"]
+    from = [
+      "failover_test_public_ip_address_id",
+      "failover_test_static_ip",
+      "failover_test_subnet_name",
+      "recovery_load_balancer_backend_address_pool_ids",
+      "recovery_public_ip_address_id",
+      "target_static_ip",
+      "target_subnet_name",
+    ]
+    to      = "ip_configuration"
+    by_hand = "move it into that block, whose `name` must be that of the IP configuration of the source"
+  }
+
+  migration "rule-request-header" {
+    blocks  = ["resource.azurerm_cdn_frontdoor_rule.*.actions"]
+    from    = "request_header_action"
+    to      = "modify_request_header"
+    by_hand = "`header_action` is now `operator`, and `value` is `header_value`"
+  }
+
+  migration "rule-response-header" {
+    blocks  = ["resource.azurerm_cdn_frontdoor_rule.*.actions"]
+    from    = "response_header_action"
+    to      = "modify_response_header"
+    by_hand = "`header_action` is now `operator`, and `value` is `header_value`"
+  }
+
+  migration "rule-route-override" {
+    blocks  = ["resource.azurerm_cdn_frontdoor_rule.*.actions"]
+    from    = "route_configuration_override_action"
+    to      = "route_configuration_override"
+    by_hand = "its arguments move into the blocks `caching` and `origin_group`"
+  }
+
+  migration "rule-redirect" {
+    blocks  = ["resource.azurerm_cdn_frontdoor_rule.*.actions"]
+    from    = "url_redirect_action"
+    to      = "url_redirect"
+    by_hand = "`destination_hostname` is now `destination_host_name`; leave out empty strings"
+  }
+
+  migration "rule-rewrite" {
+    blocks  = ["resource.azurerm_cdn_frontdoor_rule.*.actions"]
+    from    = "url_rewrite_action"
+    to      = "url_rewrite"
+    by_hand = "`destination` is now `destination_path`, and `preserve_unmatched_path` ends with `_enabled`"
+  }
+
+  migration "rule-conditions" {
+    blocks = ["resource.azurerm_cdn_frontdoor_rule.*.conditions"]
+    from = [
+      "client_port_condition",
+      "host_name_condition",
+      "http_version_condition",
+      "query_string_condition",
+      "remote_address_condition",
+      "request_body_condition",
+      "request_header_condition",
+      "request_method_condition",
+      "request_scheme_condition",
+      "server_port_condition",
+      "socket_address_condition",
+      "ssl_protocol_condition",
+    ]
+    by_hand = "drop `_condition`; `match_values` is now `values`, and `negate_condition` is an `operator` that starts with `Not`"
+  }
+
+  migration "rule-request-cookies" {
+    blocks  = ["resource.azurerm_cdn_frontdoor_rule.*.conditions"]
+    from    = "cookies_condition"
+    to      = "request_cookies"
+    by_hand = "`match_values` is now `values`, and `negate_condition` is an `operator` that starts with `Not`"
+  }
+
+  migration "rule-device-type" {
+    blocks  = ["resource.azurerm_cdn_frontdoor_rule.*.conditions"]
+    from    = "is_device_condition"
+    to      = "device_type"
+    by_hand = "`match_values` is now `values`, and `negate_condition` is an `operator` that starts with `Not`"
+  }
+
+  migration "rule-post-argument" {
+    blocks  = ["resource.azurerm_cdn_frontdoor_rule.*.conditions"]
+    from    = "post_args_condition"
+    to      = "post_argument"
+    by_hand = "`match_values` is now `values`, and `negate_condition` is an `operator` that starts with `Not`"
+  }
+
+  migration "rule-request-url" {
+    blocks  = ["resource.azurerm_cdn_frontdoor_rule.*.conditions"]
+    from    = "request_uri_condition"
+    to      = "request_url"
+    by_hand = "`match_values` is now `values`, and `negate_condition` is an `operator` that starts with `Not`"
+  }
+
+  migration "rule-request-file-extension" {
+    blocks  = ["resource.azurerm_cdn_frontdoor_rule.*.conditions"]
+    from    = "url_file_extension_condition"
+    to      = "request_file_extension"
+    by_hand = "`match_values` is now `values`, and `negate_condition` is an `operator` that starts with `Not`"
+  }
+
+  migration "rule-request-filename" {
+    blocks  = ["resource.azurerm_cdn_frontdoor_rule.*.conditions"]
+    from    = "url_filename_condition"
+    to      = "request_filename"
+    by_hand = "`match_values` is now `values`, and `negate_condition` is an `operator` that starts with `Not`"
+  }
+
+  migration "rule-request-path" {
+    blocks  = ["resource.azurerm_cdn_frontdoor_rule.*.conditions"]
+    from    = "url_path_condition"
+    to      = "request_path"
+    by_hand = "`match_values` is now `values`, and `negate_condition` is an `operator` that starts with `Not`"
+  }
+
+  migration "postgresql" {
+    blocks = [
+      "resource.azurerm_postgresql_active_directory_administrator",
+      "resource.azurerm_postgresql_configuration",
+      "resource.azurerm_postgresql_database",
+      "resource.azurerm_postgresql_firewall_rule",
+      "resource.azurerm_postgresql_server",
+      "resource.azurerm_postgresql_server_key",
+      "resource.azurerm_postgresql_virtual_network_rule",
+      "data.azurerm_postgresql_server",
+    ]
+    by_hand = "migrate the data to an `azurerm_postgresql_flexible_server`"
+  }
+
+  migration "postgresql-backup" {
+    blocks = [
+      "resource.azurerm_data_protection_backup_instance_postgresql",
+      "resource.azurerm_data_protection_backup_policy_postgresql",
+    ]
+    to      = "*_flexible_server"
+    by_hand = "the service is retired; back up a flexible server"
+  }
+
+  migration "packet-capture" {
+    blocks  = ["resource.azurerm_network_packet_capture"]
+    to      = "azurerm_virtual_machine_packet_capture"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "restore-points" {
+    blocks  = ["resource.azurerm_restore_point_collection"]
+    to      = "azurerm_virtual_machine_restore_point_collection"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "source-control-token" {
+    blocks  = ["resource.azurerm_app_service_source_control_token"]
+    to      = "azurerm_source_control_token"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "custom-location" {
+    blocks  = ["resource.azurerm_extended_custom_location"]
+    to      = "azurerm_extended_location_custom_location"
+    by_hand = "a rename destroys a managed object: remove it from the state and import it as the new type"
+  }
+
+  migration "data-redis-enterprise" {
+    blocks  = ["data.azurerm_redis_enterprise_database"]
+    to      = "azurerm_managed_redis"
+    by_hand = "read `default_database` of the new instance"
+  }
+
+  migration "retired" {
+    blocks = [
+      "resource.azurerm_automation_software_update_configuration",
+      "resource.azurerm_batch_certificate",
+      "resource.azurerm_hpc_cache*",
+      "resource.azurerm_maps_creator",
+      "resource.azurerm_orbital_*",
+      "resource.azurerm_security_center_auto_provisioning",
+      "resource.azurerm_voice_services_*",
+      "data.azurerm_batch_certificate",
+    ]
+    by_hand = "the service is retired, and has no replacement; remove it from the code and from the state"
+  }
+
+  migration "storage-tls" {
+    blocks  = ["resource.azurerm_storage_account"]
+    from    = "min_tls_version"
+    rejects = ["TLS1_0", "TLS1_1"]
+    by_hand = "use TLS 1.2, once all clients support it"
+  }
+
+  migration "minimum-tls" {
+    blocks = [
+      "resource.azurerm_eventhub_namespace",
+      "resource.azurerm_mssql_managed_instance",
+      "resource.azurerm_mssql_server",
+      "resource.azurerm_redis_cache",
+      "resource.azurerm_servicebus_namespace",
+    ]
+    from    = "minimum_tls_version"
+    rejects = ["1.0", "1.1", "Disabled"]
+    by_hand = "use TLS 1.2, once all clients support it"
+  }
+
+  migration "logic-app-tls" {
+    blocks  = ["resource.azurerm_logic_app_standard.*.site_config"]
+    from    = ["min_tls_version", "scm_min_tls_version"]
+    rejects = ["1.0", "1.1"]
+    by_hand = "use TLS 1.2, once all clients support it"
+  }
+
+  migration "cosmosdb-tls" {
+    blocks  = ["resource.azurerm_cosmosdb_account"]
+    from    = "minimal_tls_version"
+    rejects = ["Tls", "Tls11"]
+    by_hand = "use TLS 1.2, once all clients support it"
+  }
+
+  migration "cdn-tls" {
+    blocks  = ["resource.azurerm_cdn_endpoint_custom_domain.*.*_managed_https"]
+    from    = "tls_version"
+    rejects = ["None", "TLS10"]
+    by_hand = "use TLS 1.2, once all clients support it"
+  }
+
+  migration "remote-debugging" {
+    blocks  = ["resource.azurerm_*_function_app*.*.site_config", "resource.azurerm_*_web_app*.*.site_config"]
+    from    = "remote_debugging_version"
+    rejects = ["VS2017", "VS2019"]
+    by_hand = "use `VS2022`"
+  }
+
+  migration "grafana-sku" {
+    blocks  = ["resource.azurerm_dashboard_grafana"]
+    from    = "sku"
+    rejects = ["Essential"]
+    by_hand = "use `Standard`"
+  }
+
+  migration "grafana-11" {
+    blocks  = ["resource.azurerm_dashboard_grafana"]
+    from    = "grafana_major_version"
+    rejects = ["11"]
+    by_hand = "upgrade the instance to version 12"
+  }
+
+  migration "spark-3" {
+    blocks  = ["resource.azurerm_synapse_spark_pool"]
+    from    = "spark_version"
+    rejects = ["3.2", "3.3"]
+    by_hand = "upgrade the pool to 3.4 or later"
+  }
+
+  migration "proxy-default" {
+    blocks  = ["resource.azurerm_mssql_managed_instance"]
+    from    = "proxy_override"
+    rejects = ["Default"]
+    by_hand = "set `Proxy` or `Redirect`, whichever the instance uses"
+  }
+
+  migration "static-app-identity" {
+    blocks  = ["resource.azurerm_static_web_app.*.identity"]
+    from    = "type"
+    rejects = ["SystemAssigned, UserAssigned"]
+    by_hand = "choose one of the two kinds"
+  }
+
+  migration "host-license" {
+    blocks  = ["resource.azurerm_dedicated_host"]
+    from    = "license_type"
+    rejects = ["None"]
+    value   = old == "None" ? null : old
+  }
+
+  migration "connection-client" {
+    blocks  = ["resource.azurerm_spring_cloud_connection"]
+    from    = "client_type"
+    rejects = ["none"]
+    value   = old == "none" ? null : old
+  }
+
+  migration "automation-action" {
+    blocks  = ["resource.azurerm_security_center_automation.*.action"]
+    from    = "type"
+    rejects = ["eventhub", "loganalytics", "logicapp"]
+    value   = lookup({ eventhub = "EventHub", loganalytics = "Workspace", logicapp = "LogicApp" }, old, old)
+  }
+
+  migration "rbac-default" {
+    blocks   = ["resource.azurerm_key_vault"]
+    from     = "rbac_authorization_enabled"
+    default  = false
+    where    = self.enable_rbac_authorization == null
+    required = true
+  }
+
+  migration "node-provisioning" {
+    blocks   = ["resource.azurerm_kubernetes_cluster"]
+    from     = "node_provisioning_profile"
+    default  = "Manual"
+    to       = "node_provisioning_profile.mode"
+    required = true
+  }
+
+  migration "global-routing-default" {
+    blocks   = ["resource.azurerm_container_registry.*.georeplications"]
+    from     = "global_endpoint_routing_enabled"
+    default  = false
+    where    = self.regional_endpoint_enabled == null
+    required = true
+  }
+
+  migration "data-location" {
+    blocks   = ["resource.azurerm_communication_service"]
+    from     = "data_location"
+    default  = "United States"
+    required = true
+  }
+
+  migration "logs-destination" {
+    blocks           = ["resource.azurerm_container_app_environment"]
+    from             = "logs_destination"
+    default          = "log-analytics"
+    where            = self.log_analytics_workspace_id != null
+    required         = true
+    resource_example = "log_analytics_workspace_id = \"example\""
+  }
+
+  migration "firewall-plan" {
+    blocks = [
+      "resource.azurerm_palo_alto_next_generation_firewall_virtual_*_panorama",
+      "resource.azurerm_palo_alto_next_generation_firewall_virtual_*_local_rulestack",
+    ]
+    from    = "plan_id"
+    default = "panw-cloud-ngfw-payg"
+    help    = "new firewalls need `panw-cngfw-payg`"
+  }
+
+  migration "embedded-mode" {
+    blocks  = ["resource.azurerm_powerbi_embedded"]
+    from    = "mode"
+    default = "Gen1"
+    help    = "another mode replaces the capacity, but new ones need `Gen2`"
+  }
+
+  migration "mysql-driver" {
+    blocks  = ["resource.azurerm_data_factory_linked_service_mysql"]
+    from    = "driver_version"
+    default = "V1"
+    help    = "new linked services need `V2`"
+  }
+
+  migration "registrations" {
+    blocks  = ["provider.azurerm"]
+    from    = "resource_provider_registrations"
+    default = "legacy"
+    where   = self.skip_provider_registration == null
+    by_hand = true
+    help    = "existing registrations stay; for a new subscription, list what it needs in `resource_providers_to_register`"
+  }
+
+  migration "public-nested-items" {
+    blocks  = ["resource.azurerm_storage_account"]
+    from    = "allow_nested_items_to_be_public"
+    default = true
+    by_hand = true
+    help    = "the new default `false` makes public containers private"
+  }
+
+  migration "oidc-issuer" {
+    blocks  = ["resource.azurerm_kubernetes_cluster"]
+    from    = "oidc_issuer_enabled"
+    default = false
+    by_hand = true
+    help    = "the next apply turns the issuer on, which cannot be undone"
+  }
+
+  migration "proxy-override" {
+    blocks  = ["resource.azurerm_mssql_managed_instance"]
+    from    = "proxy_override"
+    default = "Default"
+    by_hand = true
+    help    = "the new default `Redirect` needs the ports 11000 to 11999"
+  }
+
+  migration "logic-app-access" {
+    blocks  = ["resource.azurerm_logic_app_standard"]
+    from    = "public_network_access"
+    default = null
+    by_hand = true
+    help    = "the new default `Enabled` opens an app whose access was turned off in Azure"
   }
 }

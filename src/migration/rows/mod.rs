@@ -36,6 +36,12 @@ pub(crate) struct Migration {
     pub(crate) help: Option<String>,
     /// The source text of the value that the attribute had by default before that release.
     pub(crate) default: Option<String>,
+    /// Whether the setting must be written since that release.
+    pub(crate) is_required: bool,
+    /// The constants that the attribute no longer takes, as strings.
+    pub(crate) rejects: Vec<String>,
+    /// The further attributes that the new one replaces. They say where the resource of its `reference` is.
+    pub(crate) drops: Vec<String>,
     /// Further attributes of the resource whose values change.
     pub(crate) derived: Vec<String>,
     /// The argument that must differ between old blocks, since their order starts to matter.
@@ -56,6 +62,8 @@ pub(crate) struct Change {
     pub(crate) reference: Option<OtherAttribute>,
     /// The source texts of further new items.
     pub(crate) adds: Vec<String>,
+    /// The source texts of the items in the blocks that an attribute becomes.
+    pub(crate) content: Vec<String>,
     /// `None` if the items of a block stay as they are.
     pub(crate) body: Option<Body>,
 }
@@ -178,5 +186,6 @@ impl Change {
             && self.only.is_empty()
             && self.reference.is_none()
             && self.body.is_none()
+            && self.content.is_empty()
     }
 }

@@ -67,6 +67,9 @@ impl Reader {
             is_by_hand: by_hand.is_some(),
             help: advice.or_else(|| text(block, "help")),
             default: default.map(|default| default.text(default.value_span()).to_owned()),
+            is_required: is_required(block),
+            rejects: texts(block, "rejects"),
+            drops: texts(block, "drops"),
             derived: texts(block, "derived"),
             unique: text(block, "unique"),
             companion: block.items().find("resource").and_then(read_companion),
@@ -94,6 +97,7 @@ impl Reader {
             strip_prefix: text(block, "strip_prefix"),
             reference: block.items().find("reference").and_then(read_other_attribute),
             adds: texts(block, "adds"),
+            content: texts(block, "content"),
             body: self.read_body(block),
         }
     }
@@ -149,12 +153,16 @@ impl Reader {
         for item in block.items().blocks("item", 1) {
             items.push(Item {
                 name: item.label().map(|label| label.text.into_owned()).unwrap_or_default(),
-                is_required: item.attribute("required").and_then(constant_bool) == Some(true),
+                is_required: is_required(item),
                 change: self.read_change(item),
             });
         }
         items
     }
+}
+
+fn is_required(block: Node<'_>) -> bool {
+    block.attribute("required").and_then(constant_bool) == Some(true)
 }
 
 fn read_other_attribute(block: Node<'_>) -> Option<OtherAttribute> {

@@ -2,7 +2,7 @@
 
 use super::{Fixer, Target};
 use crate::edit::Edit;
-use crate::messages::wrong_type;
+use crate::messages::{invalid_value, wrong_type};
 use crate::migration::own::holds;
 use crate::migration::refusal::{Attempt, Refusal};
 use crate::migration::rewriter::{Rewriter, Rule};
@@ -41,7 +41,8 @@ impl<'a> Fixer<'a> {
         let is_for_lint = |migration: &&Migration| {
             let converts_only = migration.change.value.is_some()
                 && migration.change.paths(&setting.name) == [&setting.name];
-            (converts_only && migration.companion.is_none()) == (target.lint == wrong_type::NAME)
+            (converts_only && migration.companion.is_none())
+                == [wrong_type::NAME, invalid_value::NAME].contains(&target.lint)
         };
 
         let mut migrations: Vec<_> = own.filter(is_for_lint).collect();
@@ -159,7 +160,9 @@ impl<'a> Fixer<'a> {
             .schema_fit
             .former(&target.schema_path())
             .is_some_and(|former| former.is(flag::REQUIRED));
-        rewriter.in_place(setting, Rule { change, is_required })
+        let mut edits = rewriter.in_place(setting, Rule { change, is_required })?;
+        edits.extend(self.drop_arguments(target, setting, &migration.drops)?);
+        Ok(edits)
     }
 
     /// Checks whether the new `member` takes all values that a setting can have after a change.
@@ -174,7 +177,7 @@ impl<'a> Fixer<'a> {
         if member.is(flag::READ_ONLY) {
             return false;
         }
-        if item.is_block() {
+        if item.is_block() || !change.content.is_empty() {
             return member.is(flag::BLOCK);
         }
         if change.reference.is_some() {

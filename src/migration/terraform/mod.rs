@@ -4,6 +4,7 @@
 //! change in one fix, which can span several files.
 
 mod choice;
+mod drops;
 mod links;
 mod mocks;
 mod order;
@@ -12,19 +13,20 @@ mod split;
 mod uses;
 mod versions;
 
-use super::own::{Match, own_matches};
+use super::own::{Match, matches_in, own_matches};
 use super::refusal::{Attempt, Refusal};
 use super::setting::Setting;
 use crate::edit::{Edit, Fix};
 use crate::full_diagnostic::{FullDiagnostic, Subject, UnitDiagnostic};
 use crate::id::FileId;
 use crate::messages::{deprecated_attribute, deprecated_block};
-use crate::migration::rows::Migration;
+use crate::migration::rows::{Migration, of_provider};
 use crate::providers::Member;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Absence, Declaration};
 use crate::terraform::pass::ModuleContext;
-use crate::terraform::providers::Bound;
+use crate::terraform::providers::{Bound, SchemaFit};
+use crate::version::Version;
 use foldhash::HashMap;
 use order::Dependents;
 use patch::Patch;
@@ -38,6 +40,36 @@ pub(super) const MAX_COPIES: usize = 100;
 /// Adds the fixes of migrations to the diagnostics of a lint, once the engine has reported them.
 pub(crate) fn offer_fixes(context: &ModuleContext<'_>) {
     context.fix_with(add_fixes);
+}
+
+/// Returns the matches of the migrations that `is_wanted` accepts, for what a new version demands beyond its schema.
+///
+/// Reading the migrations costs more than the check of a small module, so they are only used in an upgrade, and for
+/// a major version whose rules could not be learned.
+pub(crate) fn new_demands<'a>(
+    context: &ModuleContext<'a>,
+    is_wanted: fn(&Migration) -> bool,
+) -> Vec<(Match<'a>, &'a SchemaFit)> {
+    let typing = context.typing();
+    let fits =
+        context.module.declarations.iter().filter_map(|declaration| typing.schema_fit(declaration));
+    let mut fits: Vec<_> =
+        fits.filter(|fit| fit.upgrade.is_some() || fit.provider.follows_guide()).collect();
+    fits.sort_by_key(|fit| fit.provider.address());
+    fits.dedup_by_key(|fit| fit.provider.address());
+
+    let mut all = Vec::new();
+    for fit in fits {
+        let Some(oldest) = fit.provider.oldest_release() else { continue };
+        if fit.upgrade.is_none() && fit.provider.spans_majors() {
+            continue;
+        }
+
+        let rows = of_provider(fit.provider.address()).iter();
+        let rows: Vec<_> = rows.filter(|row| is_wanted(row) && row.since <= *oldest).collect();
+        all.extend(matches_in(context, &rows).into_iter().map(|found| (found, fit)));
+    }
+    all
 }
 
 /// Checks whether the block of a declaration is all that defines it. A fix only edits that block.
@@ -88,6 +120,7 @@ fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic
         if let Err(refusal) = result {
             fixer.explain(&refusal, &target, *file, diagnostic);
         }
+        fixer.record_needed_release(&target, diagnostic);
     }
 }
 
@@ -214,6 +247,25 @@ impl<'a> Fixer<'a> {
         Ok(())
     }
 
+    /// Records the first release that accepts the fix of a diagnostic in an upgrade.
+    fn record_needed_release(&self, target: &Target<'_>, diagnostic: &mut FullDiagnostic) {
+        let Some(declaration) = target.declaration.filter(|_| diagnostic.has_migration()) else {
+            return;
+        };
+        let upgrade =
+            self.context.typing().schema_fit(declaration).and_then(|fit| fit.upgrade.as_deref());
+        let Some((new, name)) = upgrade.zip(declaration.provider_name()) else { return };
+
+        // Without a migration, the fix follows from the schema of the new major version.
+        let applicable = target
+            .built_in
+            .iter()
+            .filter(|migration| !migration.is_by_hand && migration.since <= *new);
+        let since = applicable.map(|migration| migration.since.clone()).max();
+        let address = self.context.module.requirements.address(name);
+        diagnostic.set_fix_needs(&address, &since.unwrap_or_else(|| Version::start_of(new.major)));
+    }
+
     /// Tells a person what to do about a diagnostic in `file`, and why that is not done for them.
     fn explain(
         &self,
@@ -222,7 +274,15 @@ impl<'a> Fixer<'a> {
         file: FileId,
         diagnostic: &mut FullDiagnostic,
     ) {
-        if let Some(help) = target.built_in.iter().find_map(|migration| migration.help.as_ref()) {
+        // In an upgrade, the advice for the new major version is the most useful.
+        let new = target.schema.and_then(|schema| schema.schema_fit.upgrade.as_deref());
+        let of_new_major = target
+            .built_in
+            .iter()
+            .filter(|migration| new.is_some_and(|new| migration.since.major == new.major));
+        if let Some(help) =
+            of_new_major.chain(&target.built_in).find_map(|migration| migration.help.as_ref())
+        {
             diagnostic.fix = None;
             diagnostic.help = Some(help.clone());
         }

@@ -7,7 +7,7 @@ use crate::full_diagnostic::FileEdits;
 use crate::id::FileId;
 use crate::migration::in_place::title;
 use crate::migration::refusal::{Attempt, OrRefuse, Refusal};
-use crate::migration::rewriter::Rewriter;
+use crate::migration::rewriter::{Rewriter, Rule};
 use crate::migration::rows::Migration;
 use crate::migration::setting::Setting;
 use crate::migration::to_attribute::takes_objects;
@@ -15,6 +15,7 @@ use crate::providers::Kind;
 use crate::span::Span;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::NOT_BY_HAND;
+use crate::types::Collection;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -243,6 +244,7 @@ impl<'a> Fixer<'a> {
         self.check_new_type(source, &new_type)?;
 
         let mut all = self.edits_of_mocked_type(source, &new_type)?;
+        self.add_changes_of_type(target, migration, &new_type, &mut all)?;
         let label = target
             .block
             .document()
@@ -251,6 +253,56 @@ impl<'a> Fixer<'a> {
             self.add_edits(&mut all, file, [Edit::replace(span, &new_type)])?;
         }
         self.together(format!("rename it to `{new_type}`"), all)
+    }
+
+    /// Adds the edits for the arguments and attributes in which a new type differs from the old one.
+    fn add_changes_of_type(
+        &self,
+        target: &Target<'a>,
+        migration: &Migration,
+        new_type: &str,
+        all: &mut Edits,
+    ) -> Attempt<()> {
+        let (Some(source), Some(body)) = (target.resource(), &migration.change.body) else {
+            return Ok(());
+        };
+        let rewriter = Rewriter::new(target.block, Some(self.context));
+
+        for name in body.items.iter().map(|item| &item.name).chain(&migration.derived) {
+            self.check_not_read(source, std::slice::from_ref(name))?;
+        }
+        for item in &body.items {
+            let setting = Setting::of(target.block, &item.name);
+            if setting.is_written() {
+                let edits = rewriter
+                    .in_place(&setting, Rule { change: &item.change, is_required: false })?;
+                self.add_edits(all, target.block.file, edits)?;
+            }
+        }
+
+        // A set is sorted and can be a `for_each`, so the references must still get one.
+        let schema_fit = self.context.typing().schema_fit(source).ok_or(Refusal::NoMigration)?;
+        let old = target
+            .schema
+            .map(|schema| Arc::clone(schema.member))
+            .or_else(|| schema_fit.former(&target.schema_path()));
+        let (old, new) =
+            old.zip(schema_fit.provider.get(Kind::Data, new_type)).or_refuse(target.block)?;
+        for member in old.members().iter().filter(|member| *member.layers == [Collection::Set]) {
+            if new.get(&member.name).is_some_and(|new| *new.layers == [Collection::List]) {
+                for (file, span) in self.whole_references(source, &member.name)? {
+                    if !self.context.sources().text(file)[..span.start as usize].ends_with("toset(")
+                    {
+                        let around = [
+                            Edit::insert(span.start as usize, "toset("),
+                            Edit::insert(span.end as usize, ")"),
+                        ];
+                        self.add_edits(all, file, around)?;
+                    }
+                }
+            }
+        }
+        Ok(())
     }
 
     fn check_new_type(&self, source: &Declaration, new_type: &str) -> Attempt<()> {

@@ -82,6 +82,37 @@ impl Fixer<'_> {
         self.in_own_module(places)
     }
 
+    /// Returns the spans of the references to an attribute, from the address on. Refuses if one has a splat.
+    pub(super) fn whole_references(
+        &self,
+        resource: &Declaration,
+        name: &str,
+    ) -> Attempt<Vec<(FileId, Span)>> {
+        let ends = self.references(resource, &[name.to_owned()])?;
+        let found = self.search(resource.symbol.type_name().unwrap_or_default())?;
+
+        let mut spans = Vec::new();
+        for (file, selection) in found.of_resources.get(&resource.id).into_iter().flatten() {
+            let Some((root, last)) =
+                selection.root.as_ref().zip(attribute_names(selection, resource).first().copied())
+            else {
+                continue;
+            };
+            if ends.contains(&(*file, last.span)) {
+                let span = root.span.to(last.span);
+                let written = &self.context.sources().text(*file)[span.range()];
+                if written.contains(['*', '(']) || !written.ends_with(&format!(".{name}")) {
+                    return Err(Refusal::at(
+                        (*file, span),
+                        format!("`{name}` is read in a form that the migration does not cover"),
+                    ));
+                }
+                spans.push((*file, span));
+            }
+        }
+        Ok(spans)
+    }
+
     /// Refuses if the attribute at `path` may be read.
     pub(super) fn check_not_read(&self, resource: &Declaration, path: &[String]) -> Attempt<()> {
         match self.references(resource, path)?.first() {

@@ -22,6 +22,7 @@ use crate::project::secrets::Secrets;
 use crate::schema::find::Subject;
 use crate::schema::{BodyId, Schema};
 use crate::syntax::document::Document;
+use crate::terraform::upgrade::UpgradeRun;
 use crate::types::StepBudget;
 use foldhash::HashSet;
 use std::path::Path;
@@ -224,7 +225,8 @@ impl Derived for CheckedFile {
         let may_be_reported = !linted.report.diagnostics.is_empty()
             || !linted.directives.is_empty()
             || linted.unformatted.is_some()
-            || !from_unit.is_empty();
+            || !from_unit.is_empty()
+            || files.option::<UpgradeRun>().is_some();
         let secrets =
             if may_be_reported { Secrets::clone(&files.get(path)) } else { Secrets::default() };
 

@@ -7,7 +7,7 @@ use crate::project::discovery::discover::by_path;
 use crate::project::file::{File, State};
 use crate::project::{Project, analyzers};
 use foldhash::HashSet;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::Arc;
 
 /// Returns the omissions with the paths of their files or units as they are shown, in order.
@@ -48,8 +48,7 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
         } else if let Some(report) = &checked.unit
             && seen_units.insert(Arc::as_ptr(report))
         {
-            let unit = project.workspace.files().shown(&report.unit);
-            let unit = if unit.as_os_str().is_empty() { Path::new(".") } else { unit };
+            let unit = project.workspace.files().shown_directory(&report.unit);
             for omission in report.omissions.iter() {
                 all.push((unit.to_owned(), omission.clone()));
             }

@@ -91,6 +91,7 @@ impl FileList {
             style,
             state: State::Unchecked,
             rejected_fixes: BTreeMap::new(),
+            obstacles: Vec::new(),
         });
     }
 

@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 const MAX_ROUNDS: usize = 100;
 
 pub(crate) struct Fixer<'p> {
-    project: &'p mut Project,
+    pub(crate) project: &'p mut Project,
     selection: FixSelection<'p>,
     bisection: Bisection,
     /// By the indexes of the files.
@@ -42,6 +42,12 @@ struct Failure {
 impl<'p> Fixer<'p> {
     /// Applies the selected fixes, and returns the changes.
     pub(crate) fn run(project: &'p mut Project, selection: FixSelection<'p>) -> Fixes {
+        let mut fixer = Self::new(project, selection);
+        fixer.apply_rounds();
+        fixer.finish()
+    }
+
+    pub(crate) fn new(project: &'p mut Project, selection: FixSelection<'p>) -> Self {
         let mut fixer = Self {
             project,
             selection,
@@ -50,25 +56,30 @@ impl<'p> Fixer<'p> {
             undone: BTreeMap::new(),
         };
         fixer.enable_error_checks();
-        fixer.project.check();
+        fixer
+    }
+
+    /// Applies the selected fixes until none remains.
+    pub(crate) fn apply_rounds(&mut self) {
+        self.project.check();
 
         let mut rounds = 0;
         loop {
-            let trial = fixer.bisection.next_round();
-            let mut round = next_round(fixer.project, selection, trial.as_ref());
+            let trial = self.bisection.next_round();
+            let mut round = next_round(self.project, self.selection, trial.as_ref());
             if trial.is_none() {
                 if round.is_empty() || rounds == MAX_ROUNDS {
-                    return fixer.finish();
+                    return;
                 }
                 rounds += 1;
             }
 
             for pending in &round {
-                fixer.project.write_groups.add(pending, fixer.fixed.is_empty());
+                self.project.write_groups.add(pending, self.fixed.is_empty());
             }
-            let failures = fixer.try_round(&mut round);
-            fixer.keep(round);
-            fixer.reject(failures);
+            let failures = self.try_round(&mut round);
+            self.keep(round);
+            self.reject(failures);
         }
     }
 
@@ -173,7 +184,7 @@ impl<'p> Fixer<'p> {
         }
     }
 
-    fn finish(self) -> Fixes {
+    pub(crate) fn finish(self) -> Fixes {
         let mut changes = Vec::new();
         for (at, FixedFile { mut original, fix_count }) in self.fixed {
             let file = &self.project.files[at];

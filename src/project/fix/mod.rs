@@ -70,7 +70,7 @@ pub(super) enum FixSource<'a> {
     /// Those of legacy syntax. Changed files are then always formatted, and fixes are kept even if errors
     /// increase: legacy syntax can hide errors, which only appear once it is fixed.
     LegacySyntax,
-    /// Those with a migration to the version of a provider that `--provider-version` names.
+    /// Those with a migration to the new version of a provider.
     Upgrade,
 }
 
@@ -101,11 +101,6 @@ impl Project {
     /// errors than before, the fixes that cause them are found and left out.
     pub fn fix(&mut self, allowed: Safety) -> Fixes {
         Fixer::run(self, FixSelection::in_all_files(FixSource::All, allowed))
-    }
-
-    /// Applies the migrations to the versions of providers that the run upgrades to in memory, and no other fixes.
-    pub(crate) fn upgrade_providers(&mut self) -> Fixes {
-        Fixer::run(self, FixSelection::in_all_files(FixSource::Upgrade, Safety::Unsafe))
     }
 
     /// Returns the different errors that the reverted fixes of the file at `path` have caused.

@@ -71,12 +71,12 @@ impl SavedFiles {
         let own = self.0.iter().filter(|file| file.address == address);
         let mut all: Vec<_> = own.map(|file| Candidate::Saved(file, files)).collect();
 
-        // The schemas of another provider only stand in for the majors that a variant has none of its own for.
+        // The schema of another provider, or one from a guide, is only used for a major without a saved one.
         let mut built_in = if has_built_in { Candidate::built_in(address) } else { Vec::new() };
-        if original(address) != address {
-            built_in
-                .retain(|other| all.iter().all(|own| own.version().major != other.version().major));
-        }
+        built_in.retain(|other| {
+            (original(address) == address && !other.follows_guide())
+                || all.iter().all(|own| own.version().major != other.version().major)
+        });
 
         all.extend(built_in);
         all.sort_by_key(|candidate| candidate.version());

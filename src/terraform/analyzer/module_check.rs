@@ -3,7 +3,7 @@
 use super::omissions;
 use super::queries::Queries;
 use crate::analysis::custom::CustomCheck;
-use crate::analysis::{EnabledPass, Passes, UnitFile};
+use crate::analysis::{EnabledPass, LintOptions, Passes, UnitFile};
 use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{FileId, Id};
 use crate::languages::{Family, FileType};
@@ -15,6 +15,7 @@ use crate::terraform::evaluation::ScenarioResults;
 use crate::terraform::model::{Absence, Gap, Module, ModuleFile, SymbolKind, callers};
 use crate::terraform::pass::{Analysis, Fixer, ModuleContext, ModulePass, ModuleQueries};
 use crate::terraform::reporter::Reporter;
+use crate::terraform::upgrade;
 use crate::types::StepBudget;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
@@ -76,6 +77,15 @@ impl<'a> ModuleCheck<'a> {
                 ModuleContext::new(analysis.module, &check.queries, passes.options_of(enabled));
             context.migrations = &passes.migrations;
             context.add_fixes(enabled.lint, fixer, &mut found);
+        }
+
+        if let Some(run) = analysis.files.option() {
+            let context = ModuleContext::new(
+                analysis.module,
+                &check.queries,
+                LintOptions::none(&passes.options),
+            );
+            upgrade::complete(run, &context, &mut found);
         }
         found
     }

@@ -89,10 +89,6 @@ impl ModuleQueries for Queries<'_> {
         called.entry(call.id).or_insert_with(|| self.module.called(call, self.files)).clone()
     }
 
-    fn all_roots(&self, test: &dyn Fn(&Module) -> bool) -> bool {
-        self.roots.all(test)
-    }
-
     fn is_passed_on_all_chains(&self, test: &dyn Fn(&Module) -> bool) -> bool {
         self.roots.is_passed_on_all_chains(test)
     }

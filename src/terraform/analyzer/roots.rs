@@ -18,7 +18,11 @@ pub(crate) struct Roots<'a> {
 
 impl<'a> Roots<'a> {
     pub(crate) fn of(module: &'a Module, files: Files<'a>) -> Self {
-        Self { directory: &module.directory, files, found: RefCell::default() }
+        Self::in_directory(&module.directory, files)
+    }
+
+    pub(crate) fn in_directory(directory: &'a Path, files: Files<'a>) -> Self {
+        Self { directory, files, found: RefCell::default() }
     }
 
     /// Checks whether there is a root, and each passes the test.

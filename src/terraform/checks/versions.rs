@@ -18,6 +18,7 @@ use crate::terraform::model::{
     Audience, Declaration, Demand, Module, SymbolKind, callers, has_finite_calls,
 };
 use crate::terraform::providers::Locks;
+use crate::terraform::upgrade::{UpgradeRun, upgrades};
 use crate::version::{Constraint, Operator};
 use foldhash::HashSet;
 use std::path::Path;
@@ -32,7 +33,7 @@ struct TransitiveDemands(Vec<Demand>);
 impl Derived for TransitiveDemands {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let module = files.get::<Module>(directory);
-        let mut demands: Vec<Demand> = direct_demands(&module).cloned().collect();
+        let mut demands: Vec<Demand> = direct_demands(&module, files).cloned().collect();
 
         for called in called_modules(&module, files) {
             for demand in &called.demands.0 {
@@ -51,10 +52,15 @@ impl Derived for TransitiveDemands {
 }
 
 /// Returns the constraints in the files of a module. Those for an unknown provider, whose address is empty,
-/// are left out. So are contradictory ones, since the grammar reports them.
-fn direct_demands(module: &Module) -> impl Iterator<Item = &Demand> {
-    let demands = module.requirements.demands.iter().take(MAX_DEMANDS);
-    demands.filter(|demand| !demand.address.is_empty() && !demand.constraint.is_contradictory())
+/// are left out. So are contradictory ones, since the grammar reports them, and those that `rf upgrade` is about to
+/// change, since it has reports of its own.
+fn direct_demands<'a>(module: &'a Module, files: Files<'a>) -> impl Iterator<Item = &'a Demand> {
+    let upgrades = if files.option::<UpgradeRun>().is_some() { upgrades(files) } else { &[] };
+    module.requirements.demands.iter().take(MAX_DEMANDS).filter(move |demand| {
+        !demand.address.is_empty()
+            && !demand.constraint.is_contradictory()
+            && upgrades.iter().all(|upgrade| upgrade.address != demand.address)
+    })
 }
 
 /// A called module with its constraints.
@@ -124,7 +130,7 @@ impl Checker<'_> {
         let mut called = called_modules(module, self.files);
         called.retain(|called| called.audience >= audience);
 
-        let direct = direct_demands(module).filter_map(|demand| {
+        let direct = direct_demands(module, self.files).filter_map(|demand| {
             let file =
                 module.files.iter().position(|file| is_same_path(&file.path, &demand.path))?;
             Some(Side {

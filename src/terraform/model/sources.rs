@@ -89,6 +89,11 @@ impl<'m> Sources<'m> {
         self.node(declaration.file, declaration.node).into_iter().chain(overrides)
     }
 
+    /// Returns an argument of a declaration, after override files are applied.
+    pub(crate) fn argument(&self, declaration: &Declaration, name: &str) -> Option<Node<'_>> {
+        self.nodes(declaration).filter_map(|block| block.attribute(name)).last()
+    }
+
     /// Returns the items in the block of a declaration, after override files are applied.
     pub(crate) fn items(&self, declaration: &Declaration) -> Vec<Node<'_>> {
         let mut items: Vec<Node<'_>> = Vec::with_capacity(8);

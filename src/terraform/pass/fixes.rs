@@ -25,6 +25,9 @@ const GENERATED_MARKS: [&str; 10] = [
 /// The reason why a file that is not [written by hand](is_written_by_hand) gets no fix.
 pub(crate) const NOT_BY_HAND: &str = "the file is generated, or is in JSON";
 
+/// The reason why a file gets no fix that is only known to be right for one module.
+pub(crate) const SHARED_FILE: &str = "other modules share the file";
+
 impl ModuleContext<'_> {
     /// Calls `fixer` with the diagnostics of `lint` that it may fix, if there are any.
     pub(in crate::terraform) fn add_fixes(
@@ -68,8 +71,7 @@ impl ModuleContext<'_> {
         } else if files.aliases(&file.path).len() > 1
             || orchestrator(files).is_template(&file.path, files)
         {
-            // A fix is only known to be right for this module.
-            Some("other modules share the file")
+            Some(SHARED_FILE)
         } else {
             None
         }

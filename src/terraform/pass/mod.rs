@@ -10,11 +10,12 @@ mod values;
 pub(crate) use super::reporter::InstanceId;
 pub(crate) use analysis::Analysis;
 pub(crate) use equal_blocks::{ArgumentKey, EqualPair, may_be_random};
-pub(crate) use fixes::{NOT_BY_HAND, is_written_by_hand};
+pub(crate) use fixes::{NOT_BY_HAND, SHARED_FILE, is_written_by_hand};
 pub(crate) use values::{Instance, Value};
 
 use super::evaluation::ScenarioResults;
 use super::model::{Declaration, Module, References, Sources, SymbolKind};
+use super::origins::{Origin, origins};
 use super::policies::Policies;
 use super::reporter::Reporter;
 use super::typing::{Interface, Typing};
@@ -53,12 +54,8 @@ pub(crate) trait ModuleQueries {
     /// Returns the module that a call runs, if it is local or installed.
     fn called(&self, call: &Declaration) -> Option<Arc<Module>>;
 
-    /// Checks whether at least one root module runs this module, directly or not, and all that do pass
-    /// `test`. A root module runs itself. Searches the repository.
-    fn all_roots(&self, test: &dyn Fn(&Module) -> bool) -> bool;
-
-    /// Like [`Self::all_roots`], but a module between a root and this one can pass `test` in its place. That is how
-    /// version constraints work: those of all modules apply.
+    /// Checks whether each chain of calls from a root module to this one has a module that passes `test`. That is how
+    /// version constraints work: those of all modules apply. Searches the repository.
     fn is_passed_on_all_chains(&self, _test: &dyn Fn(&Module) -> bool) -> bool {
         false
     }
@@ -152,7 +149,12 @@ impl<'a> ModuleContext<'a> {
 
     /// Returns an argument of a declaration, after override files are applied.
     pub(crate) fn argument(&self, declaration: &Declaration, name: &str) -> Option<Node<'a>> {
-        self.sources().nodes(declaration).filter_map(|block| block.attribute(name)).last()
+        self.sources().argument(declaration, name)
+    }
+
+    /// Returns the places at which the value of an attribute is written. May search the repository.
+    pub(crate) fn origins(&self, attribute: Node<'_>) -> Vec<Origin> {
+        origins(attribute, self.sources(), self.files())
     }
 
     /// Returns an attribute in the `lifecycle` block of a declaration, such as `ignore_changes`.

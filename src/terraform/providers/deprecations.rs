@@ -25,7 +25,7 @@ impl SchemaFit {
 
     /// Returns the member at `path` in the major version before this one.
     pub(crate) fn former(&self, path: &[&str]) -> Option<Arc<Member>> {
-        Some(self.provider.removed(self.kind, path)?.1)
+        Some(self.removed(path)?.1)
     }
 
     /// Returns the diagnostic for a resource type, if it is deprecated.

@@ -23,5 +23,5 @@ pub(super) use functions::check_call;
 pub(crate) use lock_file::{LOCK_FILE, Locks};
 pub(crate) use schema_fit::SchemaFit;
 pub(super) use usage::is_used;
-pub(crate) use versions::usage;
 pub(super) use versions::{Providers, SingleVersion};
+pub(crate) use versions::{RootVersion, usage};

@@ -7,7 +7,7 @@ use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::full_diagnostic::FullDiagnostic;
 use crate::messages::unknown_attribute;
 use crate::migration::rows::Migration;
-use crate::providers::{CORE, Fit, Kind, Provider, is_misspelled};
+use crate::providers::{CORE, Fit, Kind, Member, Provider, is_misspelled};
 use crate::version::Version;
 use std::sync::Arc;
 
@@ -28,6 +28,14 @@ impl SchemaFit {
     /// own provider, since Terraform promises to only add names to it.
     pub(crate) fn is_uncertain(&self) -> bool {
         self.provider.fit == Fit::Uncertain && self.provider.address() != CORE
+    }
+
+    /// See [`Provider::removed`]. An upgrade can skip major versions, so it looks further back.
+    pub(super) fn removed(&self, path: &[&str]) -> Option<(u64, Arc<Member>)> {
+        match self.upgrade {
+            Some(_) => self.provider.removed_at_any_time(self.kind, path),
+            None => self.provider.removed(self.kind, path),
+        }
     }
 
     /// Returns the reason that is shown when an unknown name is left unchecked.
@@ -95,7 +103,7 @@ impl SchemaFit {
             return None;
         }
 
-        if let Some((major, former)) = self.provider.removed(self.kind, path) {
+        if let Some((major, former)) = self.removed(path) {
             let replacement = self.replacement(path, Some(&former));
             let removed =
                 unknown_attribute::removed(diagnostic, Some(major), replacement.as_deref());
@@ -104,9 +112,12 @@ impl SchemaFit {
 
         // Only the migrations know the names of earlier versions.
         let is_past = |migration: &&Migration| {
-            self.provider.oldest_release().is_none_or(|oldest| migration.since <= *oldest)
+            migration.rejects.is_empty()
+                && self.provider.oldest_release().is_none_or(|oldest| migration.since <= *oldest)
         };
-        if !self.is_uncertain() && self.migrations(path).iter().any(is_past) {
+        if (!self.is_uncertain() || self.upgrade.is_some())
+            && self.migrations(path).iter().any(is_past)
+        {
             let removed = unknown_attribute::removed(
                 diagnostic,
                 None,

@@ -7,31 +7,39 @@ use super::{Locks, SchemaFit};
 use crate::config::FILE_NAME;
 use crate::db::{Derived, Files};
 use crate::providers::{CORE, Catalog, Kind, NoSchema, Provider, Use};
+use crate::terraform::analyzer::Roots;
 use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::model::{Module, ModuleFile, Requirements, callers, local_calls, reachable};
 use crate::version::{Constraint, Operator, Version};
 use foldhash::HashMap;
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// A root module with everything that it calls, and its lock file.
 #[derive(PartialEq, Eq)]
 struct Run {
+    /// The directory of the root module, or of the Terragrunt unit that runs it.
+    directory: PathBuf,
     /// The requirements of each module, starting with the root module.
     modules: Vec<Arc<Requirements>>,
     locks: Arc<Locks>,
 }
 
 impl Run {
-    /// Adds the locked versions of a provider to `out`. If none of them satisfies the constraints of the
-    /// modules, also adds these constraints.
-    fn add_versions(&self, address: &str, out: &mut Vec<Constraint>) {
+    /// Returns the versions of a provider that all of its modules allow.
+    fn allowed(&self, address: &str) -> Constraint {
         let mut allowed = Constraint::default();
         for module in &self.modules {
             module.constrain(address, &mut allowed);
         }
+        allowed
+    }
 
+    /// Adds the locked versions of a provider to `out`. If none of them satisfies the constraints of the
+    /// modules, also adds these constraints.
+    fn add_versions(&self, address: &str, out: &mut Vec<Constraint>) {
+        let allowed = self.allowed(address);
         let mut add = |constraint: &Constraint| {
             if !out.contains(constraint) {
                 out.push(constraint.clone());
@@ -65,7 +73,7 @@ impl Run {
         let unit_locks = files.get::<Locks>(&deployment.directory);
         let locks =
             if unit_locks.providers.is_empty() { Arc::clone(&self.locks) } else { unit_locks };
-        Self { modules, locks }
+        Self { directory: deployment.directory.clone(), modules, locks }
     }
 }
 
@@ -92,7 +100,11 @@ impl Derived for Runs {
         }
 
         let modules = reachable(directory, |caller| local_calls(caller, files));
-        let direct = Run { modules: modules.map(|module| files.get(&module)).collect(), locks };
+        let direct = Run {
+            directory: directory.to_owned(),
+            modules: modules.map(|module| files.get(&module)).collect(),
+            locks,
+        };
         if deployments.is_empty() {
             return Self { runs: vec![direct] };
         }
@@ -101,6 +113,51 @@ impl Derived for Runs {
         let runs =
             deployments.iter().map(|deployment| direct.for_deployment(&root, deployment, files));
         Self { runs: runs.collect() }
+    }
+}
+
+/// The version of a provider in one root module or Terragrunt unit.
+#[derive(Clone)]
+pub(crate) struct RootVersion {
+    pub(crate) directory: PathBuf,
+    pub(crate) locked: Option<Version>,
+    allowed: Constraint,
+}
+
+impl RootVersion {
+    /// Returns the versions in all roots that run the module in `directory`. Searches the repository.
+    pub(crate) fn all(directory: &Path, address: &str, files: Files<'_>) -> Vec<Self> {
+        let roots = Roots::in_directory(directory, files);
+        let users = reachable(directory, |called| callers(called, files));
+
+        let mut all = Vec::new();
+        for root in users.filter(|user| roots.root(user.clone()).is_some()) {
+            for run in &files.get::<Runs>(&root).runs {
+                let lock = run.locks.providers.iter().find(|lock| lock.address == address);
+                all.push(Self {
+                    directory: run.directory.clone(),
+                    locked: lock.map(|lock| lock.version.clone()),
+                    allowed: run.allowed(address),
+                });
+            }
+        }
+        all
+    }
+
+    /// Checks whether the state is known to be from a version before this major one.
+    pub(crate) fn is_before(&self, major: u64) -> bool {
+        match &self.locked {
+            Some(locked) => locked.major < major,
+            None => self.allowed.lowest_from(&Version::start_of(major)).is_none(),
+        }
+    }
+
+    /// Checks whether the next `init` without `-upgrade` selects a version before this one.
+    pub(crate) fn stays_before(&self, version: &Version) -> bool {
+        match self.locked.as_ref().filter(|locked| self.allowed.allows(locked)) {
+            Some(locked) => locked < version,
+            None => self.allowed.lowest_from(version).is_none(),
+        }
     }
 }
 
@@ -247,6 +304,7 @@ impl<'m> Providers<'m> {
         }
 
         let standalone_run = Run {
+            directory: self.module.directory.clone(),
             modules: vec![Arc::clone(&self.module.requirements)],
             locks: self.files.get(&self.module.directory),
         };

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measure how soon the language server reports diagnostics while somebody types.
 
-usage: server.py [--rf PROGRAM] [--files N] [--per-root N | --terraform | --modules N] [--keys N]
+usage: server.py [--rf PROGRAM] [--files N] [--per-root N | --terraform | --modules N] [--keys N] [--hints]
 
 Writes a Rootform source root, opens one of its files and types into it. After each key it waits for
 the diagnostics of that version; after every tenth it also asks for completion, hover and code
@@ -62,7 +62,7 @@ class Client:
                     return
 
 
-def measure(command, directory, path, keys, typed=TYPED):
+def measure(command, directory, path, keys, typed=TYPED, hints=False):
     """Return the milliseconds between each key and its diagnostics, and those until the first."""
     text, uri = path.read_text(), path.as_uri()
     client = Client(command)
@@ -85,6 +85,9 @@ def measure(command, directory, path, keys, typed=TYPED):
             "contentChanges": [{"range": {"start": place, "end": place}, "text": key}],
         })
         client.wait_for_version(version)
+        if hints:
+            screen = {"start": {"line": max(line - 60, 0), "character": 0}, "end": place}
+            client.request("textDocument/inlayHint", {"textDocument": {"uri": uri}, "range": screen})
         times.append((time.perf_counter() - start) * 1000)
         line, column = (line + 1, 0) if key == "\n" else (line, column + 1)
         if version % 10 == 0:
@@ -121,6 +124,7 @@ def main():
     parser.add_argument("--files", type=int, default=2000)
     parser.add_argument("--per-root", type=int, help="default: all files in one source root")
     parser.add_argument("--terraform", action="store_true", help="Terraform modules instead of a source root")
+    parser.add_argument("--hints", action="store_true", help="also wait for the inlay hints after each key")
     parser.add_argument("--keys", type=int, default=200)
     parser.add_argument("--modules", type=int, help="compare this many Terraform modules with 10")
     args = parser.parse_args()
@@ -133,7 +137,7 @@ def main():
         subprocess.run([sys.executable, HERE / "generate.py", directory, "--files", str(args.files), *kind],
                        check=True)
         path = min(pathlib.Path(directory).glob("**/unit-*"))
-        times, opened = measure([args.rf], directory, path, args.keys)
+        times, opened = measure([args.rf], directory, path, args.keys, hints=args.hints)
     found = {"median": statistics.median(times),
              "95th percentile": statistics.quantiles(times, n=20)[-1]}
     print(f"{args.files} files opened: {opened:.0f} ms until the first diagnostics")

@@ -84,6 +84,13 @@ impl OmissionKind {
     }
 }
 
+/// The numbers of blocks in a run, checked or not.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Totals {
+    pub(crate) resources: usize,
+    pub(crate) calls: usize,
+}
+
 /// Something in a unit that was not checked.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) struct Omission {

@@ -29,6 +29,22 @@ pub(crate) struct PluginFunction {
     pub(crate) label: String,
 }
 
+/// A short text that is shown inside of the code.
+pub(crate) struct Hint {
+    pub(crate) offset: usize,
+    pub(crate) label: String,
+    /// In Markdown.
+    pub(crate) tooltip: String,
+}
+
+/// The names that a language has, but that the tool in use does not accept.
+#[derive(Default)]
+pub(crate) struct ForeignNames {
+    /// Attributes and blocks of the body at the cursor.
+    pub(crate) items: Vec<&'static str>,
+    pub(crate) functions: Vec<&'static str>,
+}
+
 impl Cursor<'_> {
     /// Returns the completions for a relative path of a directory, each in quotes: after
     /// `"../modules/`, the names of the directories in `../modules`.
@@ -115,6 +131,20 @@ pub(crate) trait Editor {
     /// Returns the type that the expression `source` would have at the cursor.
     fn type_of(&self, _cursor: &Cursor<'_>, _source: &str) -> Option<Type> {
         None
+    }
+
+    /// Returns the values that the expression `source` has for the known inputs.
+    fn values_of(&self, _cursor: &Cursor<'_>, _source: &str) -> Vec<Type> {
+        Vec::new()
+    }
+
+    /// Returns the inlay hints in a range of the file, for one environment or for all.
+    fn hints(&self, _cursor: &Cursor<'_>, _range: Span, _environment: Option<&str>) -> Vec<Hint> {
+        Vec::new()
+    }
+
+    fn foreign_names(&self, _cursor: &Cursor<'_>) -> ForeignNames {
+        ForeignNames::default()
     }
 
     /// Returns additional hover text in Markdown, such as a link, and the span that it is about.

@@ -2,7 +2,7 @@
 
 use super::environment_flags::EnvironmentFlags;
 use super::reports::{self, Wanted};
-use super::{environments, graph, migrate, providers, upgrade};
+use super::{environments, eval, graph, migrate, providers, upgrade};
 use crate::config::{Globs, Located};
 use crate::lint::Level;
 use crate::report::OutputFormat;
@@ -59,8 +59,9 @@ Initialization options:
   diagnosticMode  \"openFilesOnly\" (default) or \"workspace\"
   config          configuration of all files, instead of the nearest rf-lint.toml
   diagnostics, formatting, codeActions, hover, completion, definition, references, rename,
-  highlight, symbols, folding, selectionRanges, semanticTokens, links, signatureHelp
-                  `false` switches the feature off";
+  highlight, symbols, folding, selectionRanges, semanticTokens, links, signatureHelp, inlayHints
+                  `false` switches the feature off
+  environment     the only environment whose values inlay hints show";
 
 /// A formatter and linter for HCL.
 #[derive(Parser, Debug)]
@@ -87,6 +88,9 @@ pub(super) enum Command {
     Explain(ExplainArgs),
     /// List all lints
     Lints(LintsArgs),
+    /// Print the value of a Terraform expression in each environment
+    #[command(after_help = STATUSES, after_long_help = format!("{}\n\n{STATUSES}", eval::EXAMPLES))]
+    Eval(eval::EvalArgs),
     /// List the environments of Terraform root modules, and the variables that stay unknown
     Environments(environments::EnvironmentsArgs),
     /// List the Terraform providers in use, and the schemas that check them
@@ -124,6 +128,12 @@ pub(super) enum Command {
     },
     /// Print the manual page
     Man,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, ValueEnum, Debug)]
+pub(super) enum TextOrJson {
+    Text,
+    Json,
 }
 
 /// Arguments that select files and their configuration.
@@ -245,6 +255,7 @@ pub(super) struct LintArgs {
     /// The file is in the root of the repository. Entries of files and lints that are not checked
     /// are kept.
     #[arg(long, conflicts_with_all = ["diff", "no_baseline"])]
+    #[arg(conflicts_with_all = ["var_file", "var", "workspace"])]
     pub(super) write_baseline: bool,
 
     /// Also report the diagnostics that are recorded in rf-baseline.jsonl
@@ -303,7 +314,7 @@ pub(super) struct LintArgs {
     #[arg(long, conflicts_with = "format")]
     pub(super) statistics: bool,
 
-    /// Show all warnings on a terminal, and not only ten of each lint
+    /// On a terminal, also show advice and repeated messages, which are otherwise counted
     #[arg(long)]
     pub(super) show_all: bool,
 

@@ -14,17 +14,17 @@ use std::path::{Path, PathBuf};
 #[derive(Args, Debug)]
 pub(super) struct EnvironmentFlags {
     /// Evaluate root modules with this file of values, instead of their environments; can be repeated
-    #[arg(long, value_name = "FILE", conflicts_with = "write_baseline")]
+    #[arg(long, value_name = "FILE")]
     var_file: Vec<PathBuf>,
 
     /// Set a variable of root modules; the last --var or --var-file wins
     ///
     /// The value is read as by Terraform, and is never shown.
-    #[arg(long, value_name = "NAME=VALUE", conflicts_with = "write_baseline")]
+    #[arg(long, value_name = "NAME=VALUE")]
     var: Vec<String>,
 
     /// Evaluate root modules with this value of `terraform.workspace`
-    #[arg(long, value_name = "NAME", conflicts_with = "write_baseline", value_parser = NonEmptyStringValueParser::new())]
+    #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
     workspace: Option<String>,
 }
 

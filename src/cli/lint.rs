@@ -13,7 +13,8 @@ use crate::edit::Safety;
 use crate::lint::{Level, Selection, known_names};
 use crate::messages::skipped_file;
 use crate::project::{Change, FullDiagnostics, LintOverrides, Project, RunOptions};
-use crate::report::order::{by_importance, limit_warnings};
+use crate::report::abridge::abridge;
+use crate::report::order::by_importance;
 use crate::report::unchecked::Unchecked;
 use crate::report::{FileReport, OutputFormat, Reporter, Root};
 use crate::source::raw_bytes::encode;
@@ -23,9 +24,6 @@ use clap::ArgMatches;
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::slice;
-
-/// Maximum number of warnings of each lint that a terminal shows.
-const MAX_SHOWN_WARNINGS: usize = 10;
 
 /// Number of files whose diagnostics are rendered in parallel before they are printed.
 const BATCH: usize = 512;
@@ -215,7 +213,7 @@ struct Report {
     mode: Mode,
     /// The table of `--statistics`, which replaces the diagnostics.
     statistics: Option<Statistics>,
-    /// Whether only some warnings of each lint are printed.
+    /// Whether advice and repeated diagnostics are only counted.
     is_abridged: bool,
     summary: Summary,
 }
@@ -270,12 +268,19 @@ impl Report {
         self.summary.hidden_by_baseline = comparison.hidden;
         self.summary.fixed_in_baseline = comparison.fixed;
         self.summary.omissions = project.omissions();
+        self.summary.totals =
+            (output.is_terminal() && self.format == OutputFormat::Text).then(|| project.totals());
 
         status = status.max(self.skipped(project, output));
         let is_checked = |file: &FullDiagnostics<'_>| {
             file.diagnostics.iter().all(|(_, found)| found.lint != skipped_file::NAME)
         };
-        self.diagnostics(project.full_diagnostics().filter(is_checked).collect(), project, output);
+        self.diagnostics(
+            project.full_diagnostics().filter(is_checked).collect(),
+            project,
+            args,
+            output,
+        );
         if self.summary.counts.errors > 0 { status.max(Status::Diagnostics) } else { status }
     }
 
@@ -354,6 +359,7 @@ impl Report {
         &mut self,
         files: Vec<FullDiagnostics<'_>>,
         project: &Project,
+        args: &LintArgs,
         output: &mut Output,
     ) {
         let paths: Vec<_> = files.iter().map(|file| file.path.to_string_lossy()).collect();
@@ -372,7 +378,7 @@ impl Report {
         if self.format == OutputFormat::Text {
             reports = by_importance(reports);
             if self.is_abridged {
-                self.summary.not_shown = limit_warnings(&mut reports, MAX_SHOWN_WARNINGS);
+                self.fold(&mut reports, args, output);
             }
         }
 
@@ -382,6 +388,21 @@ impl Report {
             for text in project.map(&forks, |(reporter, report)| reporter.clone().file(report)) {
                 self.write(output, &text);
             }
+        }
+    }
+
+    /// Shortens the reports for a terminal, and prints the numbers of the advice that is left out.
+    fn fold(&mut self, reports: &mut [FileReport<'_>], args: &LintArgs, output: &mut Output) {
+        let is_asked_for =
+            |lint: &str| !args.select.is_empty() || args.deny.iter().any(|name| name == lint);
+        let removed = abridge(reports, &is_asked_for);
+        self.summary.not_shown = removed.count;
+
+        let mut advice = Statistics::default();
+        removed.advice.iter().for_each(|report| advice.add(report));
+        let table = advice.table();
+        if !table.is_empty() {
+            self.write(output, &format!("advice (--select NAME shows the places):\n{table}\n"));
         }
     }
 

@@ -1,10 +1,11 @@
 //! `rf migrate`: updates Rootform sources from before language 0.1.0.
 
+use super::args::TextOrJson;
 use super::diff::{listed_name, renamed, unified};
 use super::files::{report_open_error, report_problems, with_progress};
 use super::output::Output;
 use super::status::Status;
-use super::upgrade::{self, Request, SharedArgs};
+use super::upgrade::{Request, SharedArgs};
 use crate::languages::{FileType, Semantics};
 use crate::lint::Level;
 use crate::project::{Conflict, Migrated, OpenError, Overrides, Project};
@@ -51,7 +52,7 @@ pub(super) fn run(args: &MigrateArgs) -> Status {
             upgrades: args.provider_version.clone(),
             paths: args.paths.clone(),
             raises_constraints: false,
-            format: upgrade::Format::Text,
+            format: TextOrJson::Text,
             flags: &args.shared,
         };
         let status = request.run(&mut output);

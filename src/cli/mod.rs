@@ -6,6 +6,7 @@ mod checkout;
 mod diff;
 mod environment_flags;
 mod environments;
+mod eval;
 mod explain;
 mod files;
 mod fmt;
@@ -59,12 +60,12 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Status {
         }
     };
 
+    let own_matches = matches.subcommand().map_or(&matches, |(_, own)| own);
     match &cli.command {
         Command::Fmt(args) => fmt::run(args, terraform),
-        Command::Lint(args) | Command::Check(args) => {
-            let own = matches.subcommand().map_or(&matches, |(_, own)| own);
-            lint::run(args, own, matches!(cli.command, Command::Check(_)))
-        }
+        Command::Lint(args) => lint::run(args, own_matches, false),
+        Command::Check(args) => lint::run(args, own_matches, true),
+        Command::Eval(args) => eval::run(args, own_matches),
         Command::Environments(args) => environments::run(args),
         Command::Explain(args) => explain::run(args),
         Command::Lints(args) => lints::run(args),

@@ -1,6 +1,7 @@
 //! `rf providers`: lists the providers in use, and the options that select their schemas.
 
 use super::args::FileArgs;
+use super::args::TextOrJson;
 use super::files::{self, Input};
 use super::output::Output;
 use super::status::Status;
@@ -10,7 +11,7 @@ use crate::providers::{CORE, Fit, Options, Upgrade, Use};
 use crate::report::logs;
 use crate::text::on_one_line;
 use crate::version::{Clause, Constraint, Operator};
-use clap::{Args, ValueEnum};
+use clap::Args;
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -51,7 +52,7 @@ impl SchemaOptions {
 pub(super) struct ProvidersArgs {
     /// Output format; `json` also lists the directories
     #[arg(long, value_name = "FORMAT", default_value = "text")]
-    format: Format,
+    format: TextOrJson,
 
     /// Save the output of `terraform providers schema -json` in `.rf/providers`; `-` is standard input
     ///
@@ -64,12 +65,6 @@ pub(super) struct ProvidersArgs {
 
     #[command(flatten)]
     files: FileArgs,
-}
-
-#[derive(Clone, Copy, ValueEnum, Debug)]
-enum Format {
-    Text,
-    Json,
 }
 
 /// Runs the command.
@@ -128,7 +123,7 @@ impl From<Use> for Row {
     }
 }
 
-fn list(project: &Project, format: Format, output: &mut Output) {
+fn list(project: &Project, format: TextOrJson, output: &mut Output) {
     let mut units: BTreeMap<Row, Vec<String>> = BTreeMap::new();
     for (unit, used) in project.providers() {
         let unit =
@@ -137,7 +132,7 @@ fn list(project: &Project, format: Format, output: &mut Output) {
     }
 
     match format {
-        Format::Json => {
+        TextOrJson::Json => {
             let rows = units.into_iter().map(|(row, directories)| {
                 let mut row = json!(row);
                 row["directories"] = json!(directories);
@@ -145,8 +140,8 @@ fn list(project: &Project, format: Format, output: &mut Output) {
             });
             output.print(logs::json(format!("{:#}\n", rows.collect::<Value>())));
         }
-        Format::Text if units.is_empty() => output.note("no providers found"),
-        Format::Text => print_table(units, output),
+        TextOrJson::Text if units.is_empty() => output.note("no providers found"),
+        TextOrJson::Text => print_table(units, output),
     }
 }
 

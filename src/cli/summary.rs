@@ -1,7 +1,7 @@
 //! The last lines of `rf lint` and `rf check`.
 
 use super::output::Output;
-use crate::omission::{Omission, OmissionKind};
+use crate::omission::{Omission, OmissionKind, Totals};
 use crate::report::{Counts, omissions};
 use crate::text::{counted, on_one_line};
 use std::path::PathBuf;
@@ -16,7 +16,9 @@ pub(super) struct Summary {
     /// The entries for files that were not checked, which `--max-warnings` does not count.
     pub(super) unchecked: Counts,
     pub(super) omissions: Vec<(PathBuf, Omission)>,
-    /// The number of warnings that were left out on a terminal.
+    /// On a terminal, the numbers with which the omissions are compared.
+    pub(super) totals: Option<Totals>,
+    /// The number of diagnostics that were left out on a terminal.
     pub(super) not_shown: usize,
     pub(super) fixed: usize,
     /// The number of files that were formatted after the fixes.
@@ -40,7 +42,7 @@ impl Summary {
         if self.not_shown > 0 {
             output.note(&format!(
                 "{} not shown; --show-all shows all",
-                counted(self.not_shown, "more warning")
+                counted(self.not_shown, "more report")
             ));
         }
         if self.has_hints && self.counts.warnings >= MANY_WARNINGS {
@@ -55,7 +57,11 @@ impl Summary {
             output.warning(&on_one_line(setting.reason.clone()));
         }
 
-        for line in omissions::summary(&self.omissions).into_iter().chain(self.last_line()) {
+        let not_checked = match self.totals {
+            Some(totals) => omissions::detailed_summary(&self.omissions, totals),
+            None => omissions::summary(&self.omissions),
+        };
+        for line in not_checked.into_iter().chain(self.last_line()) {
             output.print_error(&format!("{line}\n"));
         }
     }

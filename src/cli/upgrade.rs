@@ -1,5 +1,6 @@
 //! `rf upgrade`: updates Terraform modules for a new version of a provider.
 
+use super::args::TextOrJson;
 use super::args::{Color, FileArgs, glob};
 use super::diff::{listed_name, unified};
 use super::files::{
@@ -15,7 +16,7 @@ use crate::project::{LintOverrides, Project};
 use crate::providers::{Options, Upgrade, original};
 use crate::report::{Counts, FileReport, OutputFormat, Reporter, omissions};
 use crate::text::{counted, quoted};
-use clap::{Args, ValueEnum};
+use clap::Args;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
@@ -43,7 +44,7 @@ pub(super) struct UpgradeArgs {
 
     /// Output format; `json` is the report of `rf lint` for what is left, with the `changed` files
     #[arg(long, value_name = "FORMAT", default_value = "text")]
-    format: Format,
+    format: TextOrJson,
 
     #[command(flatten)]
     shared: SharedArgs,
@@ -77,18 +78,12 @@ pub(super) struct SharedArgs {
     pub(super) color: Color,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, ValueEnum, Debug)]
-pub(super) enum Format {
-    Text,
-    Json,
-}
-
 /// An upgrade as `rf upgrade` or `rf migrate --provider-version` asks for it.
 pub(super) struct Request<'a> {
     pub(super) upgrades: Vec<Upgrade>,
     pub(super) paths: Vec<PathBuf>,
     pub(super) raises_constraints: bool,
-    pub(super) format: Format,
+    pub(super) format: TextOrJson,
     pub(super) flags: &'a SharedArgs,
 }
 
@@ -211,8 +206,8 @@ impl Request<'_> {
     fn report(&self, upgraded: &Upgraded, project: &Project, output: &mut Output) -> Counts {
         let changes = &upgraded.fixes.changes;
         let mut reporter = match self.format {
-            Format::Text => Reporter::of(OutputFormat::Text, output.error_style()),
-            Format::Json => Reporter::of(OutputFormat::Json, output.style),
+            TextOrJson::Text => Reporter::of(OutputFormat::Text, output.error_style()),
+            TextOrJson::Json => Reporter::of(OutputFormat::Json, output.style),
         };
 
         let mut text = reporter.begin().into_owned();
@@ -224,7 +219,7 @@ impl Request<'_> {
             text += &reporter.file(&report);
         }
 
-        if self.format == Format::Json {
+        if self.format == TextOrJson::Json {
             let paths: Vec<_> = changes.iter().map(|change| &*change.path).collect();
             output.print(text + &reporter.end_with_changes(&counts, &project.omissions(), &paths));
             return counts;

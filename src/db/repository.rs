@@ -146,7 +146,7 @@ impl Files<'_> {
 
     /// Lists `root` and the directories below it whose names `is_searched` accepts, in the order of their
     /// paths. Skips symlinks and other projects.
-    fn listings_below(
+    pub(crate) fn listings_below(
         self,
         root: &Path,
         is_searched: fn(&OsStr) -> bool,

@@ -5,15 +5,17 @@ use super::file::State;
 use super::{Project, RunOptions};
 use crate::analysis::custom::CustomLint;
 use crate::config::{ConfigError, FILE_NAME, LoadedConfig};
-use crate::db::parent;
+use crate::db::{Files, parent};
 use crate::languages::{Family, FileType, is_template};
 use crate::lint::Level;
 use crate::lint::custom::CustomLints;
 use crate::lint::settings::Settings;
 use crate::lints::CATALOGUE;
+use crate::omission::Totals;
 use crate::providers::{Catalog, Options, Upgrade, Use};
 use crate::terraform::environments::declared::{Environment, Flags};
 use crate::terraform::environments::listing::Overview;
+use crate::terraform::model::FileDefinitions;
 use crate::terraform::providers::save::SchemaFile;
 use foldhash::HashSet;
 use std::collections::BTreeMap;
@@ -100,6 +102,26 @@ impl Project {
         let flags = Flags::new(environment, |path| self.workspace.key(path));
         self.workspace.set_option(flags);
         self.scope.has_one_environment = true;
+    }
+
+    /// Returns the key of a path, with the files that questions about it are answered from.
+    pub(crate) fn locate(&self, path: &Path) -> (PathBuf, Files<'_>) {
+        (self.workspace.key(path), self.workspace.files())
+    }
+
+    /// Returns the number of resources and of module calls in the checked Terraform files.
+    pub(crate) fn totals(&self) -> Totals {
+        let files = self.workspace.files();
+        let mut totals = Totals::default();
+        for file in self.files.iter().filter(|file| {
+            files.file_type(&file.key).language.name == FileType::TERRAFORM.language.name
+        }) {
+            for definition in &files.get::<FileDefinitions>(&file.key).definitions {
+                totals.resources += usize::from(definition.resource().is_some());
+                totals.calls += usize::from(definition.call().is_some());
+            }
+        }
+        totals
     }
 
     pub(crate) fn environments(&self) -> Overview {

@@ -80,6 +80,9 @@ impl Member {
     /// Adds its type and its notes to its `item` in a schema.
     fn describe(&self, mut item: Item) -> Item {
         let description = Some(self.notes()).filter(|notes| !notes.is_empty());
+        // The description has the advice.
+        let deprecated =
+            self.is(flag::DEPRECATED).then(|| Located { value: String::new(), origin: None });
         match &mut item {
             Item::Attribute(attribute) => {
                 let written = expression(&self.constraint().to_string());
@@ -87,13 +90,15 @@ impl Member {
                 let rules = AttributeRules {
                     of,
                     description,
+                    deprecated,
                     permitted: self.permitted(),
                     ..AttributeRules::default()
                 };
                 attribute.rules = Some(Box::new(rules));
             }
             Item::Block(block) => {
-                block.rules = Some(Box::new(BlockRules { description, ..BlockRules::default() }));
+                block.rules =
+                    Some(Box::new(BlockRules { description, deprecated, ..BlockRules::default() }));
             }
         }
         item

@@ -3,6 +3,7 @@
 //! A [`Reporter`] is given one [`FileReport`] after another and returns the text to print for each.
 //! [`Counts`] contains the totals of a run.
 
+pub(crate) mod abridge;
 mod checkstyle;
 mod concise;
 mod escape;

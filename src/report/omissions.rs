@@ -1,10 +1,16 @@
 //! The list and the summary of what a run has not checked.
 
+use crate::omission::Totals;
 use crate::omission::{NOT_CHECKED_OUT, NOT_INSTALLED, Omission, OmissionKind};
+use crate::text::on_one_line;
 use serde::Serialize;
 use std::borrow::Cow;
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
+
+/// Maximum number of causes that are named for a kind of omissions.
+const MAX_CAUSES: usize = 3;
 
 /// Returns the line for the summary, without a line break, unless everything was checked.
 pub(crate) fn summary(omissions: &[(PathBuf, Omission)]) -> Option<String> {
@@ -17,21 +23,84 @@ pub(crate) fn summary(omissions: &[(PathBuf, Omission)]) -> Option<String> {
     }
 
     let parts: Vec<String> = counts.into_iter().map(|(kind, count)| kind.describe(count)).collect();
-    let mut line = format!("not checked: {} (--format json lists them)", parts.join(", "));
+    let line = format!("not checked: {} (--format json lists them)", parts.join(", "));
+    Some(line + &remedies(&Vec::from_iter(omissions.iter().map(|(_, omission)| omission))))
+}
 
-    if omissions.iter().any(|(_, omission)| omission.reason == NOT_INSTALLED) {
-        line += "; `terraform get` installs the modules";
+/// Returns the summary for a terminal. Each kind has a line with its share, its largest causes and the remedies.
+pub(crate) fn detailed_summary(
+    omissions: &[(PathBuf, Omission)],
+    totals: Totals,
+) -> Option<String> {
+    let mut by_kind: BTreeMap<OmissionKind, Vec<&Omission>> = BTreeMap::new();
+    for (_, omission) in omissions {
+        by_kind.entry(omission.kind).or_default().push(omission);
     }
-    if omissions.iter().any(|(_, omission)| omission.reason == NOT_CHECKED_OUT) {
-        line += "; `git submodule update --init` checks out the submodules";
+
+    let mut lines = vec!["not checked (--format json lists all):".to_owned()];
+    for (kind, all) in &by_kind {
+        let count = all.iter().map(|omission| omission.count()).sum();
+        // An omission without names is about a Terragrunt unit, which the totals do not count.
+        let total = match kind {
+            OmissionKind::Resources => totals.resources,
+            OmissionKind::ModuleCall if all.iter().all(|omission| !omission.names.is_empty()) => {
+                totals.calls
+            }
+            _ => 0,
+        };
+
+        let amount = if total >= count {
+            format!("{count} of {}", kind.describe(total))
+        } else {
+            kind.describe(count)
+        };
+        lines.push(on_one_line(format!("  {amount} ({}){}", largest_causes(all), remedies(all))));
     }
-    if omissions.iter().any(|(_, omission)| omission.kind == OmissionKind::Resources) {
-        line += "; `rf providers` says which schemas are missing";
+    (!by_kind.is_empty()).then(|| lines.join("\n"))
+}
+
+/// Lists the most frequent reasons. Of `azure/azapi: no built-in schema`, only the start is shown.
+fn largest_causes(omissions: &[&Omission]) -> String {
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for omission in omissions {
+        let end = [": ", "; "].iter().filter_map(|separator| omission.reason.find(separator)).min();
+        *counts.entry(&omission.reason[..end.unwrap_or(omission.reason.len())]).or_default() +=
+            omission.count();
     }
-    if omissions.iter().any(|(_, omission)| omission.is_about_environments()) {
-        line += "; `rf environments` says which values are used";
+
+    let mut causes = Vec::from_iter(counts);
+    causes.sort_by_key(|(_, count)| Reverse(*count));
+    if let [(only, _)] = causes[..] {
+        return only.to_owned();
     }
-    Some(line)
+
+    let largest = causes.iter().take(MAX_CAUSES).map(|(cause, count)| format!("{cause}: {count}"));
+    largest
+        .chain((causes.len() > MAX_CAUSES).then(|| "…".to_owned()))
+        .collect::<Vec<_>>()
+        .join("; ")
+}
+
+/// Returns what users can do about some omissions, each after a semicolon.
+fn remedies(omissions: &[&Omission]) -> String {
+    let any =
+        |is_helped: fn(&Omission) -> bool| omissions.iter().any(|omission| is_helped(omission));
+    let remedies = [
+        (
+            any(|omission| omission.reason == NOT_INSTALLED),
+            "; `terraform get` installs the modules",
+        ),
+        (
+            any(|omission| omission.reason == NOT_CHECKED_OUT),
+            "; `git submodule update --init` checks out the submodules",
+        ),
+        (
+            any(|omission| omission.kind == OmissionKind::Resources),
+            "; `rf providers` says which schemas are missing",
+        ),
+        (any(Omission::is_about_environments), "; `rf environments` says which values are used"),
+    ];
+    remedies.into_iter().filter_map(|(applies, remedy)| applies.then_some(remedy)).collect()
 }
 
 #[derive(Serialize)]

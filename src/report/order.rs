@@ -3,7 +3,6 @@
 use super::{FileReport, unformatted};
 use crate::diagnostic::Diagnostic;
 use crate::lint::{Declaration, Group, Level};
-use foldhash::HashMap;
 use std::mem;
 
 /// A part of the output. They are printed in this order.
@@ -48,20 +47,4 @@ pub(crate) fn by_importance(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_>>
 
     parts.sort_by_key(|(section, _)| *section);
     parts.into_iter().map(|(_, part)| part).collect()
-}
-
-/// Removes the warnings of each lint after the first `limit`, and returns their number.
-pub(crate) fn limit_warnings(reports: &mut [FileReport<'_>], limit: usize) -> usize {
-    let mut counts: HashMap<&str, usize> = HashMap::default();
-    for report in reports {
-        report.diagnostics.retain(|(level, found)| {
-            if *level == Level::Deny {
-                return true;
-            }
-            let count = counts.entry(found.lint).or_default();
-            *count += 1;
-            *count <= limit
-        });
-    }
-    counts.values().map(|count| count.saturating_sub(limit)).sum()
 }

@@ -12,9 +12,9 @@ use crate::schema::{Attribute, Block, Item, Labels, Value};
 use crate::span::Span;
 use crate::syntax::token::TokenKind;
 use gen_lsp_types::{
-    CompletionItem, CompletionItemKind, CompletionItemTextEdit, CompletionParams,
-    CompletionResponse, Documentation, InsertTextFormat, MarkupContent, MarkupKind, Range,
-    TextEdit,
+    CompletionItem, CompletionItemKind, CompletionItemTag, CompletionItemTextEdit,
+    CompletionParams, CompletionResponse, Documentation, InsertTextFormat, MarkupContent,
+    MarkupKind, Range, TextEdit,
 };
 
 pub(super) fn complete(
@@ -27,7 +27,18 @@ pub(super) fn complete(
     let syntax = Syntax::if_native(&opened)?;
     let offset = opened.positions.offset(params.position);
 
-    let (start, choices) = choices(&Place::new(&opened, &syntax, offset), has_snippets);
+    let place = Place::new(&opened, &syntax, offset);
+    let (start, mut choices) = choices(&place, has_snippets);
+    let foreign = place.editor.foreign_names(&place.cursor);
+    choices.retain(|choice| match choice.kind {
+        CompletionItemKind::Function => !foreign.functions.contains(&&*choice.label),
+        CompletionItemKind::Property | CompletionItemKind::Class => {
+            !foreign.items.contains(&&*choice.label)
+        }
+        _ => true,
+    });
+    choices.sort_by_key(|choice| choice.is_deprecated);
+
     let range = opened.positions.range(Span::new(start, offset));
     let items = choices.into_iter().enumerate().map(|(rank, choice)| choice.into_item(rank, range));
     Some(CompletionResponse::CompletionItemList(items.collect()))
@@ -42,12 +53,21 @@ struct Choice {
     docs: Option<String>,
     /// The type or the signature.
     detail: Option<String>,
+    is_deprecated: bool,
 }
 
 impl Choice {
     fn plain(text: impl Into<String>, kind: CompletionItemKind) -> Self {
         let text = text.into();
-        Self { label: text.clone(), text, is_snippet: false, kind, docs: None, detail: None }
+        Self {
+            label: text.clone(),
+            text,
+            is_snippet: false,
+            kind,
+            docs: None,
+            detail: None,
+            is_deprecated: false,
+        }
     }
 
     /// Converts it to an item that replaces `range`. `rank` is its position in the list.
@@ -57,6 +77,7 @@ impl Choice {
             label: self.label.clone(),
             kind: Some(self.kind),
             detail: self.detail,
+            tags: self.is_deprecated.then(|| vec![CompletionItemTag::Deprecated]),
             // Clients sort by this text.
             sort_text: Some(format!("{rank:05}")),
             filter_text: Some(self.label),
@@ -153,6 +174,7 @@ fn attribute(declared: &Attribute, has_snippets: bool) -> Choice {
         is_snippet: has_snippets,
         kind: CompletionItemKind::Property,
         docs: Some(hover::attribute(declared)),
+        is_deprecated: declared.rules.as_ref().is_some_and(|rules| rules.deprecated.is_some()),
         detail: None,
     }
 }
@@ -176,6 +198,7 @@ fn block(declared: &Block, has_snippets: bool) -> Choice {
         is_snippet: has_snippets,
         kind: CompletionItemKind::Class,
         docs: Some(hover::block(declared)),
+        is_deprecated: declared.rules.as_ref().is_some_and(|rules| rules.deprecated.is_some()),
         detail: None,
     }
 }

@@ -2,8 +2,8 @@
 
 use super::session::Session;
 use super::{
-    code_actions, completion, formatting, hover, links, navigation, pages, semantic_tokens,
-    signatures, structure, symbols, sync,
+    code_actions, completion, formatting, hover, inlay_hints, links, navigation, pages,
+    semantic_tokens, signatures, structure, symbols, sync,
 };
 use gen_lsp_types::{
     CodeActionRequest, CodeActionResolveRequest, CompletionRequest, DefinitionRequest,
@@ -12,8 +12,8 @@ use gen_lsp_types::{
     DidOpenTextDocumentNotification, DocumentFormattingRequest, DocumentHighlightRequest,
     DocumentLinkRequest, DocumentOnTypeFormattingRequest, DocumentRangeFormattingRequest,
     DocumentSymbolRequest, FoldingRangeRequest, HoverRequest, InitializedNotification,
-    PrepareRenameRequest, ReferencesRequest, RenameRequest, SelectionRangeRequest,
-    SemanticTokensRequest, SignatureHelpRequest, TextDocumentContentRequest,
+    InlayHintRequest, PrepareRenameRequest, ReferencesRequest, RenameRequest,
+    SelectionRangeRequest, SemanticTokensRequest, SignatureHelpRequest, TextDocumentContentRequest,
     WorkspaceSymbolRequest,
 };
 use lsp_server::{ErrorCode, Notification, Request, Response};
@@ -38,6 +38,7 @@ pub(super) fn answer(session: &mut Session, request: Request) -> Response {
         .on_fallible::<CodeActionResolveRequest>(code_actions::resolve)
         .on_fallible::<TextDocumentContentRequest>(pages::content)
         .on::<HoverRequest>(hover::hover)
+        .on::<InlayHintRequest>(inlay_hints::hints)
         .on::<CompletionRequest>(completion::complete)
         .on::<SignatureHelpRequest>(signatures::help)
         .on::<DefinitionRequest>(navigation::definition)

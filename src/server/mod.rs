@@ -10,6 +10,7 @@ mod diagnostics;
 mod dispatch;
 mod formatting;
 mod hover;
+mod inlay_hints;
 mod links;
 mod loops;
 mod navigation;

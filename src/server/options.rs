@@ -7,7 +7,7 @@ use gen_lsp_types::{
     CompletionOptions, DefinitionProvider, DocumentFormattingProvider, DocumentHighlightProvider,
     DocumentLinkOptions, DocumentOnTypeFormattingOptions, DocumentRangeFormattingProvider,
     DocumentSymbolProvider, FoldingRangeProvider, Full, HoverProvider, InitializeParams,
-    ReferencesProvider, RenameOptions, RenameProvider, SelectionRangeProvider,
+    InlayHintProvider, ReferencesProvider, RenameOptions, RenameProvider, SelectionRangeProvider,
     SemanticTokensOptions, SemanticTokensProvider, ServerCapabilities, SignatureHelpOptions,
     TextDocumentContent, TextDocumentContentOptions, TextDocumentSync, TextDocumentSyncKind,
     TextDocumentSyncOptions, WorkspaceFoldersServerCapabilities, WorkspaceOptions,
@@ -37,6 +37,7 @@ pub(super) enum Feature {
     SelectionRanges,
     SemanticTokens,
     Links,
+    InlayHints,
 }
 
 /// Files whose diagnostics are shown.
@@ -57,6 +58,8 @@ pub(super) struct Options {
     /// The configuration of all files in workspace folders, instead of the nearest `rf-lint.toml`.
     /// A relative path begins in the folder.
     pub(super) config: Option<PathBuf>,
+    /// The only environment whose values inlay hints show.
+    pub(super) environment: Option<String>,
     #[serde(flatten)]
     features: HashMap<Feature, bool>,
 }
@@ -200,6 +203,7 @@ impl Client {
                     ..SemanticTokensOptions::default()
                 })
             }),
+            inlay_hint_provider: has(Feature::InlayHints).then_some(InlayHintProvider::Bool(true)),
             document_link_provider: has(Feature::Links).then(DocumentLinkOptions::default),
             code_action_provider: has(Feature::CodeActions).then(|| {
                 CodeActionProvider::CodeActionOptions(CodeActionOptions {

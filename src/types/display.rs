@@ -5,7 +5,11 @@ use super::marks::Marks;
 use super::partial::known_parts;
 use super::value::{Collection, Field, Shape, Type};
 use crate::diagnostic::HIDDEN;
+use crate::syntax::escape::in_quotes;
 use std::fmt;
+
+/// Maximum length of a list of primitive values that is [formatted](Type::formatted) on one line.
+const MAX_LIST_WIDTH: usize = 60;
 
 impl Type {
     /// Returns the kind of the value with an article, as in "found a list".
@@ -23,16 +27,29 @@ impl Type {
         }
     }
 
+    /// Returns the text that is shown instead of a secret value.
+    pub(crate) const fn mask(&self) -> Option<&'static str> {
+        match self.marks() {
+            marks if marks.has(Marks::CONFIDENTIAL) => Some(HIDDEN),
+            marks if marks.has(Marks::FROM_FILE) => Some("(from a file)"),
+            marks if marks.has(Marks::HIDDEN) => Some(HIDDEN),
+            _ => None,
+        }
+    }
+
+    /// Checks whether the value is written as a tuple or an object.
+    pub(crate) const fn shows_parts(&self) -> bool {
+        self.is_present() && !self.is_primitive() && self.mask().is_none()
+    }
+
     /// Returns the value as an expression on one line, with `…` for the parts that are not known.
     pub(crate) fn written(&self) -> String {
-        if self.marks().has(Marks::CONFIDENTIAL) {
-            return HIDDEN.to_owned();
-        }
-        if self.marks().has(Marks::FROM_FILE) {
-            return "(from a file)".to_owned();
-        }
-        if self.marks().has(Marks::HIDDEN) {
-            return HIDDEN.to_owned();
+        self.on_one_line("…")
+    }
+
+    fn on_one_line(&self, unknown: &str) -> String {
+        if let Some(mask) = self.mask() {
+            return mask.to_owned();
         }
         if self.is_null() {
             return "null".to_owned();
@@ -44,26 +61,54 @@ impl Type {
                 Ok(text) => text.as_str().unwrap_or_default().to_owned(),
                 Err(_) => String::new(),
             },
-            Shape::String(Some(text)) if self.is_constant() => quoted(text),
-            Shape::String(Some(text)) => quoted(&known_parts(text).collect::<Vec<_>>().join("…")),
-            _ if self.is_primitive() || !self.is_present() => "…".to_owned(),
-            _ => self.written_parts(),
+            Shape::String(Some(text)) if self.is_constant() => in_quotes(text),
+            Shape::String(Some(text)) => {
+                in_quotes(&known_parts(text).collect::<Vec<_>>().join(unknown))
+            }
+            _ if !self.shows_parts() => unknown.to_owned(),
+            _ => match self.fields() {
+                Some([]) => "{}".to_owned(),
+                Some(fields) => {
+                    let entry = |field: &Field| {
+                        format!("{} = {}", written_key(field), field.of.on_one_line(unknown))
+                    };
+                    format!("{{ {} }}", Vec::from_iter(fields.iter().map(entry)).join(", "))
+                }
+                None => format!(
+                    "[{}]",
+                    Vec::from_iter(self.parts().map(|item| item.on_one_line(unknown))).join(", ")
+                ),
+            },
         }
     }
 
-    /// Returns the known elements or attributes as a tuple or an object expression.
-    fn written_parts(&self) -> String {
-        match self.fields() {
-            Some([]) => "{}".to_owned(),
-            Some(fields) => {
-                let entries: Vec<String> = fields.iter().map(written_field).collect();
-                format!("{{ {} }}", entries.join(", "))
-            }
-            None => {
-                let items: Vec<String> = self.parts().map(Self::written).collect();
-                format!("[{}]", items.join(", "))
-            }
+    /// Returns the value as formatted HCL, with `(unknown)` for the parts that are not known.
+    pub(crate) fn formatted(&self) -> String {
+        let line = self.on_one_line("(unknown)");
+        let is_short_list = self.fields().is_none()
+            && line.len() <= MAX_LIST_WIDTH
+            && !self.parts().any(Self::shows_parts);
+        if !self.shows_parts() || self.length() == Some(0) || is_short_list {
+            return line;
         }
+
+        let indented = |lines: Vec<String>| format!("\n{}", lines.join("\n")).replace('\n', "\n  ");
+        let Some(fields) = self.fields() else {
+            return format!(
+                "[{}\n]",
+                indented(self.parts().map(|item| item.formatted() + ",").collect())
+            );
+        };
+
+        // As in `terraform fmt`, a value with several lines interrupts the alignment.
+        let entries: Vec<_> =
+            fields.iter().map(|field| (written_key(field), field.of.formatted())).collect();
+        let mut lines = Vec::new();
+        for aligned in entries.chunk_by(|(_, a), (_, b)| !a.contains('\n') && !b.contains('\n')) {
+            let width = aligned.iter().map(|(key, _)| key.chars().count()).max().unwrap_or(0);
+            lines.extend(aligned.iter().map(|(key, value)| format!("{key:width$} = {value}")));
+        }
+        format!("{{{}\n}}", indented(lines))
     }
 
     /// Returns the reason for a mismatch, such as "expected a number, found a list".
@@ -73,15 +118,11 @@ impl Type {
     }
 }
 
-/// Returns `key = value`, with quotes around a key that is not an identifier.
-fn written_field(field: &Field) -> String {
-    let is_identifier = hcl_edit::Ident::try_new(&*field.name).is_ok();
-    let key = if is_identifier { field.name.to_string() } else { quoted(&field.name) };
-    format!("{key} = {}", field.of.written())
-}
-
-fn quoted(text: &str) -> String {
-    serde_json::Value::from(text).to_string()
+/// Returns the name of a field, in quotes unless it is an identifier.
+fn written_key(field: &Field) -> String {
+    // After `{`, a `for` starts a loop.
+    let is_identifier = hcl_edit::Ident::try_new(&*field.name).is_ok() && &*field.name != "for";
+    if is_identifier { field.name.to_string() } else { in_quotes(&field.name) }
 }
 
 impl fmt::Display for Type {

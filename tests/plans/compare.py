@@ -95,10 +95,7 @@ def compare(options: argparse.Namespace, index: int) -> tuple[str, str]:
     configuration = Configuration(f"{options.seed}/{index}")
     with tempfile.TemporaryDirectory(prefix=f"plans-{index}-") as name:
         directory = Path(name)
-        (directory / ".git").mkdir()
-        for path, text in configuration.files.items():
-            (directory / path).parent.mkdir(parents=True, exist_ok=True)
-            (directory / path).write_text(text)
+        configuration.write(directory)
         verdict, description = judge(lint(options.rf.resolve(), directory), plan(directory, configuration.runs))
         if description and options.keep:
             shutil.copytree(directory, options.keep / f"{options.seed}-{index}", dirs_exist_ok=True)

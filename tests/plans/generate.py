@@ -6,6 +6,7 @@ The generator only aims at success or failure. Terraform decides which it is.
 import json
 from dataclasses import dataclass, field, replace
 from itertools import count
+from pathlib import Path
 from random import Random
 
 import grammar
@@ -183,6 +184,12 @@ class Configuration:
         body = [item.replace("@", f"var.{name}") for item in items]
         self.append(f"{module.directory}variables.tf", block(f'variable "{name}"', constraint, *body))
         return name
+
+    def write(self, directory: Path) -> None:
+        (directory / ".git").mkdir()
+        for path, text in self.files.items():
+            (directory / path).parent.mkdir(parents=True, exist_ok=True)
+            (directory / path).write_text(text)
 
     def local(self, module: Module, expression: str) -> str:
         name = self.name("value")

@@ -9,6 +9,9 @@ use crate::types::{Collection, Field, Type, convert};
 /// Maximum depth of nested blocks whose values are known.
 const MAX_DEPTH: usize = 16;
 
+/// The attribute in which a provider merges its `default_tags` with the `tags` of a resource.
+pub(super) const ALL_TAGS: &str = "tags_all";
+
 /// The schemas of a block. They tell which of its names are those of nested blocks.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct BlockSchema<'a> {
@@ -66,11 +69,13 @@ pub(crate) struct KnownBlock<'a> {
     /// Its arguments and nested blocks, which can be in several files.
     pub(crate) items: Vec<Node<'a>>,
     pub(crate) schema: BlockSchema<'a>,
+    /// For a top-level block of Terraform, the `default_tags` of its provider.
+    pub(crate) default_tags: Option<Type>,
 }
 
 impl<'a> KnownBlock<'a> {
     pub(crate) fn new(node: Node<'a>, schema: BlockSchema<'a>) -> Self {
-        Self { node, items: node.items().iter().collect(), schema }
+        Self { node, items: node.items().iter().collect(), schema, default_tags: None }
     }
 }
 
@@ -126,8 +131,35 @@ impl<'a> Objects<'_, 'a> {
         Type::object(names.iter().map(|name| Field::new(&**name, self.item(block, name, depth))))
     }
 
+    /// Returns the tags of a resource with those of its provider, if its type has tags and all keys are known.
+    fn all_tags(&mut self, block: &KnownBlock<'a>, default_tags: &Type) -> Option<Type> {
+        block.schema.member?.get(ALL_TAGS)?;
+
+        let mut fields = Vec::new();
+        for tags in
+            [default_tags, &self.item(block, "tags", 0)].into_iter().filter(|tags| !tags.is_null())
+        {
+            for field in tags
+                .fields()
+                .filter(|_| tags.is_present())?
+                .iter()
+                .filter(|field| !field.of.is_null())
+            {
+                fields.push(field.with(convert(&field.of, &Type::STRING).ok()?));
+            }
+        }
+        Some(Type::object(fields).hidden())
+    }
+
     /// Returns the value of an argument, or the list of the nested blocks of a type.
     pub(super) fn item(&mut self, block: &KnownBlock<'a>, name: &str, depth: usize) -> Type {
+        if name == ALL_TAGS
+            && let Some(default_tags) = &block.default_tags
+            && block.node.is("resource")
+        {
+            return self.all_tags(block, default_tags).unwrap_or(Type::UNKNOWN);
+        }
+
         // A `dynamic` block can generate any number of blocks.
         let mut dynamic = block.items.iter().flat_map(|item| item.dynamic_blocks());
         if dynamic.any(|dynamic| dynamic.label.text == name) {

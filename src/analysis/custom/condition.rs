@@ -1,7 +1,7 @@
 //! The condition of a custom lint, and its evaluation for a block.
 
 use super::Values;
-use super::block::{KnownBlock, Objects};
+use super::block::{ALL_TAGS, KnownBlock, Objects};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{unknown_function, unknown_symbol, wrong_type};
 use crate::span::{Name, Span};
@@ -60,7 +60,11 @@ impl Condition {
     /// Checks whether the result of the condition can depend on an item of the block.
     pub(super) fn reads(&self, item: Node<'_>) -> bool {
         let Some(names) = &self.items else { return true };
-        names.iter().any(|name| item.is(name))
+        names.iter().any(|name| item.is(name) || (name == ALL_TAGS && item.is("tags")))
+    }
+
+    pub(super) fn selects(&self, name: &str) -> bool {
+        self.attributes.iter().chain(self.items.iter().flatten()).any(|selected| selected == name)
     }
 
     /// Evaluates the condition for a block. Returns `None` if it holds, or if that depends on unknown values.

@@ -132,6 +132,11 @@ impl<'l> CustomCheck<'l> {
         Some(Self { candidates, budget: budget() })
     }
 
+    /// Checks whether any condition selects `tags_all`.
+    pub(crate) fn reads_all_tags(&self) -> bool {
+        self.candidates.iter().any(|candidate| candidate.lint.condition.selects(block::ALL_TAGS))
+    }
+
     /// Adds an omission if conditions were left out because they cost too much.
     pub(crate) fn add_omission(&self, omissions: &mut Omissions) {
         if self.budget.is_exhausted() {

@@ -8,9 +8,11 @@ use crate::schema::{Attribute, Item, Value};
 use crate::server::hover::abridged;
 use crate::server::loops::Loops;
 use crate::server::place::Place;
+use crate::syntax::escape::in_quotes;
 use crate::syntax::token::{Token, TokenKind as T};
 use crate::types::{self, Signature};
 use gen_lsp_types::CompletionItemKind as Kind;
+use std::collections::BTreeSet;
 
 /// Returns the offset from which the text is replaced, and what can replace it in the value of
 /// `attribute`. `word` is the offset of the word before the cursor.
@@ -26,6 +28,10 @@ pub(super) fn choices(
         _ => None,
     });
     let constants = declared.iter().flat_map(constants);
+
+    if let Some(choices) = index_keys(place) {
+        return choices;
+    }
 
     let opening = place.levels.last().map(|level| level.kind);
     if matches!(opening, Some(T::OpenQuote | T::OpenHeredoc)) {
@@ -177,6 +183,32 @@ fn fields(place: &Place<'_>, loops: &Loops<'_>, word: usize) -> Option<Vec<Choic
         ..Choice::plain(&*field.name, Kind::Field)
     });
     Some(choices.collect())
+}
+
+/// Returns the keys of the value before `["`, with the offset of the key that is being written.
+fn index_keys(place: &Place<'_>) -> Option<(usize, Vec<Choice>)> {
+    let Place { syntax, editor, cursor, .. } = place;
+    let quote = place.levels.last().filter(|level| level.kind == T::OpenQuote)?.start;
+    let (bracket, before) =
+        syntax.tokens()[..quote].split_last().filter(|(token, _)| token.kind == T::OpenBracket)?;
+    let source = &syntax.text
+        [traversal_start(before, bracket.span.start) as usize..bracket.span.start as usize];
+    if source.is_empty() {
+        return None;
+    }
+
+    let mut values = editor.values_of(cursor, source);
+    values.extend(type_of(place, &Loops::at(syntax, cursor.offset), source.to_owned()));
+    let fields = values
+        .iter()
+        .filter(|value| value.mask().is_none())
+        .filter_map(types::Type::fields)
+        .flatten();
+    let keys: BTreeSet<_> = fields.map(|field| in_quotes(&field.name)).collect();
+
+    let choices =
+        keys.iter().map(|quoted| Choice::plain(&quoted[1..quoted.len() - 1], Kind::Field));
+    Some((syntax.tokens()[quote].span.end as usize, choices.collect()))
 }
 
 /// Returns the offset of the traversal, such as `f(x).a[0]`, with which `tokens` end at `end`.

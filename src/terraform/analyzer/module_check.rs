@@ -202,7 +202,7 @@ impl<'a> ModuleCheck<'a> {
         let budget = || StepBudget::for_size(sources.size()).into();
         let Some(check) = CustomCheck::new(&self.passes.custom, language, budget) else { return };
 
-        let for_all_inputs = self.analysis.typing().check_custom(&check, sources);
+        let for_all_inputs = self.analysis.typing().check_custom(&check, sources, files);
         let scenarios = ScenarioResults::of(&module.directory, files);
         let all = for_all_inputs.into_iter().chain(scenarios.custom_diagnostics.iter().cloned());
 

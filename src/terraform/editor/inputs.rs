@@ -1,10 +1,14 @@
 //! Describes the variables of a module as attributes of a schema, so that editors can offer them.
 
 use crate::db::Files;
+use crate::eval;
 use crate::schema::rules::AttributeRules;
+use crate::schema::rules::Located;
 use crate::schema::{self, Attribute, Value};
 use crate::syntax::document::Node;
 use crate::syntax::parse::expression;
+use crate::syntax::parse::unwrapped;
+use crate::terraform::identifiers::plain_reference;
 use crate::terraform::model::{Declaration, Module, Sources, SymbolKind};
 use crate::text::shorten;
 use crate::types::constant_bool;
@@ -32,9 +36,19 @@ fn describe_variable(variable: &Declaration, sources: &Sources<'_>) -> Attribute
             "description" => {
                 rules.description = infer_constant(item).of.as_str().map(str::to_owned);
             }
+            "deprecated" => {
+                let message = infer_constant(item).of.as_str().unwrap_or_default().to_owned();
+                rules.deprecated = Some(Located { value: message, origin: None });
+            }
+            "validation" if rules.permitted.is_none() => {
+                rules.permitted =
+                    permitted(item, variable).map(|value| Located { value, origin: None });
+            }
             _ => {}
         }
     }
+
+    rules.permitted.take_if(|_| rules.sensitive);
 
     let name = variable.symbol.name().to_owned().into();
     Attribute {
@@ -42,6 +56,23 @@ fn describe_variable(variable: &Declaration, sources: &Sources<'_>) -> Attribute
         required: rules.default.is_none(),
         value: Value::Any,
         rules: Some(Box::new(rules)),
+    }
+}
+
+/// Returns the list in a validation whose condition is `contains([…], var.NAME)`.
+fn permitted(validation: Node<'_>, variable: &Declaration) -> Option<Vec<eval::Value>> {
+    let tree = validation.attribute("condition")?.tree()?;
+    let call = unwrapped(tree.expression()).as_func_call()?;
+    let (list, element) = (call.args.get(0)?, call.args.get(1)?);
+    if call.name.name.as_str() != "contains"
+        || plain_reference(element)?[..] != ["var", variable.symbol.name()]
+    {
+        return None;
+    }
+
+    match eval::evaluate(list, tree.source()) {
+        eval::Constant::Known(eval::Value::Tuple(values)) => Some(values),
+        _ => None,
     }
 }
 

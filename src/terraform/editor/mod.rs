@@ -19,10 +19,14 @@ use super::grammar;
 use super::model::{Module, Role, SymbolKind, module_directory, module_paths};
 use super::typing::{self, Position};
 use crate::analysis::editor::{Cursor, Editor, Header, PluginFunction};
+use crate::analysis::editor::{ForeignNames, Hint};
+use crate::config::terraform::Tool;
 use crate::db::Files;
 use crate::id::{FileId, Id};
 use crate::schema::Item;
 use crate::span::Span;
+use crate::terraform::tool::Toolchain;
+use crate::terraform::tool::features::{self, Kind};
 use crate::types::{Field, Functions, Type};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -148,6 +152,41 @@ impl Editor for Terraform {
 
         let field = |name: &&str| Some(Field::new(*name, type_of(&format!("{source}.{name}"))?));
         Some(Type::object(names.iter().filter_map(field)))
+    }
+
+    fn values_of(&self, cursor: &Cursor<'_>, source: &str) -> Vec<Type> {
+        values::of_symbol(cursor, source)
+    }
+
+    fn hints(&self, cursor: &Cursor<'_>, range: Span, environment: Option<&str>) -> Vec<Hint> {
+        values::hints(cursor, range, environment)
+    }
+
+    fn foreign_names(&self, cursor: &Cursor<'_>) -> ForeignNames {
+        let module = cursor.files.get::<Module>(module_directory(&cursor.path));
+        let toolchain = Toolchain::of(&module, cursor.files);
+        let tool = match toolchain.selected() {
+            Some(pin) => pin.tool,
+            None if toolchain.is_opentofu() => Tool::OpenTofu,
+            None => return ForeignNames::default(),
+        };
+
+        let (kind, blocks) = match cursor.blocks.last() {
+            Some(block) if block.block_type == "backend" => (Kind::Backend, block.labels.join(".")),
+            _ if Role::of_file(&cursor.path) == Role::Test => {
+                (Kind::Test, cursor.block_types().join("."))
+            }
+            _ => (Kind::Item, cursor.block_types().join(".")),
+        };
+        let names = |kind| {
+            let rows = features::TABLE
+                .iter()
+                .filter(move |row| row.kind == kind && row.since.of(tool).is_none());
+            rows.flat_map(|row| row.names.iter().copied())
+        };
+        let paths = names(kind).map(|path| path.rsplit_once('.').unwrap_or(("", path)));
+        let items = paths.filter(|(outer, _)| *outer == blocks).map(|(_, name)| name).collect();
+        ForeignNames { items, functions: names(Kind::Function).collect() }
     }
 
     fn hover(&self, cursor: &Cursor<'_>) -> Option<(String, Span)> {

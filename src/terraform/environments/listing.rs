@@ -42,13 +42,18 @@ impl Overview {
 
         let used: BTreeSet<&String> =
             found.iter().flatten().flat_map(|found| &found.files).collect();
-        let unused_files =
-            values().map(|path| shown(path, files)).filter(|path| !used.contains(path)).collect();
+        let unused_files = values()
+            .map(|path| files.shown(path).display().to_string())
+            .filter(|path| !used.contains(path))
+            .collect();
 
         let mut roots = Vec::new();
         for (directory, environments) in directories.iter().zip(found) {
             if listed.contains(directory) && !environments.is_empty() {
-                roots.push(Root { path: shown(directory, files), environments });
+                roots.push(Root {
+                    path: files.shown_directory(directory).display().to_string(),
+                    environments,
+                });
             }
         }
         Self { roots, unused_files, unmatched_tables: unmatched_tables(configs, files) }
@@ -67,9 +72,4 @@ fn unmatched_tables(configs: &[Arc<LoadedConfig>], files: Files<'_>) -> Vec<Stri
         }
     }
     places
-}
-
-fn shown(path: &Path, files: Files<'_>) -> String {
-    let shown = files.shown(path);
-    if shown.as_os_str().is_empty() { ".".to_owned() } else { shown.display().to_string() }
 }

@@ -126,9 +126,11 @@ impl Planner<'_> {
             let earlier =
                 || self.calls.iter().filter(|other| is_same_path(&other.directory, directory));
             // Keep one scenario beyond the limit, so that the called module notices that there are too many.
-            if earlier().count() <= MAX_EVALUATIONS
-                && !earlier().any(|other| other.scenario.has_same_inputs(&scenario))
-            {
+            let is_new = || {
+                earlier().count() <= MAX_EVALUATIONS
+                    && !earlier().any(|other| other.scenario.has_same_inputs(&scenario))
+            };
+            if self.is_asked || is_new() {
                 self.calls.push(Call { directory: directory.clone(), scenario });
             }
         }

@@ -1,16 +1,21 @@
 //! Runs custom lints on each instance of a block, with the values of a scenario.
 
+use super::default_tags::DefaultTags;
 use super::planner::{Planner, Visit};
+use crate::analysis::custom::Recorded;
 use crate::analysis::custom::{CustomCheck, KnownBlock, Values};
+use crate::db::Files;
 use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::Sources;
+use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::reporter::{Finding, Origin, Reporter};
 use crate::terraform::typing::Typing;
+use crate::terraform::typing::custom::Subject;
 use crate::terraform::typing::evaluator::Evaluator;
-use crate::types::Type;
+use crate::types::{Field, Type, common_type};
 use foldhash::HashMap;
 use std::cell::Cell;
 
@@ -27,15 +32,75 @@ impl<'m> CustomRun<'m> {
         check: CustomCheck<'m>,
         typing: &'m Typing,
         sources: &'m Sources<'m>,
+        files: Files<'_>,
     ) -> Self {
         let mut blocks = HashMap::default();
-        for subject in typing.subjects(&check, sources) {
+        for mut subject in typing.subjects(&check, sources) {
             if let Some(declaration) = subject.declaration {
+                subject.block.default_tags =
+                    shared_tags(&default_tags(declaration, &check, sources, files));
                 blocks.insert(declaration.id, subject.block);
             }
         }
         Self { check, blocks, reporter: Reporter::default() }
     }
+}
+
+impl Typing {
+    /// Runs the custom lints without a scenario.
+    pub(crate) fn check_custom(
+        &self,
+        check: &CustomCheck<'_>,
+        sources: &Sources<'_>,
+        files: Files<'_>,
+    ) -> Vec<UnitDiagnostic> {
+        let mut values = Recorded(|value: Node<'_>| self.types.get(value.file, value.value_span()));
+
+        let mut all = Vec::new();
+        for Subject { mut block, declaration } in self.subjects(check, sources) {
+            let mut found: Vec<UnitDiagnostic> = Vec::new();
+            for tags in declaration.map_or(vec![Type::UNKNOWN], |resource| {
+                default_tags(resource, check, sources, files)
+            }) {
+                block.default_tags = Some(tags);
+                check.check(&block, &mut values, &mut |new| {
+                    let place =
+                        |found: &UnitDiagnostic| (found.diagnostic.lint, found.diagnostic.span);
+                    if found.iter().all(|old| place(old) != place(&new)) {
+                        found.push(new);
+                    }
+                });
+            }
+            all.append(&mut found);
+        }
+        all
+    }
+}
+
+/// Returns the tags that hold in each scenario. Which of `all` belongs to a scenario is not known, so they have to
+/// agree on their keys.
+fn shared_tags(all: &[Type]) -> Option<Type> {
+    let keys = all.first()?.names();
+    if !all.iter().all(|tags| tags.is_present() && tags.fields().is_some() && tags.names() == keys)
+    {
+        return Some(Type::UNKNOWN);
+    }
+
+    let value = |key| common_type(all.iter().filter_map(move |tags| tags.field(key)));
+    Some(Type::object(keys.iter().map(|key| Field::new(*key, value(key)))))
+}
+
+/// Returns the different default tags that a block can get. They are only searched if a lint needs them.
+fn default_tags(
+    block: &Declaration,
+    check: &CustomCheck<'_>,
+    sources: &Sources<'_>,
+    files: Files<'_>,
+) -> Vec<Type> {
+    if block.symbol.kind != SymbolKind::Resource || !check.reads_all_tags() {
+        return vec![Type::UNKNOWN];
+    }
+    files.get::<DefaultTags>(&sources.module.directory).of_resource(block, sources)
 }
 
 impl Planner<'_> {

@@ -162,14 +162,30 @@ fn plan_item(evaluator: &mut Evaluator<'_>, item: Node<'_>) {
     });
 }
 
-/// Evaluates the content of a `dynamic` block for each of its elements, if these are known.
 fn plan_dynamic(evaluator: &mut Evaluator<'_>, dynamic: &Dynamic<'_>) {
-    let Some(for_each) = dynamic.for_each() else { return };
+    dynamic_elements(evaluator, dynamic, |evaluator| {
+        for item in dynamic.block.items().iter() {
+            if !item.is("for_each") && !item.is("iterator") {
+                plan_item(evaluator, item);
+            }
+        }
+    });
+}
+
+/// Runs `visit` for each known element of a `dynamic` block. Returns whether these were all.
+pub(super) fn dynamic_elements(
+    evaluator: &mut Evaluator<'_>,
+    dynamic: &Dynamic<'_>,
+    mut visit: impl FnMut(&mut Evaluator<'_>),
+) -> bool {
+    let Some(for_each) = dynamic.for_each() else { return false };
     let collection = check_collection(evaluator, for_each);
     if !collection.is_present() {
-        return;
+        return false;
     }
-    if collection.length() > Some(MAX_EVALUATIONS) {
+
+    let is_complete = collection.length() <= Some(MAX_EVALUATIONS);
+    if !is_complete {
         let reason =
             format!("only the first {MAX_EVALUATIONS} elements of a `dynamic` block are evaluated");
         evaluator.omit(&reason);
@@ -178,13 +194,10 @@ fn plan_dynamic(evaluator: &mut Evaluator<'_>, dynamic: &Dynamic<'_>) {
     for element in iterators(&collection) {
         let iterator = BlockIterator { name: Rc::from(&*dynamic.iterator), of: element };
         evaluator.context.iterators.push(iterator);
-        for item in dynamic.block.items().iter() {
-            if !item.is("for_each") && !item.is("iterator") {
-                plan_item(evaluator, item);
-            }
-        }
+        visit(evaluator);
         evaluator.context.iterators.pop();
     }
+    is_complete
 }
 
 /// Evaluates the conditions in the blocks of one type among `items`.

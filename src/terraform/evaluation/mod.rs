@@ -13,11 +13,13 @@
 //!   evaluated again.
 //! - An *environment* is one way to run a root module: a declared one, a `*.tfvars` file or a Terragrunt unit.
 
+mod arguments;
 mod calls;
 mod causes;
 mod custom;
 mod declarations;
 mod declared;
+pub(super) mod default_tags;
 mod defaults;
 mod entries;
 mod focus;
@@ -25,9 +27,12 @@ mod instances;
 mod outputs;
 mod places;
 pub(super) mod planner;
+pub(crate) mod question;
+pub(crate) mod runs;
 pub(super) mod scenario;
 pub(super) mod sources;
 mod test_runs;
+mod unknowns;
 pub(super) mod value_files;
 mod values;
 mod variables;
@@ -55,7 +60,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Maximum number of scenarios of a module, and of instances of a block, that are evaluated.
-pub(super) const MAX_EVALUATIONS: usize = 64;
+pub(crate) const MAX_EVALUATIONS: usize = 64;
 
 /// The part of the [`ScenarioValues`] of a module that is kept after its check: the mistakes, and the inputs that
 /// it gives to other modules.

@@ -26,13 +26,14 @@ const STEPS_PER_CALL: usize = 500;
 pub(super) struct UsedOutputs(HashMap<DeclarationId, BTreeSet<DeclarationId>>);
 
 impl UsedOutputs {
-    /// Finds the outputs that the declarations in `order` use.
-    fn of(interface: &Interface, order: &Order) -> Self {
+    /// Finds the outputs that the declarations in `order` use. With `needs_all`, all count as used.
+    fn of(interface: &Interface, order: &Order, needs_all: bool) -> Self {
         let graph = &interface.graph;
         let references = order.vertices.iter().flat_map(|id| graph.references(*id));
 
         let mut by_call: HashMap<DeclarationId, BTreeSet<DeclarationId>> = HashMap::default();
-        let mut used_as_whole = BTreeSet::new();
+        let mut used_as_whole: BTreeSet<_> =
+            order.vertices.iter().copied().filter(|_| needs_all).collect();
         for reference in references.filter(|reference| reference.uses_value()) {
             match reference.output() {
                 Some(output) => by_call.entry(reference.target()).or_default().insert(output),
@@ -100,8 +101,9 @@ impl Planner<'_> {
         let call = visit.declaration;
         let interface = &self.typing.interface;
         let Some(called) = interface.called(call) else { return Vec::new() };
-        let used_outputs =
-            self.used_outputs.get_or_init(|| UsedOutputs::of(interface, &self.order));
+        let used_outputs = self
+            .used_outputs
+            .get_or_init(|| UsedOutputs::of(interface, &self.order, self.is_asked));
         let Some(used) = used_outputs.0.get(&call.id) else { return Vec::new() };
 
         // The value of each instance has all outputs.

@@ -42,6 +42,8 @@ pub(crate) struct Planner<'m> {
     /// The values in the latest scenario.
     pub(super) values: Values,
     pub(super) purpose: Purpose,
+    /// Whether a user asks for values. Then all outputs of calls are evaluated, and equal calls are not merged.
+    pub(super) is_asked: bool,
     pub(super) scripts: OnceCell<Arc<Scripts>>,
     pub(super) custom: Option<CustomRun<'m>>,
     pub(super) order: Order,
@@ -120,6 +122,19 @@ impl<'m> Planner<'m> {
         Self::with_order(typing, sources, purpose, order, files)
     }
 
+    /// Evaluates one scenario, for a user who asks for its values.
+    pub(super) fn after(
+        scenario: &Scenario,
+        typing: &'m Typing,
+        sources: &'m Sources<'m>,
+        files: Files<'m>,
+    ) -> Self {
+        let mut planner =
+            Self { is_asked: true, ..Self::new(typing, sources, Purpose::Mistakes, files) };
+        planner.run(scenario);
+        planner
+    }
+
     /// Returns a planner that only evaluates the declarations in `order`.
     pub(super) fn with_order(
         typing: &'m Typing,
@@ -136,6 +151,7 @@ impl<'m> Planner<'m> {
                 Rc::new(StepBudget::with_steps(typing.steps_left)),
             ),
             purpose,
+            is_asked: false,
             scripts: OnceCell::new(),
             custom: None,
             order,

@@ -55,6 +55,12 @@ impl CallSite {
         &self.caller.module.declarations[self.id]
     }
 
+    /// Returns the address of the instance, such as `module.db["eu"]`.
+    pub(super) fn address(&self) -> String {
+        let keys = self.keys.iter().map(|key| format!("[{}]", key.written()));
+        std::iter::once(self.block().symbol.address.to_string()).chain(keys).collect()
+    }
+
     /// Returns the first input of the caller that an argument is computed from, with its variable and its layer.
     pub(super) fn input_behind(&self, argument: &Given) -> Option<(&Declaration, &Given, &Layer)> {
         let block = self.block();
@@ -125,11 +131,19 @@ impl Scenario {
         given.any(|given| given.value.marks().has(Marks::SENSITIVE))
     }
 
+    /// Returns the call that gives the inputs.
+    pub(super) fn call_site(&self) -> Option<&CallSite> {
+        self.layers.last()?.call.as_ref()
+    }
+
+    /// Returns the calls that lead to this run, starting with the innermost.
+    pub(super) fn call_sites(&self) -> impl Iterator<Item = &CallSite> {
+        std::iter::successors(self.call_site(), |call| call.layers.last()?.call.as_ref())
+    }
+
     /// Checks whether one of the calls that lead to this run has `count` or `for_each`.
     pub(super) fn has_repeated_call(&self) -> bool {
-        let innermost = self.layers.last().and_then(|layer| layer.call.as_ref());
-        let mut calls = std::iter::successors(innermost, |call| call.layers.last()?.call.as_ref());
-        calls.any(|call| call.block().repetition.is_some())
+        self.call_sites().any(|call| call.block().repetition.is_some())
     }
 
     /// Checks whether both have the same values, wherever these are written.

@@ -3,6 +3,7 @@
 use super::causes::{Cause, Causes};
 use super::custom::CustomRun;
 use super::planner::Planner;
+use super::runs::{Run, Runs};
 use super::scenario::Scenario;
 use super::{ScenarioResults, sources};
 use crate::analysis::custom::CustomCheck;
@@ -168,7 +169,7 @@ impl ScenarioValues {
             let budget = Rc::clone(planner.budget());
             let language = FileType::TERRAFORM.language.name;
             let check = CustomCheck::new(&passes.custom, language, || budget);
-            planner.custom = check.map(|check| CustomRun::new(check, &typing, &sources));
+            planner.custom = check.map(|check| CustomRun::new(check, &typing, &sources, files));
         }
 
         let lacks_inputs = found.omissions.iter().next().is_some()
@@ -224,6 +225,31 @@ impl ScenarioValues {
         let evaluations = self.evaluations(declaration);
         let end = evaluations.partition_point(|evaluation| evaluation.scenario <= scenario);
         evaluations[..end].last()
+    }
+
+    /// Returns the name of each scenario. With an `environment`, only of those that have its inputs.
+    pub(crate) fn names(
+        &self,
+        directory: &Path,
+        environment: Option<&str>,
+        files: Files<'_>,
+    ) -> Vec<(ScenarioId, String)> {
+        let all = || ScenarioId::enumerate(&self.scenarios);
+        let Some(environment) = environment else {
+            return all().map(|(id, scenario)| (id, scenario.inputs.name(files))).collect();
+        };
+
+        let with_inputs_of = |run: &Run| {
+            let inputs = run.scenario.as_ref().ok()?;
+            let (id, _) = all().find(|(_, scenario)| scenario.inputs.has_same_inputs(inputs))?;
+            Some((id, format!("`{}`", run.label())))
+        };
+        let runs = files.get::<Runs>(directory);
+        runs.0
+            .iter()
+            .filter(|run| run.environment == environment)
+            .filter_map(with_inputs_of)
+            .collect()
     }
 
     /// Returns the inputs from which an instance in a scenario computes the expression at a span.

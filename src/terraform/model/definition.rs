@@ -101,7 +101,7 @@ pub(crate) struct PassedProvider {
     /// The key, which is the name in the called module.
     pub(crate) in_module: String,
     /// The value, which is the name in the calling module.
-    pub(super) in_caller: String,
+    pub(crate) in_caller: String,
     /// The span of the value.
     pub(crate) span: Span,
 }

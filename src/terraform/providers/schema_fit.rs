@@ -30,11 +30,15 @@ impl SchemaFit {
         self.provider.fit == Fit::Uncertain && self.provider.address() != CORE
     }
 
-    /// See [`Provider::removed`]. An upgrade can skip major versions, so it looks further back.
+    /// See [`Provider::removed`]. An upgrade can skip major versions, so it looks further back. So does a release
+    /// from a guide, whose users may not have followed the guide before it.
     pub(super) fn removed(&self, path: &[&str]) -> Option<(u64, Arc<Member>)> {
-        match self.upgrade {
-            Some(_) => self.provider.removed_at_any_time(self.kind, path),
-            None => self.provider.removed(self.kind, path),
+        if self.upgrade.is_some()
+            || (self.provider.follows_guide() && !self.provider.spans_majors())
+        {
+            self.provider.removed_at_any_time(self.kind, path)
+        } else {
+            self.provider.removed(self.kind, path)
         }
     }
 

@@ -52,7 +52,9 @@ pub(super) fn resolve_block(
 
     // A scenario records the whole value of a call, but only the instance keys of a resource.
     match (&evaluator.values.of[declaration.id], declaration.repetition) {
-        (Some(planned), _) if is_call || planned.is_null() => planned.clone(),
+        (Some(planned), _) if is_call || planned.is_null() || evaluator.values.has_arguments => {
+            planned.clone()
+        }
         (Some(keys), _) => with_instances(keys, &instance),
         (None, Some(repetition)) => any_instances(repetition, instance),
         (None, None) => instance,

@@ -1,11 +1,9 @@
-//! Runs custom lints on a module, with the values from inference.
+//! The blocks of a module that custom lints can be about.
 
 use super::Typing;
-use crate::analysis::custom::{BlockSchema, CustomCheck, KnownBlock, Recorded};
-use crate::full_diagnostic::UnitDiagnostic;
+use crate::analysis::custom::{BlockSchema, CustomCheck, KnownBlock};
 use crate::id::{FileId, Id};
 use crate::schema::built_in::BuiltIn;
-use crate::syntax::document::Node;
 use crate::terraform::grammar;
 use crate::terraform::model::{Declaration, Role, Sources};
 use foldhash::HashMap;
@@ -48,20 +46,5 @@ impl Typing {
             }
         }
         subjects
-    }
-
-    /// Runs the custom lints without a scenario.
-    pub(crate) fn check_custom(
-        &self,
-        check: &CustomCheck<'_>,
-        sources: &Sources<'_>,
-    ) -> Vec<UnitDiagnostic> {
-        let mut values = Recorded(|value: Node<'_>| self.types.get(value.file, value.value_span()));
-
-        let mut all = Vec::new();
-        for Subject { block, .. } in self.subjects(check, sources) {
-            check.check(&block, &mut values, &mut |found| all.push(found));
-        }
-        all
     }
 }

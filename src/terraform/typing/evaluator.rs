@@ -133,6 +133,21 @@ impl<'a> Evaluator<'a> {
         self.peek(|evaluator| evaluator.infer(attribute))
     }
 
+    /// Like [`Self::infer`], for an attribute that is in no file of the module.
+    pub(crate) fn infer_from_outside(&mut self, attribute: Node<'_>) -> Type {
+        // The file decides whether names refer to the declarations for Terraform or for OpenTofu.
+        self.file =
+            self.facts.module.configuration().next().map_or(FileId::FIRST, |(file, _)| file);
+
+        let Some(Inferred { of, problems }) = infer_attribute(self, attribute) else {
+            return Type::UNKNOWN;
+        };
+        for problem in problems {
+            self.report_problem(problem);
+        }
+        of
+    }
+
     /// Like [`Self::try_infer`], but skips a value that the walk [does not need](Walk::needs_value).
     pub(super) fn infer_unless_literal(&mut self, attribute: Node<'_>) -> Option<Type> {
         if self.walk.needs_value(attribute) { self.try_infer(attribute) } else { None }

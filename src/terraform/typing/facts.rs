@@ -41,6 +41,8 @@ impl<'m> Facts<'m> {
 pub(crate) struct Values {
     /// For each declaration, its value once that is evaluated.
     pub(crate) of: Vec<Option<Type>>,
+    /// Whether the value of a resource has its written arguments. Otherwise it only has its instance keys.
+    pub(crate) has_arguments: bool,
     /// The value of `terraform.workspace`, if it is declared.
     pub(crate) workspace: Option<Arc<str>>,
     /// The steps that are left for computing values.
@@ -51,7 +53,7 @@ pub(crate) struct Values {
 
 impl Values {
     pub(crate) fn new(of: Vec<Option<Type>>, budget: Rc<StepBudget>) -> Self {
-        Self { of, workspace: None, budget, has_guess: Cell::new(false) }
+        Self { of, has_arguments: false, workspace: None, budget, has_guess: Cell::new(false) }
     }
 
     /// Returns how certain a type error with `value` is. The type may come from the schema of another

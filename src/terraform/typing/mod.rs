@@ -9,7 +9,7 @@ pub(super) mod bodies;
 pub(super) mod body_rules;
 pub(super) mod calls;
 pub(super) mod context;
-mod custom;
+pub(super) mod custom;
 pub(super) mod cycles;
 pub(super) mod directories;
 pub(super) mod evaluator;
@@ -51,7 +51,7 @@ use crate::diagnostic::Severity;
 use crate::id::{DeclarationId, FileId};
 use crate::messages::invalid_reference;
 use crate::omission::Omissions;
-use crate::providers::Member;
+use crate::providers::{Member, flag};
 use crate::span::{Areas, Span};
 use crate::syntax::document::Node;
 use crate::terraform::providers::{Bound, SchemaFit};
@@ -133,6 +133,17 @@ impl Typing {
         // Inference skips literals that are certainly valid.
         let inferred = self.types.get(attribute.file, attribute.value_span());
         inferred.unwrap_or_else(|| infer_constant(attribute).of)
+    }
+
+    /// Hides the `value` of an attribute if that is secret.
+    pub(crate) fn without_secret(&self, attribute: Node<'_>, value: Type) -> Type {
+        let is_secret = self.secrets[attribute.file]
+            .iter()
+            .any(|secret| secret.overlaps(attribute.value_span()))
+            || self
+                .argument(attribute)
+                .is_some_and(|member| member.is(flag::SENSITIVE | flag::WRITE_ONLY));
+        if is_secret { value.hidden() } else { value }
     }
 
     /// Checks whether a mistake is reported at a place, whatever the inputs are.

@@ -66,10 +66,26 @@ fn only_a_terminal_leaves_out_warnings() {
     let piped = dir.rf(&["lint"]).err_holds(&["--statistics", "--write-baseline"]);
     assert_eq!(count(&piped.out), 60);
     let shown = dir.on_terminal("lint");
-    assert_eq!(count(&shown), 10);
-    assert!(shown.contains("50 more warnings not shown; --show-all"), "{shown}");
+    assert_eq!(count(&shown), 0);
+    assert!(shown.contains("legacy-index     60       60"), "{shown}");
+    assert!(shown.contains("60 more reports not shown; --show-all"), "{shown}");
     for args in ["lint --show-all", "lint --format concise", "lint -D warnings"] {
         assert_eq!(count(&dir.on_terminal(args)), 60, "{args}");
+    }
+    assert_eq!(count(&dir.on_terminal("lint --select legacy-index")), 10);
+}
+
+#[test]
+#[ignore = "needs script of util-linux"]
+fn a_terminal_shows_equal_messages_once_and_the_share_that_is_not_checked() {
+    let outputs = (0..30).map(|number| format!("output \"o{number}\" {{\n  value = local.a\n}}\n"));
+    let resources = "resource \"acme_user\" \"a\" {}\nresource \"terraform_data\" \"b\" {}\n";
+    let text: String = outputs.chain([resources.to_owned()]).collect();
+
+    let shown = TestDir::new(&[("main.tf", &text)]).on_terminal("lint");
+    assert_eq!(shown.matches("[unknown-symbol]").count(), 1, "{shown}");
+    for part in ["(and in 29 more places)", "1 of 2 resources", "(hashicorp/acme)", "30 errors"] {
+        assert!(shown.contains(part), "{part}: {shown}");
     }
 }
 

@@ -13,4 +13,5 @@ mod providers;
 pub(crate) mod rename;
 mod structure;
 mod types;
+mod values;
 mod workspace;

@@ -20,7 +20,7 @@ pub(super) use other_blocks::check_other_blocks;
 pub(crate) use outputs::{OutputValue, check_output, output_value};
 
 /// Maximum depth of nested blocks that are checked.
-const MAX_DEPTH: usize = 32;
+pub(crate) const MAX_DEPTH: usize = 32;
 
 /// Checks an argument or a nested block that Terraform itself does not define, such as `ami` in an
 /// `aws_instance`.

@@ -1,0 +1,275 @@
+//! `rf eval`: prints the value of an expression in each environment.
+
+use super::args::{Color, TextOrJson};
+use super::environment_flags::EnvironmentFlags;
+use super::files::report_open_error;
+use super::output::Output;
+use super::status::Status;
+use crate::config::ConfigChoice;
+use crate::diagnostic::Diagnostic;
+use crate::lint::Level;
+use crate::project::{OpenError, Overrides, Project, RunOptions};
+use crate::report::{self, LabeledSpan, logs};
+use crate::terraform::environments::declared::Environment;
+use crate::terraform::evaluation::question::{Answer, Subject, ask};
+use crate::terraform::evaluation::runs::{MAX_RUNS, Run};
+use crate::text::{on_one_line, quoted};
+use crate::types::Type;
+use clap::{ArgMatches, Args};
+use indexmap::{IndexMap, IndexSet};
+use serde_json::{Value, json};
+use std::hash::Hash;
+use std::path::PathBuf;
+
+pub(super) const EXAMPLES: &str = "\
+Examples:
+  rf eval local.name stacks/shop                  the value in each environment
+  rf eval --environment prod aws_sqs_queue.jobs   the arguments of a resource
+  rf eval --var stage=qa 'upper(local.name)'      the value for other inputs";
+
+#[derive(Args, Debug)]
+pub(super) struct EvalArgs {
+    /// A Terraform expression, such as `local.name`
+    #[arg(allow_negative_numbers = true)]
+    expression: String,
+
+    /// A Terraform module or a Terragrunt unit
+    #[arg(default_value = ".")]
+    directory: PathBuf,
+
+    /// Only this environment, as `rf environments` lists it
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["var_file", "var", "workspace"])]
+    environment: Option<String>,
+
+    #[command(flatten)]
+    inputs: EnvironmentFlags,
+
+    /// Output format
+    #[arg(long, value_name = "FORMAT", default_value = "text")]
+    format: TextOrJson,
+
+    /// Use this configuration, instead of the nearest `rf-lint.toml`
+    #[arg(long, value_name = "FILE")]
+    config: Option<PathBuf>,
+
+    /// When to use colors
+    #[arg(long, value_name = "WHEN", default_value = "auto")]
+    color: Color,
+}
+
+/// Runs the command.
+pub(super) fn run(args: &EvalArgs, matches: &ArgMatches) -> Status {
+    let mut output = Output::new(args.color);
+    let status = evaluate(args, matches, &mut output).unwrap_or_else(|status| status);
+    output.finish(status)
+}
+
+fn evaluate(args: &EvalArgs, matches: &ArgMatches, output: &mut Output) -> Result<Status, Status> {
+    let project = open(args, matches, output)?;
+    let (directory, files) = project.locate(&args.directory);
+    let mut subject = Subject::at(&directory, files).map_err(|reason| {
+        output.usage_error(&format!("cannot evaluate in `{}`: {reason}", args.directory.display()))
+    })?;
+    select(&mut subject.runs, args.environment.as_deref(), output)?;
+
+    let answers = ask(&args.expression, &subject, files).map_err(|mistakes| {
+        mistakes.iter().for_each(|mistake| report_mistake(mistake, "", &args.expression, output));
+        Status::Diagnostics
+    })?;
+    let results: Vec<_> = subject.runs.iter().zip(&answers).collect();
+    let is_valid = |(_, answer): &&(&Run, &Answer)| answer.mistakes.is_empty();
+
+    match args.format {
+        TextOrJson::Text => {
+            let values = results
+                .iter()
+                .filter(is_valid)
+                .map(|(run, answer)| (answer.value.formatted(), *run));
+            print_values(&by_key(values), results.len(), output);
+        }
+        TextOrJson::Json => {
+            let entries: Vec<_> =
+                results.iter().map(|(run, answer)| to_json(run, answer)).collect();
+            output.print(logs::json(format!("{:#}\n", json!({ "results": entries }))));
+        }
+    }
+    report_notes_and_mistakes(&results, &args.expression, output);
+    Ok(if results.iter().all(|result| is_valid(&result)) {
+        Status::Success
+    } else {
+        Status::Diagnostics
+    })
+}
+
+fn open(args: &EvalArgs, matches: &ArgMatches, output: &mut Output) -> Result<Project, Status> {
+    let environment =
+        args.inputs.environment(matches).map_err(|error| output.usage_error(&error))?;
+    if !args.directory.is_dir() {
+        return Err(
+            output.usage_error(&format!("`{}` is not a directory", args.directory.display()))
+        );
+    }
+
+    let config = args.config.clone().map_or(ConfigChoice::Nearest, ConfigChoice::File);
+    let options = RunOptions {
+        overrides: Overrides { config, ..Overrides::default() },
+        ..RunOptions::default()
+    };
+    let mut project = Project::open_with(std::slice::from_ref(&args.directory), options)
+        .map_err(|errors| report_open_error(&OpenError::Config(errors), output))?;
+
+    // The user has just typed these values, and asks for the result.
+    if let Some(environment) = environment {
+        project.set_environment(Environment { has_secret_variables: false, ..environment });
+    }
+    Ok(project)
+}
+
+/// Keeps the runs in an environment.
+fn select(
+    runs: &mut Vec<Run>,
+    environment: Option<&str>,
+    output: &mut Output,
+) -> Result<(), Status> {
+    if runs.len() > MAX_RUNS {
+        runs.truncate(MAX_RUNS);
+        output.warning(&format!(
+            "only the first {MAX_RUNS} calls and environments of the module are evaluated"
+        ));
+    }
+    let Some(name) = environment else { return Ok(()) };
+
+    let known: IndexSet<_> = runs.iter().map(|run| run.environment.clone()).collect();
+    if !known.contains(name) {
+        let known = quoted(&Vec::from_iter(known));
+        return Err(
+            output.usage_error(&format!("unknown environment `{name}`; the module has {known}"))
+        );
+    }
+    runs.retain(|run| run.environment == name);
+    Ok(())
+}
+
+/// Returns the labels of the runs with each key.
+fn by_key<'r, K: Hash + Eq>(pairs: impl Iterator<Item = (K, &'r Run)>) -> IndexMap<K, Vec<String>> {
+    let mut labels: IndexMap<K, Vec<String>> = IndexMap::new();
+    for (key, run) in pairs {
+        labels.entry(key).or_default().push(on_one_line(run.label()));
+    }
+    labels
+}
+
+/// Prints each value with the labels of its runs: beside them if all is short, and otherwise below them.
+fn print_values(values: &IndexMap<String, Vec<String>>, run_count: usize, output: &mut Output) {
+    let width = values.values().map(|labels| labels.join(", ").chars().count()).max().unwrap_or(0);
+    let is_table = width <= 60 && values.keys().all(|value| !value.contains('\n'));
+
+    for (value, labels) in values {
+        let text = match run_count {
+            1 => value.clone(),
+            _ if is_table => format!("{:width$}  {value}", labels.join(", ")),
+            _ => format!("{}\n  {}", labels.join("\n"), value.replace('\n', "\n  ")),
+        };
+        text.lines().for_each(|line| output.print(logs::line(line) + "\n"));
+    }
+}
+
+fn report_notes_and_mistakes(results: &[(&Run, &Answer)], expression: &str, output: &mut Output) {
+    let only_in = |labels: &[String]| match labels {
+        _ if labels.len() == results.len() => None,
+        [first, rest @ ..] if rest.len() > 2 => {
+            Some(format!("in {first} and {} others", rest.len()))
+        }
+        _ => Some(format!("in {}", labels.join(", "))),
+    };
+
+    let notes =
+        results.iter().flat_map(|(run, answer)| answer.notes.iter().map(|note| (note, *run)));
+    for (note, labels) in by_key(notes) {
+        output
+            .note(&only_in(&labels).map_or_else(|| note.clone(), |runs| format!("{runs}, {note}")));
+    }
+
+    let mistakes = || {
+        results
+            .iter()
+            .flat_map(|(run, answer)| answer.mistakes.iter().map(|mistake| (mistake, *run)))
+    };
+    for (message, labels) in by_key(mistakes().map(|(mistake, run)| (&mistake.message, run))) {
+        if let Some((mistake, _)) = mistakes().find(|(mistake, _)| mistake.message == *message) {
+            report_mistake(mistake, &only_in(&labels).unwrap_or_default(), expression, output);
+        }
+    }
+}
+
+fn report_mistake(mistake: &Diagnostic, label: &str, expression: &str, output: &mut Output) {
+    let place = LabeledSpan { path: "<expression>", text: expression, span: mistake.span, label };
+    let text = report::message_at(
+        Level::Deny,
+        &mistake.message,
+        &place,
+        mistake.help.as_deref(),
+        output.error_style(),
+    );
+    output.print_error(&text);
+}
+
+fn to_json(run: &Run, answer: &Answer) -> Value {
+    let mut gaps = Gaps::default();
+    let valid = if answer.mistakes.is_empty() { answer.value.clone() } else { Type::UNKNOWN };
+    let value = gaps.encode(&valid, &mut Vec::new());
+    json!({
+        "environment": run.environment,
+        "caller": run.caller,
+        "value": value,
+        "unknown": gaps.unknown,
+        "hidden": gaps.hidden,
+        "notes": answer.notes,
+        "errors": Vec::from_iter(answer.mistakes.iter().map(|mistake| &mistake.message)),
+    })
+}
+
+/// The paths of the parts of a value that are written as `null` in JSON, although they are not.
+#[derive(Default)]
+struct Gaps {
+    unknown: Vec<Vec<Value>>,
+    hidden: Vec<Vec<Value>>,
+}
+
+impl Gaps {
+    /// Converts the `value` at a `path` as `jsonencode` does.
+    fn encode(&mut self, value: &Type, path: &mut Vec<Value>) -> Value {
+        if value.shows_parts() {
+            let mut part = |step: Value, part: &Type| {
+                path.push(step);
+                let encoded = self.encode(part, path);
+                path.pop();
+                encoded
+            };
+            return match value.fields() {
+                Some(fields) => fields
+                    .iter()
+                    .map(|field| (&*field.name, part(json!(*field.name), &field.of)))
+                    .collect(),
+                None => value
+                    .parts()
+                    .enumerate()
+                    .map(|(index, item)| part(json!(index), item))
+                    .collect(),
+            };
+        }
+
+        if value.mask().is_some() {
+            self.hidden.push(path.clone());
+        } else if let Some(text) = value.as_str() {
+            return text.into();
+        } else if value.text().is_none()
+            && let Ok(number_or_keyword) = serde_json::from_str(&value.written())
+        {
+            return number_or_keyword;
+        } else {
+            self.unknown.push(path.clone());
+        }
+        Value::Null
+    }
+}

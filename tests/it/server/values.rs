@@ -1,0 +1,123 @@
+//! Inlay hints, hover and completion that show the values in each environment.
+
+use super::client::Client;
+use super::completion::{complete, labels};
+use super::types::ask;
+use serde_json::{Value, json};
+
+const VARIABLES: &str = r#"variable "stage" {
+  validation {
+    condition     = contains(["dev", "prod", "qa"], var.stage)
+    error_message = "Unknown stage."
+  }
+}
+variable "sizes" {}
+variable "vpc" {}
+variable "legacy" {
+  deprecated = "Use `stage`."
+}
+"#;
+
+const MAIN: &str = r#"resource "aws_db_instance" "main" {
+  count      = var.sizes[var.stage]
+  identifier = "shop-${var.stage}"
+  engine     = "postgres"
+  domain     = var.vpc
+  password   = "hunter2-${var.stage}"
+}
+"#;
+
+fn client(options: &Value) -> Client {
+    let files = [
+        ("main.tf", MAIN),
+        ("variables.tf", VARIABLES),
+        ("dev.tfvars", "stage = \"dev\"\nsizes = { dev = 1, prod = 3 }\n"),
+        ("prod.tfvars", "stage = \"prod\"\nsizes = { dev = 1, prod = 3 }\n"),
+        ("twin.tfvars", "stage = \"prod\"\nsizes = { dev = 1, prod = 3 }\n"),
+    ];
+    Client::with(&files, &json!({}), options)
+}
+
+/// Returns each hint of `main.tf` after the number of its line.
+fn hints(client: &mut Client) -> Vec<String> {
+    let range = json!({"start": {"line": 0, "character": 0}, "end": {"line": 9, "character": 0}});
+    let params = json!({"textDocument": client.document("main.tf"), "range": range});
+    let found = client.request("textDocument/inlayHint", params);
+    assert!(!found.to_string().contains("hunter2"), "{found}");
+
+    let line =
+        |hint: &Value| format!("{} {}", hint["position"]["line"], hint["label"].as_str().unwrap());
+    found.as_array().unwrap().iter().map(line).collect()
+}
+
+#[test]
+fn hints_skip_literals_and_unknown_values_and_follow_edits() {
+    let mut client = client(&Value::Null);
+    client.open_file("main.tf");
+    assert_eq!(
+        hints(&mut client),
+        ["1 1 instance | 3 instances", "2 \"shop-dev\" | \"shop-prod\"", "5 (sensitive value)"]
+    );
+
+    client.open("dev.tfvars", "stage = \"qa\"\nsizes = { qa = 2 }\n");
+    assert_eq!(hints(&mut client)[1], "2 \"shop-qa\" | \"shop-prod\"");
+}
+
+#[test]
+fn a_setting_selects_an_environment_even_if_it_equals_another() {
+    let mut client = client(&json!({"environment": "twin"}));
+    client.open_file("main.tf");
+    assert_eq!(hints(&mut client)[..2], ["1 3 instances", "2 \"shop-prod\""]);
+}
+
+#[test]
+fn hover_shows_the_values_of_an_argument() {
+    let text = "output \"a\" {;val|ue = upper(var.stage);}";
+    let found = ask(&mut client(&Value::Null), "hover", "a.tf", text);
+    let shown = found["contents"]["value"].as_str().unwrap();
+    assert!(shown.contains("`` \"DEV\" `` for `dev.tfvars`"), "{shown}");
+}
+
+#[test]
+fn keys_and_allowed_values_are_proposed() {
+    let mut client = client(&Value::Null);
+    for (name, text, expected) in [
+        ("a.tf", "locals {\n  a = var.sizes[\"|\"]\n}\n", &["dev", "prod"][..]),
+        ("a.tf", "locals {\n  m = { \"x y\" = 1 }\n  a = local.m[\"x |\n}\n", &["x y"]),
+        ("b.tfvars", "stage = \"|\"\n", &["dev", "prod", "qa"]),
+        (
+            "up/main.tf",
+            "module \"m\" {\n  source = \"../\"\n  stage = \"|\"\n}\n",
+            &["dev", "prod", "qa"],
+        ),
+    ] {
+        assert_eq!(labels(&complete(&mut client, name, text)), expected, "{text}");
+    }
+}
+
+#[test]
+fn deprecated_names_are_marked_and_come_last() {
+    let mut client = client(&Value::Null);
+    for (name, text) in
+        [("b.tfvars", "|\n"), ("a.tf", "resource \"aws_s3_bucket\" \"b\" {\n  |\n}\n")]
+    {
+        let found = complete(&mut client, name, text);
+        let is_deprecated: Vec<_> = found.iter().map(|item| item["tags"] == json!([1])).collect();
+        assert!(is_deprecated.is_sorted() && is_deprecated.contains(&true), "{found:?}");
+    }
+}
+
+#[test]
+fn names_of_the_other_tool_are_left_out_if_the_tool_is_known() {
+    let function = "locals {\n  a = url|\n}\n";
+    let item = "resource \"a_b\" \"c\" {\n  lifecycle {\n    |\n  }\n}\n";
+    for (pin, is_offered) in
+        [("README.md", true), (".terraform-version", false), (".opentofu-version", true)]
+    {
+        let mut client = Client::new(&[(pin, "1.12.0\n")]);
+        for (text, name) in [(function, "urldecode"), (item, "enabled")] {
+            let found = complete(&mut client, "a.tf", text);
+            assert_eq!(labels(&found).contains(&name), is_offered, "{name} with {pin}");
+        }
+    }
+}

@@ -60,6 +60,15 @@ fn describe_key(key: Option<&str>) -> String {
     }
 }
 
+/// Reports `lookup(resource, "name", default)` for an attribute that a provider has removed.
+pub(crate) fn of_former_attribute(span: Span, name: &str) -> Diagnostic {
+    Diagnostic::new(
+        NAME,
+        span,
+        format!("the attribute `{name}` is removed, so `lookup` returns its default"),
+    )
+}
+
 /// Reports the index after an attribute that a provider has changed from a list to an object.
 pub(crate) fn of_former_list(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{name}` is an object, and no longer a list"))

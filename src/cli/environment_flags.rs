@@ -19,7 +19,7 @@ pub(super) struct EnvironmentFlags {
 
     /// Set a variable of root modules; the last --var or --var-file wins
     ///
-    /// The value is read as by Terraform, and is never shown.
+    /// The value is read as by Terraform. Diagnostics never show it.
     #[arg(long, value_name = "NAME=VALUE")]
     var: Vec<String>,
 
@@ -29,6 +29,11 @@ pub(super) struct EnvironmentFlags {
 }
 
 impl EnvironmentFlags {
+    /// Returns the names that `--var` sets.
+    pub(super) fn variables(&self) -> impl Iterator<Item = &str> {
+        self.var.iter().filter_map(|assignment| Some(assignment.split_once('=')?.0))
+    }
+
     /// Returns the environment, if any flag is given. `matches` has the order of the flags.
     pub(super) fn environment(&self, matches: &ArgMatches) -> Result<Option<Environment>, String> {
         let mut by_position = BTreeMap::new();

@@ -14,9 +14,11 @@ use crate::terraform::environments::declared::Environment;
 use crate::terraform::evaluation::question::{Answer, Subject, ask};
 use crate::terraform::evaluation::runs::{MAX_RUNS, Run};
 use crate::text::{on_one_line, quoted};
-use crate::types::Type;
+use crate::types::{Field, Type};
 use clap::{ArgMatches, Args};
 use indexmap::{IndexMap, IndexSet};
+use serde::Serialize;
+use serde_json::value::RawValue;
 use serde_json::{Value, json};
 use std::hash::Hash;
 use std::path::PathBuf;
@@ -37,7 +39,7 @@ pub(super) struct EvalArgs {
     #[arg(default_value = ".")]
     directory: PathBuf,
 
-    /// Only this environment, as `rf environments` lists it
+    /// Only this environment, as `rf environments` lists it, or only the calls from the root module at this path
     #[arg(long, value_name = "NAME", conflicts_with_all = ["var_file", "var", "workspace"])]
     environment: Option<String>,
 
@@ -71,6 +73,10 @@ fn evaluate(args: &EvalArgs, matches: &ArgMatches, output: &mut Output) -> Resul
         output.usage_error(&format!("cannot evaluate in `{}`: {reason}", args.directory.display()))
     })?;
     select(&mut subject.runs, args.environment.as_deref(), output)?;
+    for name in args.inputs.variables().filter(|name| subject.lacks_variable(name)) {
+        output
+            .warning(&format!("`--var` has no effect, since the module has no variable `{name}`"));
+    }
 
     let answers = ask(&args.expression, &subject, files).map_err(|mistakes| {
         mistakes.iter().for_each(|mistake| report_mistake(mistake, "", &args.expression, output));
@@ -88,9 +94,11 @@ fn evaluate(args: &EvalArgs, matches: &ArgMatches, output: &mut Output) -> Resul
             print_values(&by_key(values), results.len(), output);
         }
         TextOrJson::Json => {
-            let entries: Vec<_> =
-                results.iter().map(|(run, answer)| to_json(run, answer)).collect();
-            output.print(logs::json(format!("{:#}\n", json!({ "results": entries }))));
+            let results = results.iter().map(|(run, answer)| Entry::new(run, answer)).collect();
+            // This cannot fail, since all keys are strings.
+            output.print(logs::json(
+                serde_json::to_string_pretty(&Document { results }).unwrap_or_default() + "\n",
+            ));
         }
     }
     report_notes_and_mistakes(&results, &args.expression, output);
@@ -139,14 +147,14 @@ fn select(
     }
     let Some(name) = environment else { return Ok(()) };
 
-    let known: IndexSet<_> = runs.iter().map(|run| run.environment.clone()).collect();
-    if !known.contains(name) {
+    if !runs.iter().any(|run| run.is_selected_by(name)) {
+        let known: IndexSet<_> = runs.iter().map(|run| &run.environment).collect();
         let known = quoted(&Vec::from_iter(known));
         return Err(
             output.usage_error(&format!("unknown environment `{name}`; the module has {known}"))
         );
     }
-    runs.retain(|run| run.environment == name);
+    runs.retain(|run| run.is_selected_by(name));
     Ok(())
 }
 
@@ -214,62 +222,71 @@ fn report_mistake(mistake: &Diagnostic, label: &str, expression: &str, output: &
     output.print_error(&text);
 }
 
-fn to_json(run: &Run, answer: &Answer) -> Value {
-    let mut gaps = Gaps::default();
-    let valid = if answer.mistakes.is_empty() { answer.value.clone() } else { Type::UNKNOWN };
-    let value = gaps.encode(&valid, &mut Vec::new());
-    json!({
-        "environment": run.environment,
-        "caller": run.caller,
-        "value": value,
-        "unknown": gaps.unknown,
-        "hidden": gaps.hidden,
-        "notes": answer.notes,
-        "errors": Vec::from_iter(answer.mistakes.iter().map(|mistake| &mistake.message)),
-    })
+#[derive(Serialize)]
+struct Document<'a> {
+    results: Vec<Entry<'a>>,
 }
 
-/// The paths of the parts of a value that are written as `null` in JSON, although they are not.
-#[derive(Default)]
-struct Gaps {
+/// The result in one run, for `--format json`.
+#[derive(Serialize)]
+struct Entry<'a> {
+    environment: &'a str,
+    caller: Option<&'a str>,
+    value: Option<Box<RawValue>>,
+    /// The paths of the parts that are `null` in `value` because they are not known.
     unknown: Vec<Vec<Value>>,
+    /// The same for secrets.
     hidden: Vec<Vec<Value>>,
+    notes: &'a [String],
+    errors: Vec<&'a str>,
 }
 
-impl Gaps {
-    /// Converts the `value` at a `path` as `jsonencode` does.
-    fn encode(&mut self, value: &Type, path: &mut Vec<Value>) -> Value {
+impl<'a> Entry<'a> {
+    fn new(run: &'a Run, answer: &'a Answer) -> Self {
+        let mut entry = Self {
+            environment: &run.environment,
+            caller: run.caller.as_deref(),
+            value: None,
+            unknown: Vec::new(),
+            hidden: Vec::new(),
+            notes: &answer.notes,
+            errors: answer.mistakes.iter().map(|mistake| &*mistake.message).collect(),
+        };
+
+        let value = if answer.mistakes.is_empty() { answer.value.clone() } else { Type::UNKNOWN };
+        entry.value = RawValue::from_string(entry.encode(&value, &[])).ok();
+        entry
+    }
+
+    /// Writes the `value` at a `path` as `jsonencode` does. The result is text, so that numbers keep all digits.
+    fn encode(&mut self, value: &Type, path: &[Value]) -> String {
         if value.shows_parts() {
-            let mut part = |step: Value, part: &Type| {
-                path.push(step);
-                let encoded = self.encode(part, path);
-                path.pop();
-                encoded
-            };
+            let mut part = |step: Value, part: &Type| self.encode(part, &[path, &[step]].concat());
             return match value.fields() {
-                Some(fields) => fields
-                    .iter()
-                    .map(|field| (&*field.name, part(json!(*field.name), &field.of)))
-                    .collect(),
-                None => value
-                    .parts()
-                    .enumerate()
-                    .map(|(index, item)| part(json!(index), item))
-                    .collect(),
+                Some(fields) => {
+                    let entry = |field: &Field| {
+                        format!("{}:{}", json!(*field.name), part(json!(*field.name), &field.of))
+                    };
+                    format!("{{{}}}", Vec::from_iter(fields.iter().map(entry)).join(","))
+                }
+                None => {
+                    let items =
+                        value.parts().enumerate().map(|(index, item)| part(json!(index), item));
+                    format!("[{}]", Vec::from_iter(items).join(","))
+                }
             };
         }
 
+        let written = value.written();
         if value.mask().is_some() {
-            self.hidden.push(path.clone());
+            self.hidden.push(path.to_vec());
         } else if let Some(text) = value.as_str() {
-            return text.into();
-        } else if value.text().is_none()
-            && let Ok(number_or_keyword) = serde_json::from_str(&value.written())
-        {
-            return number_or_keyword;
+            return json!(text).to_string();
+        } else if value.text().is_none() && RawValue::from_string(written.clone()).is_ok() {
+            return written;
         } else {
-            self.unknown.push(path.clone());
+            self.unknown.push(path.to_vec());
         }
-        Value::Null
+        "null".to_owned()
     }
 }

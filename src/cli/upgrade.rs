@@ -10,6 +10,7 @@ use super::output::Output;
 use super::status::Status;
 use crate::config::Globs;
 use crate::lint::Level;
+use crate::lints::changed_default;
 use crate::omission::OmissionKind;
 use crate::project::upgrade::{LINTS, Upgraded};
 use crate::project::{LintOverrides, Project};
@@ -305,9 +306,26 @@ fn report_unchecked(upgraded: &Upgraded, project: &Project, output: &mut Output)
     for (upgrade, roots) in upgraded.with_unchecked_defaults(project) {
         let roots: Vec<_> = roots.iter().map(|root| format!("`{}`", root.display())).collect();
         output.note(&format!(
-            "changed defaults were not checked for {}, which may be on the new version already; if not, pass `{}`",
+            "changed defaults were not checked for {}, which may be on the new version already; if not, name the version in use, as in `{}`",
             some_of(&roots),
             upgrade.written_with(upgrade.first.major - 1),
+        ));
+    }
+
+    let remaining = upgraded.remaining(project);
+    let mut lints =
+        remaining.iter().flat_map(|file| &file.diagnostics).map(|(_, found)| found.lint);
+    let again = upgraded.with_old_versions().join(" ");
+    if !again.is_empty() && lints.any(|lint| lint == changed_default::NAME) {
+        output.note(&format!(
+            "a later run only checks these defaults if it gets the old version: `{again}`"
+        ));
+    }
+
+    for upgrade in project.upgrades().iter().filter(|upgrade| upgraded.is_beyond(upgrade)) {
+        output.warning(&format!(
+            "a root module already needs a later version of `{}` than {}",
+            upgrade.address, upgrade.first.major
         ));
     }
     report_other_providers(upgraded, project, output);

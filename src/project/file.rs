@@ -227,6 +227,10 @@ impl File {
             .find(|path| !is_writable(path));
         let reason = if self.purpose == Purpose::ReadOnly {
             "the file is a symlink that leaves the checked directories".to_owned()
+        } else if self.purpose == Purpose::Dependency
+            && project.files.requested().any(|file| parent(&file.key) == parent(&self.key))
+        {
+            "the file is excluded or ignored; add it to the paths".to_owned()
         } else if self.purpose == Purpose::Dependency {
             let directory = project.workspace.files().shown_directory(parent(&self.key));
             format!("the file is not in the run; add `{}` to the paths", directory.display())

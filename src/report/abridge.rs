@@ -3,6 +3,7 @@
 use super::{FileReport, unformatted};
 use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::{Declaration, Group, Level};
+use crate::lints::{unpinned_module, unused_definition};
 use crate::text::counted;
 use foldhash::HashMap;
 
@@ -58,8 +59,8 @@ pub(crate) fn abridge<'a>(
 
 fn is_advice(level: Level, name: &str) -> bool {
     let Some(lint) = Declaration::named(name) else { return name == unformatted::NAME };
-    let is_housekeeping =
-        ["unused-definition", "unpinned-module"].contains(&name) || name.starts_with("legacy-");
+    let is_housekeeping = [unused_definition::NAME, unpinned_module::NAME].contains(&name)
+        || name.starts_with("legacy-");
     level == Level::Warn
         && (is_housekeeping || matches!(lint.group, Group::Style | Group::Pedantic))
 }

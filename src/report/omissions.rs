@@ -2,7 +2,7 @@
 
 use crate::omission::Totals;
 use crate::omission::{NOT_CHECKED_OUT, NOT_INSTALLED, Omission, OmissionKind};
-use crate::text::on_one_line;
+use crate::text::{counted, on_one_line};
 use serde::Serialize;
 use std::borrow::Cow;
 use std::cmp::Reverse;
@@ -41,18 +41,17 @@ pub(crate) fn detailed_summary(
     for (kind, all) in &by_kind {
         let count = all.iter().map(|omission| omission.count()).sum();
         // An omission without names is about a Terragrunt unit, which the totals do not count.
-        let total = match kind {
-            OmissionKind::Resources => totals.resources,
-            OmissionKind::ModuleCall if all.iter().all(|omission| !omission.names.is_empty()) => {
-                totals.calls
+        let amount = match kind {
+            OmissionKind::Resources if totals.resources >= count => {
+                format!("{count} of {}", counted(totals.resources, "resource"))
             }
-            _ => 0,
-        };
-
-        let amount = if total >= count {
-            format!("{count} of {}", kind.describe(total))
-        } else {
-            kind.describe(count)
+            OmissionKind::ModuleCall
+                if totals.calls >= count
+                    && all.iter().all(|omission| !omission.names.is_empty()) =>
+            {
+                format!("{count} of {}", kind.describe(totals.calls))
+            }
+            _ => kind.describe(count),
         };
         lines.push(on_one_line(format!("  {amount} ({}){}", largest_causes(all), remedies(all))));
     }

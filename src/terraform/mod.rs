@@ -8,6 +8,7 @@ pub(crate) mod address;
 pub(crate) mod analyzer;
 mod checks;
 
+mod deployed;
 pub(crate) mod deployment;
 pub(crate) mod editor;
 pub(crate) mod environments;

@@ -9,6 +9,7 @@ use crate::db::Files;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{keys, unwrapped};
+use crate::terraform::typing::Interface;
 use hcl_edit::Decorated;
 use hcl_edit::expr::{Expression, ForExpr, FuncCall, TraversalOperator};
 use hcl_edit::visit::{Visit, visit_for_expr};
@@ -362,6 +363,9 @@ impl<'f> Search<'f> {
         let callers = callers(directory, files);
         if callers.is_empty() {
             self.enter_argument(module, variable, "default", &wanted);
+            if wanted.keeps_null && selects_optional(module.sources, name, &wanted, files) {
+                self.found.push(Origin::Null);
+            }
         }
 
         for caller in callers.iter().take(MAX_DEFINITIONS.saturating_sub(self.entered)) {
@@ -387,6 +391,32 @@ impl<'f> Search<'f> {
         let instance = Instance { sources: &sources, call: Some((&module, call)) };
         self.enter_argument(instance, output, "value", &wanted.skipping(1).in_other_module());
     }
+}
+
+/// Checks whether the wanted part of a variable is an `optional` attribute without a default.
+fn selects_optional(
+    sources: &Sources<'_>,
+    variable: &str,
+    wanted: &Wanted,
+    files: Files<'_>,
+) -> bool {
+    let interface = Interface::of(&sources.module.directory, files);
+    let Some(mut of) = interface.variable_type(variable).cloned() else { return false };
+
+    let mut is_optional = false;
+    for selected in &wanted.path {
+        while of.kind().is_some() {
+            of = of.element();
+        }
+        let Some(field) =
+            of.fields().and_then(|fields| fields.iter().find(|field| *field.name == selected.name))
+        else {
+            return false;
+        };
+        is_optional = field.default.as_ref().is_some_and(|default| default.is_null());
+        of = field.of.clone();
+    }
+    is_optional
 }
 
 /// Returns the `for_each` that `each`, or the iterator of a `dynamic` block, is an element of in an attribute.

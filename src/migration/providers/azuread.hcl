@@ -178,6 +178,16 @@ release "3.0.0" {
     }
   }
 
+  migration "kubernetes-subject" {
+    blocks = ["resource.kubernetes_*role_binding.*.subject", "resource.kubernetes_*role_binding_v1.*.subject"]
+    from   = "name"
+    reference {
+      types = ["azuread_group", "azuread_user", "data.azuread_group", "data.azuread_user"]
+      from  = "id"
+      to    = "object_id"
+    }
+  }
+
   migration "role-object-id" {
     blocks = ["resource.azuread_administrative_unit_role_member", "resource.azuread_directory_role_*"]
     from   = ["role_definition_id", "role_id", "role_object_id"]

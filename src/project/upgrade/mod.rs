@@ -205,7 +205,12 @@ impl Upgraded {
                     return *level == Level::Deny && is_error(found);
                 }
 
-                if self.stops_plan(file.path, found) {
+                // Once the constraints are raised, nothing shows that the module still needs its old default.
+                let is_outside =
+                    || !self.run.directories.contains(parent(&project.workspace.key(file.path)));
+                if self.stops_plan(file.path, found)
+                    || (found.lint == changed_default::NAME && is_outside())
+                {
                     *level = Level::Deny;
                 }
                 explain_leftover(found);
@@ -251,6 +256,23 @@ impl Upgraded {
             );
         }
         roots
+    }
+
+    /// Returns the arguments with which a later run checks the same defaults, although the constraints are raised.
+    pub(crate) fn with_old_versions(&self) -> Vec<String> {
+        let argument = |upgrade: &Upgrade| {
+            let is_after_all =
+                |major: &u64| roots_in_run(&self.run, upgrade).all(|root| root.is_before(*major));
+            let first_new =
+                (1..=upgrade.first.major).find(is_after_all).filter(|major| *major > 1)?;
+            upgrade.old_major.is_none().then(|| upgrade.written_with(first_new - 1))
+        };
+        self.upgrades.iter().filter_map(argument).collect()
+    }
+
+    /// Checks whether a requested root only allows later major versions than that of an upgrade.
+    pub(crate) fn is_beyond(&self, upgrade: &Upgrade) -> bool {
+        roots_in_run(&self.run, upgrade).any(|root| root.is_after(upgrade.first.major))
     }
 
     /// Returns the upgrades that change defaults, each with the roots that do not show whether they are still before it.

@@ -1,4 +1,5 @@
-//! The code that stops an upgrade, but that `rf` cannot change: installed modules, and files that Terragrunt generates.
+//! The code that stops an upgrade, but that `rf` cannot change: installed modules, files that Terragrunt generates, and
+//! the providers of tests.
 
 use crate::analysis::Analyzer;
 use crate::db::{Files, parent};
@@ -12,13 +13,13 @@ use crate::span::Span;
 use crate::terraform::analyzer::Terraform;
 use crate::terraform::deployment::{Generated, orchestrator};
 use crate::terraform::model::{
-    Declaration, Demand, Module, SymbolKind, called_directories, reachable,
+    Declaration, Demand, Module, Role, Sources, SymbolKind, called_directories, reachable,
 };
 use crate::terraform::upgrade::{UpgradeRun, check_generated, excludes, upgrades};
 use crate::text::{counted, find_word};
 use foldhash::HashSet;
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// Adds a diagnostic to the `module` or `generate` block that is responsible for each obstacle.
 pub(super) fn add(project: &mut Project, run: &UpgradeRun) {
@@ -37,6 +38,8 @@ pub(super) fn add(project: &mut Project, run: &UpgradeRun) {
                     .map(|obstacle| (path.clone(), obstacle)),
             );
         }
+
+        found.extend(in_test_providers(&module, files));
 
         for generated in &orchestrator(files).deployment_in(directory, files).generated {
             // Many units generate the same file, with different values in it.
@@ -99,7 +102,7 @@ fn in_installed(call: &Declaration, caller: &Module, files: Files<'_>) -> Vec<Fu
     }
 
     let report = |(all, noun): (Vec<(_, Diagnostic)>, &str)| {
-        let (path, first): &(std::path::PathBuf, _) = all.first()?;
+        let (path, first): &(PathBuf, _) = all.first()?;
         let message = format!(
             "the installed module of `{}` has {} that the new version breaks",
             call.symbol.address,
@@ -146,6 +149,39 @@ fn in_generated(
         leftover(Diagnostic::new(inner.lint, generated.header, message), "the code is in a string")
     };
     found.into_iter().map(report).collect()
+}
+
+/// Returns the diagnostics for the `provider` blocks in the tests of a module, which lints do not compare with schemas.
+fn in_test_providers(module: &Module, files: Files<'_>) -> Vec<(PathBuf, FullDiagnostic)> {
+    let sources = Sources::new(module, files);
+    let tests = module.file_ids().filter(|file| module.files[*file].role == Role::Test);
+
+    let mut all = Vec::new();
+    for block in tests
+        .flat_map(|file| sources.top_level(file))
+        .filter(|block| block.is("provider") && !block.is_json())
+    {
+        let origin = module.files[block.file].path.clone();
+        let text = format!("{}\n", block.text(block.extent())).into();
+        let copy = Generated {
+            origin: origin.clone(),
+            header: block.header(),
+            name: "provider.tf".into(),
+            text,
+        };
+        for found in check_generated(&copy, &module.directory, files).1 {
+            let diagnostic = Diagnostic::new(
+                found.lint,
+                found.span.shifted(block.extent().start),
+                &found.message,
+            );
+            all.push((
+                origin.clone(),
+                leftover(diagnostic, "the providers of tests are not changed"),
+            ));
+        }
+    }
+    all
 }
 
 fn leftover(diagnostic: Diagnostic, reason: &str) -> FullDiagnostic {

@@ -5,7 +5,6 @@
 //! file can use a variable that seems unused. The repository is only searched for these if there is a
 //! diagnostic that they could change.
 
-use super::deployed;
 use super::module_check::ModuleCheck;
 use crate::analysis::{MemberReport, Passes};
 use crate::db::{Derived, Files};
@@ -14,6 +13,7 @@ use crate::full_diagnostic::{FullDiagnostic, UnitDiagnostic};
 use crate::languages::Family;
 use crate::omission::Omissions;
 use crate::span::Span;
+use crate::terraform::deployed;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::evaluation::{ScenarioResults, evaluated_callers};
 use crate::terraform::model::{Module, References, Sources};

@@ -1,7 +1,6 @@
 //! The analyzer of Terraform, whose units are modules.
 
 mod checked;
-mod deployed;
 mod module_check;
 mod omissions;
 mod queries;
@@ -9,7 +8,7 @@ mod roots;
 mod secrets;
 mod shared;
 
-pub(super) use deployed::with_added_files;
+use super::deployed::with_added_files;
 pub(super) use roots::Roots;
 pub(crate) use secrets::SecretNames;
 

@@ -1,7 +1,7 @@
 //! The root modules that run a module.
 
-use super::with_added_files;
 use crate::db::Files;
+use crate::terraform::deployed::with_added_files;
 use crate::terraform::model::{Directories, Module, callers, reachable};
 use foldhash::HashMap;
 use std::cell::RefCell;

@@ -14,7 +14,8 @@ pub(crate) use occurrences::occurrences;
 pub(crate) use rename::{UseSearch, Verdict};
 pub(crate) use symbols::{follow, nearest_module, owning_module};
 
-use super::analyzer::{Terraform, with_added_files};
+use super::analyzer::Terraform;
+use super::deployed::with_added_files;
 use super::grammar;
 use super::model::{Module, Role, SymbolKind, module_directory, module_paths};
 use super::typing::{self, Position};

@@ -8,8 +8,11 @@ use super::overview::environments_in;
 use super::plan_inputs::PlanInputs;
 use crate::db::{EntryKind, Files, parent};
 use crate::path::absolute;
+use crate::terraform::deployment::orchestrator;
 use crate::terraform::editor::nearest_module;
-use crate::terraform::model::Role;
+use crate::terraform::evaluation::sources::only_shares_variables;
+use crate::terraform::model::{Module, Role};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 /// Maximum number of names of one changed file. Symlinks can form cycles.
@@ -29,8 +32,7 @@ pub(crate) fn affected(paths: &[PathBuf], here: &Path, files: Files<'_>) -> (Ove
     let links = symlinks(&files.repository(here), files);
     let changes: Vec<_> = paths.iter().map(|path| Change::new(path, &links, files)).collect();
 
-    let directories: Vec<_> =
-        files.tree(here).directories.iter().map(|(path, _)| path.clone()).collect();
+    let directories = plannable_directories(here, files);
     let all = files.in_parallel(&directories, |directory| {
         let environments = environments_in(directory, files);
         (!environments.is_empty())
@@ -57,8 +59,12 @@ pub(crate) fn affected(paths: &[PathBuf], here: &Path, files: Files<'_>) -> (Ove
 
         for (index, change) in changes.iter().enumerate() {
             let affects_all = change.paths.iter().any(|path| {
-                let may_be_passed =
-                    || nearest_module(path, files).is_none_or(|module| inputs.runs(&module));
+                let may_be_passed = || {
+                    nearest_module(path, files).is_none_or(|module| {
+                        inputs.runs(&module)
+                            || (directory.starts_with(&module) && !directories.contains(&module))
+                    })
+                };
                 inputs.has(path, !change.as_values.is_empty())
                     || (is_stray[index] && may_be_passed())
             });
@@ -86,6 +92,24 @@ pub(crate) fn affected(paths: &[PathBuf], here: &Path, files: Files<'_>) -> (Ove
 
     let overview = Overview { roots, unused_files: Vec::new(), unmatched_tables: Vec::new() };
     (overview, (0..changes.len()).filter(|index| !has_effect[*index]).collect())
+}
+
+/// Returns the directories of the repository, without those that only have parts for others to link to or to include.
+fn plannable_directories(here: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    let mut all: Vec<_> =
+        files.tree(here).directories.iter().map(|(path, _)| path.clone()).collect();
+    let units =
+        files.in_parallel(&all, |directory| orchestrator(files).deployment_in(directory, files));
+    let included: BTreeSet<_> = units.iter().flat_map(|unit| unit.configs.iter().skip(1)).collect();
+
+    all.retain(|directory| {
+        let module = files.get::<Module>(directory);
+        match orchestrator(files).deployment_in(directory, files).configs.first() {
+            Some(config) => !included.contains(config) || module.has_primary_file(),
+            None => module.has_primary_file() && !only_shares_variables(&module, files),
+        }
+    });
+    all
 }
 
 impl Change {

@@ -32,6 +32,8 @@ pub(super) struct PlanInputs {
     named: BTreeSet<PathBuf>,
     /// The known starts of computed paths. They can end inside of a name.
     prefixes: BTreeSet<String>,
+    /// Whether Terragrunt runs a program, which may read the files in the directories above the unit.
+    runs_program: bool,
 }
 
 /// A file in which paths are searched.
@@ -51,14 +53,12 @@ impl PlanInputs {
             modules: BTreeSet::new(),
             named: BTreeSet::new(),
             prefixes: BTreeSet::new(),
+            runs_program: false,
         };
 
         let unit = orchestrator(files).deployment_in(root, files);
         inputs.add_modules(unit.modules.iter().cloned().chain([root.to_owned()]).collect(), files);
         inputs.named.extend(unit.configs.iter().chain(&unit.templates).cloned());
-        if !unit.configs.is_empty() {
-            inputs.add_terragrunt_files(files);
-        }
 
         let loaded = environments.iter().flat_map(|environment| &environment.files).map(Path::new);
         for path in loaded.filter(|path| Role::of_file(path) == Role::Values) {
@@ -73,6 +73,14 @@ impl PlanInputs {
                     files,
                 );
             }
+        }
+
+        inputs.add_named_files(files);
+        if !unit.configs.is_empty() {
+            // A source that is computed, or a generated call, can name a module that has calls itself.
+            let directories =
+                inputs.named.iter().filter(|path| files.directory(path, "").is_some());
+            inputs.add_modules(directories.cloned().collect(), files);
         }
         inputs
     }
@@ -94,7 +102,7 @@ impl PlanInputs {
 
         (is_code && self.modules.contains(parent(path)))
             || (is_for_init && is_within(path, &self.root))
-            || (VERSION_FILES.contains(&&*name) && is_within(&self.root, parent(path)))
+            || ((VERSION_FILES.contains(&&*name) || (self.runs_program && !name.ends_with(".md"))) && is_within(&self.root, parent(path)))
             || self.named.iter().any(|named| is_within(path, named))
             || self.prefixes.iter().any(|prefix| path.to_string_lossy().starts_with(prefix))
             // The path can be that of a submodule, or of a symlink to a directory.
@@ -131,33 +139,34 @@ impl PlanInputs {
         }
     }
 
-    /// Searches the configurations of a unit, and the `*.hcl` files that these name.
-    fn add_terragrunt_files(&mut self, files: Files<'_>) {
+    /// Searches the named files that can name others: those of Terragrunt, and templates.
+    fn add_named_files(&mut self, files: Files<'_>) {
         let mut searched = BTreeSet::new();
-        let is_hcl = |path: &&PathBuf| {
-            path.extension().is_some_and(|end| end == "hcl")
-                || path.ends_with("terragrunt.hcl.json")
-        };
-        while let Some(path) =
-            self.named.iter().filter(is_hcl).find(|path| !searched.contains(*path)).cloned()
-        {
-            if let Some(text) = files.text(&path) {
-                self.add_paths(
-                    &Code {
-                        text: &text,
-                        directory: parent(&path),
-                        skipped: Vec::new(),
-                        is_terragrunt: true,
-                    },
-                    files,
-                );
-            }
-            searched.insert(path);
-        }
+        while self.named.len() > searched.len() {
+            for path in &self.named - &searched {
+                let is_terragrunt =
+                    path.to_string_lossy().trim_end_matches(".json").ends_with(".hcl");
+                let text = path.is_file().then(|| files.text(&path)).flatten().unwrap_or_default();
 
-        // A source that is computed, or a generated call, can name a module that has calls itself.
-        let is_module = |path: &&PathBuf| files.directory(path, "").is_some();
-        self.add_modules(self.named.iter().filter(is_module).cloned().collect(), files);
+                // The rest of a template is in another language.
+                let calls = text
+                    .match_indices("file(")
+                    .filter_map(|(start, _)| text[start..].lines().next());
+                let root = self.root.clone();
+                let (parts, directory) = if is_terragrunt {
+                    (vec![&*text], parent(&path))
+                } else {
+                    (calls.collect(), &*root)
+                };
+                for text in parts {
+                    self.add_paths(
+                        &Code { text, directory, skipped: Vec::new(), is_terragrunt },
+                        files,
+                    );
+                }
+                searched.insert(path);
+            }
+        }
     }
 
     fn add_paths(&mut self, code: &Code<'_>, files: Files<'_>) {
@@ -170,6 +179,7 @@ impl PlanInputs {
                 TokenKind::Identifier if word(1) == "=" => argument = word(0),
                 _ if code.is_terragrunt && DEPENDENCIES.contains(&argument) => {}
 
+                TokenKind::Identifier if word(0) == "run_cmd" => self.runs_program = true,
                 // Without a text after it, `path.module` can be joined with anything.
                 TokenKind::Identifier
                     if word(0) == "path"
@@ -224,6 +234,8 @@ impl PlanInputs {
         let text = text.replace("${path.module}", " .").replace("${path.root}", " .");
         let is_separator = |c: char| c.is_whitespace() || "\"'`=,;:()[]\\".contains(c);
         for part in text.split(is_separator).chain([text.trim()]) {
+            // In `format`, the first argument is usually `path.module`.
+            let part = part.strip_prefix("%s/").or(part.strip_prefix("%v/")).unwrap_or(part);
             let known = part.split(['*', '?', '{', '$', '%']).next().unwrap_or_default();
             let relative = known.trim_start_matches('/');
             let is_after_unknown = follows_value && !follows_path && text.starts_with(part);

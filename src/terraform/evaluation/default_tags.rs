@@ -4,6 +4,7 @@ use super::planner::Planner;
 use super::question::Console;
 use super::runs::Runs;
 use crate::db::{Derived, Files};
+use crate::terraform::deployed::with_added_files;
 use crate::terraform::model::{
     Declaration, Module, PassedProviders, Sources, callers, has_finite_calls,
 };
@@ -117,6 +118,19 @@ impl DefaultTags {
             }
             if !all.0.contains_key(name) {
                 all.add(name, [typing.value_of(tags)]);
+            }
+        }
+
+        // A root module with a backend is complete, so a provider without a block has no settings.
+        if is_root
+            && module.has_backend()
+            && with_added_files(module, files).is_none()
+            && module.missing_files().is_empty()
+        {
+            for name in
+                module.declarations.iter().filter_map(|declaration| declaration.provider_name())
+            {
+                all.0.entry(name.to_owned()).or_insert_with(|| vec![Type::object([])]);
             }
         }
         all

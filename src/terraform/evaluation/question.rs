@@ -2,7 +2,7 @@
 
 use super::arguments::Arguments;
 use super::planner::Planner;
-use super::runs::{Run, Runs};
+use super::runs::{DeployedTyping, Run, Runs};
 use super::scenario::Scenario;
 use super::unknowns::is_known;
 use crate::db::{Files, ParsedFile};
@@ -21,13 +21,14 @@ use crate::terraform::typing::legacy::is_untyped;
 use crate::terraform::typing::walk::{Note, Walk};
 use crate::types::{Certainty, Problem, Type};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// The text before the expression in the file that it is parsed in.
 const PREFIX: &str = "locals {\nvalue = ";
 
 /// A module with the runs in which it can be asked for values.
 pub(crate) struct Subject {
-    directory: PathBuf,
+    typing: Arc<Typing>,
     pub(crate) runs: Vec<Run>,
 }
 
@@ -63,7 +64,13 @@ impl Subject {
         if runs.is_empty() {
             runs.push(Run::new("default", "guessed", Ok(Scenario::default())));
         }
-        Ok(Self { directory: directory.to_owned(), runs })
+        Ok(Self { typing: Arc::clone(&files.get::<DeployedTyping>(directory).0), runs })
+    }
+
+    /// Checks whether the module is run as a root, and has no variable with this name.
+    pub(crate) fn lacks_variable(&self, name: &str) -> bool {
+        self.runs.iter().all(|run| run.caller.is_none())
+            && self.typing.interface.variable(name).is_none()
     }
 }
 
@@ -91,7 +98,7 @@ pub(crate) fn ask(
     let parsed = ParsedFile::new(format!("{PREFIX}{expression}\n}}\n").into(), FileType::TERRAFORM);
     let attribute = only_attribute(&parsed).map_err(|error| vec![in_expression(*error)])?;
 
-    let typing = files.get::<Typing>(&subject.directory);
+    let typing = &subject.typing;
     let module = &typing.interface.module;
     let references = FileReferences::new(parsed.document(), Path::new("main.tf")).references;
     let undefined: Vec<_> = references
@@ -116,7 +123,7 @@ pub(crate) fn ask(
         let unknown = Scenario::default();
         let scenario = run.scenario.as_ref().unwrap_or(&unknown);
         let mut answer =
-            question.answer(Planner::after(scenario, &typing, &sources, files), scenario);
+            question.answer(Planner::after(scenario, typing, &sources, files), scenario);
 
         answer.mistakes = answer.mistakes.into_iter().map(in_expression).collect();
         if let (Err(reason), false) = (&run.scenario, answer.notes.is_empty()) {

@@ -8,12 +8,14 @@ use super::sources::{evaluated_callers, scenario_of_unit};
 use super::value_files::ValueReader;
 use crate::db::{Derived, Files};
 use crate::path::is_same_path;
+use crate::terraform::deployed::with_added_files;
 use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::environments::declared::Flags;
 use crate::terraform::environments::guess::Guess;
-use crate::terraform::model::Sources;
+use crate::terraform::model::{Module, Sources};
 use crate::terraform::typing::Typing;
 use std::path::Path;
+use std::sync::Arc;
 
 /// Maximum number of runs of a module.
 pub(crate) const MAX_RUNS: usize = 256;
@@ -85,7 +87,7 @@ impl Run {
                 unit.modules.first().ok_or("it runs no known module of this repository")?;
             let inputs = orchestrator(files).inputs_of(unit, files)?;
 
-            let typing = files.get::<Typing>(module);
+            let typing = Arc::clone(&files.get::<DeployedTyping>(module).0);
             let mut reader = ValueReader::new(&typing, files);
             let automatic = reader.read_automatic(&Guess::of(&typing.interface.module, files));
             Ok(scenario_of_unit(&inputs, &automatic, &reader))
@@ -97,12 +99,28 @@ impl Run {
         )
     }
 
+    /// Checks whether `name` is that of its environment, or the path of its root module or unit.
+    pub(crate) fn is_selected_by(&self, name: &str) -> bool {
+        let root = self.caller.as_deref().and_then(|caller| caller.split(": ").next());
+        self.environment == name || root == Some(name.trim_end_matches('/'))
+    }
+
     /// Returns the environment with the caller.
     pub(crate) fn label(&self) -> String {
         match &self.caller {
             Some(caller) => format!("{} ({caller})", self.environment),
             None => self.environment.clone(),
         }
+    }
+}
+
+/// The types of a module with the files that Terragrunt generates in it. Its own declarations keep their ids.
+pub(super) struct DeployedTyping(pub(super) Arc<Typing>);
+
+impl Derived for DeployedTyping {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let own = files.get::<Module>(directory);
+        Self(Typing::of(&with_added_files(&own, files).map_or(own, Arc::new), files))
     }
 }
 

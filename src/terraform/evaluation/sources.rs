@@ -223,7 +223,7 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
 }
 
 /// Checks whether a directory has nothing but variables, which other modules have through symlinks.
-fn only_shares_variables(module: &Module, files: Files<'_>) -> bool {
+pub(crate) fn only_shares_variables(module: &Module, files: Files<'_>) -> bool {
     module.declarations.iter().all(|declaration| declaration.variable().is_some())
         && module.configuration().any(|(_, file)| files.is_target_of_links(&file.path))
 }

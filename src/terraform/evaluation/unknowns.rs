@@ -69,8 +69,16 @@ impl<'m> Planner<'m> {
                     continue;
                 }
                 SymbolKind::Local => {}
+                // All arguments of a remote call would be named, although none of them is the cause.
+                SymbolKind::Module if self.typing.interface.called(declaration).is_none() => {
+                    notes.insert(format!(
+                        "the module of `{address}` is not installed, or is not known"
+                    ));
+                    continue;
+                }
                 SymbolKind::Module => {
-                    notes.extend([format!("`{address}` has outputs that are not known")])
+                    notes.insert(format!("`{address}` has outputs that are not known; `rf eval` in its module says why"));
+                    continue;
                 }
                 _ => {
                     notes.insert(format!("the attributes of `{address}` come from its provider"));
@@ -90,7 +98,7 @@ impl<'m> Planner<'m> {
             notes.insert(StepBudget::REASON.to_owned());
         }
         if notes.is_empty() {
-            notes.insert("the value is too large, is read from a file, or has a mistake that `rf lint` reports".to_owned());
+            notes.insert("a function is not computed for these arguments, or the value is too large or invalid".to_owned());
         }
         notes.into_iter().collect()
     }
@@ -98,7 +106,7 @@ impl<'m> Planner<'m> {
     fn why_variable_is_unknown(&self, variable: &Declaration, scenario: &Scenario) -> String {
         match (scenario.given(variable.id), scenario.call_site()) {
             (Some((given, _)), _) if given.rejection.is_some() => {
-                "it rejects its value; `rf lint` says why".to_owned()
+                "its type or a validation rejects the value".to_owned()
             }
             (Some(_), Some(call)) => {
                 format!("the argument of `{}` is not known", call.block().symbol.address)

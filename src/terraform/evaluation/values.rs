@@ -247,7 +247,7 @@ impl ScenarioValues {
         let runs = files.get::<Runs>(directory);
         runs.0
             .iter()
-            .filter(|run| run.environment == environment)
+            .filter(|run| run.is_selected_by(environment))
             .filter_map(with_inputs_of)
             .collect()
     }

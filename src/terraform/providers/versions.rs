@@ -152,6 +152,10 @@ impl RootVersion {
         }
     }
 
+    pub(crate) fn is_after(&self, major: u64) -> bool {
+        self.allowed.oldest().is_some_and(|oldest| oldest.major > major)
+    }
+
     /// Checks whether the next `init` without `-upgrade` selects a version before this one.
     pub(crate) fn stays_before(&self, version: &Version) -> bool {
         match self.locked.as_ref().filter(|locked| self.allowed.allows(locked)) {

@@ -92,8 +92,9 @@ impl Context {
     /// Returns the keys of the current instance and of the elements of the `dynamic` blocks, as far as they are known.
     pub(crate) fn keys(&self) -> Vec<Type> {
         let elements = self.each.iter().chain(self.iterators.iter().map(|iterator| &iterator.of));
-        let keys = elements.filter_map(|element| element.field("key")).chain(&self.index);
-        keys.filter(|key| key.is_constant()).cloned().collect()
+        let keys = elements
+            .filter_map(|element| Some(element.field("key")?.clone().marked(element.marks())));
+        keys.chain(self.index.clone()).filter(Type::is_constant).collect()
     }
 
     /// Records that the following values are evaluated at most this often. An earlier, stricter limit stays.

@@ -103,6 +103,7 @@ catalogue! {
     invalid_schema + messages
     unresolved_schema + messages
     // suspicious
+    contradictory_schema + messages
     constant_conditional + messages
     constant_condition
     same_operands
@@ -133,7 +134,7 @@ catalogue! {
     reference_in_string
     ineffective_try
     late_repetition + messages
-    dropped_attribute
+    dropped_attribute + messages
     unstable_argument
     null_default
     unsupported_feature
@@ -184,4 +185,5 @@ catalogue! {
     nonstandard_layout
     unused_provider
     full_module_clone
+    unportable_schema
 }

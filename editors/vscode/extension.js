@@ -14,6 +14,8 @@ const FILES = [
   { scheme: "file", language: "hcl" },
 ];
 
+const MARKDOWN = { scheme: "file", pattern: "**/*.md" };
+
 // On Windows, programs are first searched in the working directory. This must not be the workspace.
 const WORKING_DIRECTORY = __dirname;
 
@@ -26,10 +28,10 @@ let idle = Promise.resolve();
 
 /** Returns the path and the arguments of the program, and the initialization options of the server. */
 function settings() {
-  const { path, arguments: others, ...options } = vscode.workspace.getConfiguration().get("rf");
+  const { path, arguments: others, markdown, ...options } = vscode.workspace.getConfiguration().get("rf");
   // Defaults are not sent, since a server of another version may not know all options.
   const changed = Object.entries(options).filter(([name, value]) => value !== properties[`rf.${name}`]?.default);
-  return { path, others, options: Object.fromEntries(changed) };
+  return { path, others, markdown, options: Object.fromEntries(changed) };
 }
 
 /** Runs the program and returns its output. */
@@ -63,10 +65,10 @@ async function start() {
     void reportError(error);
     return;
   }
-  const { path, others, options } = settings();
+  const { path, others, markdown, options } = settings();
   const server = { command: path, args: ["lsp", ...others], options: { cwd: WORKING_DIRECTORY } };
   const starting = new LanguageClient("rf", server, {
-    documentSelector: FILES,
+    documentSelector: markdown ? [...FILES, MARKDOWN] : FILES,
     initializationOptions: options,
     outputChannel: log,
   });

@@ -1,21 +1,17 @@
 //! `dropped-attribute`: an attribute of an object literal that Terraform silently drops, because the type of
 //! the variable that receives the object lacks it.
 
-use crate::diagnostic::Diagnostic;
-use crate::id::FileId;
+pub(crate) mod messages;
+
 use crate::lint::declare_lint;
-use crate::span::Span;
-use crate::suggest::similar_name;
-use crate::syntax::document::{Node, ValueTree};
-use crate::syntax::parse::key_name;
+use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
 use crate::terraform::identifiers::reference_names;
 use crate::terraform::model::{Declaration, Symbol, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::text::{listed, spelled};
-use crate::types::{Field, Shape, Type};
+use crate::terraform::typing::inputs::dropped_attributes;
+use crate::types::{Shape, Type};
 use foldhash::HashMap;
-use hcl_edit::expr::{Expression, Object};
 use std::cell::LazyCell;
 
 declare_lint! {
@@ -110,83 +106,13 @@ fn has_objects(constraint: &Type) -> bool {
     }
 }
 
-/// Checks the value of an attribute against the type of the `variable` that receives it.
 fn check_value(
     context: &ModuleContext<'_>,
     variable: &str,
     attribute: Node<'_>,
     constraint: &Type,
 ) {
-    if !attribute.is_json()
-        && let Some(tree) = attribute.tree()
-    {
-        let assignment = Assignment { context, variable, file: attribute.file, tree: &tree };
-        assignment.check(tree.expression(), constraint);
-    }
-}
-
-/// An expression that is assigned to a variable.
-struct Assignment<'a> {
-    context: &'a ModuleContext<'a>,
-    variable: &'a str,
-    file: FileId,
-    tree: &'a ValueTree<'a>,
-}
-
-impl Assignment<'_> {
-    /// Checks the object literals in `value` against the matching parts of `constraint`.
-    fn check(&self, value: &Expression, constraint: &Type) {
-        match (unwrapped(value), constraint.shape()) {
-            (Expression::Object(object), Shape::Object(fields)) => {
-                self.check_object(object, fields);
-            }
-            (Expression::Object(object), Shape::Collection(kind, elements)) if kind.is_keyed() => {
-                for (_, element) in object {
-                    self.check(element.expr(), &elements.of);
-                }
-            }
-            (Expression::Array(items), Shape::Collection(kind, elements)) if !kind.is_keyed() => {
-                for item in items {
-                    self.check(item, &elements.of);
-                }
-            }
-            _ => {}
-        }
-    }
-
-    fn check_object(&self, object: &Object, fields: &[Field]) {
-        let is_unset =
-            |field: &&Field| object.iter().all(|(key, _)| key_name(key) != Some(&*field.name));
-        let unset = LazyCell::new(|| fields.iter().filter(is_unset).collect::<Vec<_>>());
-
-        for (key, value) in object {
-            let Some(name) = key_name(key) else { continue };
-            match fields.binary_search_by(|field| (*field.name).cmp(name)) {
-                Ok(index) => self.check(value.expr(), &fields[index].of),
-                Err(_) => self.report(self.tree.span_of(key), name, &unset),
-            }
-        }
-    }
-
-    /// Reports the dropped attribute `name`. `unset` lists the attributes of the type that the object omits.
-    fn report(&self, span: Span, name: &str, unset: &[&Field]) {
-        let names: Vec<&str> = unset.iter().map(|field| &*field.name).collect();
-
-        // `wrong-type` reports a missing attribute, and `unknown-attribute` a misspelled optional one.
-        let lacks_required = unset.iter().any(|field| field.default.is_none());
-        if lacks_required || similar_name(name, &names).is_some() {
-            return;
-        }
-
-        let message = format!(
-            "the type of variable `{}` drops the attribute `{}`",
-            self.variable,
-            spelled(name)
-        );
-        let help = match names[..] {
-            [] => "remove it, or add it to the type".to_owned(),
-            _ => format!("remove it, add it to the type, or use {}", listed(&names, "or")),
-        };
-        self.context.report(self.file, Diagnostic::new(NAME, span, message).help(help));
+    for diagnostic in dropped_attributes(variable, attribute, constraint) {
+        context.report(attribute.file, diagnostic);
     }
 }

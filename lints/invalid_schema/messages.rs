@@ -259,3 +259,8 @@ fn expected_name(diagnostic: Diagnostic, name: &str, known: &[&str]) -> Diagnost
         None => diagnostic.help(format!("use {}", listed(known, "or"))),
     }
 }
+
+/// Reports an `id` that is neither a string nor a name.
+pub(crate) fn not_an_id(span: Span) -> Diagnostic {
+    error(span, "`id` must be a string or a name")
+}

@@ -15,6 +15,21 @@ pub(crate) fn ignored(span: Span, name: &str, suggestion: Option<&str>) -> Diagn
     }
 }
 
+/// Reports an argument in an example that the module in `directory` does not have.
+pub(crate) fn in_example(
+    span: Span,
+    name: &str,
+    directory: &str,
+    suggestion: Option<&str>,
+) -> Diagnostic {
+    let message = format!("the module in `{directory}` has no variable `{}`", spelled(name));
+    let diagnostic = Diagnostic::new(NAME, span, message).warning();
+    match suggestion {
+        Some(suggestion) => diagnostic.suggest(span, suggestion),
+        None => diagnostic.help("update the example, with its `source` and its version"),
+    }
+}
+
 /// Reports a value that a Terragrunt stack passes to a source, but that the source does not read. The source
 /// reads a value with a `similar` name, which is not set.
 pub(crate) fn of_stack(span: Span, name: &str, similar: &str) -> Diagnostic {

@@ -1,6 +1,7 @@
 # Blocks that the other schemas import.
 
 __schema = "https://hcl-schema.example/draft/2026-09/schema"
+__id     = "local://common"
 
 body {
   block_header "tls" {

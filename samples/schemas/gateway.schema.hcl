@@ -1,6 +1,7 @@
 # Configuration of a gateway, with a deprecated block type and a deprecated attribute.
 
 __schema = "https://hcl-schema.example/draft/2026-09/schema"
+__id     = "local://gateway"
 
 import "common" {
   source = "common.schema.hcl"

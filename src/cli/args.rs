@@ -144,7 +144,7 @@ pub(super) struct FileArgs {
     /// In directories, the files of Terraform, OpenTofu, Terragrunt, Nomad, Packer, Docker Bake and
     /// Rootform are processed, all other `*.hcl` files, and files that the configuration includes.
     /// A file that is named is skipped if its name or its `#!` line shows another format.
-    #[arg(value_name = "PATH")]
+    #[arg(value_name = "PATH", help_heading = None)]
     pub(super) paths: Vec<PathBuf>,
 
     /// File name for standard input [default: by the blocks in the text]
@@ -231,102 +231,102 @@ pub(super) struct LintArgs {
     ///
     /// Fixes that introduce errors are undone. The fixed text of standard input is written to standard
     /// output, and diagnostics to standard error.
-    #[arg(long, group = "repair")]
+    #[arg(help_heading = "Fixes", long, group = "repair")]
     pub(super) fix: bool,
 
     /// Include fixes that may change the meaning, with --fix or --diff
-    #[arg(long, requires = "repair")]
+    #[arg(help_heading = "Fixes", long, requires = "repair")]
     pub(super) unsafe_fixes: bool,
 
     /// Print the fixes as a unified diff, write nothing, and exit with status 1 if there are any
-    #[arg(long, group = "repair", conflicts_with_all = ["format", "statistics"])]
+    #[arg(help_heading = "Fixes", long, group = "repair", conflicts_with_all = ["format", "statistics"])]
     pub(super) diff: bool,
+
+    /// Run only these lints or groups; allowed lints are reported as warnings
+    ///
+    /// `syntax-error` and `nesting-too-deep` are always reported.
+    #[arg(help_heading = "Lints", long, value_name = "NAME", value_delimiter = ',')]
+    pub(super) select: Vec<String>,
+
+    /// Run all lints except these lints or groups
+    #[arg(help_heading = "Lints", long, value_name = "NAME", value_delimiter = ',')]
+    pub(super) ignore: Vec<String>,
+
+    /// Do not report a lint, a group, `warnings` or `all`; the last of -A, -W and -D wins
+    #[arg(help_heading = "Lints", short = 'A', long = "allow", value_name = "NAME")]
+    pub(super) allow: Vec<String>,
+
+    /// Report a lint or group as a warning
+    #[arg(help_heading = "Lints", short = 'W', long = "warn", value_name = "NAME")]
+    pub(super) warn: Vec<String>,
+
+    /// Report a lint or group as an error
+    #[arg(help_heading = "Lints", short = 'D', long = "deny", value_name = "NAME")]
+    pub(super) deny: Vec<String>,
+
+    /// Exit with status 1 if there are more than N warnings
+    #[arg(help_heading = "Lints", long, value_name = "N")]
+    pub(super) max_warnings: Option<usize>,
+
+    /// Record the diagnostics in rf-baseline.jsonl, so that only new ones are reported
+    ///
+    /// The file is in the root of the repository. Entries of files and lints that are not checked
+    /// are kept.
+    #[arg(help_heading = "Baseline", long, conflicts_with_all = ["diff", "no_baseline"])]
+    #[arg(conflicts_with_all = ["var_file", "var", "workspace"])]
+    pub(super) write_baseline: bool,
+
+    /// Also report the diagnostics that are recorded in rf-baseline.jsonl
+    #[arg(help_heading = "Baseline", long)]
+    pub(super) no_baseline: bool,
+
+    /// Output format
+    #[arg(help_heading = "Output", long, value_name = "FORMAT", default_value = "text")]
+    pub(super) format: OutputFormat,
+
+    /// Also write the diagnostics to a file; can be repeated
+    ///
+    /// The file is replaced at the end of the run.
+    #[arg(help_heading = "Output", long, value_name = "FORMAT=FILE", value_parser = reports::wanted)]
+    pub(super) report: Vec<Wanted>,
+
+    /// Print the number of diagnostics for each lint instead of the diagnostics
+    #[arg(help_heading = "Output", long, conflicts_with = "format")]
+    pub(super) statistics: bool,
+
+    /// On a terminal, also show advice and repeated messages, which are otherwise counted
+    #[arg(help_heading = "Output", long)]
+    pub(super) show_all: bool,
+
+    /// Print the language, the configuration and the levels of a file, or why it is skipped
+    #[arg(help_heading = "Output", long, value_name = "PATH", conflicts_with_all = ["paths", "repair", "format", "write_baseline"])]
+    pub(super) show_settings: Option<PathBuf>,
+
+    /// Check every file that is neither a schema nor a Rootform source against this schema
+    ///
+    /// By default, the schema is set in the configuration or in the file itself.
+    #[arg(help_heading = "Schemas", long, value_name = "FILE")]
+    pub(super) schema: Option<PathBuf>,
+
+    /// Use the latest draft, 2026-09, for all schemas
+    #[arg(help_heading = "Schemas", long)]
+    pub(super) strict_schemas: bool,
+
+    #[command(flatten, next_help_heading = "Schemas")]
+    pub(super) providers: providers::SchemaOptions,
+
+    #[command(flatten, next_help_heading = "Terraform environment")]
+    pub(super) environment: EnvironmentFlags,
 
     /// Also report errors in the files that the given ones can break
     ///
     /// These are the other files of their modules and source roots, and those of the modules and
     /// policy packs that depend on them. They are not fixed. The paths can be those of a commit:
     /// they can be removed, and need not be HCL.
-    #[arg(long)]
+    #[arg(help_heading = "Files", long)]
     pub(super) affected: bool,
 
-    /// Record the diagnostics in rf-baseline.jsonl, so that only new ones are reported
-    ///
-    /// The file is in the root of the repository. Entries of files and lints that are not checked
-    /// are kept.
-    #[arg(long, conflicts_with_all = ["diff", "no_baseline"])]
-    #[arg(conflicts_with_all = ["var_file", "var", "workspace"])]
-    pub(super) write_baseline: bool,
-
-    /// Also report the diagnostics that are recorded in rf-baseline.jsonl
-    #[arg(long)]
-    pub(super) no_baseline: bool,
-
-    /// Run only these lints or groups; allowed lints are reported as warnings
-    ///
-    /// `syntax-error` and `nesting-too-deep` are always reported.
-    #[arg(long, value_name = "NAME", value_delimiter = ',')]
-    pub(super) select: Vec<String>,
-
-    /// Run all lints except these lints or groups
-    #[arg(long, value_name = "NAME", value_delimiter = ',')]
-    pub(super) ignore: Vec<String>,
-
-    /// Do not report a lint, a group, `warnings` or `all`; the last of -A, -W and -D wins
-    #[arg(short = 'A', long = "allow", value_name = "NAME")]
-    pub(super) allow: Vec<String>,
-
-    /// Report a lint or group as a warning
-    #[arg(short = 'W', long = "warn", value_name = "NAME")]
-    pub(super) warn: Vec<String>,
-
-    /// Report a lint or group as an error
-    #[arg(short = 'D', long = "deny", value_name = "NAME")]
-    pub(super) deny: Vec<String>,
-
-    /// Output format
-    #[arg(long, value_name = "FORMAT", default_value = "text")]
-    pub(super) format: OutputFormat,
-
-    /// Also write the diagnostics to a file; can be repeated
-    ///
-    /// The file is replaced at the end of the run.
-    #[arg(long, value_name = "FORMAT=FILE", value_parser = reports::wanted)]
-    pub(super) report: Vec<Wanted>,
-
-    /// Check every file that is neither a schema nor a Rootform source against this schema
-    ///
-    /// By default, the schema is set in the configuration or in the file itself.
-    #[arg(long, value_name = "FILE")]
-    pub(super) schema: Option<PathBuf>,
-
-    /// Use the latest draft, 2026-09, for all schemas
-    #[arg(long)]
-    pub(super) strict_schemas: bool,
-
-    #[command(flatten)]
-    pub(super) providers: providers::SchemaOptions,
-
-    #[command(flatten)]
-    pub(super) environment: EnvironmentFlags,
-
-    /// Print the number of diagnostics for each lint instead of the diagnostics
-    #[arg(long, conflicts_with = "format")]
-    pub(super) statistics: bool,
-
-    /// On a terminal, also show advice and repeated messages, which are otherwise counted
-    #[arg(long)]
-    pub(super) show_all: bool,
-
-    /// Print the language, the configuration and the levels of a file, or why it is skipped
-    #[arg(long, value_name = "PATH", conflicts_with_all = ["paths", "repair", "format", "write_baseline"])]
-    pub(super) show_settings: Option<PathBuf>,
-
-    /// Exit with status 1 if there are more than N warnings
-    #[arg(long, value_name = "N")]
-    pub(super) max_warnings: Option<usize>,
-
-    #[command(flatten)]
+    #[command(flatten, next_help_heading = "Files")]
     pub(super) files: FileArgs,
 }
 

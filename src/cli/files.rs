@@ -6,6 +6,7 @@ use super::progress::Progress;
 use super::status::Status;
 use crate::analysis::custom::CustomLint;
 use crate::config::{ConfigChoice, ConfigError, Globs};
+use crate::languages::FileType;
 use crate::lint::Level;
 use crate::project::secrets_in_configuration;
 use crate::project::{
@@ -89,7 +90,10 @@ pub(super) fn open(
     report_problems(project.problems(), output);
 
     let is_empty = project.paths().next().is_none() && project.problems().is_empty();
-    if is_empty && paths == Paths::Requested {
+    // The hooks pass Markdown files, whatever the configuration says about them.
+    let is_from_hook = args.force_exclude
+        && args.paths.iter().any(|path| FileType::of(path) == FileType::MARKDOWN);
+    if is_empty && paths == Paths::Requested && !is_from_hook {
         match &args.paths[..] {
             [] => output.warning("no HCL files found in the current directory"),
             [path] => output.warning(&format!("no HCL files found in `{}`", path.display())),

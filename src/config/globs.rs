@@ -13,6 +13,8 @@ pub type BadGlobs = Vec<Located<String>>;
 #[derive(Clone, Debug, Default)]
 pub struct Globs {
     parts: Vec<Part>,
+    /// Whether they also match all Markdown files, for `[files] markdown`.
+    pub(crate) has_markdown: bool,
 }
 
 /// The globs that one file contains.
@@ -79,7 +81,9 @@ impl Globs {
         }
         match (faults.is_empty(), builder.build()) {
             (true, Ok(_)) if patterns.is_empty() => Ok(Self::default()),
-            (true, Ok(set)) => Ok(Self { parts: vec![Part { patterns, set, moved: None }] }),
+            (true, Ok(set)) => {
+                Ok(Self { parts: vec![Part { patterns, set, moved: None }], has_markdown: false })
+            }
             (true, Err(error)) => {
                 let span = patterns.first().map(|pattern| pattern.span).unwrap_or_default();
                 Err(vec![Located { value: error.kind().to_string(), span }])
@@ -90,13 +94,14 @@ impl Globs {
 
     /// Checks whether the list is empty, so that nothing can match.
     pub fn is_empty(&self) -> bool {
-        self.parts.is_empty()
+        self.parts.is_empty() && !self.has_markdown
     }
 
     /// Checks whether a glob matches `path`, which is relative to the directory of the
     /// configuration.
     pub fn matches(&self, path: &Path) -> bool {
-        self.parts.iter().any(|part| part.matches(path))
+        let is_markdown = || path.extension().is_some_and(|extension| extension == "md");
+        (self.has_markdown && is_markdown()) || self.parts.iter().any(|part| part.matches(path))
     }
 
     pub(crate) fn append(&mut self, others: Self) {

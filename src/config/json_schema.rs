@@ -42,6 +42,7 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
             "custom-lints": described("Files with custom lints.", strings()),
             "files": table("Which files are handled.", json!({
                 "include": described("Additional files to handle.", globs()),
+                "markdown": switch("Also handle the blocks of HCL in Markdown files.", false),
                 "exclude": described("Files and directories to skip.", globs()),
                 "languages": described("The languages whose files are handled.", json!({
                     "type": "array",

@@ -101,7 +101,7 @@ impl ParsedFile {
                 Ok(tree) => file.json = Some(tree),
                 Err(errors) => file.diagnostics = errors,
             }
-        } else {
+        } else if file_type != FileType::MARKDOWN {
             let mut reader = BUFFERS.take();
             file.diagnostics = reader.lint(&file.text);
             file.file_type = file_type.with_content(&file.text, &reader);

@@ -146,7 +146,7 @@ impl Files<'_> {
 
     /// Lists `root` and the directories below it whose names `is_searched` accepts, in the order of their
     /// paths. Skips symlinks and other projects.
-    pub(crate) fn listings_below(
+    fn listings_below(
         self,
         root: &Path,
         is_searched: fn(&OsStr) -> bool,
@@ -183,6 +183,19 @@ impl Files<'_> {
         let tree = self.tree(parent(path));
         let links = tree.links.get(real).into_iter().flatten().cloned();
         [real.to_owned()].into_iter().chain(links).collect()
+    }
+
+    /// Returns the files of all types and the symlinks below `root`, except in the directories of tools.
+    pub(crate) fn entries_below(self, root: &Path) -> Vec<(PathBuf, EntryKind)> {
+        let is_searched =
+            |name: &OsStr| ![".git", ".terraform", "node_modules"].iter().any(|tool| name == *tool);
+
+        let mut all = Vec::new();
+        for (directory, _) in self.listings_below(root, is_searched) {
+            let entries = self.get::<super::AllEntries>(&directory);
+            all.extend(entries.0.iter().map(|(name, kind)| (directory.join(name), *kind)));
+        }
+        all
     }
 
     /// Checks whether symlinks point to the file at `path`. Searches the repository.

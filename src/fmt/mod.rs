@@ -7,6 +7,7 @@ mod full;
 mod gap;
 pub mod json;
 pub mod layout;
+mod markdown;
 pub(crate) mod skip;
 
 use crate::config::Style;
@@ -54,6 +55,10 @@ impl Formatter {
         file_type: FileType,
         style: Style,
     ) -> Formatted {
+        if file_type == FileType::MARKDOWN {
+            return markdown::format(text, style, self);
+        }
+
         let FileType { language, is_json } = file_type;
         if is_json && !language.formats_json {
             return Formatted::Unchanged;
@@ -69,6 +74,9 @@ impl Formatter {
             };
         }
         let mut errors = self.reader.read(text);
+        if skip::skips_file(text, &self.reader.tokens) {
+            return Formatted::Unchanged;
+        }
         if errors.is_empty() && language.form != Form::Rootform {
             errors = self.reader.duplicate_attributes(text);
         }
@@ -86,6 +94,10 @@ impl Formatter {
         form: Form,
         style: Style,
     ) -> Formatted {
+        if skip::skips_file(text, &read.tokens) {
+            return Formatted::Unchanged;
+        }
+
         self.reader.tokens.clone_from(&read.tokens);
         self.reader.outline = read.outline.copy();
         self.format_valid(text, form, style)

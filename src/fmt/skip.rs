@@ -1,5 +1,5 @@
 //! `# rf-fmt: skip` in the comment lines directly above an item: the lines of the item stay
-//! unchanged.
+//! unchanged. `# rf-fmt: skip-file` before the first item: the whole file does.
 
 use super::layout::{self, layout};
 use crate::source::text::strip_bom;
@@ -26,7 +26,7 @@ fn has_directive_above(text: &str, tokens: &[Token], name: usize) -> bool {
     let above = above(tokens, name)..name;
     above.clone().any(|n| {
         tokens[n].kind.is_comment()
-            && is_directive(tokens[n].text(text))
+            && directive_in(tokens[n].text(text)) == Some(Skip::Item)
             && applies_to_item(tokens, n, above.clone())
     })
 }
@@ -41,19 +41,35 @@ pub(crate) fn applies_to_item(tokens: &[Token], comment: usize, above: Range<usi
         && tokens[comment..above.end].iter().any(|token| token.kind.ends_line())
 }
 
-/// Whether a comment is `rf-fmt: skip`, with or without a reason after it.
-fn is_directive(comment: &str) -> bool {
-    let inside = match comment.strip_prefix("/*") {
-        Some(inside) => inside.strip_suffix("*/").unwrap_or(inside),
-        None => comment.trim_start_matches(['#', '/']),
-    };
-    inside.trim_start().strip_prefix(MARK).is_some_and(is_skip)
+/// What a comment for the formatter applies to.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Skip {
+    Item,
+    File,
 }
 
-/// Whether `words`, the text after [`MARK`], starts with the word `skip`.
-pub(crate) fn is_skip(words: &str) -> bool {
-    let after = words.trim_start().strip_prefix("skip");
-    after.is_some_and(|after| after.is_empty() || after.starts_with(char::is_whitespace))
+/// Whether a comment before the first item is `rf-fmt: skip-file`.
+pub(crate) fn skips_file(text: &str, tokens: &[Token]) -> bool {
+    let mut leading =
+        tokens.iter().take_while(|token| token.kind.is_comment() || token.kind == T::Newline);
+    leading
+        .any(|token| token.kind.is_comment() && directive_in(token.text(text)) == Some(Skip::File))
+}
+
+fn directive_in(comment: &str) -> Option<Skip> {
+    directive(match comment.strip_prefix("/*") {
+        Some(inside) => inside.strip_suffix("*/").unwrap_or(inside),
+        None => comment.trim_start_matches(['#', '/']),
+    })
+}
+
+/// Reads the `content` of a comment. A reason can follow the directive.
+pub(crate) fn directive(content: &str) -> Option<Skip> {
+    match content.trim_start().strip_prefix(MARK)?.split_whitespace().next()? {
+        "skip" => Some(Skip::Item),
+        "skip-file" => Some(Skip::File),
+        _ => None,
+    }
 }
 
 /// Returns the tokens of the lines of each skipped item, without the last line break.

@@ -121,6 +121,8 @@ impl FileType {
     /// A Terraform file.
     pub const TERRAFORM: Self = Self { language: &terraform::TERRAFORM, is_json: false };
 
+    pub(crate) const MARKDOWN: Self = Self { language: &hcl::MARKDOWN, is_json: false };
+
     /// Returns the rules for repeated properties in JSON.
     pub(crate) fn json_dialect(self) -> json::Dialect {
         if self.semantics() == Semantics::Rootform {
@@ -135,11 +137,15 @@ impl FileType {
     }
 
     /// Returns the type of the file at `path`. An unknown name is treated as HCL, in JSON if it
-    /// ends with `.json`.
+    /// ends with `.json`, and as Markdown if it ends with `.md`.
     pub fn of(path: &Path) -> Self {
-        let is_json =
-            || path.file_name().unwrap_or_default().as_encoded_bytes().ends_with(b".json");
-        Self::recognize(path).unwrap_or_else(|| if is_json() { Self::HCL_JSON } else { Self::HCL })
+        Self::recognize(path).unwrap_or_else(|| {
+            match path.file_name().unwrap_or_default().as_encoded_bytes() {
+                name if name.ends_with(b".json") => Self::HCL_JSON,
+                name if name.ends_with(b".md") => Self::MARKDOWN,
+                _ => Self::HCL,
+            }
+        })
     }
 
     /// Returns the type of the file at `path`, or `None` if no language has files with this name.

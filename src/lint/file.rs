@@ -5,6 +5,7 @@ use super::{Directives, is_syntax_error};
 use crate::analysis::{Analyzer, DocumentPass, FileReport, Passes, SingleFile, TextPass};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
+use crate::languages::FileType;
 use crate::languages::literal_json::literal_values;
 use crate::lints::{constant_conditional, legacy_index};
 use crate::messages::{duplicate_attribute, duplicate_object_key, syntax_error};
@@ -32,6 +33,12 @@ pub(crate) fn check_file(
     report.diagnostics.clone_from(&file.diagnostics);
 
     let custom_names = &passes.custom_names;
+    if file.file_type == FileType::MARKDOWN {
+        let mut directives = Directives::markdown(&file.text, custom_names);
+        report.diagnostics = directives.take_faults();
+        return (report, directives);
+    }
+
     let mut directives = Directives::default();
     let mut heredocs = Vec::new();
     if let Some(reader @ Reader { tokens, outline }) = &file.native {

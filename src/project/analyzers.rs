@@ -13,6 +13,7 @@ use crate::schema::built_in::BuiltIn;
 use crate::table_checker::{TableAnalyzer, Tool, Tools};
 use crate::terraform::analyzer::Terraform;
 use crate::terraform::deployment::Orchestrator;
+use crate::terraform::example_calls::ExampleCalls;
 use crate::terraform::grammar;
 use crate::terraform::model::DataDirectory;
 use crate::terragrunt::{self, STACK, TERRAGRUNT, Terragrunt};
@@ -20,7 +21,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The first analyzer that handles a file applies.
-pub(super) static ALL: &[&dyn Analyzer] = &[&Rootform, &Terraform, &TableAnalyzer, &Terragrunt];
+pub(super) static ALL: &[&dyn Analyzer] =
+    &[&Rootform, &Terraform, &TableAnalyzer, &Terragrunt, &ExampleCalls];
 
 /// The languages that only consist of tables and rules. A new one only needs an entry here.
 static TOOLS: &[&Tool] = &[&NOMAD, &PACKER, &BAKE];

@@ -323,7 +323,9 @@ pub(super) fn check_formatting(
     };
 
     // A file that cannot be parsed, or that `rf fmt` would skip, is not reported as unformatted.
-    file.document()?;
+    if file_type != FileType::MARKDOWN {
+        file.document()?;
+    }
     match find_skip_cause(path, file_type, text, &result, files) {
         None => Some(Box::new(diagnostic)),
         // The lints still check this file, so nothing else says that its format is not checked.

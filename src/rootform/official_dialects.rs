@@ -1,5 +1,5 @@
-//! The dialects that are built into Rootform, as facts about its release 0.2.0. Their rules and their own
-//! symbols are not known here.
+//! The dialects that are built into Rootform, as facts about its release 0.2.0. Of their own symbols, only the
+//! names of the rules are known here.
 
 use crate::providers::address;
 
@@ -102,6 +102,13 @@ pub(crate) fn is_official(name: &str) -> bool {
     OFFICIAL_DIALECTS.iter().any(|dialect| dialect.name == name)
 }
 
+/// Returns the dialect and the name of each known rule. Later releases can have more.
+pub(crate) fn official_rules() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let lines = include_str!("official_rules.txt").lines().filter(|line| !line.starts_with('#'));
+    let by_dialect = lines.filter_map(|line| line.split_once(' '));
+    by_dialect.flat_map(|(dialect, names)| names.split(' ').map(move |name| (dialect, name)))
+}
+
 impl OfficialDialect {
     /// Checks whether one of its providers has this name, as `hashicorp/azurerm` has `azurerm`.
     pub(crate) fn has_provider_named(&self, name: &str) -> bool {
@@ -127,6 +134,13 @@ impl OfficialDialect {
 mod tests {
     use super::*;
     use crate::rootform::builtins::CONCEPTS;
+
+    #[test]
+    fn each_dialect_has_rules() {
+        let mut with_rules: Vec<_> = official_rules().map(|(dialect, _)| dialect).collect();
+        with_rules.dedup();
+        assert_eq!(with_rules, OFFICIAL_DIALECTS.each_ref().map(|dialect| dialect.name));
+    }
 
     #[test]
     fn each_identity_is_the_only_one_of_its_dialect_for_a_built_in_concept() {

@@ -15,7 +15,7 @@ use crate::syntax::literal::breaks_line;
 use std::collections::{HashMap, HashSet};
 
 /// Value of `__schema` in generated documents.
-pub const META_SCHEMA: &str = "https://hcl-schema.example/draft/2026-09/schema";
+pub const META_SCHEMA: &str = "https://raw.githubusercontent.com/avestura/hcl-schema/refs/heads/main/schema/draft/2026-09/.schema.hcl";
 
 /// Returns `schema` with the body `root` as the text of a single document with the given `id`.
 pub fn bundle(schema: &Schema, root: BodyId, id: Option<&str>) -> String {
@@ -28,15 +28,19 @@ pub fn bundle(schema: &Schema, root: BodyId, id: Option<&str>) -> String {
     };
 
     writer.line(&format!("__schema = {}", in_quotes(META_SCHEMA)));
-    if let Some(id) = id {
-        writer.line(&format!("__id = {}", in_quotes(id)));
-    }
+    // hcl-schema requires an ID.
+    writer.line(&format!("__id = {}", in_quotes(id.unwrap_or("local://bundle"))));
 
     writer.line("");
     writer.open("body");
     writer.body(schema.body(root));
     writer.close();
     writer.out
+}
+
+/// Returns the value of `deprecated`. For hcl-schema, an empty text means that nothing is deprecated.
+fn deprecation(message: &str) -> String {
+    if message.is_empty() { "true".to_owned() } else { in_quotes(message) }
 }
 
 /// Returns unique names for the bodies that are shared by several blocks. The root body cannot be
@@ -202,7 +206,7 @@ impl Writer<'_> {
             self.set("sensitive", "true");
         }
         if let Some(message) = &rules.deprecated {
-            self.set("deprecated", &in_quotes(&message.value));
+            self.set("deprecated", &deprecation(&message.value));
         }
         if let Some(permitted) = &rules.permitted {
             let values: Vec<String> = permitted.value.iter().map(literal).collect();
@@ -260,7 +264,7 @@ impl Writer<'_> {
             self.set("unique_labels", "true");
         }
         if let Some(message) = &rules.deprecated {
-            self.set("deprecated", &in_quotes(&message.value));
+            self.set("deprecated", &deprecation(&message.value));
         }
         if let Some(text) = &rules.description {
             self.set("description", &in_quotes(text));

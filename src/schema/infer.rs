@@ -111,7 +111,10 @@ impl SampleBody {
     /// Returns the text of a schema document that all samples match. If `required` is set,
     /// attributes and blocks that are in every body of a kind are required.
     pub fn schema(&self, required: bool) -> String {
-        let mut out = format!("__schema = {}\n\nbody {{\n", in_quotes(META_SCHEMA));
+        let mut out = format!(
+            "__schema = {}\n__id     = \"local://inferred\"\n\nbody {{\n",
+            in_quotes(META_SCHEMA)
+        );
         self.write(required, 1, &mut out);
         out.push_str("}\n");
         out

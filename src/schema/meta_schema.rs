@@ -73,7 +73,7 @@ fn language() -> Language {
     ]);
     let block_header = add(vec![
         optional("label_names", names()),
-        optional("id", Type::String),
+        optional("id", Type::Any),
         optional("ref", Type::Any),
         optional("open", Type::Bool),
         count("min_items"),

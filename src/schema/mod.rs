@@ -185,6 +185,10 @@ impl Schema {
         self.bodies[id.0] = body;
     }
 
+    pub(crate) fn all_bodies(&self) -> impl Iterator<Item = &Body> {
+        self.bodies.iter()
+    }
+
     /// Returns all bodies for modification.
     pub(crate) fn bodies_mut(&mut self) -> impl Iterator<Item = &mut Body> {
         self.index = OnceLock::new();

@@ -4,6 +4,7 @@ use super::session::{Opened, Session};
 use super::syntax::Syntax;
 use crate::config::FmtSettings;
 use crate::edit::Edit;
+use crate::fmt::skip::skips_file;
 use crate::span::Span;
 use crate::syntax::comments::above;
 use gen_lsp_types::{
@@ -76,6 +77,9 @@ fn format_items(
 ) -> Option<Vec<TextEdit>> {
     let syntax = Syntax::if_native(opened)?;
     let tokens = syntax.tokens();
+    if skips_file(opened.text, tokens) {
+        return None;
+    }
     let items = syntax.items(None).filter_map(|index| {
         let item = syntax.item(index);
         let own = syntax.span(item);

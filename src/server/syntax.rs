@@ -26,12 +26,12 @@ impl<'t> Syntax<'t> {
 
     /// Reads a document. One in JSON has no tokens.
     pub(super) fn of(opened: &Opened<'t>) -> Self {
-        Self::new(if FileType::of(&opened.path).is_json { "" } else { opened.text })
+        Self::new(if is_native(opened) { opened.text } else { "" })
     }
 
     /// Reads a document, unless it is in JSON.
     pub(super) fn if_native(opened: &Opened<'t>) -> Option<Self> {
-        (!FileType::of(&opened.path).is_json).then(|| Self::new(opened.text))
+        is_native(opened).then(|| Self::new(opened.text))
     }
 
     pub(super) fn document(&self) -> Document<'_> {
@@ -142,4 +142,9 @@ impl<'t> Syntax<'t> {
         let span = value.first()?.span.to(value.last()?.span);
         Some((quoted(self.text, value)?, span))
     }
+}
+
+fn is_native(opened: &Opened<'_>) -> bool {
+    let file_type = FileType::of(&opened.path);
+    !file_type.is_json && file_type != FileType::MARKDOWN
 }

@@ -87,6 +87,13 @@ impl Source {
             Ok(text) if is_utf16(text.as_bytes()) => (Some(0), text.into_bytes()),
             Ok(text) if Escapes::of(&text).is_empty() => return Ok(Self { path, text }),
             Ok(text) => (None, text.into_bytes()),
+            // Markdown without a fence has nothing to read.
+            Err(error)
+                if path.extension().is_some_and(|end| end == "md")
+                    && !has_fence(error.as_bytes()) =>
+            {
+                return Ok(Self { path, text: String::new() });
+            }
             Err(error) => {
                 let is_refused = !allows(&path) || is_utf16(error.as_bytes());
                 (is_refused.then_some(error.utf8_error().valid_up_to()), error.into_bytes())
@@ -107,6 +114,10 @@ impl Source {
             }
         }
     }
+}
+
+fn has_fence(bytes: &[u8]) -> bool {
+    is_utf16(bytes) || bytes.windows(3).any(|three| matches!(three, b"```" | b"~~~"))
 }
 
 /// Checks whether the program that reads the file accepts any bytes in comments.

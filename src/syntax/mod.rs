@@ -12,6 +12,7 @@ pub mod invisible_chars;
 pub mod json;
 pub mod lexer;
 pub mod literal;
+pub(crate) mod markdown;
 pub(crate) mod named_values;
 pub mod native;
 pub mod other_format;

@@ -23,6 +23,10 @@ pub(crate) fn compile_within(source: &str, size: usize) -> Result<Regex, String>
     build(&Translation::of(source)?.out, size)
 }
 
+pub(crate) fn is_too_large(reason: &str) -> bool {
+    reason.starts_with("the compiled pattern")
+}
+
 /// Capture groups of a pattern.
 #[derive(Default)]
 pub(crate) struct Groups<'s> {
@@ -46,7 +50,7 @@ pub(crate) fn groups(source: &str) -> Result<Option<Groups<'_>>, String> {
         // RE2 accepts a repetition after flags.
         Err(reason) if reason.starts_with("repetition") && source.contains("(?") => Ok(None),
         Err(reason) if SHARED_ERRORS.iter().any(|start| reason.starts_with(start)) => Err(reason),
-        Err(reason) if !reason.starts_with("the compiled pattern") => Ok(None),
+        Err(reason) if !is_too_large(&reason) => Ok(None),
         _ => Ok(Some(translation.groups)),
     }
 }

@@ -13,6 +13,7 @@ pub(crate) mod deployment;
 pub(crate) mod editor;
 pub(crate) mod environments;
 pub(crate) mod evaluation;
+pub(crate) mod example_calls;
 pub(crate) mod examples;
 pub(crate) mod grammar;
 pub(crate) mod identifiers;

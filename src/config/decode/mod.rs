@@ -129,7 +129,14 @@ impl Decoder<'_> {
                     settings.exclude.append(self.globs("exclude", value, Globs::for_exclusion));
                 }
                 "languages" => settings.languages = self.languages(value),
-                _ => self.unknown(key, "in `[files]`", &["include", "exclude", "languages"]),
+                "markdown" => {
+                    settings.include.has_markdown = self.bool("markdown", value).unwrap_or_default()
+                }
+                _ => self.unknown(
+                    key,
+                    "in `[files]`",
+                    &["include", "exclude", "languages", "markdown"],
+                ),
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use super::parse::{ToSpan, end_of_word, skip_blanks};
 use crate::diagnostic::Diagnostic;
-use crate::fmt::skip::{MARK, is_skip};
+use crate::fmt::skip::{MARK, Skip, directive};
 use crate::messages::unknown_directive;
 use crate::suggest::similar_name;
 
@@ -21,19 +21,24 @@ pub(super) enum SkipPlacement {
 pub(super) fn check(
     text: &str,
     to_span: ToSpan<'_>,
-    placement: impl FnOnce() -> SkipPlacement,
+    placement: impl FnOnce(Skip) -> SkipPlacement,
 ) -> Option<Diagnostic> {
     let start = skip_blanks(text, 0);
-    let after_mark = text[start..].strip_prefix(MARK)?;
+    if !text[start..].starts_with(MARK) {
+        return None;
+    }
     let mark = start..start + MARK.len();
     let word_start = skip_blanks(text, mark.end);
     let word = word_start..end_of_word(text, word_start);
 
-    if is_skip(after_mark) {
+    if let Some(skip) = directive(text) {
         // A `skip` without effect is only a warning, because a fix may have removed the item below it.
         let span = to_span(start..word.end);
-        return match placement() {
+        return match placement(skip) {
             SkipPlacement::Valid => None,
+            SkipPlacement::Misplaced if skip == Skip::File => {
+                Some(unknown_directive::too_late(span, "skip-file"))
+            }
             SkipPlacement::Misplaced => Some(unknown_directive::misplaced_skip(span)),
             SkipPlacement::InJson => Some(unknown_directive::skip_in_json(span)),
         };
@@ -44,5 +49,10 @@ pub(super) fn check(
     }
 
     let name = &text[word.clone()];
-    Some(unknown_directive::unknown(to_span(word), MARK, name, similar_name(name, &["skip"])))
+    Some(unknown_directive::unknown(
+        to_span(word),
+        MARK,
+        name,
+        similar_name(name, &["skip", "skip-file"]),
+    ))
 }

@@ -25,7 +25,9 @@ pub(crate) fn suppress_any(
     lint: &str,
     span: Span,
 ) -> Option<Edit> {
-    if file_type.is_json {
+    if file_type == FileType::MARKDOWN {
+        None
+    } else if file_type.is_json {
         insert_property(text, lint, span)
     } else {
         Some(insert_comment(text, lint, span))

@@ -62,7 +62,7 @@ impl Object<'_> {
             let content = &decoded.value;
             let to_span = |range| decoded.span(range);
 
-            directives.errors.extend(format::check(content, &to_span, || SkipPlacement::InJson));
+            directives.errors.extend(format::check(content, &to_span, |_| SkipPlacement::InJson));
 
             if self.is_root
                 && let Some(ignore) = tflint::parse(content)

@@ -5,7 +5,7 @@
 //! For a comment above an item (an attribute or a block), the cover reaches from the comment to the end of
 //! the item.
 //!
-//! `parse` parses a suppression, `native` and `json` determine its cover and how it is removed, and
+//! `parse` parses a suppression, `native`, `json` and `markdown` determine its cover and how it is removed, and
 //! `apply` filters the diagnostics. `format` checks comments for the formatter.
 
 mod apply;
@@ -13,6 +13,7 @@ mod cursor;
 mod format;
 mod insert;
 mod json;
+mod markdown;
 mod native;
 mod parse;
 mod spans;

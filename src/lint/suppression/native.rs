@@ -18,7 +18,7 @@ use super::format::{self, SkipPlacement};
 use super::parse::Scope;
 use super::{Cover, Directives, parse, tflint};
 use crate::edit::Edit;
-use crate::fmt::skip::applies_to_item;
+use crate::fmt::skip::{Skip, applies_to_item};
 use crate::lints::missing_required_version;
 use crate::source::text::{BOM, has_bom};
 use crate::span::Span;
@@ -50,7 +50,7 @@ pub(super) fn collect(
             let start = token.span.start as usize + delimiter_length;
             let to_span = |range: Range<usize>| Span::new(start + range.start, start + range.end);
 
-            let placement = || locator.skip_placement(index);
+            let placement = |skip| locator.skip_placement(skip, index);
             directives.errors.extend(format::check(content, &to_span, placement));
 
             add_tflint_covers(index, content, &mut locator, &mut directives.tflint_covers);
@@ -171,8 +171,13 @@ impl<'a> Locator<'a> {
         Cover::Span(Span { start, end })
     }
 
-    /// Returns whether a `rf-fmt: skip` in `comment` applies to an item.
-    fn skip_placement(&mut self, comment: usize) -> SkipPlacement {
+    /// Returns whether a comment for the formatter has an effect.
+    fn skip_placement(&mut self, skip: Skip, comment: usize) -> SkipPlacement {
+        if skip == Skip::File {
+            let is_late = matches!(self.find_cover(comment, Scope::File), Cover::TooLate);
+            return if is_late { SkipPlacement::Misplaced } else { SkipPlacement::Valid };
+        }
+
         let Some(next) = self.cursor.next_code(comment) else { return SkipPlacement::Misplaced };
         if self.cursor.previous_code_on_line().is_some() || self.tokens[next].kind.closes() {
             return SkipPlacement::Misplaced;

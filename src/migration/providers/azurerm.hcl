@@ -1668,7 +1668,7 @@ release "5.0.0" {
     value  = old ? "none" : "legacy"
   }
 
-migration "enhanced-validation" {
+  migration "enhanced-validation" {
     blocks = ["provider.azurerm"]
     from   = "enhanced_validation"
     to     = "features.enhanced_validation"

@@ -3,6 +3,7 @@
 //! A unit is a set of files that are checked together, such as a Terraform module. The files are its members.
 
 use super::Discovery;
+use crate::analysis::Analyzer;
 use crate::config::FILE_NAME;
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
@@ -12,6 +13,7 @@ use crate::project::check::results::CheckedFile;
 use crate::project::file::{File, Purpose};
 use crate::project::{Project, analyzers};
 use crate::schema::find::Subject;
+use crate::terraform::example_calls::ExampleCalls;
 use foldhash::{HashMap, HashSet};
 use std::any::Any;
 use std::collections::BTreeSet;
@@ -105,7 +107,9 @@ fn has_cause_in_change(diagnostic: &Diagnostic, project: &Project) -> bool {
 fn is_about_changed_module(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
     let lints = [dropped_attribute::NAME, missing_argument::NAME, unknown_argument::NAME];
     let files = project.workspace.files();
-    let Some(unit) = file.unit().filter(|_| lints.contains(&diagnostic.lint)) else { return false };
+    let is_about_call =
+        lints.contains(&diagnostic.lint) || file.entry.file_type == FileType::MARKDOWN;
+    let Some(unit) = file.unit().filter(|_| is_about_call) else { return false };
     let Some(analyzer) = analyzers::of(&file.key, files) else { return false };
 
     let used = analyzer.dependencies(unit, files);
@@ -124,7 +128,27 @@ fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
     units.extend(graph.transitive_dependents(graph.readers_of_all(changed, files)));
 
     let members = units.into_iter().flat_map(|unit| unit.members.iter().cloned());
-    members.chain(changed.iter().flat_map(|path| users_of_schema(path, files))).collect()
+    let users = changed.iter().flat_map(|path| users_of_schema(path, files));
+    members.chain(users).chain(with_examples_of(changed, files)).collect()
+}
+
+/// Returns the Markdown files with an example of a module that has one of the `changed` files.
+fn with_examples_of(changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> {
+    let Some(first) = changed.iter().find(|path| files.config(path).settings.include.has_markdown)
+    else {
+        return Vec::new();
+    };
+
+    let paths =
+        files.entries_below(&files.repository(parent(first))).into_iter().map(|(path, _)| path);
+    let has_example = |path: &PathBuf| {
+        FileType::of(path) == FileType::MARKDOWN
+            && ExampleCalls
+                .dependencies(path, files)
+                .iter()
+                .any(|module| changed.iter().any(|file| parent(file) == module))
+    };
+    paths.filter(has_example).collect()
 }
 
 /// Returns the files that are validated against the file at `path`, if that is a schema.

@@ -49,8 +49,10 @@ impl Project {
             FileType::recognize(path).is_some()
                 || analyzers::of(&self.workspace.key(path), self.workspace.files()).is_some()
         };
-        let is_plain_json = file_type.is_json && !is_known() && !is_included();
-        if is_plain_json || entry.has_invalid_config(&self.workspace) {
+        let needs_setting = file_type.is_json || *file_type == FileType::MARKDOWN;
+        if (needs_setting && !is_known() && !is_included())
+            || entry.has_invalid_config(&self.workspace)
+        {
             return false;
         }
 

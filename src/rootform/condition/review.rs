@@ -361,7 +361,11 @@ impl<'e, 't> Group<'e, 't> {
             verdict = verdict.and(&entry.verdict);
             known = known.union(&entry.verdict.known());
         }
-        verdict.never_holds() && (!self.is_or || verdict.fails == known)
+
+        // A query whose number of facts is not known does not count as known.
+        let is_whole = verdict.fails == known
+            || (first.subject.is_query() && verdict.fails.integers == known.integers);
+        verdict.never_holds() && (!self.is_or || is_whole)
     }
 
     /// Reports unnecessary entries among `about`, which have the same subject.

@@ -29,7 +29,11 @@ impl Subject<'_, '_> {
     /// Checks whether both subjects are the same.
     pub fn is(&self, other: &Subject) -> bool {
         match (self, other) {
-            (Self::Value(a), Subject::Value(b)) => same(a, b),
+            // `exists(q)` and `length(q)` are both about the facts that `q` finds.
+            (Self::Value(a), Subject::Value(b)) => match (query_of(a), query_of(b)) {
+                (Some(a), Some(b)) => same(a, b),
+                _ => same(a, b),
+            },
             (Self::Comparison(left, right), Subject::Comparison(other_left, other_right)) => {
                 same(left, other_left) && same(right, other_right)
             }
@@ -38,7 +42,27 @@ impl Subject<'_, '_> {
     }
 }
 
+/// Returns the argument of `exists` or `length`.
+fn query_of<'e, 't>(expr: &'e Expr<'t>) -> Option<&'e Expr<'t>> {
+    let Kind::Call(call) = &expr.kind else { return None };
+    let [query] = &call.arguments[..] else { return None };
+    (is_condition(call) || is_length(expr)).then_some(query)
+}
+
+impl Subject<'_, '_> {
+    pub(super) fn is_query(&self) -> bool {
+        matches!(self, Self::Value(expr) if query_of(expr).is_some())
+    }
+}
+
 impl Verdict<'_> {
+    /// Returns the verdict of `exists`. The integers are the numbers of facts. `true` stands for evidence that has
+    /// some facts but is incomplete, so that `length` is unknown.
+    fn of_exists() -> Self {
+        let Self { holds, fails } = numbers(Operator::NotEqual, 0, 0);
+        Self { holds: holds.union(&Values::boolean(true)), fails }
+    }
+
     fn truth(value: bool) -> Self {
         Self { holds: Values::boolean(value), fails: Values::boolean(!value) }
     }
@@ -97,7 +121,7 @@ pub fn verdict<'e, 't>(expr: &'e Expr<'t>) -> Option<(Subject<'e, 't>, Verdict<'
         }
         Kind::Binary(binary) => comparison(binary),
         Kind::Call(call) if is_condition(call) => {
-            Some((Subject::Value(expr), Verdict::truth(true)))
+            Some((Subject::Value(expr), Verdict::of_exists()))
         }
         _ => None,
     }

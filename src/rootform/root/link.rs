@@ -5,8 +5,10 @@ use super::{Root, RootKind};
 use crate::diagnostic::{Assumptions, Diagnostic, FileDiagnostic, Location};
 use crate::messages::{contradictory_target, legacy_syntax, unlinked_reference};
 use crate::rootform::builtins;
-use crate::rootform::official_dialects::is_official;
+use crate::rootform::official_dialects::{is_official, official_rules};
+use crate::rootform::typing::SymbolKind;
 use crate::span::Span;
+use crate::suggest::{are_siblings, similar_name};
 use foldhash::{HashMap, HashMapExt};
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
@@ -130,7 +132,7 @@ impl<'a> Linked<'a> {
         if key.is_formerly_built_in() {
             Some(legacy_syntax::former_owner(owner.span, "POLICY_OWNER_UNKNOWN"))
         } else if is_official(&owner.name) {
-            None
+            misspelled_official_rule(key, &owner.name)
         } else if self.complete {
             Some(self.unknown_dialect(owner, ""))
         } else {
@@ -178,6 +180,30 @@ impl<'a> Linked<'a> {
         let reasons = dialects.map(|dialect| dialect.root.has_other_concept(rule, concept));
         reasons.collect::<Option<Vec<_>>>()?.pop()
     }
+}
+
+/// Reports a rule that is close to a known one of a built-in dialect. Any other may be from a later release.
+fn misspelled_official_rule(key: &Key, owner: &str) -> Option<Diagnostic> {
+    let name = &key.name.as_name();
+    let of_owner =
+        official_rules().filter(|(dialect, _)| *dialect == owner && key.kind == SymbolKind::Rule);
+    let known: Vec<_> = of_owner.map(|(_, rule)| rule).collect();
+    if known.contains(&&*name.text) {
+        return None;
+    }
+
+    let similar =
+        similar_name(&name.text, &known).filter(|similar| !are_siblings(&name.text, similar))?;
+    Some(
+        unlinked_reference::unknown(
+            key.span,
+            ("rule", name),
+            owner,
+            &[similar],
+            key.kind.unlinked_code(),
+        )
+        .warning(),
+    )
 }
 
 impl Root {

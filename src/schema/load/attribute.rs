@@ -261,7 +261,7 @@ impl Loader<'_> {
         rules: &mut AttributeRules,
     ) {
         let Some(source) = reading.text(found, "pattern") else { return };
-        if !matches!(rules.of, Type::String | Type::Any) {
+        if !matches!(rules.of, Type::String | Type::Number | Type::Bool | Type::Any) {
             let span = source.span();
             let diagnostic = invalid_schema::not_for_type(span, "`pattern`", rules.of.noun());
             return self.fault(reading.file, with_type(diagnostic, rules));

@@ -3,16 +3,20 @@
 use super::reading::Reading;
 use super::{Draft, Loader, Pending};
 use crate::messages::invalid_schema;
-use crate::schema::evaluate::ExpressionText;
 use crate::schema::match_body::{BodyContents, check};
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::{BlockRules, LabelRule, Located, Pattern};
 use crate::schema::{Block, Body, BodyId, Item, Labels};
 use crate::syntax::document::Block as Written;
-use crate::syntax::lexer::lex;
-use crate::syntax::literal::is_trivia;
-use crate::syntax::pattern::compile;
+use crate::syntax::pattern::{compile, compile_within, is_too_large};
 use std::collections::HashSet;
+
+/// The further limits in bytes with which a pattern is compiled. Each repetition of a class such as `\pL` needs 43 KB,
+/// and RE2 allows 1,000.
+const LARGE_PATTERN_SIZES: [usize; 2] = [12 << 20, 64 << 20];
+
+/// Maximum sum of these limits in a schema, since large patterns are slow to compile.
+pub(super) const PATTERN_BUDGET: usize = 512 << 20;
 
 /// The minimum and maximum number of blocks of one type.
 struct BlockLimits {
@@ -31,7 +35,7 @@ impl Loader<'_> {
         let found = check(reading.document, block.body, &language.schema, language.block_header);
         let block_type = block.labels.first().map(|label| label.text.to_string());
 
-        let id = reading.text(&found, "id");
+        let id = self.id(reading, &found);
         let body = self.block_body(reading, block, &found, depth);
         if let Some(id) = &id {
             self.register_id(reading, id, body);
@@ -84,9 +88,7 @@ impl Loader<'_> {
             }
 
             let body = self.placeholder();
-            if let Some(source) = ExpressionText::of(reading.document.text(), reference.value) {
-                let words = lex(&source.text).into_iter().filter(|token| !is_trivia(token.kind));
-                let names = words.map(|token| token.text(&source.text)).collect();
+            if let Some(Located { value: names, .. }) = reading.name(found, "ref") {
                 self.pending.push(Pending { body, document: file, names, span });
             } else {
                 self.fault(file, invalid_schema::not_a_reference(span));
@@ -103,6 +105,24 @@ impl Loader<'_> {
             let open = open.is_some() || reading.draft == Draft::D2025;
             self.schema.add(Body { open, origin: Some(origin), ..Body::default() })
         }
+    }
+
+    /// Reads `id`. It can be written like the `ref` that uses it.
+    fn id<'t>(
+        &mut self,
+        reading: &Reading<'t>,
+        found: &BodyContents<'t, '_>,
+    ) -> Option<Located<String>> {
+        let written = found
+            .attribute("id")
+            .filter(|id| !reading.value_of(id).is_some_and(|value| value.is_null()))?;
+        let Some(Located { value, origin }) = reading.name(found, "id") else {
+            self.fault(reading.file, invalid_schema::not_an_id(written.value.span()));
+            return None;
+        };
+
+        let value = value.trim_start_matches("block_header.").to_owned();
+        (!value.is_empty()).then_some(Located { value, origin })
     }
 
     fn register_id(&mut self, reading: &Reading<'_>, id: &Located<String>, body: BodyId) {
@@ -136,7 +156,7 @@ impl Loader<'_> {
             }
         }
 
-        let Some(names) = names else { return rules };
+        let Some(names) = names.filter(|names| !names.value.is_empty()) else { return rules };
         let span = names.origin.map_or(block.header, |origin| origin.span);
         if rules.is_empty() {
             return names.value.into_iter().map(unconstrained).collect();
@@ -186,7 +206,17 @@ impl Loader<'_> {
         reading: &Reading<'_>,
         source: &Located<String>,
     ) -> Option<Pattern> {
-        match compile(&source.value) {
+        let mut result = compile(&source.value);
+        for size in LARGE_PATTERN_SIZES {
+            if result.as_ref().is_err_and(|reason| is_too_large(reason))
+                && size <= self.pattern_budget
+            {
+                self.pattern_budget -= size;
+                result = compile_within(&source.value, size);
+            }
+        }
+
+        match result {
             Ok(regex) => Some(Pattern { regex, source: source.value.clone() }),
             Err(reason) => {
                 self.fault(reading.file, invalid_schema::invalid_pattern(source.span(), &reason));

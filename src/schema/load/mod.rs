@@ -9,6 +9,7 @@ mod attribute;
 mod block;
 mod body;
 mod condition;
+mod contradictions;
 mod imports;
 mod reading;
 mod refs;
@@ -128,6 +129,7 @@ pub(super) fn load_from(author: Author, path: &Path, text: &str, options: Option
         stack: Vec::new(),
         pending: Vec::new(),
         merged: 0,
+        pattern_budget: block::PATTERN_BUDGET,
         imports: Vec::new(),
         secrets: Vec::new(),
         import_failures: HashMap::new(),
@@ -135,6 +137,9 @@ pub(super) fn load_from(author: Author, path: &Path, text: &str, options: Option
 
     let first = loader.document(path, text);
     loader.resolve_refs();
+    if author == Author::User {
+        loader.report_contradictions();
+    }
     loader.drop_unused(first);
 
     for (at, file) in loader.schema.files.iter().enumerate() {
@@ -191,6 +196,8 @@ struct Loader<'a> {
     pending: Vec<Pending>,
     /// Number of bodies created by merging variants.
     merged: usize,
+    /// The bytes that are left for large patterns.
+    pattern_budget: usize,
     imports: Vec<Import>,
     /// Spans that can reveal values of sensitive attributes, with the index of the document.
     secrets: Vec<(usize, Span)>,

@@ -2,11 +2,15 @@
 
 use super::Draft;
 use crate::eval::{Number, Value};
+use crate::schema::evaluate::ExpressionText;
 use crate::schema::evaluate::value_of;
 use crate::schema::match_body::BodyContents;
 use crate::schema::rules::{Located, Origin};
 use crate::span::Span;
 use crate::syntax::document::{Attribute, Document};
+use crate::syntax::lexer::lex;
+use crate::syntax::literal::is_trivia;
+use crate::syntax::token::TokenKind;
 
 /// Document that is being read.
 #[derive(Clone, Copy)]
@@ -40,6 +44,23 @@ impl<'t> Reading<'t> {
             Value::String(value) => Some(Located { value, origin: Some(self.origin(span)) }),
             _ => None,
         }
+    }
+
+    /// Returns the value of `id` or `ref`, which is a string, or names with dots between them.
+    pub(super) fn name(&self, found: &BodyContents<'t, '_>, name: &str) -> Option<Located<String>> {
+        let attribute = found.attribute(name)?;
+        if self.value_of(attribute).is_some() {
+            return self.text(found, name);
+        }
+
+        let source = ExpressionText::of(self.document.text(), attribute.value)?;
+        let words = lex(&source.text).into_iter().filter(|token| !is_trivia(token.kind));
+        let is_part_of_name =
+            |kind| matches!(kind, TokenKind::Identifier | TokenKind::Dot | TokenKind::Number);
+        let value = words
+            .map(|token| is_part_of_name(token.kind).then(|| token.text(&source.text)))
+            .collect::<Option<_>>()?;
+        Some(Located { value, origin: Some(self.origin(attribute.value.span())) })
     }
 
     /// Returns the text of `deprecated`, which is empty for `true`.

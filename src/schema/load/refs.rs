@@ -74,18 +74,33 @@ impl Loader<'_> {
             Box::new(invalid_schema::unknown_reference(span, what, name, &known))
         };
 
-        let parts: Vec<&str> = names.split('.').collect();
-        let (of, id) = match parts[..] {
-            ["block_header", id] => (document, id),
-            [alias, "block_header", id] => match self.documents[document].aliases.get(alias) {
-                Some(Some(of)) => (*of, id),
-                Some(None) => return Ok(None),
+        // An import passes on its own imports, as in `library.network.block_header.server`.
+        let (mut of, mut rest) = (document, names.as_str());
+        let id = loop {
+            let aliases = &self.documents[of].aliases;
+            let Some((first, after)) =
+                rest.split_once('.').filter(|_| rest.contains("block_header."))
+            else {
+                return Err(invalid_schema::not_a_reference(span).into());
+            };
+            if first == "block_header" {
+                break after;
+            }
+
+            let after_alias = |(alias, imported): (&String, &Option<usize>)| {
+                Some((*imported, rest.strip_prefix(alias)?.strip_prefix('.')?))
+            };
+            match aliases.iter().filter_map(after_alias).min_by_key(|(_, after)| after.len()) {
+                Some((Some(imported), after)) => (of, rest) = (imported, after),
+                Some((None, _)) => return Ok(None),
                 None => {
-                    let known = self.documents[document].aliases.keys().map(String::as_str);
-                    return Err(unknown("import", alias, known.collect()));
+                    return Err(unknown(
+                        "import",
+                        first,
+                        aliases.keys().map(String::as_str).collect(),
+                    ));
                 }
-            },
-            _ => return Err(invalid_schema::not_a_reference(span).into()),
+            }
         };
 
         if let Some((body, _)) = self.documents[of].ids.get(id) {

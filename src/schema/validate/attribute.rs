@@ -8,7 +8,7 @@ use crate::messages::{
     failed_validation, invalid_schema, out_of_bounds, pattern_mismatch, wrong_type,
 };
 use crate::schema::evaluate::{place, type_of, value_of};
-use crate::schema::rules::{AttributeRules, Located, Validation};
+use crate::schema::rules::{AttributeRules, Located, Pattern, Validation};
 use crate::schema::types::Type;
 use crate::schema::types::fit::Mismatch;
 use crate::schema::{Attribute as Declared, assignment};
@@ -118,10 +118,8 @@ impl<'t> Walk<'t, '_> {
             return;
         }
 
-        if let (Some(pattern), Value::String(text)) = (&rules.pattern, value)
-            && !pattern.value.is_match(text)
-        {
-            let found = (!rules.sensitive).then(|| spelled(text));
+        if let Some((pattern, text)) = failed_pattern(rules, value) {
+            let found = (!rules.sensitive).then(|| spelled(&text));
             let span = subject.span;
             let source = &pattern.value.source;
             let diagnostic =
@@ -181,18 +179,7 @@ impl<'t> Walk<'t, '_> {
 
     fn out_of_bounds(&self, subject: &Subject<'_>, value: &Value) -> Option<Diagnostic> {
         let rules = subject.rules;
-        let (measured, unit) = match value {
-            Value::Number(number) => (number.clone(), None),
-            Value::String(text) => (Number::from(text.chars().count() as u64), Some("character")),
-            Value::Tuple(items) | Value::List(_, items) => {
-                (Number::from(items.len() as u64), Some("element"))
-            }
-            Value::Object(items) | Value::Map(_, items) => {
-                (Number::from(items.len() as u64), Some("element"))
-            }
-            Value::Null(_) | Value::Bool(_) => return None,
-        };
-
+        let (measured, unit) = measure(value)?;
         let (bound, side) = match (&rules.min, &rules.max) {
             (Some(min), _) if measured < min.value => (min, "at least"),
             (_, Some(max)) if measured > max.value => (max, "at most"),
@@ -234,6 +221,63 @@ impl<'t> Walk<'t, '_> {
             "condition defined here",
         )))
     }
+}
+
+/// Returns the name of the first rule that a value of the right type certainly breaks.
+pub(crate) fn broken_rule(rules: &AttributeRules, value: &Value) -> Option<&'static str> {
+    let measured = measure(value).map(|(number, _)| number);
+    let is_false = |validation| {
+        matches!(evaluate_condition(validation, value), Constant::Known(Value::Bool(false)))
+    };
+    let checks = [
+        (
+            "enum",
+            rules.permitted.as_ref().is_some_and(|all| {
+                !all.value.is_empty() && !all.value.iter().any(|one| one.equals(value))
+            }),
+        ),
+        ("pattern", failed_pattern(rules, value).is_some()),
+        (
+            "min",
+            rules
+                .min
+                .as_ref()
+                .zip(measured.as_ref())
+                .is_some_and(|(min, measured)| *measured < min.value),
+        ),
+        (
+            "max",
+            rules
+                .max
+                .as_ref()
+                .zip(measured.as_ref())
+                .is_some_and(|(max, measured)| *measured > max.value),
+        ),
+        ("validation", rules.validations.iter().any(is_false)),
+    ];
+    checks.into_iter().find_map(|(rule, is_broken)| is_broken.then_some(rule))
+}
+
+/// Returns the pattern that a string, a number or a boolean does not match, with the value as a string.
+fn failed_pattern<'r>(
+    rules: &'r AttributeRules,
+    value: &Value,
+) -> Option<(&'r Located<Pattern>, String)> {
+    let pattern = rules.pattern.as_ref()?;
+    let Ok(Value::String(text)) = value.clone().to_string_value() else { return None };
+    (!pattern.value.is_match(&text)).then_some((pattern, text))
+}
+
+/// Returns the number that `min` and `max` limit, with its unit.
+fn measure(value: &Value) -> Option<(Number, Option<&'static str>)> {
+    let (count, unit) = match value {
+        Value::Number(number) => return Some((number.clone(), None)),
+        Value::String(text) => (text.chars().count(), "character"),
+        Value::Tuple(items) | Value::List(_, items) => (items.len(), "element"),
+        Value::Object(items) | Value::Map(_, items) => (items.len(), "element"),
+        Value::Null(_) | Value::Bool(_) => return None,
+    };
+    Some((Number::from(count as u64), Some(unit)))
 }
 
 /// Evaluates a condition for a value. The exact evaluator has the better messages, but knows no functions.

@@ -12,6 +12,8 @@ mod secrets;
 mod siblings;
 mod variants;
 
+pub(super) use attribute::broken_rule;
+
 use super::built_in::{Rules, Visited, may_be_new};
 use super::match_body::{self, BodyContents, Fault, FaultContext};
 use super::{BodyId, Schema};

@@ -134,15 +134,11 @@ impl Change {
 
 /// Returns the symlinks in a repository with their targets, which need not exist.
 fn symlinks(repository: &Path, files: Files<'_>) -> Vec<(PathBuf, PathBuf)> {
-    let listings = files.listings_below(repository, |name| {
-        ![".git", ".terraform", "node_modules"].iter().any(|skipped| name == *skipped)
-    });
-    let entries = listings.iter().flat_map(|(_, listing)| &listing.entries);
-    let links =
-        entries.filter(|entry| entry.target.is_some() || entry.kind == EntryKind::Unreadable);
+    let entries = files.entries_below(repository).into_iter();
+    let links = entries.filter(|(_, kind)| *kind == EntryKind::Unreadable);
     links
-        .filter_map(|link| {
-            Some((link.path.clone(), absolute(parent(&link.path), &link.path.read_link().ok()?)))
+        .filter_map(|(link, _)| {
+            Some((link.clone(), absolute(parent(&link), &link.read_link().ok()?)))
         })
         .collect()
 }

@@ -20,7 +20,7 @@ use crate::types::{Certainty, Marks, Type};
 use std::sync::Arc;
 
 /// The items of a call that are not values for variables.
-const META_ARGUMENTS: [&str; 7] =
+pub(crate) const META_ARGUMENTS: [&str; 7] =
     ["source", "version", "providers", "count", "for_each", "lifecycle", "depends_on"];
 
 /// Returns for each declaration the interface of the module that it calls, and the calls that cannot be checked.

@@ -17,7 +17,7 @@ pub(super) mod facts;
 mod fileset;
 mod ignored_changes;
 pub(super) mod input;
-pub(super) mod inputs;
+pub(crate) mod inputs;
 mod interface;
 pub(super) mod legacy;
 mod named_attributes;

@@ -185,6 +185,10 @@ fn good_fixtures_have_no_diagnostics_with_all_lints() {
             flags.extend(["-A", "nonstandard-layout"]);
         }
 
+        if fixture.lint.name != "unportable-schema" {
+            flags.extend(["-A", "unportable-schema"]);
+        }
+
         let run = fixture.run(fixture.copy().path(), &flags);
         let is_silent = run.out.is_empty() && run.err.ends_with(": no problems found\n");
         assert!(is_silent, "{}:\n{}{}", fixture.shown(), run.out, run.err);

@@ -15,6 +15,7 @@ mod fmt_canonical;
 mod fmt_canonical_json;
 mod fmt_full;
 mod fmt_hcl;
+mod fmt_markdown;
 mod fmt_schema;
 mod hcl_edit_spans;
 mod json;

@@ -61,7 +61,8 @@ proptest! {
         let root = original.root.unwrap();
         let text = bundle(&original.schema, root, original.id.as_deref());
         let bundled = loaded(Path::new("bundle.schema.hcl"), &text);
-        prop_assert!(bundled.faults.is_empty(), "{:#?}\n{text}", bundled.faults);
+        // A random schema can contradict itself.
+        prop_assert!(bundled.faults.iter().all(|(_, fault)| fault.lint == "contradictory-schema"), "{:#?}\n{text}", bundled.faults);
         for instance in &instances {
             prop_assert_eq!(found(&original, instance), found(&bundled, instance), "{}\n{}\n{}", main, text, instance);
         }

@@ -40,7 +40,7 @@ fn hooks_install_the_wheel_of_this_version() {
 fn lints_groups_and_configuration_keys_are_accepted() {
     let dir = TestDir::new(&[
         ("rf-lint.toml", include_str!("config.toml")),
-        ("s.schema.hcl", "body {}\n"),
+        ("s.schema.hcl", "__schema = \"a\"\n__id     = \"b\"\n\nbody {}\n"),
     ]);
     let mut args = vec!["lint"];
     args.extend(include_str!("lints.txt").lines().flat_map(|name| ["-D", name]));

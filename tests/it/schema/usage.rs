@@ -250,7 +250,8 @@ fn samples_with_different_types_have_no_type() {
         ("b.hcl", "a = \"x\"\nb = \"y\"\nc = []\nd {}\nsame \"y\" {\n  f = {}\n}\n"),
     ]);
     let run = dir.rf(&["schema", "infer", "--required", "a.hcl", "b.hcl"]).status(0);
-    let expected = "__schema = \"https://hcl-schema.example/draft/2026-09/schema\"\n\nbody {\n  \
+    let expected = "__schema = \"https://raw.githubusercontent.com/avestura/hcl-schema/refs/heads/main/schema/draft/2026-09/.schema.hcl\"\n\
+                    __id     = \"local://inferred\"\n\nbody {\n  \
                     open = true\n\n  attribute \"a\" {\n    required = true\n  }\n\n  attribute \
                     \"b\" {\n    type     = string\n    required = true\n  }\n\n  attribute \
                     \"c\" {\n    type     = list(number)\n    required = true\n  }\n\n  \

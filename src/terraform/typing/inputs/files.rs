@@ -211,7 +211,7 @@ pub(crate) fn load_order(path: &Path) -> (bool, &OsStr) {
 }
 
 /// Replaces the placeholders in a value, such as `"CHANGE_ME"`, with unknown values.
-fn without_placeholders(value: Type) -> Type {
+pub(crate) fn without_placeholders(value: Type) -> Type {
     fn has_placeholder(value: &Type) -> bool {
         value.as_str().is_some_and(is_placeholder) || value.parts().any(has_placeholder)
     }

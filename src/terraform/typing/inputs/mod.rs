@@ -4,6 +4,7 @@
 //! somewhere, [`Input::check`] compares it with its variable, and it is then [`Given`] to a scenario.
 
 mod conversion;
+mod dropped;
 mod files;
 
 use super::input::{Forward, Input};
@@ -20,7 +21,8 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 pub(crate) use conversion::Written;
-pub(crate) use files::{Placement, ValueFile, check_own_files, load_order};
+pub(crate) use dropped::dropped_attributes;
+pub(crate) use files::{Placement, ValueFile, check_own_files, load_order, without_placeholders};
 
 /// Maximum number of variables that a value is followed to, when modules pass it on unchanged.
 const MAX_FORWARDS: usize = 32;

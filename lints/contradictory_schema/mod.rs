@@ -1,0 +1,13 @@
+//! The declaration of `contradictory-schema`. The engine reports it with the functions in `messages.rs`.
+
+pub(crate) mod messages;
+
+use crate::lint::declare_lint;
+
+declare_lint! {
+    name: "contradictory-schema",
+    group: Suspicious,
+    summary: "schema whose rules contradict each other or its default",
+    languages: [WithSchema],
+    reported_for: File,
+}

@@ -40,8 +40,8 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
                 "description": "Another configuration whose settings this one keeps.",
             },
             "custom-lints": described("Files with custom lints.", strings()),
-            "files": table("Which files are handled.", json!({
-                "include": described("Additional files to handle.", globs()),
+            "files": table("The files that are checked and formatted.", json!({
+                "include": described("Files to read as HCL, besides those with the names of a language.", globs()),
                 "markdown": switch("Also handle the blocks of HCL in Markdown files.", false),
                 "exclude": described("Files and directories to skip.", globs()),
                 "languages": described("The languages whose files are handled.", json!({
@@ -55,7 +55,7 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
             "link": table("Which dialects policies may refer to.", json!({
                 "dialects": described("Directories of dialects.", strings()),
                 "complete": switch(
-                    "Whether those are all: then a policy that names another owner is at fault.",
+                    "Whether `dialects` lists all. A reference to any other dialect is then an error.",
                     link.complete,
                 ),
             })),
@@ -117,11 +117,11 @@ fn fmt() -> Value {
                 "default": DEFAULT_LINE_WIDTH,
                 "description": "The width above which the full style splits a line.",
             },
-            "order": switch("Put blocks and attributes in the language's order.", rootform.order),
-            "literals": switch("Write constant strings as direct literals.", rootform.literals),
+            "order": switch("In Rootform, put blocks and attributes in the language's order.", rootform.order),
+            "literals": switch("In Rootform, write constant strings as direct literals.", rootform.literals),
             "blank-lines": {
             "type": "boolean",
-            "description": "Put blank lines around blocks. By default, only where items are moved.",
+            "description": "In Rootform, put blank lines around blocks. By default, only where items are moved.",
         },
             "canonical-json": switch("Give Rootform files in JSON the canonical form.", false),
             "terraform-order": switch("Sort the items in Terraform blocks.", false),
@@ -135,7 +135,7 @@ fn environments() -> Value {
         json!({
             "modules": described("The directories of the root modules.", globs()),
             "names": described("The names of the environments.", strings()),
-            "var-files": described("Files of values. Later ones take precedence.", strings()),
+            "var-files": described("Variable files. Later ones take precedence.", strings()),
             "workspace": {"type": "string", "description": "The value of `terraform.workspace`."},
             "variables": {"type": "object", "description": "Values that take precedence over the files."},
         }),
@@ -148,7 +148,7 @@ fn overrides() -> Value {
     let mut overrides = tables(
         "Other settings for some files; later ones win.",
         json!({
-            "files": described("The files.", globs()),
+            "files": described("The files that the table applies to.", globs()),
             "lints": described("Their levels and options.", lints()),
             "fmt": fmt(),
         }),

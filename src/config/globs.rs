@@ -22,6 +22,8 @@ pub struct Globs {
 struct Part {
     patterns: Vec<Located<String>>,
     set: GlobSet,
+    /// The [`literal_start`] of the patterns.
+    start: String,
     /// The directories, if the globs are used in another configuration than they are written in.
     moved: Option<Moved>,
 }
@@ -34,9 +36,11 @@ struct Moved {
 
 impl Part {
     fn matches(&self, path: &Path) -> bool {
-        let is_match = |path: &Path| self.set.is_match_candidate(&Candidate::new(path));
+        let is_match = |path: &Path| {
+            may_start_with(path, &self.start) && self.set.is_match_candidate(&Candidate::new(path))
+        };
         match &self.moved {
-            None => !path.has_root() && is_match(path),
+            None => is_match(path) && !path.has_root(),
             Some(Moved { written_in, used_in }) => {
                 used_in.join(path).strip_prefix(written_in).is_ok_and(is_match)
             }
@@ -82,7 +86,8 @@ impl Globs {
         match (faults.is_empty(), builder.build()) {
             (true, Ok(_)) if patterns.is_empty() => Ok(Self::default()),
             (true, Ok(set)) => {
-                Ok(Self { parts: vec![Part { patterns, set, moved: None }], has_markdown: false })
+                let part = Part { start: literal_start(&patterns), patterns, set, moved: None };
+                Ok(Self { parts: vec![part], has_markdown: false })
             }
             (true, Err(error)) => {
                 let span = patterns.first().map(|pattern| pattern.span).unwrap_or_default();
@@ -134,22 +139,53 @@ impl PartialEq for Globs {
 pub(crate) struct DirectoryGlobs {
     pub(super) base: PathBuf,
     of_file: Globs,
+    /// The base, followed by the [`literal_start`] of the patterns.
+    start: String,
 }
 
 impl DirectoryGlobs {
     /// Compiles patterns that are known to be valid.
     pub(super) fn new(base: &Path, mut patterns: Vec<Located<String>>) -> Self {
+        // A base that is not UTF-8 rules nothing out.
+        let start = base.join(literal_start(&patterns));
+        let start = start.to_str().unwrap_or_default().trim_end_matches('/').to_owned();
+
         for pattern in &mut patterns {
             pattern.value = format!("{}/file", pattern.value.trim_end_matches('/'));
         }
-        Self { base: base.to_owned(), of_file: Globs::new(patterns).unwrap_or_default() }
+        Self { base: base.to_owned(), of_file: Globs::new(patterns).unwrap_or_default(), start }
     }
 
     pub(crate) fn matches(&self, directory: &Path) -> bool {
-        directory
-            .strip_prefix(&self.base)
-            .is_ok_and(|below| self.of_file.matches(&below.join("file")))
+        may_start_with(directory, &self.start)
+            && directory
+                .strip_prefix(&self.base)
+                .is_ok_and(|below| self.of_file.matches(&below.join("file")))
     }
+}
+
+/// Returns a text that each path starts with if it matches one of the patterns.
+///
+/// A configuration can have a table for each of its directories. Comparing this rules out nearly all of them for
+/// a path, and is much quicker than matching.
+fn literal_start(patterns: &[Located<String>]) -> String {
+    let is_literal = |c: &char| c.is_alphanumeric() || matches!(c, '/' | '_' | '-');
+    let mut patterns = patterns.iter().map(|pattern| pattern.value.trim_start_matches("./"));
+
+    let mut start: String =
+        patterns.next().unwrap_or_default().chars().take_while(is_literal).collect();
+    for pattern in patterns {
+        while !pattern.starts_with(&start) {
+            start.pop();
+        }
+    }
+    // `vendor/**` also matches `vendor`.
+    start.trim_end_matches('/').to_owned()
+}
+
+fn may_start_with(path: &Path, start: &str) -> bool {
+    // A `/` in a pattern matches both separators of Windows.
+    cfg!(windows) || path.as_os_str().as_encoded_bytes().starts_with(start.as_bytes())
 }
 
 /// Compiles the variants of a pattern, or returns an error message.
@@ -194,6 +230,21 @@ mod tests {
         assert!(matches("**/*.hcl", "a.hcl") && matches("**/*.hcl", "b/c/a.hcl"));
         assert!(matches("config/**/*.{hcl,json}", "config/a.json"));
         assert!(matches("./a.hcl", "a.hcl"));
+    }
+
+    #[test]
+    fn patterns_of_one_list_can_start_differently() {
+        let globs = Globs::new(located(&["apps/a/*.hcl", "./apps/b.hcl", "api/**"])).unwrap();
+        for path in ["apps/a/x.hcl", "apps/b.hcl", "api/x"] {
+            assert!(globs.matches(Path::new(path)), "{path}");
+        }
+
+        let directories = DirectoryGlobs::new(Path::new("/r"), located(&["apps/**", "."]));
+        for (path, expected) in
+            [("/r", true), ("/r/apps", true), ("/r/apps/a", true), ("/r/app", false)]
+        {
+            assert_eq!(directories.matches(Path::new(path)), expected, "{path}");
+        }
     }
 
     #[test]

@@ -48,9 +48,10 @@ impl Deref for LoadedConfig {
 impl LoadedConfig {
     /// Returns the settings of the formatter for the file at the absolute `path`.
     pub(crate) fn style_for(&self, path: &Path) -> Style {
+        let path = self.for_globs(path);
         let mut table = self.more.fmt;
         for rule in &self.more.fmt_overrides {
-            if rule.files.matches(self.for_globs(path)) {
+            if rule.files.matches(path) {
                 table = rule.table.or(table);
             }
         }
@@ -152,7 +153,7 @@ impl<'a> Loader<'a> {
             let is_outside = is_outside(&path.value, &self.root);
             let Source { path, text } = self.read(&config, path)?;
             let file = LintFile { path, text: text.into(), is_outside };
-            if !loaded.lint_files.contains(&file) {
+            if !loaded.lint_files.iter().any(|other| other.path.as_os_str() == file.path) {
                 loaded.lint_files.push(file);
             }
         }

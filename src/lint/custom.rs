@@ -7,11 +7,12 @@ use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
 use crate::messages::invalid_label;
-use crate::migration::rows::Migration;
+use crate::migration::rows::{EarlierMigrations, Migration};
 use crate::schema::built_in::BuiltIn;
 use crate::schema::{BodyId, Schema};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Document, Node};
+use foldhash::HashSet;
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -35,6 +36,8 @@ pub(crate) struct CustomLints {
     pub(crate) all: Vec<Arc<CustomLint>>,
     pub(crate) migrations: Vec<Arc<Migration>>,
     pub(super) errors: Vec<ConfigError>,
+    lint_names: HashSet<String>,
+    earlier_migrations: EarlierMigrations,
 }
 
 impl Derived for CustomLints {
@@ -95,7 +98,7 @@ impl CustomLints {
         let mut reader = Reader { errors: GRAMMAR.check(document, &|_, _| {}) };
 
         for block in document.top_level().blocks("lint", 1) {
-            let Some(mut lint) = reader.read_lint(block, &self.all) else { continue };
+            let Some(mut lint) = reader.read_lint(block, &mut self.lint_names) else { continue };
             if !shows_source {
                 lint.source = None;
             }
@@ -103,18 +106,17 @@ impl CustomLints {
         }
 
         for block in document.top_level().blocks("migration", 1) {
-            self.migrations
-                .extend(reader.read_own_migration(block, &self.migrations).map(Arc::new));
+            self.migrations.extend(reader.read_own_migration(block, &mut self.earlier_migrations));
         }
         reader.errors
     }
 }
 
 impl Reader {
-    /// Reads a block that follows the `earlier` lints. The grammar reports what is missing.
-    fn read_lint(&mut self, block: Node<'_>, earlier: &[Arc<CustomLint>]) -> Option<CustomLint> {
+    /// Reads a block, and adds its name to the `taken` ones. The grammar reports what is missing.
+    fn read_lint(&mut self, block: Node<'_>, taken: &mut HashSet<String>) -> Option<CustomLint> {
         let name = block.label()?;
-        self.check_name(&name, earlier);
+        self.check_name(&name, taken);
 
         // All attributes are read before a missing one ends the function, to report all errors.
         let level = self.read_text(block, "level").and_then(|name| Level::from_name(&name));
@@ -137,7 +139,7 @@ impl Reader {
     }
 
     /// Reports a name that is invalid or taken.
-    fn check_name(&mut self, name: &Name<'_>, earlier: &[Arc<CustomLint>]) {
+    fn check_name(&mut self, name: &Name<'_>, taken: &mut HashSet<String>) {
         let text = &*name.text;
         let is_name_part = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
 
@@ -147,7 +149,7 @@ impl Reader {
             || known_names().chain(RESERVED).any(|known| known == text)
         {
             "`rf` has a lint or a group with this name"
-        } else if earlier.iter().any(|lint| lint.name == text) {
+        } else if !taken.insert(text.to_owned()) {
             "another custom lint has this name"
         } else {
             return;

@@ -22,7 +22,9 @@ use crate::terraform::model::Sources;
 use crate::terraform::pass::{ModuleContext, NOT_BY_HAND, is_written_by_hand};
 use crate::terraform::upgrade::upgrades;
 use crate::types::Type;
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
+use std::borrow::Cow;
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// A setting in a block that a migration applies to. The setting need not be written.
@@ -62,6 +64,8 @@ pub(super) fn holds(
 /// The search for the blocks that some migrations apply to.
 struct Search<'s, 'a> {
     migrations: &'s [&'a Migration],
+    /// Those of them that may apply in a top-level block, for each type that was found.
+    by_block_type: HashMap<Cow<'a, str>, Rc<[&'a Migration]>>,
     module: Option<&'s ModuleContext<'a>>,
     /// The blocks around the current one.
     headers: Vec<Header<'a>>,
@@ -74,6 +78,7 @@ impl<'s, 'a> Search<'s, 'a> {
     fn new(migrations: &'s [&'a Migration], module: Option<&'s ModuleContext<'a>>) -> Self {
         Self {
             migrations,
+            by_block_type: HashMap::default(),
             module,
             headers: Vec::new(),
             outermost: Span::default(),
@@ -85,46 +90,72 @@ impl<'s, 'a> Search<'s, 'a> {
         for (index, file) in FileId::enumerate(&sources.module.files) {
             if file.is_own() && !file.is_broken() {
                 let schema = BlockSchema::of(grammar::of_file(&file.path).map(BuiltIn::root));
-                self.visit(&mut sources.top_level(index), schema);
+                self.visit_top_level(&mut sources.top_level(index), schema);
             }
         }
         self.found
     }
 
-    fn visit(&mut self, items: &mut dyn Iterator<Item = Node<'a>>, schema: BlockSchema<'a>) {
+    fn visit_top_level(
+        &mut self,
+        items: &mut dyn Iterator<Item = Node<'a>>,
+        schema: BlockSchema<'a>,
+    ) {
         for KnownBlock { node: block, mut schema, .. } in nested(items, schema, &|_| true) {
-            if self.headers.is_empty() {
-                self.outermost = block.header();
+            let candidates = self.candidates(block.name());
+            if candidates.is_empty() {
+                continue;
             }
-            if self.headers.is_empty()
-                && let Some(module) = self.module
+
+            if let Some(module) = self.module
                 && let Some(declaration) = module.declaration_at(block.file, block.header())
             {
                 schema.member = module.schema(declaration);
             }
-
-            self.headers.push(Header::of(block));
-            for &migration in self.migrations {
-                if migration.is_for(&self.headers)
-                    && holds(migration.condition.as_ref(), block, schema.member, self.module)
-                {
-                    let (header, inner) = (self.outermost, &self.headers[1..]);
-                    self.found.extend(migration.from.iter().map(|name| Match {
-                        migration,
-                        setting: Setting::of(block, name),
-                        block,
-                        header,
-                        parents: inner.iter().map(|inner| inner.block_type().to_owned()).collect(),
-                    }));
-                }
-            }
-
-            let mut patterns = self.migrations.iter().flat_map(|migration| &migration.blocks);
-            if patterns.any(|pattern| pattern.leads_through(&self.headers)) {
-                self.visit(&mut block.items().iter(), schema);
-            }
-            self.headers.pop();
+            self.outermost = block.header();
+            self.visit(block, schema, &candidates);
         }
+    }
+
+    /// Returns the migrations that may apply in a top-level block of this type.
+    fn candidates(&mut self, block_type: Cow<'a, str>) -> Rc<[&'a Migration]> {
+        let found = self.by_block_type.entry(block_type).or_insert_with_key(|block_type| {
+            let may_apply = |migration: &&Migration| {
+                migration.blocks.iter().any(|pattern| pattern.starts_with(block_type))
+            };
+            self.migrations.iter().copied().filter(may_apply).collect()
+        });
+        Rc::clone(found)
+    }
+
+    fn visit(&mut self, block: Node<'a>, schema: BlockSchema<'a>, candidates: &[&'a Migration]) {
+        self.headers.push(Header::of(block));
+        let leads_through = |migration: &&Migration| {
+            migration.blocks.iter().any(|pattern| pattern.leads_through(&self.headers))
+        };
+        let migrations: Vec<_> = candidates.iter().copied().filter(leads_through).collect();
+
+        for &migration in &migrations {
+            if migration.is_for(&self.headers)
+                && holds(migration.condition.as_ref(), block, schema.member, self.module)
+            {
+                let (header, inner) = (self.outermost, &self.headers[1..]);
+                self.found.extend(migration.from.iter().map(|name| Match {
+                    migration,
+                    setting: Setting::of(block, name),
+                    block,
+                    header,
+                    parents: inner.iter().map(|inner| inner.block_type().to_owned()).collect(),
+                }));
+            }
+        }
+
+        if !migrations.is_empty() {
+            for inner in nested(&mut block.items().iter(), schema, &|_| true) {
+                self.visit(inner.node, inner.schema, &migrations);
+            }
+        }
+        self.headers.pop();
     }
 }
 
@@ -176,7 +207,7 @@ pub(crate) fn check_file(
 ) -> Vec<Diagnostic> {
     let migrations = &for_language(migrations, language);
     let mut search = Search::new(migrations, None);
-    search.visit(&mut document.top_level().iter(), schema);
+    search.visit_top_level(&mut document.top_level().iter(), schema);
 
     let can_rewrite = is_written_by_hand(document);
     let mut all = Vec::new();

@@ -10,6 +10,7 @@ mod value;
 #[cfg(test)]
 pub(crate) use built_in::FILES;
 pub(crate) use built_in::{of_member, of_provider};
+pub(crate) use reader::EarlierMigrations;
 pub(crate) use value::NewValue;
 
 use crate::analysis::custom::{BlockPattern, Condition, Header};

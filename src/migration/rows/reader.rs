@@ -8,18 +8,26 @@ use crate::messages::invalid_label;
 use crate::syntax::document::Node;
 use crate::types::{Type, constant_bool, convert, infer_constant};
 use crate::version::Version;
+use foldhash::{HashMap, HashSet};
 use hcl_edit::Ident;
 use std::sync::Arc;
 
+/// The migrations of a team that were read so far.
+#[derive(Default)]
+pub(crate) struct EarlierMigrations {
+    names: HashSet<String>,
+    by_old_name: HashMap<String, Vec<Arc<Migration>>>,
+}
+
 impl Reader {
-    /// Reads a block of a user that follows the `earlier` ones.
+    /// Reads a block of a user, and adds it to the `earlier` ones.
     pub(crate) fn read_own_migration(
         &mut self,
         block: Node<'_>,
-        earlier: &[Arc<Migration>],
-    ) -> Option<Migration> {
+        earlier: &mut EarlierMigrations,
+    ) -> Option<Arc<Migration>> {
         let name = block.label()?;
-        if earlier.iter().any(|other| other.name == name.text) {
+        if !earlier.names.insert(name.text.to_string()) {
             let reason = "another migration has this name";
             self.errors.push(invalid_label::invalid_name(&name, "migration", reason));
         }
@@ -45,6 +53,13 @@ impl Reader {
             }
             _ => self.reject(to, "a name, a path such as `a.b`, or `null`"),
         }
+
+        let migration = Arc::new(migration);
+        earlier
+            .by_old_name
+            .entry(migration.from.concat())
+            .or_default()
+            .push(Arc::clone(&migration));
         Some(migration)
     }
 
@@ -202,11 +217,11 @@ fn is_name(text: &str) -> bool {
     Ident::try_new(text).is_ok()
 }
 
-/// Checks whether a migration writes the name that it replaces, by itself or through `others` for the same
+/// Checks whether a migration writes the name that it replaces, by itself or through `earlier` ones for the same
 /// blocks. Its fixes would then never end.
-fn leads_back(migration: &Migration, others: &[Arc<Migration>]) -> bool {
+fn leads_back(migration: &Migration, earlier: &EarlierMigrations) -> bool {
     let mut current = migration;
-    for _ in 0..=others.len() {
+    for _ in 0..=earlier.by_old_name.len() {
         let Some(path) = current.replacement("") else { return false };
         let name = path.split('.').next().unwrap_or_default();
         if migration.from == [name] {
@@ -214,10 +229,10 @@ fn leads_back(migration: &Migration, others: &[Arc<Migration>]) -> bool {
         }
 
         // With a `where`, two migrations can be for different blocks.
-        let is_next = |other: &&Arc<Migration>| {
-            other.from == [name] && other.blocks == migration.blocks && other.condition.is_none()
-        };
-        let Some(next) = others.iter().find(is_next) else { return false };
+        let is_next =
+            |other: &&Arc<Migration>| other.blocks == migration.blocks && other.condition.is_none();
+        let mut others = earlier.by_old_name.get(name).into_iter().flatten();
+        let Some(next) = others.find(is_next) else { return false };
         current = next;
     }
     false

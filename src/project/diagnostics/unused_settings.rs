@@ -2,12 +2,14 @@
 //! silently leave unchecked what they are meant for.
 
 use crate::analysis::custom::BlockPattern;
-use crate::db::ParsedFile;
+use crate::db::{Files, ParsedFile};
 use crate::lint::custom::{CustomLints, grammar_of};
 use crate::omission::{Omission, OmissionKind};
 use crate::project::file::File;
 use crate::project::{Project, analyzers};
+use crate::schema::{BodyId, Schema};
 use crate::suggest::did_you_mean;
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -23,6 +25,14 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
         messages.extend(analyzer.unused_settings(&configs, &units, files));
     }
 
+    let find_grammars = || project.files.requested().filter_map(|file| Grammar::of(file, files));
+    let grammars = LazyCell::new(|| Vec::from_iter(find_grammars()));
+    let can_match = |pattern: &BlockPattern, is_for: &dyn Fn(&str) -> bool| {
+        pattern.corrected_provider_name().is_none()
+            && (is_in_built_in_language(pattern, is_for)
+                || grammars.iter().any(|of| is_for(of.language) && of.allows(pattern, files)))
+    };
+
     let mut unmatched_lints = BTreeSet::new();
     for own in configs.iter().map(|config| CustomLints::of(config, files)) {
         let mut add = |owner: String, pattern: &BlockPattern| {
@@ -36,7 +46,7 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
 
         for lint in &own.all {
             let is_unmatched = |pattern: &&BlockPattern| {
-                !can_match(pattern, &|language| lint.applies_to(language), project)
+                !can_match(pattern, &|language| lint.applies_to(language))
             };
             if lint.blocks.iter().all(|pattern| is_unmatched(&pattern)) {
                 unmatched_lints.insert(lint.name.to_owned());
@@ -49,7 +59,7 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
         }
         for migration in &own.migrations {
             let is_unmatched = |pattern: &&BlockPattern| {
-                !can_match(pattern, &|language| migration.is_for_language(language), project)
+                !can_match(pattern, &|language| migration.is_for_language(language))
             };
             migration
                 .blocks
@@ -74,35 +84,44 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
     all
 }
 
-/// Checks whether a built-in language or a requested file can have a block that a pattern selects.
-fn can_match(pattern: &BlockPattern, is_for: &dyn Fn(&str) -> bool, project: &Project) -> bool {
-    if pattern.corrected_provider_name().is_some() {
-        return false;
-    }
-
-    let is_in_grammar = analyzers::grammars().into_iter().any(|(name, grammar)| {
+/// Checks whether a built-in language that `is_for` accepts has a block that a pattern selects.
+fn is_in_built_in_language(pattern: &BlockPattern, is_for: &dyn Fn(&str) -> bool) -> bool {
+    analyzers::grammars().into_iter().any(|(name, grammar)| {
         // The grammar `terraform-test` also belongs to the language `terraform`.
         let language = name.split('-').next().unwrap_or(name);
         (is_for(name) || is_for(language)) && pattern.can_match(grammar.root())
-    });
+    })
+}
 
-    let files = project.workspace.files();
-    let is_in_file = |file: &File| {
-        if !is_for(analyzers::language_of(&file.key, files)) || grammar_of(&file.key).is_some() {
-            return false;
-        }
-        match analyzers::of(&file.key, files) {
-            Some(analyzer) => {
-                analyzer.grammar(&file.key, files).is_some_and(|grammar| pattern.can_match(grammar))
-            }
+/// The blocks that a requested file can have.
+struct Grammar<'p> {
+    path: &'p Path,
+    language: &'static str,
+    built_in: Option<(&'static Schema, BodyId)>,
+}
+
+impl<'p> Grammar<'p> {
+    /// Returns `None` for a file that custom lints do not check.
+    fn of(file: &'p File, files: Files<'_>) -> Option<Self> {
+        let path = &*file.key;
+        let built_in = match analyzers::of(path, files) {
+            _ if grammar_of(path).is_some() => return None,
+            Some(analyzer) => Some(analyzer.grammar(path, files)?),
+            None => None,
+        };
+        Some(Self { path, language: analyzers::language_of(path, files), built_in })
+    }
+
+    fn allows(&self, pattern: &BlockPattern, files: Files<'_>) -> bool {
+        match self.built_in {
+            Some(grammar) => pattern.can_match(grammar),
             // A file without a built-in grammar can have any block. But a near miss of a known type is a typo, unless
             // the file really has it.
             None => {
-                correction(pattern).is_none() || has_first_block(pattern, &files.get(&file.key))
+                correction(pattern).is_none() || has_first_block(pattern, &files.get(self.path))
             }
         }
-    };
-    is_in_grammar || project.files.requested().any(is_in_file)
+    }
 }
 
 fn has_first_block(pattern: &BlockPattern, file: &ParsedFile) -> bool {

@@ -121,7 +121,7 @@ impl Analyzer for Terraform {
             needed.extend(paths.first().and_then(|path| owning_module(path, files)));
         }
         for values in paths.iter().filter(|path| Role::of_file(path) == Role::Values) {
-            needed.extend(users_of(values, files).into_iter().filter(|user| user != unit));
+            needed.extend(users_of(values, files).iter().filter(|user| *user != unit).cloned());
         }
 
         for deployment in orchestrator(files).deployments_of(unit, files) {

@@ -8,6 +8,7 @@ use crate::terraform::environments::value_files::Purpose;
 use crate::terraform::evaluation::add_declared_omissions;
 use crate::terraform::model::{Absence, Module, ModuleFile, References, Role, SymbolKind};
 use crate::terraform::pass::ModuleQueries;
+use foldhash::HashSet;
 use std::collections::BTreeSet;
 
 /// Adds everything in a module that goes unchecked to `omissions`.
@@ -41,7 +42,10 @@ fn add_names(module: &Module, references: &References, omissions: &mut Omissions
 
 /// Adds the files with values that the parser rejects, or that set the variables of an unknown module.
 fn add_values(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omissions) {
+    let files = queries.analysis().files;
     let is_module = module.configuration().next().is_some();
+    let mut seen_users = HashSet::default();
+
     for (file, references) in module.files.iter().zip(&queries.references().files) {
         // A broken configuration file is a gap of the module.
         if file.is_broken() && !file.role.is_configuration() {
@@ -53,11 +57,9 @@ fn add_values(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omis
 
         // A value is not checked if a file that cannot be read may replace it.
         if file.role == Role::Values {
-            let files = queries.analysis().files;
-            for declared in users_of(&file.path, files)
-                .iter()
-                .filter_map(|user| Environments::configured(user, files))
-            {
+            let users = users_of(&file.path, files);
+            let new_users = users.iter().filter(|user| seen_users.insert((*user).clone()));
+            for declared in new_users.filter_map(|user| Environments::configured(user, files)) {
                 add_declared_omissions(&declared, omissions, files);
             }
         }
@@ -66,7 +68,7 @@ fn add_values(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omis
             "the parser rejects a value, such as one that is nested very deeply"
         } else if !is_module && !file.values.is_empty() && queries.module_of_values(file).is_none()
         {
-            if has_backend_settings(file, queries.analysis().files) {
+            if has_backend_settings(file, files) {
                 continue;
             }
             NO_MODULE

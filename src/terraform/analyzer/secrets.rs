@@ -53,7 +53,7 @@ pub(super) fn in_declared_file(path: &Path, files: Files<'_>) -> Vec<Span> {
 /// Returns the values for secret variables in a file of values or a test.
 fn in_inputs(path: &Path, is_broken: bool, files: Files<'_>) -> Vec<Span> {
     let text = files.text(path).unwrap_or_default();
-    let mut modules = users_of(path, files);
+    let mut modules = Arc::unwrap_or_clone(users_of(path, files));
     modules.extend(owning_module(path, files));
     let names = SecretNames::new(Vec::from_iter(modules), path, files);
     let is_test = Role::of_file(path) == Role::Test;

@@ -17,6 +17,7 @@ use crate::terraform::test_run::{TestRun, is_of_own_module};
 use crate::terraform::typing::{Interface, Typing, Written};
 use crate::types::{StepBudget, Type};
 use foldhash::{HashMap, HashSet};
+use std::borrow::Cow;
 use std::rc::Rc;
 
 impl Checker<'_> {
@@ -24,9 +25,9 @@ impl Checker<'_> {
         let Self { module: owner, sources, files, .. } = *self;
         let budget = Rc::new(StepBudget::for_size(sources.size()));
         let mut searches = Budget::default();
-        // A value at the top level of a file is checked for each run.
+        // A value at the top level of a file can be checked for several runs.
         let mut reported = HashSet::default();
-        let mut checked_values: HashMap<_, HashSet<_>> = HashMap::default();
+        let mut shared_inputs = HashMap::default();
 
         for run in TestRun::all(sources) {
             let mut diagnostics = undefined_providers(run);
@@ -46,14 +47,20 @@ impl Checker<'_> {
                     budget: &budget,
                     files,
                 };
-                invalid_values = check
-                    .invalid_values(checked_values.entry((directory, run.block.file)).or_default());
+                let shared =
+                    shared_inputs.entry((directory, run.block.file)).or_insert_with(|| {
+                        SharedInputs {
+                            unvalidated: run.shared_values().collect(),
+                            unset: check.unset_in_file(),
+                        }
+                    });
+                invalid_values = check.invalid_values(&mut shared.unvalidated);
                 diagnostics.extend(check.impossible_failures());
 
                 // A misspelled name is reported in place of the variable that it leaves without a value.
                 let unknown = check.unknown_variables(&mut searches);
                 if unknown.is_empty() {
-                    diagnostics.extend(check.missing_variables());
+                    diagnostics.extend(check.missing_variables(&shared.unset));
                 }
                 diagnostics.extend(unknown);
             }
@@ -67,6 +74,15 @@ impl Checker<'_> {
             }
         }
     }
+}
+
+/// What the runs of one file have in common if they run the same module. A file can have many of both, so
+/// its values are not read again for each run.
+struct SharedInputs<'a> {
+    /// The values at the top level that no run has validated yet.
+    unvalidated: Vec<Node<'a>>,
+    /// The required variables that each run has to set itself.
+    unset: Vec<String>,
 }
 
 /// A run with the module that it runs. All of its diagnostics are warnings, since only `terraform test` fails.
@@ -84,13 +100,16 @@ struct RunCheck<'a> {
 
 impl RunCheck<'_> {
     /// Returns the diagnostics for values of the wrong type, and for failed validations that are not expected.
-    /// `checked` has the values that earlier runs of the file have passed to this module, with how they did.
-    fn invalid_values(&self, checked: &mut HashSet<(Span, bool)>) -> Vec<FullDiagnostic> {
+    /// Removes the `shared` values that this run validates.
+    fn invalid_values(&self, shared: &mut Vec<Node<'_>>) -> Vec<FullDiagnostic> {
         let expected = self.run.expected_failures();
         let targeted = self.needed_by(self.run.targets().iter().map(|(address, _)| &**address));
+        let replaced: HashSet<_> = self.run.own_values().map(Node::name).collect();
+        let inherited = shared.iter().copied().filter(|value| !replaced.contains(&value.name()));
 
         let mut diagnostics = Vec::new();
-        for attribute in self.run.values() {
+        let mut validated = HashSet::default();
+        for attribute in self.run.own_values().chain(inherited) {
             let name = attribute.name();
             let is_expected =
                 expected.iter().any(|(address, _)| address.strip_prefix("var.") == Some(&name));
@@ -99,8 +118,8 @@ impl RunCheck<'_> {
             } else {
                 self.reaches_validation(&name, &expected, &targeted)
             };
-            if !checked.insert((attribute.name_span(), is_validated)) {
-                continue;
+            if is_validated {
+                validated.insert(attribute.name_span());
             }
 
             let Some(input) = self.interface.variable(&name) else { continue };
@@ -126,6 +145,8 @@ impl RunCheck<'_> {
                 diagnostic
             });
         }
+
+        shared.retain(|value| !validated.contains(&value.name_span()));
         diagnostics
     }
 
@@ -217,32 +238,34 @@ impl RunCheck<'_> {
         diagnostics
     }
 
-    /// Returns the diagnostic for the required variables that nothing in the repository sets for the run.
-    fn missing_variables(&self) -> Option<Diagnostic> {
+    /// Returns the required variables that neither the top level of the test file nor a variable file sets.
+    fn unset_in_file(&self) -> Vec<String> {
         // The inputs of a deployed module often come from a wrapper around Terraform.
         if self.module.has_backend() {
-            return None;
+            return Vec::new();
         }
 
-        let values: HashSet<_> = self.run.values().into_iter().map(Node::name).collect();
-        let is_in_file = |name: &str| {
-            let mut in_files = self.owner.files.iter().flat_map(|file| &file.values);
-            in_files.any(|value| &*value.name.name == name)
-        };
+        let in_files = self.owner.files.iter().flat_map(|file| &file.values);
+        let mut set: HashSet<_> = self.run.shared_values().map(Node::name).collect();
+        set.extend(in_files.map(|value| Cow::from(&*value.name.name)));
 
-        let mut missing = Vec::new();
+        let mut unset = Vec::new();
         for declaration in self.module.symbols(SymbolKind::Variable) {
             let name = declaration.symbol.name();
             let is_required = declaration.variable().is_some_and(|variable| !variable.has_default);
             // A secret is usually passed in the environment.
-            if is_required
-                && !values.contains(name)
-                && !is_in_file(name)
-                && !self.interface.is_secret_variable(name)
-            {
-                missing.push(name);
+            if is_required && !set.contains(name) && !self.interface.is_secret_variable(name) {
+                unset.push(name.to_owned());
             }
         }
+        unset
+    }
+
+    /// Returns the diagnostic for those of the `unset` variables that nothing in the repository sets for the run.
+    fn missing_variables(&self, unset: &[String]) -> Option<Diagnostic> {
+        let own: HashSet<_> = self.run.own_values().map(Node::name).collect();
+        let mut missing: Vec<&str> =
+            unset.iter().map(String::as_str).filter(|name| !own.contains(*name)).collect();
         if missing.is_empty() || self.run.has_other_inputs(self.owner, self.files) {
             return None;
         }

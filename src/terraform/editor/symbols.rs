@@ -9,8 +9,8 @@ use crate::terraform::deployment::orchestrator;
 use crate::terraform::environments::declared::users_of;
 use crate::terraform::grammar::RESERVED;
 use crate::terraform::model::{
-    FileDefinitions, FileReferences, Module, ModuleFile, Role, SymbolKind, module_directory,
-    module_paths,
+    FileDefinitions, FileReferences, Module, ModuleFile, Role, SymbolKind, has_configuration,
+    module_directory,
 };
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -20,16 +20,15 @@ use std::sync::Arc;
 /// one whose declared environments load the file.
 pub(crate) fn owning_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
     nearest_module(path, files).or_else(|| {
-        let mut users = users_of(path, files);
-        users.pop_first().filter(|_| users.is_empty())
+        let users = users_of(path, files);
+        users.first().filter(|_| users.len() == 1).cloned()
     })
 }
 
 /// Returns the directory of the nearest module at or above the file at `path`.
 pub(crate) fn nearest_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
-    let is_configuration = |path: &Path| Role::of_file(path).is_configuration();
     let own = module_directory(path);
-    if is_configuration(path) {
+    if Role::of_file(path).is_configuration() {
         return Some(own.to_owned());
     }
 
@@ -37,7 +36,7 @@ pub(crate) fn nearest_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
         // The files in a Terragrunt unit belong to the module that it deploys.
         let deployment = orchestrator(files).deployment_in(directory, files);
         let module = deployment.modules.first().map_or(directory, PathBuf::as_path);
-        if module_paths(module, files).iter().any(|path| is_configuration(path)) {
+        if has_configuration(module, files) {
             return Some(module.to_owned());
         }
     }

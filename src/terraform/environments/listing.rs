@@ -35,7 +35,9 @@ impl Overview {
         // A module that is not listed can use a file too.
         let listed: BTreeSet<PathBuf> = paths.iter().map(|path| parent(path).to_owned()).collect();
         let users = values().flat_map(|path| {
-            all_users_of(path, files).into_iter().chain(nearest_module(path, files))
+            Arc::unwrap_or_clone(all_users_of(path, files))
+                .into_iter()
+                .chain(nearest_module(path, files))
         });
         let directories = Vec::from_iter(&listed | &users.collect());
         let found = files.in_parallel(&directories, |directory| environments_in(directory, files));

@@ -217,3 +217,21 @@ pub(crate) fn module_paths(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
         .map(Path::to_owned)
         .collect()
 }
+
+/// Checks whether `directory` has a file such as `main.tf`, and not only variable files or tests.
+pub(crate) fn has_configuration(directory: &Path, files: Files<'_>) -> bool {
+    files.get::<HasConfiguration>(directory).0
+}
+
+/// The result of [`has_configuration`], which is needed for each of possibly many variable files.
+#[derive(PartialEq, Eq)]
+struct HasConfiguration(bool);
+
+impl Derived for HasConfiguration {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let listing = files.get::<Listing>(directory);
+        Self(terraform_files(&listing).any(|path| Role::of_file(path).is_configuration()))
+    }
+}

@@ -34,7 +34,8 @@ pub(crate) use definition::{
 };
 pub(crate) use file_definitions::{FileDefinitions, RequiredProvider, label_count};
 pub(crate) use files::{
-    Audience, FileOrigin, ModuleFile, is_hidden_code, module_directory, module_paths,
+    Audience, FileOrigin, ModuleFile, has_configuration, is_hidden_code, module_directory,
+    module_paths,
 };
 pub(crate) use gaps::{Gap, missing_generated_files};
 pub(crate) use installed::DataDirectory;

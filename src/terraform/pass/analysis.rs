@@ -77,17 +77,21 @@ impl<'a> Analysis<'a> {
 
     /// For a file of values in a directory without a module, returns the module that it was checked against.
     pub(crate) fn module_of_values(&self, file: &ModuleFile) -> Option<&Path> {
-        if file.values.is_empty() || self.module.configuration().next().is_some() {
+        if file.values.is_empty() {
             return None;
         }
 
-        let owner = self.owner.get_or_init(|| nearest_module(&file.path, self.files)).as_deref()?;
+        let find_owner = || {
+            let is_module = self.module.configuration().next().is_some();
+            if is_module { None } else { nearest_module(&file.path, self.files) }
+        };
+        let owner = self.owner.get_or_init(find_owner).as_deref()?;
         ScenarioResults::of(owner, self.files).mistakes_in(&file.path).and(Some(owner))
     }
 
     /// Returns the mistakes in a file of values that the modules in other directories find.
     pub(crate) fn mistakes_in_values(&self, file: &ModuleFile) -> Vec<FullDiagnostic> {
-        let mut modules = users_of(&file.path, self.files);
+        let mut modules = Arc::unwrap_or_clone(users_of(&file.path, self.files));
         modules.extend(self.module_of_values(file).map(Path::to_owned));
 
         let results = modules.iter().map(|module| ScenarioResults::of(module, self.files));

@@ -87,7 +87,10 @@ impl Secrets {
             }
         }
 
-        for attribute in TestRun::all(sources).into_iter().flat_map(TestRun::values) {
+        let runs = TestRun::all(sources);
+        let own_values = runs.iter().flat_map(|run| run.own_values());
+        let runs_by_file = runs.chunk_by(|a, b| a.block.file == b.block.file);
+        for attribute in own_values.chain(runs_by_file.flat_map(|runs| runs[0].shared_values())) {
             if let Some(variable) = sources.module.named(SymbolKind::Variable, &[&attribute.name()])
                 && self.declarations.contains(&variable.id)
             {

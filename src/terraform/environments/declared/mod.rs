@@ -75,9 +75,13 @@ impl Environments {
 
     /// Like [`Self::of`], without the command line.
     pub(crate) fn configured(directory: &Path, files: Files<'_>) -> Option<Arc<Self>> {
-        let config = files.config_in(directory);
-        let mut tables = config.more.terraform.environments.iter();
-        tables.any(|table| table.modules.matches(directory)).then(|| files.get(directory))
+        if files.config_in(directory).more.terraform.environments.is_empty() {
+            return None;
+        }
+
+        // Each table has a name, so none applies to a module without any.
+        let all = files.get::<Self>(directory);
+        (!all.present.is_empty() || !all.absent.is_empty()).then_some(all)
     }
 
     pub(crate) fn sources(&self) -> impl Iterator<Item = &ValueSource> {

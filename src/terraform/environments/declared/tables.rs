@@ -83,8 +83,8 @@ fn environment(
         location: Some(Location { file: Some(Arc::clone(&table.source)), span: name.span }),
         sources,
         workspace: table.workspace.as_deref().map(expand),
-        has_secret_variables: is_outside(&config, &files.repository(module))
-            || files.is_confidential(&config),
+        has_secret_variables: !table.variables.is_empty()
+            && (is_outside(&config, &files.repository(module)) || files.is_confidential(&config)),
     })
 }
 

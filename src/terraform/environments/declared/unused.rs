@@ -8,7 +8,7 @@ use crate::config::terraform::{EnvironmentTable, InlineVariable};
 use crate::db::Files;
 use crate::providers::is_misspelled;
 use crate::suggest::{did_you_mean, similar_name};
-use crate::terraform::model::{Module, Role, SymbolKind, module_paths};
+use crate::terraform::model::{Module, SymbolKind, has_configuration};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -31,10 +31,7 @@ pub(crate) fn unused_names(
 
     for (table, directory) in all_tables(configs) {
         let is_module = |directory: &&Path| {
-            table.modules.matches(directory)
-                && module_paths(directory, files)
-                    .iter()
-                    .any(|path| Role::of_file(path).is_configuration())
+            table.modules.matches(directory) && has_configuration(directory, files)
         };
 
         // The repository is only searched if the modules of the run leave a name unused.

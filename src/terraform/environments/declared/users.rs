@@ -9,19 +9,19 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Returns the directories of the modules that load the file at `path`. Searches the repository.
-pub(crate) fn all_users_of(path: &Path, files: Files<'_>) -> BTreeSet<PathBuf> {
+pub(crate) fn all_users_of(path: &Path, files: Files<'_>) -> Arc<BTreeSet<PathBuf>> {
     let users = files.get::<Users>(&files.repository(parent(path)));
     users.0.get(path).cloned().unwrap_or_default()
 }
 
 /// Like [`all_users_of`], but only searches if the configuration of the file itself declares environments.
-pub(crate) fn users_of(path: &Path, files: Files<'_>) -> BTreeSet<PathBuf> {
-    if has_declarations(parent(path), files) { all_users_of(path, files) } else { BTreeSet::new() }
+pub(crate) fn users_of(path: &Path, files: Files<'_>) -> Arc<BTreeSet<PathBuf>> {
+    if has_declarations(parent(path), files) { all_users_of(path, files) } else { Arc::default() }
 }
 
 /// The users of each file in a repository.
 #[derive(Default, PartialEq, Eq)]
-struct Users(HashMap<PathBuf, BTreeSet<PathBuf>>);
+struct Users(HashMap<PathBuf, Arc<BTreeSet<PathBuf>>>);
 
 impl Derived for Users {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
@@ -31,7 +31,8 @@ impl Derived for Users {
         for (directory, _) in &files.tree(root).directories {
             for environments in environments_in(directory, files) {
                 for path in environments.sources().filter_map(ValueSource::path) {
-                    users.0.entry(path.to_owned()).or_default().insert(directory.clone());
+                    let of_file = users.0.entry(path.to_owned()).or_default();
+                    Arc::make_mut(of_file).insert(directory.clone());
                 }
             }
         }

@@ -9,8 +9,8 @@ use std::sync::{Arc, OnceLock};
 /// Up to this number of files, starting threads costs more than it saves.
 pub(super) const MAX_SEQUENTIAL_ITEMS: usize = 8;
 
-/// Maximum number of items that a thread takes at once.
-const MAX_ITEMS_PER_JOB: usize = 128;
+/// Number of jobs into which the items are split. With fewer, a thread is idle for long while another one ends its last.
+const JOBS: usize = 256;
 
 pub(super) struct Threads {
     /// The requested number; 0 uses all cores.
@@ -50,7 +50,7 @@ impl Threads {
             return pool.install(|| {
                 items
                     .par_iter()
-                    .with_max_len(MAX_ITEMS_PER_JOB)
+                    .with_max_len(items.len().div_ceil(JOBS))
                     .map_init(B::default, &work)
                     .collect()
             });

@@ -20,6 +20,9 @@ use std::path::{Path, PathBuf};
 /// Maximum number of diagnostics for one file. Editors do not show more, but become slow.
 const MAX_DIAGNOSTICS: usize = 1000;
 
+/// Number of files that are checked before the server looks for messages again.
+const STEP: usize = 128;
+
 /// The diagnostics that the client shows for a file.
 #[derive(PartialEq, Eq, Default)]
 pub(super) struct Shown {
@@ -29,39 +32,61 @@ pub(super) struct Shown {
 }
 
 impl Session {
-    /// Checks what has changed and sends the diagnostics that are different from before.
-    pub(super) fn publish_diagnostics(&mut self) {
+    /// Checks the open documents if something has changed, and sends their diagnostics.
+    pub(super) fn check_open_documents(&mut self) {
         if !mem::take(&mut self.is_changed) {
             return;
         }
-        if self.client.options.has(Feature::Diagnostics) {
-            for path in self.check() {
-                let now = self.shown(&path);
-                if self.published.remove(&path).unwrap_or_default() != now {
-                    self.outbox.extend(self.message(&path, &now));
-                }
-                if now != Shown::default() {
-                    self.published.insert(path, now);
-                }
+        if !self.client.options.has(Feature::Diagnostics) {
+            return self.warn_about_skipped_files();
+        }
+
+        let paths: BTreeSet<PathBuf> = self.documents.keys().cloned().collect();
+        for path in &paths {
+            if let Some(owner) = self.owner(path) {
+                self.folders[owner].project.check_file(path);
             }
         }
-        self.warn_about_skipped_files();
+        self.publish(paths);
+        self.is_checking = true;
     }
 
-    /// Checks the projects, and returns the files whose diagnostics may have changed.
-    fn check(&mut self) -> BTreeSet<PathBuf> {
+    /// Checks some of the other files. After the last one, sends all diagnostics that have changed.
+    pub(super) fn continue_check(&mut self) {
+        if !mem::take(&mut self.is_checking) {
+            return;
+        }
+        self.is_checking = !self.folders.iter_mut().all(|folder| folder.project.check_next(STEP));
+        if self.is_checking {
+            return;
+        }
+
+        // Whether a suppression in an open document is unused depends on the other files too.
         let mut paths: BTreeSet<PathBuf> = self.documents.keys().cloned().collect();
         if mem::take(&mut self.is_reloaded) {
             paths.extend(self.published.keys().cloned());
         }
         for Folder { project, .. } in &mut self.folders {
-            project.check();
             paths.extend(project.config_errors().iter().map(path_of));
             if self.client.options.diagnostic_mode == DiagnosticMode::Workspace {
                 paths.extend(project.take_rechecked());
             }
         }
-        paths
+        self.publish(paths);
+        self.warn_about_skipped_files();
+    }
+
+    /// Sends the diagnostics of those files for which they are different from before.
+    fn publish(&mut self, paths: BTreeSet<PathBuf>) {
+        for path in paths {
+            let now = self.shown(&path);
+            if self.published.remove(&path).unwrap_or_default() != now {
+                self.outbox.extend(self.message(&path, &now));
+            }
+            if now != Shown::default() {
+                self.published.insert(path, now);
+            }
+        }
     }
 
     /// Returns what the client has to show for a file.

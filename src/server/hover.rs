@@ -72,7 +72,7 @@ fn function(place: &Place<'_>) -> Option<(String, Span)> {
 /// Returns the definition of the symbol at `offset`, with its type, default and description.
 fn symbol(opened: &Opened<'_>, offset: usize, inferred: Option<&str>) -> Option<(String, Span)> {
     let here = opened.project.symbol_at(&opened.path, opened.text, offset)?;
-    let files = opened.project.occurrences(&opened.path, &here.symbol)?;
+    let files = opened.project.definitions_of(&opened.path, &here.symbol)?;
     let definitions = files.iter().flat_map(|file| {
         let spans = file.occurrences.iter().filter_map(|found| found.role.definition());
         spans.map(move |span| (file, span))

@@ -1,7 +1,8 @@
 //! The language server: [`serve`] answers the messages of one client until it exits.
 //!
 //! Messages are handled one after the other. Diagnostics are only computed when no message is
-//! waiting, so that typing is never slower than the checks. Each group of requests has a file of its
+//! waiting, so that typing is never slower than the checks. The open documents come first, and the other
+//! files follow in small steps, so that a request never waits for all of them. Each group of requests has a file of its
 //! own with functions that take the [`Session`] and the parameters of a request.
 
 mod code_actions;
@@ -150,9 +151,13 @@ impl Server<'_> {
         self.send(session)?;
         while self.queue.is_empty() {
             session.run_or_warn(sync::poll_if_due);
-            session.run_or_warn(Session::publish_diagnostics);
+            session.run_or_warn(Session::check_open_documents);
             self.send(session)?;
-            match self.connection.receiver.recv_timeout(IDLE) {
+            session.run_or_warn(Session::continue_check);
+            self.send(session)?;
+
+            let timeout = if session.is_checking { Duration::ZERO } else { IDLE };
+            match self.connection.receiver.recv_timeout(timeout) {
                 Err(error) if error.is_timeout() => {}
                 received => self.queue.push_back(received.ok()?),
             }

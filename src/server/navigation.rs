@@ -6,16 +6,17 @@ use super::session::{Opened, Session, View};
 use super::syntax::Syntax;
 use super::{links, sync};
 use crate::edit::Edit;
-use crate::project::{FileEdits, FileOccurrences};
-use crate::symbol::{Occurrence, Role};
+use crate::project::{FileEdits, FileOccurrences, Project};
+use crate::symbol::{Occurrence, Role, Symbol};
 use gen_lsp_types::{
     Definition, DefinitionParams, DefinitionResponse, DocumentHighlight, DocumentHighlightKind,
     DocumentHighlightParams, Location, PrepareRenameParams, PrepareRenamePlaceholder,
     PrepareRenameResult, Range, ReferenceParams, RenameParams, TextDocumentPositionParams,
     TextEdit, WorkspaceEdit,
 };
+use std::path::Path;
 
-/// A symbol at a position, with all of its occurrences.
+/// A symbol at a position, with its occurrences.
 struct SymbolAtCursor<'s> {
     view: View<'s>,
     /// The occurrence at the position.
@@ -25,9 +26,11 @@ struct SymbolAtCursor<'s> {
     files: Option<Vec<FileOccurrences>>,
 }
 
+/// Returns the symbol at a position, with the occurrences that `search` finds in the project.
 fn find<'s>(
     session: &'s mut Session,
     params: &TextDocumentPositionParams,
+    search: fn(&Project, &Path, &Symbol) -> Option<Vec<FileOccurrences>>,
 ) -> Option<SymbolAtCursor<'s>> {
     let opened = session.checked(&params.text_document)?;
     let offset = opened.positions.offset(params.position);
@@ -41,7 +44,7 @@ fn find<'s>(
         (here, Some(vec![file]))
     } else {
         let here = opened.project.symbol_at(&opened.path, opened.text, offset)?;
-        let files = opened.project.occurrences(&opened.path, &here.symbol);
+        let files = search(opened.project, &opened.path, &here.symbol);
         (here, files)
     };
     Some(SymbolAtCursor {
@@ -89,7 +92,7 @@ pub(super) fn definition(
     params: &DefinitionParams,
 ) -> Option<DefinitionResponse> {
     let params = &params.text_document_position_params;
-    let locations = match find(session, params) {
+    let locations = match find(session, params, Project::definitions_of) {
         Some(found) => found.definitions(),
         None => vec![links::target_at(session, params)?],
     };
@@ -98,7 +101,7 @@ pub(super) fn definition(
 
 /// Returns all places that refer to a symbol.
 pub(super) fn references(session: &mut Session, params: &ReferenceParams) -> Option<Vec<Location>> {
-    let found = find(session, &params.text_document_position_params)?;
+    let found = find(session, &params.text_document_position_params, Project::occurrences)?;
     let with_definitions = params.context.include_declaration;
     Some(found.locations(|role| with_definitions || !matches!(role, Role::Definition(_))))
 }
@@ -133,7 +136,8 @@ pub(super) fn prepare_rename(
     session: &mut Session,
     params: &PrepareRenameParams,
 ) -> Result<Option<PrepareRenameResult>, Failure> {
-    let Some(found) = find(session, &params.text_document_position_params) else {
+    let Some(found) = find(session, &params.text_document_position_params, Project::definitions_of)
+    else {
         return Ok(None);
     };
     check_definition(&found)?;

@@ -81,7 +81,8 @@ mod tests {
         for _ in 0..2 {
             session.run_or_warn(|_| panic!("twice"));
         }
-        session.run_or_warn(Session::publish_diagnostics);
+        session.run_or_warn(Session::check_open_documents);
+        session.run_or_warn(Session::continue_check);
         let sent = to_value(&session.outbox).unwrap();
         assert!(sent[0]["params"]["message"].as_str().unwrap().contains("twice"), "{sent}");
         assert_eq!(sent[1]["params"]["diagnostics"][0]["code"], "legacy-index");

@@ -22,9 +22,11 @@ pub(super) struct Session {
     pub(super) documents: BTreeMap<PathBuf, Document>,
     /// What the client shows.
     pub(super) published: BTreeMap<PathBuf, Shown>,
-    /// Whether something has changed since the diagnostics were published.
+    /// Whether something has changed since the diagnostics of the open documents were published.
     pub(super) is_changed: bool,
-    /// Whether files may have been removed from the projects since then.
+    /// Whether those of the other files are still to come.
+    pub(super) is_checking: bool,
+    /// Whether files may have been removed from the projects since all diagnostics were published.
     pub(super) is_reloaded: bool,
     /// The earliest time at which the disk is searched for changes again.
     pub(super) next_poll: Instant,
@@ -75,6 +77,7 @@ impl Session {
             documents: BTreeMap::new(),
             published: BTreeMap::new(),
             is_changed: true,
+            is_checking: false,
             is_reloaded: false,
             next_poll: Instant::now(),
             warnings: BTreeSet::new(),
@@ -160,10 +163,10 @@ impl Session {
         Some(Opened { positions: view.positions(text), path, view, project, text })
     }
 
-    /// Returns an open document with its project, which is checked if it has changed.
+    /// Like [`Self::opened`], and checks the document if something has changed.
     pub(super) fn checked(&mut self, document: &TextDocumentIdentifier) -> Option<Opened<'_>> {
         let opened = self.opened(document)?;
-        opened.project.check();
+        opened.project.check_file(&opened.path);
         Some(opened)
     }
 

@@ -85,7 +85,7 @@ pub(super) fn workspace(
 
     let mut symbols = Vec::new();
     for project in session.folders.iter_mut().map(|folder| &mut folder.project) {
-        project.check();
+        project.mark_outdated_files();
     }
     for project in session.folders.iter().map(|folder| &folder.project) {
         for FileOccurrences { path, text, occurrences } in project.definitions(&params.query) {

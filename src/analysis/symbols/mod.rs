@@ -89,18 +89,22 @@ fn unit_members(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
     }
 }
 
+/// Returns the files of the unit that defines a symbol of the file at `path`.
+fn members_of_home(path: &Path, home: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    // The home of a global symbol, such as the name of a dialect, is an empty path and has no members.
+    match files.engine().analyzer(path, files) {
+        Some(analyzer) if home.is_absolute() => analyzer.members(home, files),
+        _ => Vec::new(),
+    }
+}
+
 /// Returns the files that can define or use a symbol of the file at `path`.
 fn files_to_search(path: &Path, home: &Path, files: Files<'_>) -> Vec<PathBuf> {
     let mut paths: Vec<PathBuf> =
         files.requested().0.iter().map(|path| path.to_path_buf()).collect();
     paths.extend(files.tree(parent(path)).files().map(|entry| entry.path.clone()));
     paths.extend(unit_members(path, files));
-    // The home of a global symbol, such as the name of a dialect, is an empty path and has no members.
-    if home.is_absolute()
-        && let Some(analyzer) = files.engine().analyzer(path, files)
-    {
-        paths.extend(analyzer.members(home, files));
-    }
+    paths.extend(members_of_home(path, home, files));
 
     paths.sort_by(|a, b| a.as_os_str().cmp(b.as_os_str()));
     paths.dedup();
@@ -143,6 +147,17 @@ impl Uses {
     pub(crate) fn find(path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<Self> {
         let home = home(path, symbol, files)?;
         Some(Self::search(symbol, &files_to_search(path, &home, files), [home].into(), files))
+    }
+
+    /// Like [`Self::find`], but only the definitions are certainly among the results. That rarely needs other units.
+    pub(crate) fn find_definitions(path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<Self> {
+        let home = home(path, symbol, files)?;
+        let members = members_of_home(path, &home, files);
+        let in_home = Self::search(symbol, &members, [home].into(), files);
+
+        // A file with symlinks uses the definitions of each of its units.
+        let is_enough = in_home.defining_file().is_some() && files.aliases(path).len() == 1;
+        if is_enough { Some(in_home) } else { Self::find(path, symbol, files) }
     }
 
     /// Finds the occurrences in `paths` of the `symbol` that is defined in `homes`.

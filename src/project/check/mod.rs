@@ -27,24 +27,50 @@ impl Project {
 
     /// Checks the files that the changes since the last check affect.
     pub fn check(&mut self) {
+        self.check_next(usize::MAX);
+    }
+
+    /// Like [`Self::check`], for at most `count` files. Returns whether none is left.
+    pub(crate) fn check_next(&mut self, mut count: usize) -> bool {
         self.mark_outdated_files();
 
+        // The first check frees the syntax of each unit when it is done. A later check follows an edit,
+        // so it keeps the syntax for the next edit.
+        self.workspace.frees_units = !self.files.were_checked;
+
         // The check of a unit can add further files: its attachments.
-        while !self.files.unchecked.is_empty() {
-            let unchecked = std::mem::take(&mut self.files.unchecked);
+        while count > 0 && !self.files.unchecked.is_empty() {
+            let end = count.min(self.files.unchecked.len());
+            let next: Vec<usize> = self.files.unchecked.drain(..end).collect();
+            self.check_indexes(&next);
+            count -= end;
+        }
+        self.workspace.frees_units = false;
 
-            // The first check frees the syntax of each unit when it is done. A later check follows an edit,
-            // so it keeps the syntax for the next edit.
-            self.workspace.frees_units = !self.files.were_checked;
-            let outcomes = Scheduler::new(self).check(&unchecked);
-            self.workspace.frees_units = false;
-            self.files.were_checked = true;
-            self.files.rechecked.append(&mut unchecked.iter().copied().collect());
+        let is_done = self.files.unchecked.is_empty();
+        self.files.were_checked |= is_done;
+        is_done
+    }
 
-            for report in self.store_outcomes(outcomes) {
-                self.add_attachments(&report);
-                self.add_unit_problems(&report);
-            }
+    /// Like [`Self::check`], only for the file at `path`.
+    pub(crate) fn check_file(&mut self, path: &Path) {
+        self.mark_outdated_files();
+        let wanted = self.position(path);
+        let found: Vec<usize> =
+            self.files.unchecked.extract_if(.., |at| Some(*at) == wanted).collect();
+        self.check_indexes(&found);
+    }
+
+    fn check_indexes(&mut self, indexes: &[usize]) {
+        if indexes.is_empty() {
+            return;
+        }
+
+        let outcomes = Scheduler::new(self).check(indexes);
+        self.files.rechecked.extend(indexes);
+        for report in self.store_outcomes(outcomes) {
+            self.add_attachments(&report);
+            self.add_unit_problems(&report);
         }
     }
 
@@ -66,7 +92,7 @@ impl Project {
     }
 
     /// Marks the files whose results are outdated.
-    pub(super) fn mark_outdated_files(&mut self) {
+    pub(crate) fn mark_outdated_files(&mut self) {
         for key in self.workspace.apply_changes::<CheckedFile>() {
             if let Some(at) = self.files.position(&key)
                 && !matches!(self.files[at].state, State::Unchecked)

@@ -25,8 +25,9 @@ impl<'p> Coverage<'p> {
     /// Checks whether the lint `name` had all that it needs.
     pub(crate) fn is_conclusive(&self, name: &str) -> bool {
         let Self { file, project } = self;
-        let is_whole =
-            !project.scope.has_one_environment && !project.files.broken.contains(&*file.key);
+        let is_whole = project.files.were_checked
+            && !project.scope.has_one_environment
+            && !project.files.broken.contains(&*file.key);
         let Some(checked) = file.checked().filter(|_| is_whole) else { return false };
 
         let own = &checked.linted.report.diagnostics;

@@ -19,7 +19,7 @@ pub(crate) struct FileList {
     positions: HashMap<SharedPath, usize>,
     /// The indexes of the files that have to be checked.
     pub(crate) unchecked: Vec<usize>,
-    /// Whether a check has run before.
+    /// Whether all files were checked at some time. Until then, `broken` can lack some.
     pub(crate) were_checked: bool,
     /// The indexes of the files that were checked since an editor last asked.
     pub(crate) rechecked: BTreeSet<usize>,

@@ -94,9 +94,22 @@ impl Project {
     /// Returns `None` if it is not known which files define it, because it is built in or because
     /// several dialects have the same name.
     pub fn occurrences(&self, path: &Path, symbol: &Symbol) -> Option<Vec<FileOccurrences>> {
-        let files = self.workspace.files();
-        let all = Uses::find(&self.workspace.key(path), symbol, files)?.by_file(files).into_iter();
-        Some(all.filter_map(|(path, found)| self.in_file(&path, found)).collect())
+        Some(self.by_file(Uses::find(&self.workspace.key(path), symbol, self.workspace.files())?))
+    }
+
+    /// Like [`Self::occurrences`], but it is quicker and may leave out those that are not definitions.
+    pub(crate) fn definitions_of(
+        &self,
+        path: &Path,
+        symbol: &Symbol,
+    ) -> Option<Vec<FileOccurrences>> {
+        let key = self.workspace.key(path);
+        Some(self.by_file(Uses::find_definitions(&key, symbol, self.workspace.files())?))
+    }
+
+    fn by_file(&self, uses: Uses) -> Vec<FileOccurrences> {
+        let all = uses.by_file(self.workspace.files()).into_iter();
+        all.filter_map(|(path, found)| self.in_file(&path, found)).collect()
     }
 
     /// Returns the definitions of all symbols whose names contain `query`, ignoring case.

@@ -122,3 +122,20 @@ fn a_declared_file_of_values_is_followed() {
     client.open("values/prod.tfvars", "tier = \"small\"\n");
     wait_for(&mut client, "app/main.tf", &[]);
 }
+
+#[test]
+fn a_large_workspace_is_checked_in_steps_between_requests() {
+    let names: Vec<String> = (0..600).map(|number| format!("m{number}/main.tf")).collect();
+    let files: Vec<_> = names.iter().map(|name| (name.as_str(), MAIN)).collect();
+    let mut client = Client::with(&files, &json!({}), &json!({"diagnosticMode": "workspace"}));
+
+    // The open file comes late in the order of paths.
+    client.open("m99/main.tf", &format!("locals {{ a = 1 }}\n{MAIN}"));
+    let hover = client.request("textDocument/hover", client.at("m99/main.tf", "local.", "a"));
+    assert!(hover["contents"]["value"].as_str().unwrap().contains("a = 1"), "{hover}");
+
+    // The others follow, although further messages keep arriving.
+    wait_for(&mut client, "m98/main.tf", &["unknown-symbol"]);
+    assert_eq!(client.lints("m0/main.tf"), ["unknown-symbol"]);
+    assert_eq!(client.lints("m99/main.tf"), [""; 0]);
+}

@@ -2,19 +2,19 @@
 
 usage: table.py TREE RESULTS...
 
-TREE is what the commands read, or `-`. Results that do not exist are left out.
+TREE is the directory that the commands read, or `-`. Results that do not exist are left out.
 """
 
 import json
 import os
+import subprocess
 import sys
 
 
 def described(tree):
     if tree == "-":
         return "Starting up"
-    files = [os.path.join(folder, name) for folder, _, names in os.walk(tree) for name in names]
-    files = [path for path in files if os.path.isfile(path) and "/.git/" not in path and not path.endswith(".toml")]
+    files = subprocess.check_output(["rg", "--files", tree], text=True).splitlines()
     kind = "Rootform sources" if any(path.endswith(".rf.hcl") for path in files) else "Other files"
     return f"{kind}, {len(files):,} files, {sum(map(os.path.getsize, files)) / 1e6:.1f} MB"
 

@@ -1,17 +1,18 @@
 //! Threads for the values that search a whole repository.
 
+use super::cache::lock;
 use super::{Derived, Files};
 use std::num::NonZero;
 use std::panic::resume_unwind;
 use std::path::Path;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use std::thread::{self, Builder};
 
 /// Size of the stack of each thread, which is that of the main thread on most systems.
 pub(crate) const STACK_SIZE: usize = 8 << 20;
 
 /// Number of items for which it pays to start a thread.
-const ITEMS_PER_THREAD: usize = 128;
+const ITEMS_PER_THREAD: usize = 32;
 
 impl Files<'_> {
     /// Returns the values of many paths, in their order.
@@ -26,28 +27,26 @@ impl Files<'_> {
         items: &[I],
         work: impl Fn(&I) -> T + Sync,
     ) -> Vec<T> {
-        let run = |part: &[I]| part.iter().map(&work).collect::<Vec<T>>();
-        let threads = self.threads_for(items.len());
-        if threads == 1 {
-            return run(items);
-        }
+        // The cost of items differs a lot, so each thread takes the next one when it is free.
+        let mut results: Vec<Option<T>> = items.iter().map(|_| None).collect();
+        let queue = Mutex::new(items.iter().zip(&mut results));
+        let next = || lock(&queue).next();
+        let run = || {
+            while let Some((item, result)) = next() {
+                *result = Some(work(item));
+            }
+        };
 
         thread::scope(|scope| {
-            let mut started = Vec::new();
-            for part in items.chunks(items.len().div_ceil(threads)) {
-                let builder = Builder::new().stack_size(STACK_SIZE);
-                started.push((part, builder.spawn_scoped(scope, || run(part))));
-            }
+            let start = |_| Builder::new().stack_size(STACK_SIZE).spawn_scoped(scope, run).ok();
+            let others: Vec<_> = (1..self.threads_for(items.len())).filter_map(start).collect();
 
-            let mut results = Vec::with_capacity(items.len());
-            for (part, thread) in started {
-                results.extend(match thread {
-                    Ok(thread) => thread.join().unwrap_or_else(|panic| resume_unwind(panic)),
-                    Err(_) => run(part),
-                });
+            run();
+            for thread in others {
+                thread.join().unwrap_or_else(|panic| resume_unwind(panic));
             }
-            results
-        })
+        });
+        results.into_iter().flatten().collect()
     }
 
     fn threads_for(self, items: usize) -> usize {

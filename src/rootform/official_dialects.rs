@@ -2,6 +2,8 @@
 //! names of the rules are known here.
 
 use crate::providers::address;
+use foldhash::HashMap;
+use std::sync::LazyLock;
 
 /// A dialect that every project can use without adding it.
 pub(crate) struct OfficialDialect {
@@ -102,11 +104,19 @@ pub(crate) fn is_official(name: &str) -> bool {
     OFFICIAL_DIALECTS.iter().any(|dialect| dialect.name == name)
 }
 
-/// Returns the dialect and the name of each known rule. Later releases can have more.
-pub(crate) fn official_rules() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let lines = include_str!("official_rules.txt").lines().filter(|line| !line.starts_with('#'));
-    let by_dialect = lines.filter_map(|line| line.split_once(' '));
-    by_dialect.flat_map(|(dialect, names)| names.split(' ').map(move |name| (dialect, name)))
+/// Returns the names of the known rules of a dialect. Later releases can have more.
+pub(crate) fn official_rules(dialect: &str) -> &'static [&'static str] {
+    static BY_DIALECT: LazyLock<HashMap<&str, Vec<&str>>> = LazyLock::new(|| {
+        let lines =
+            include_str!("official_rules.txt").lines().filter(|line| !line.starts_with('#'));
+
+        let mut rules: HashMap<_, Vec<_>> = HashMap::default();
+        for (dialect, names) in lines.filter_map(|line| line.split_once(' ')) {
+            rules.entry(dialect).or_default().extend(names.split(' '));
+        }
+        rules
+    });
+    BY_DIALECT.get(dialect).map_or(&[], Vec::as_slice)
 }
 
 impl OfficialDialect {
@@ -137,9 +147,9 @@ mod tests {
 
     #[test]
     fn each_dialect_has_rules() {
-        let mut with_rules: Vec<_> = official_rules().map(|(dialect, _)| dialect).collect();
-        with_rules.dedup();
-        assert_eq!(with_rules, OFFICIAL_DIALECTS.each_ref().map(|dialect| dialect.name));
+        for dialect in &OFFICIAL_DIALECTS {
+            assert!(!official_rules(dialect.name).is_empty(), "{}", dialect.name);
+        }
     }
 
     #[test]

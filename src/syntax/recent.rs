@@ -7,10 +7,10 @@ use std::mem;
 use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
 
 /// Maximum size in bytes of the texts of one generation. Their trees are some 30 times as large.
-const GENERATION_SIZE: usize = 512 << 10;
+const GENERATION_SIZE: usize = 384 << 10;
 
 /// Maximum size in bytes of a text that is kept.
-const MAX_TEXT_SIZE: usize = GENERATION_SIZE / 8;
+const MAX_TEXT_SIZE: usize = 64 << 10;
 
 /// By the hash of the text, so that a long text is hashed once. Of two with the same hash, the later one is kept.
 type Generation<T> = HashMap<u64, Entry<T>>;

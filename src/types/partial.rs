@@ -40,12 +40,18 @@ pub(crate) const fn is_gap(character: char) -> bool {
 }
 
 /// A builder for a string whose parts can be unknown.
-#[derive(Default)]
 pub(super) struct Concatenation {
     text: String,
     has_gaps: bool,
     /// Whether the text has reached [`MAX_LENGTH`]. It then ends with a gap for the rest.
     is_full: bool,
+}
+
+impl Default for Concatenation {
+    fn default() -> Self {
+        // This is enough for most names and ARNs, so that the text need not grow several times.
+        Self { text: String::with_capacity(128), has_gaps: false, is_full: false }
+    }
 }
 
 impl Concatenation {

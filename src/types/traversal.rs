@@ -12,6 +12,7 @@ use crate::span::Span;
 use crate::syntax::parse::unwrapped;
 use hcl_edit::Decorated;
 use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
+use smallvec::SmallVec;
 
 /// Maximum nesting depth of splats whose result is inferred.
 const MAX_SPLAT_DEPTH: u8 = 8;
@@ -84,7 +85,7 @@ fn missing_key(value: &Type, key: &Type, span: Span) -> Diagnostic {
 
 impl<'a> Inference<'a> {
     pub(super) fn infer_traversal(&mut self, traversal: &'a Traversal) -> Type {
-        let steps: Vec<Step<'a>> =
+        let steps: SmallVec<[Step<'a>; 4]> =
             traversal.operators.iter().map(|operator| self.read_step(operator)).collect();
         let span = self.span(&traversal.expr);
         if let Expression::Variable(root) = &traversal.expr {

@@ -7,7 +7,7 @@ use crate::analysis::Analyzer;
 use crate::analysis::symbols::{Symbols, occurrences};
 use crate::db::{Files, ParsedFile, parent};
 use crate::rootform::model::decode;
-use crate::rootform::official_dialects::official_rules;
+use crate::rootform::official_dialects::{OFFICIAL_DIALECTS, official_rules};
 use crate::rootform::symbols::{self, DIALECT, expected_kinds};
 use crate::rootform::typing::SymbolKind;
 use crate::rootform::value::{MAX_NAME, identifier_fault};
@@ -98,9 +98,13 @@ impl Symbols for Rootform {
         if is_qualified && kinds.contains(&SymbolKind::Rule) {
             // A copy of a dialect in the repository replaces the built-in one.
             let copies = dialects(path, None, files);
-            let official = official_rules()
-                .filter(|(dialect, _)| copies.iter().all(|(name, _)| name != dialect));
-            references.extend(official.map(|(dialect, name)| format!("{dialect}.rule.{name}")));
+            for dialect in OFFICIAL_DIALECTS.iter().map(|dialect| dialect.name) {
+                if copies.iter().all(|(name, _)| name != dialect) {
+                    references.extend(
+                        official_rules(dialect).iter().map(|name| format!("{dialect}.rule.{name}")),
+                    );
+                }
+            }
         }
 
         let built_in = kinds.iter().flat_map(|kind| {

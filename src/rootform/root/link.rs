@@ -184,16 +184,13 @@ impl<'a> Linked<'a> {
 
 /// Reports a rule that is close to a known one of a built-in dialect. Any other may be from a later release.
 fn misspelled_official_rule(key: &Key, owner: &str) -> Option<Diagnostic> {
-    let name = &key.name.as_name();
-    let of_owner =
-        official_rules().filter(|(dialect, _)| *dialect == owner && key.kind == SymbolKind::Rule);
-    let known: Vec<_> = of_owner.map(|(_, rule)| rule).collect();
-    if known.contains(&&*name.text) {
+    let (name, known) = (&key.name.as_name(), official_rules(owner));
+    if key.kind != SymbolKind::Rule || known.contains(&&*name.text) {
         return None;
     }
 
     let similar =
-        similar_name(&name.text, &known).filter(|similar| !are_siblings(&name.text, similar))?;
+        similar_name(&name.text, known).filter(|similar| !are_siblings(&name.text, similar))?;
     Some(
         unlinked_reference::unknown(
             key.span,

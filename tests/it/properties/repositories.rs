@@ -97,9 +97,11 @@ proptest! {
             dir.write(path, text(path, second));
         }
         let whole = open(&dir, "");
+        let mut directories = std::collections::BTreeMap::new();
         for path in &paths {
             let expected = diagnostics(&whole, &dir, path);
-            for other in [&editor, &open(&dir, &path[..1]), &open(&dir, path)] {
+            let directory = directories.entry(&path[..1]).or_insert_with(|| open(&dir, &path[..1]));
+            for other in [&editor, directory, &open(&dir, path)] {
                 prop_assert_eq!(&diagnostics(other, &dir, path), &expected, "{}", path);
             }
         }

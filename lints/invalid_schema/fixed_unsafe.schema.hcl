@@ -23,7 +23,7 @@ body {
   attribute "mode" {
     type           = number
     enum           = [1, "fast"]
-    pattern        = "x"
+    description    = "x"
     conflicts_with = ["prot"]
 
     validation {

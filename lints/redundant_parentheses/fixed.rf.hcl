@@ -32,7 +32,7 @@ policy "isolated" {
     rules = [acme.rule.subnet]
   }
 
-  assert  = exists(contexts(rf.context.network)) && !exists(contexts(rf.context.runtime)) && length(contexts(rf.context.network)) == 1
+  assert  = exists(contexts(rf.context.network)) && !exists(contexts(rf.context.runtime)) && length(contexts(rf.context.network)) != 1
   message = "Put every subnet in a network."
 }
 

@@ -14,13 +14,13 @@ declare_lint! {
     summary: "module from a registry or repository without a fixed version",
     languages: [Terraform],
     options: [
-        OptionEntry::one_of("revisions", &["fixed", "semver", "any"], "what a repository needs"),
+        OptionEntry::one_of("revisions", &["fixed", "semver", "any"], "the `ref` that a module from a repository needs"),
         OptionEntry::one_of(
             "versions",
             &["constrained", "exact", "any"],
-            "what a registry module needs",
+            "the `version` that a module from a registry needs",
         ),
-        OptionEntry::pattern("branches", "the revisions that are not fixed"),
+        OptionEntry::pattern("branches", "a regular expression for the names of branches, in place of `main`, `master` and `develop`"),
     ],
     is_self_contained: true,
     passes: [ModulePass(check)],

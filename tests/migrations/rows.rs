@@ -325,7 +325,7 @@ impl Row {
             .collect();
         if all.is_empty() && migration.identifier().is_some() {
             all = places(migration, "hashicorp/azurerm", 4);
-            all.extend(places(migration, "hashicorp/kubernetes", 2));
+            all.extend(places(migration, "hashicorp/kubernetes", 3));
         }
 
         let has_name = |name| all.iter().any(|place| place.body().get(name).is_some());

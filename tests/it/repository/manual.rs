@@ -8,7 +8,8 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-const PAGES: [&str; 7] = ["environments", "linting", "migrating", "modules", "providers", "tools", "types"];
+const PAGES: [&str; 7] =
+    ["environments", "linting", "migrating", "modules", "providers", "tools", "types"];
 
 #[test]
 fn examples_have_the_reports_in_their_comments() {
@@ -23,19 +24,26 @@ fn examples_have_the_reports_in_their_comments() {
         assert!(example.is_match(&page), "{name}.md has no example");
 
         for section in heading.split(&page).filter(|section| example.is_match(section)) {
-            let files: Vec<_> = example.captures_iter(section).map(|found| found.extract().1).map(|[text, path]| (path, text)).collect();
+            let files: Vec<_> = example
+                .captures_iter(section)
+                .map(|found| found.extract().1)
+                .map(|[text, path]| (path, text))
+                .collect();
 
             let mut expected = BTreeSet::new();
             for (path, text) in &files {
                 for (number, line) in (1..).zip(text.lines()) {
-                    expected.extend(marker.captures(line).map(|found| format!("{path}:{number} {}", &found[1])));
+                    expected.extend(
+                        marker.captures(line).map(|found| format!("{path}:{number} {}", &found[1])),
+                    );
                 }
             }
 
             // Short examples leave out versions, and do not use all of their variables.
             let args = ["lint", "--format", "concise", "-A", "style", "-A", "unused-definition"];
             let out = TestDir::new(&files).rf(&args).out.replace('\\', "/");
-            let found = report.captures_iter(&out).map(|found| format!("{} {}", &found[1], &found[2]));
+            let found =
+                report.captures_iter(&out).map(|found| format!("{} {}", &found[1], &found[2]));
             assert_eq!(found.collect::<BTreeSet<_>>(), expected, "in {name}.md:\n{out}");
         }
     }

@@ -53,7 +53,7 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
     }
 
     let mut report = |span: Span, difference: &str| {
-        out.push(Diagnostic::new(NAME, span, format!("hcl-schema {difference}")))
+        out.push(Diagnostic::new(NAME, span, format!("hcl-schema {difference}")));
     };
     let mut pending = vec![(top_level, false)];
     while let Some((items, is_in_variant)) = pending.pop() {

@@ -45,7 +45,7 @@ pub(super) fn run(args: &EnvironmentsArgs) -> Status {
             };
             match args.format {
                 TextOrJson::Text if overview.roots.is_empty() && args.affected => {
-                    output.note("no environment is affected")
+                    output.note("no environment is affected");
                 }
                 TextOrJson::Text => print(&overview, &mut output),
                 TextOrJson::Json => output.print(logs::json(format!("{:#}\n", json!(overview)))),

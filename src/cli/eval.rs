@@ -79,7 +79,9 @@ fn evaluate(args: &EvalArgs, matches: &ArgMatches, output: &mut Output) -> Resul
     }
 
     let answers = ask(&args.expression, &subject, files).map_err(|mistakes| {
-        mistakes.iter().for_each(|mistake| report_mistake(mistake, "", &args.expression, output));
+        for mistake in &mistakes {
+            report_mistake(mistake, "", &args.expression, output);
+        }
         Status::Diagnostics
     })?;
     let results: Vec<_> = subject.runs.iter().zip(&answers).collect();
@@ -262,19 +264,17 @@ impl<'a> Entry<'a> {
     fn encode(&mut self, value: &Type, path: &[Value]) -> String {
         if value.shows_parts() {
             let mut part = |step: Value, part: &Type| self.encode(part, &[path, &[step]].concat());
-            return match value.fields() {
-                Some(fields) => {
-                    let entry = |field: &Field| {
-                        format!("{}:{}", json!(*field.name), part(json!(*field.name), &field.of))
-                    };
-                    format!("{{{}}}", Vec::from_iter(fields.iter().map(entry)).join(","))
-                }
-                None => {
-                    let items =
-                        value.parts().enumerate().map(|(index, item)| part(json!(index), item));
-                    format!("[{}]", Vec::from_iter(items).join(","))
-                }
+            let Some(fields) = value.fields() else {
+                let items = value.parts().enumerate();
+                let items: Vec<_> = items.map(|(index, item)| part(json!(index), item)).collect();
+                return format!("[{}]", items.join(","));
             };
+
+            let entry = |field: &Field| {
+                format!("{}:{}", json!(*field.name), part(json!(*field.name), &field.of))
+            };
+            let entries: Vec<_> = fields.iter().map(entry).collect();
+            return format!("{{{}}}", entries.join(","));
         }
 
         let written = value.written();

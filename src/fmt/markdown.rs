@@ -63,7 +63,7 @@ fn skipped_blocks(markdown: &Markdown, text: &str) -> Vec<bool> {
             (Some(Skip::File), _) if later == 0 => return vec![true; markdown.blocks.len()],
             (Some(Skip::Item), Some(block)) => is_skipped[block] = true,
             _ if words == "BEGIN_TF_DOCS" || is_hook("BEGINNING OF") => {
-                is_skipped[later..].fill(true)
+                is_skipped[later..].fill(true);
             }
             _ if words == "END_TF_DOCS" || is_hook("END OF") => is_skipped[later..].fill(false),
             _ => {}

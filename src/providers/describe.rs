@@ -98,7 +98,7 @@ impl Member {
             }
             Item::Block(block) => {
                 block.rules =
-                    Some(Box::new(BlockRules { description, deprecated, ..BlockRules::default() }));
+                    Some(Box::new(BlockRules { deprecated, description, ..BlockRules::default() }));
             }
         }
         item

@@ -46,6 +46,7 @@ impl Provider {
         };
         let rules: Vec<&Rules> =
             members.iter().filter_map(|member| member.rules()).filter(has_rule).collect();
+        // At least two releases must have the rule, since one does not show whether it changes.
         let [first, later @ ..] = &rules[..] else { return false };
 
         let is_unchanged = |other: &&Rules| match rule {

@@ -24,7 +24,8 @@ pub(crate) fn summary(omissions: &[(PathBuf, Omission)]) -> Option<String> {
 
     let parts: Vec<String> = counts.into_iter().map(|(kind, count)| kind.describe(count)).collect();
     let line = format!("not checked: {} (--format json lists them)", parts.join(", "));
-    Some(line + &remedies(&Vec::from_iter(omissions.iter().map(|(_, omission)| omission))))
+    let all: Vec<_> = omissions.iter().map(|(_, omission)| omission).collect();
+    Some(line + &remedies(&all))
 }
 
 /// Returns the summary for a terminal. Each kind has a line with its share, its largest causes and the remedies.

@@ -20,9 +20,6 @@ use std::path::{Path, PathBuf};
 /// Maximum number of diagnostics for one file. Editors do not show more, but become slow.
 const MAX_DIAGNOSTICS: usize = 1000;
 
-/// Number of files that are checked before the server looks for messages again.
-const STEP: usize = 128;
-
 /// The diagnostics that the client shows for a file.
 #[derive(PartialEq, Eq, Default)]
 pub(super) struct Shown {
@@ -56,7 +53,7 @@ impl Session {
         if !mem::take(&mut self.is_checking) {
             return;
         }
-        self.is_checking = !self.folders.iter_mut().all(|folder| folder.project.check_next(STEP));
+        self.is_checking = !self.folders.iter_mut().all(|folder| folder.project.check_step());
         if self.is_checking {
             return;
         }

@@ -47,7 +47,7 @@ impl Markdown {
             let span = Span::new(mark + range.start, mark + range.end);
             match event {
                 Event::Start(Tag::HtmlBlock) | Event::InlineHtml(_) => {
-                    markdown.add_comments(text, span)
+                    markdown.add_comments(text, span);
                 }
                 Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
                     let word = info.split([' ', '\t', ',', '{']).next().unwrap_or_default();

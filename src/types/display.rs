@@ -72,12 +72,14 @@ impl Type {
                     let entry = |field: &Field| {
                         format!("{} = {}", written_key(field), field.of.on_one_line(unknown))
                     };
-                    format!("{{ {} }}", Vec::from_iter(fields.iter().map(entry)).join(", "))
+                    let entries: Vec<_> = fields.iter().map(entry).collect();
+                    format!("{{ {} }}", entries.join(", "))
                 }
-                None => format!(
-                    "[{}]",
-                    Vec::from_iter(self.parts().map(|item| item.on_one_line(unknown))).join(", ")
-                ),
+                None => {
+                    let items: Vec<_> =
+                        self.parts().map(|item| item.on_one_line(unknown)).collect();
+                    format!("[{}]", items.join(", "))
+                }
             },
         }
     }

@@ -20,7 +20,8 @@ pub(crate) const MODULE_GAP: char = '\u{1}';
 /// The gap for `path.root`.
 pub(crate) const ROOT_GAP: char = '\u{2}';
 
-/// The gaps for the `path.module` of each module in a chain of calls, starting with the outermost.
+/// The gaps for the `path.module` of each module in a chain of calls, starting with the outermost. One that is
+/// passed through more calls is unknown.
 pub(crate) const CALLER_GAPS: [char; 5] = ['\u{4}', '\u{5}', '\u{6}', '\u{7}', '\u{8}'];
 
 /// A text that consists of one [`UNKNOWN_GAP`].

@@ -130,7 +130,8 @@ impl Decoder<'_> {
                 }
                 "languages" => settings.languages = self.languages(value),
                 "markdown" => {
-                    settings.include.has_markdown = self.bool("markdown", value).unwrap_or_default()
+                    settings.include.has_markdown =
+                        self.bool("markdown", value).unwrap_or_default();
                 }
                 _ => self.unknown(
                     key,

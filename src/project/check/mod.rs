@@ -17,6 +17,9 @@ use schedule::{Outcome, Scheduler};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+/// Number of files whose check a user of an editor does not notice.
+const STEP: usize = 128;
+
 impl Project {
     /// Adds the files that the requested files can break, so that their errors are reported too.
     pub(crate) fn add_affected(&mut self) {
@@ -27,11 +30,15 @@ impl Project {
 
     /// Checks the files that the changes since the last check affect.
     pub fn check(&mut self) {
-        self.check_next(usize::MAX);
+        self.check_at_most(usize::MAX);
     }
 
-    /// Like [`Self::check`], for at most `count` files. Returns whether none is left.
-    pub(crate) fn check_next(&mut self, mut count: usize) -> bool {
+    /// Like [`Self::check`], for the next few files. Returns whether none is left.
+    pub(crate) fn check_step(&mut self) -> bool {
+        self.check_at_most(STEP)
+    }
+
+    fn check_at_most(&mut self, mut count: usize) -> bool {
         self.mark_outdated_files();
 
         // The first check frees the syntax of each unit when it is done. A later check follows an edit,
@@ -52,8 +59,13 @@ impl Project {
         is_done
     }
 
-    /// Like [`Self::check`], only for the file at `path`.
+    /// Like [`Self::check`], but may leave out all files except that at `path`.
     pub(crate) fn check_file(&mut self, path: &Path) {
+        // Unused suppressions are only known after the first check of all files. In a small project, that is quick.
+        if !self.files.were_checked && self.files.unchecked.len() <= STEP {
+            return self.check();
+        }
+
         self.mark_outdated_files();
         let wanted = self.position(path);
         let found: Vec<usize> =

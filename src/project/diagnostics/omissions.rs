@@ -6,7 +6,9 @@ use crate::path::is_hidden;
 use crate::project::discovery::discover::by_path;
 use crate::project::file::{File, State};
 use crate::project::{Project, analyzers};
+use crate::terraform::model::{Module, ModuleFile};
 use foldhash::HashSet;
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -52,12 +54,46 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
             for omission in report.omissions.iter() {
                 all.push((unit.to_owned(), omission.clone()));
             }
+            all.extend(
+                unchecked_recipients(file, project).map(|omission| (unit.to_owned(), omission)),
+            );
         }
     }
 
     all.extend(unused_settings::of_run(project));
     all.sort_by(|a, b| by_path(&a.0, &b.0).then_with(|| a.1.cmp(&b.1)));
     all
+}
+
+/// Returns an omission if the unit of a file passes values to modules outside of the run. A mistake that such a
+/// value causes is only reported in these modules.
+fn unchecked_recipients(file: &File, project: &Project) -> Option<Omission> {
+    // The run has all that a list of changed files can break.
+    if project.scope.changed.is_some() {
+        return None;
+    }
+
+    let files = project.workspace.files();
+    let is_unchecked = |directory: &PathBuf| {
+        let module = files.get::<Module>(directory);
+        let is_left_out = |own: &ModuleFile| {
+            project.position(&own.path).is_none() && !files.is_excluded(&own.path)
+        };
+        module.has_variables() && module.configuration().all(|(_, own)| is_left_out(own))
+    };
+
+    let recipients = file.checked()?.linted.analyzer?.units_with_inputs_from(file.unit()?, files);
+    let names: BTreeSet<String> = recipients
+        .into_iter()
+        .filter(is_unchecked)
+        .map(|directory| files.shown_directory(&directory).display().to_string())
+        .collect();
+
+    let reason = "the modules that get its values are not a part of the run; pass `--affected`";
+    (!names.is_empty()).then(|| Omission {
+        names: Arc::new(Vec::from_iter(names)),
+        ..Omission::new(OmissionKind::Values, reason)
+    })
 }
 
 /// Returns an omission for a file of values with an unusual name, if the run has none of the modules that load it.

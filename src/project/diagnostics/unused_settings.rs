@@ -26,7 +26,7 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
     }
 
     let find_grammars = || project.files.requested().filter_map(|file| Grammar::of(file, files));
-    let grammars = LazyCell::new(|| Vec::from_iter(find_grammars()));
+    let grammars = LazyCell::new(|| find_grammars().collect::<Vec<_>>());
     let can_match = |pattern: &BlockPattern, is_for: &dyn Fn(&str) -> bool| {
         pattern.corrected_provider_name().is_none()
             && (is_in_built_in_language(pattern, is_for)

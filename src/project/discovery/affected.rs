@@ -6,13 +6,14 @@ use super::Discovery;
 use crate::analysis::Analyzer;
 use crate::config::FILE_NAME;
 use crate::db::{Files, ParsedFile, parent};
-use crate::diagnostic::Diagnostic;
+use crate::diagnostic::{Diagnostic, Related};
 use crate::languages::{FileType, Semantics};
 use crate::lints::{dropped_attribute, missing_argument, unknown_argument};
 use crate::project::check::results::CheckedFile;
 use crate::project::file::{File, Purpose};
 use crate::project::{Project, analyzers};
 use crate::schema::find::Subject;
+use crate::syntax::named_values::named_values;
 use crate::terraform::example_calls::ExampleCalls;
 use foldhash::{HashMap, HashSet};
 use std::any::Any;
@@ -78,6 +79,7 @@ impl Discovery<'_> {
 /// Checks whether a diagnostic in an affected file is caused by one of the given files.
 pub(crate) fn is_due_to_change(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
     has_cause_in_change(diagnostic, project)
+        || diagnostic.related.iter().any(|cause| is_repeated_in_change(cause, project))
         || is_about_changed_module(diagnostic, file, project)
         || is_about_changed_data(diagnostic, file, project)
 }
@@ -99,6 +101,26 @@ fn has_cause_in_change(diagnostic: &Diagnostic, project: &Project) -> bool {
     related.flat_map(|file| workspace.files().aliases(&workspace.key(&file.path))).any(|path| {
         scope.changed.iter().flatten().any(|changed| *changed == path)
             || project.position(&path).is_some_and(|at| files[at].is_requested())
+    })
+}
+
+/// Checks whether one of the given files has the same input as the `cause` of a diagnostic. If `dev.tfvars` and
+/// `prod.tfvars` both have `tier = "gold"`, the diagnostic only refers to the first.
+fn is_repeated_in_change(cause: &Related, project: &Project) -> bool {
+    let files = project.workspace.files();
+    let Some(file) = &cause.file else { return false };
+    let Some(text) = files.text(&project.workspace.key(&file.path)) else { return false };
+    let Some(name) = text.get(cause.span.range()) else { return false };
+
+    let values_in = |text: &str| named_values(text, |other| other == name.trim_matches('"'));
+    let Some(input) = values_in(&text).into_iter().find(|value| value.span.start >= cause.span.end)
+    else {
+        return false;
+    };
+    project.files.requested().filter_map(File::text).any(|changed| {
+        values_in(changed)
+            .iter()
+            .any(|value| changed[value.span.range()] == text[input.span.range()])
     })
 }
 

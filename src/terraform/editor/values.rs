@@ -7,6 +7,7 @@ use crate::id::{FileId, Id, ScenarioId};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
+use crate::terraform::evaluation::Evaluation;
 use crate::terraform::evaluation::{MAX_EVALUATIONS, ScenarioValues, values_in_scenarios};
 use crate::terraform::model::{
     Declaration, FileDefinitions, FileReferences, Role, Sources, SymbolKind, module_directory,
@@ -36,7 +37,8 @@ impl ValueList {
 
     /// Returns the values on one short line.
     fn label(&self) -> String {
-        truncated(&Vec::from_iter(self.0.keys().cloned()).join(" | "), MAX_HINT_LENGTH)
+        let values: Vec<_> = self.0.keys().cloned().collect();
+        truncated(&values.join(" | "), MAX_HINT_LENGTH)
     }
 
     /// Returns a Markdown list. Each value has the first of its scenarios, and the number of the others.
@@ -189,7 +191,7 @@ impl Lookup<'_> {
         let mut says_something = false;
         for (scenario, name) in &self.scenarios {
             let evaluation = self.planned.evaluation_in(declaration, *scenario);
-            let count = evaluation.and_then(|evaluation| evaluation.instance_count());
+            let count = evaluation.and_then(Evaluation::instance_count);
             if is_repetition {
                 says_something |= count.is_some();
                 list.add(count.map_or("…".to_owned(), instances), name);

@@ -144,8 +144,8 @@ impl PlanInputs {
         let mut searched = BTreeSet::new();
         while self.named.len() > searched.len() {
             for path in &self.named - &searched {
-                let is_terragrunt =
-                    path.to_string_lossy().trim_end_matches(".json").ends_with(".hcl");
+                let name = path.to_string_lossy();
+                let is_terragrunt = [".hcl", ".hcl.json"].iter().any(|end| name.ends_with(end));
                 let text = path.is_file().then(|| files.text(&path)).flatten().unwrap_or_default();
 
                 // The rest of a template is in another language.

@@ -52,7 +52,8 @@ impl Arguments<'_> {
         }
         let member = |name: &str| schema?.get(name).map(|member| &**member);
         let nested = |block: Node<'_>, name: &str, evaluator: &mut Evaluator<'_>| {
-            self.object(&Vec::from_iter(block.items().iter()), member(name), depth + 1, evaluator)
+            let items: Vec<_> = block.items().iter().collect();
+            self.object(&items, member(name), depth + 1, evaluator)
         };
 
         let selected =

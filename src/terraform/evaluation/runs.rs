@@ -155,8 +155,8 @@ impl Derived for Runs {
     }
 }
 
-/// Adds a run for each instance of each call from `caller` to `called`.
-fn add_calls(caller: &Path, called: &Path, runs: &mut Vec<Run>, files: Files<'_>) {
+/// Adds a run for each instance of each call from `caller` to `module`.
+fn add_calls(caller: &Path, module: &Path, runs: &mut Vec<Run>, files: Files<'_>) {
     let typing = files.get::<Typing>(caller);
     let sources = Sources::new(&typing.interface.module, files);
 
@@ -176,7 +176,7 @@ fn add_calls(caller: &Path, called: &Path, runs: &mut Vec<Run>, files: Files<'_>
 
         let separator = if scenario.callers.is_empty() { ": " } else { "." };
         for call in Planner::after(scenario, &typing, &sources, files).calls {
-            if is_same_path(&call.directory, called)
+            if is_same_path(&call.directory, module)
                 && let Some(site) = call.scenario.call_site()
             {
                 let caller = Some(format!("{path}{separator}{}", site.address()));

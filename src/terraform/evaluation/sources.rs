@@ -55,6 +55,7 @@ pub(super) struct FoundScenarios {
 impl FoundScenarios {
     fn add(&mut self, scenario: &Scenario) {
         let list = if scenario.is_test { &mut self.tests } else { &mut self.scenarios };
+        // Only the first of equal scenarios is kept, so a report does not name the environments of the others.
         if list.iter().any(|other| other.has_same_inputs(scenario)) {
             return;
         }

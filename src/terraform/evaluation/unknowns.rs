@@ -133,6 +133,9 @@ fn unknown_words(item: Node<'_>, scenario: &Scenario) -> Vec<String> {
     let notes = tokens.windows(3).filter_map(|tokens| {
         let [before, word, after] = [0, 1, 2].map(|at| tokens[at].text(text));
         match (word, after) {
+            ("fileset", "(") => {
+                Some("`fileset` is only computed for a few files of the repository".to_owned())
+            }
             (_, "(") if tokens[1].kind == TokenKind::Identifier => {
                 let is_unknown = before == "::"
                     || FUNCTIONS.get(word).is_some_and(|known| !known.is_evaluated());

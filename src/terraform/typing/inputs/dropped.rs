@@ -34,7 +34,7 @@ impl Assignment<'_> {
     fn check(&mut self, value: &Expression, constraint: &Type) {
         match (unwrapped(value), constraint.shape()) {
             (Expression::Object(object), Shape::Object(fields)) => {
-                self.check_object(object, fields)
+                self.check_object(object, fields);
             }
             (Expression::Object(object), Shape::Collection(kind, elements)) if kind.is_keyed() => {
                 for (_, element) in object {

@@ -54,11 +54,11 @@ def main() -> None:
 
     print('\n## Options of lints\n\nSet them with the level, as in `near-limit = { level = "warn", percent = 90 }`.')
     for name, lint in schema["definitions"]["lints"]["properties"].items():
-        if options := {key: value for key, value in keys_of(lint["anyOf"][1]).items() if key != "level"}:
-            # The rules of `tflint` are other names of lints.
-            if "_" not in name:
-                print(f"\n### `{name}`")
-                print_table(options)
+        options = {key: value for key, value in keys_of(lint["anyOf"][1]).items() if key != "level"}
+        is_tflint_alias = "_" in name
+        if options and not is_tflint_alias:
+            print(f"\n### `{name}`")
+            print_table(options)
     print()
 
 

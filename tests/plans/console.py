@@ -16,7 +16,9 @@ from typing import Any
 from compare import WORKERS, run
 from generate import TEST_FILE, Configuration, Run
 
-DECLARATION = re.compile(r'^(?:variable "(?P<var>\w+)"|module "(?P<module>\w+)"|locals \{\s+(?P<local>\w+))', re.M)
+DECLARATION = re.compile(
+    r'^(?:variable "(?P<var>\w+)"|module "(?P<module>\w+)"|locals \{\s+(?P<local>\w+))', re.MULTILINE
+)
 
 
 def addresses(directory: Path) -> list[str]:

@@ -67,6 +67,8 @@ struct Search<'s, 'a> {
     /// Those of them that may apply in a top-level block, for each type that was found.
     by_block_type: HashMap<Cow<'a, str>, Rc<[&'a Migration]>>,
     module: Option<&'s ModuleContext<'a>>,
+    /// Whether a setting that a block does not have is left out.
+    is_written_only: bool,
     /// The blocks around the current one.
     headers: Vec<Header<'a>>,
     /// The header of the outermost of them.
@@ -80,10 +82,15 @@ impl<'s, 'a> Search<'s, 'a> {
             migrations,
             by_block_type: HashMap::default(),
             module,
+            is_written_only: false,
             headers: Vec::new(),
             outermost: Span::default(),
             found: Vec::new(),
         }
+    }
+
+    fn written_only(self) -> Self {
+        Self { is_written_only: true, ..self }
     }
 
     fn in_module(mut self, sources: &'a Sources<'a>) -> Vec<Match<'a>> {
@@ -140,9 +147,11 @@ impl<'s, 'a> Search<'s, 'a> {
                 && holds(migration.condition.as_ref(), block, schema.member, self.module)
             {
                 let (header, inner) = (self.outermost, &self.headers[1..]);
-                self.found.extend(migration.from.iter().map(|name| Match {
+                let settings = (migration.from.iter().map(|name| Setting::of(block, name)))
+                    .filter(|setting| !self.is_written_only || !setting.items.is_empty());
+                self.found.extend(settings.map(|setting| Match {
                     migration,
-                    setting: Setting::of(block, name),
+                    setting,
                     block,
                     header,
                     parents: inner.iter().map(|inner| inner.block_type().to_owned()).collect(),
@@ -182,7 +191,12 @@ pub(crate) fn matches_in_sources<'a>(
 /// Returns the settings of a Terraform module that the migrations of its team replace.
 pub(super) fn own_matches<'a>(context: &ModuleContext<'a>) -> Vec<Match<'a>> {
     let migrations = for_language(context.migrations, FileType::TERRAFORM.language.name);
-    first_for_each_setting(matches_in(context, &migrations))
+    if migrations.is_empty() {
+        return Vec::new();
+    }
+
+    let search = Search::new(&migrations, Some(context)).written_only();
+    first_for_each_setting(search.in_module(context.sources()))
 }
 
 /// Returns the diagnostics of one lint for [`own_matches`]. Their fixes are added later, with those of providers.
@@ -206,7 +220,7 @@ pub(crate) fn check_file(
     schema: BlockSchema<'_>,
 ) -> Vec<Diagnostic> {
     let migrations = &for_language(migrations, language);
-    let mut search = Search::new(migrations, None);
+    let mut search = Search::new(migrations, None).written_only();
     search.visit_top_level(&mut document.top_level().iter(), schema);
 
     let can_rewrite = is_written_by_hand(document);

@@ -9,6 +9,7 @@ use crate::db::Files;
 use crate::providers::is_misspelled;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::terraform::model::{Module, SymbolKind, has_configuration};
+use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -60,17 +61,14 @@ fn unused_in_table(table: &EnvironmentTable, modules: &[&Path], files: Files<'_>
         .filter_map(|inline| unknown_variable(inline, "`variables`", modules, files))
         .collect();
 
-    for name in table.names.iter().map(|name| &name.value) {
-        let missing_file = |module: &&Path| {
-            let environments = Environments::configured(module, files)?;
-            environments
-                .absent
-                .iter()
-                .find(|(absent, _)| absent == name)
-                .map(|(_, path)| path.clone())
-        };
-        let missing: Option<Vec<PathBuf>> = modules.iter().map(missing_file).collect();
-        if let Some([path, ..]) = missing.as_deref() {
+    let of_module = |module: &&Path| Environments::configured(module, files);
+    let all: Vec<_> = modules.iter().filter_map(of_module).collect();
+    let present: HashSet<&String> =
+        all.iter().flat_map(|found| &found.present).map(|environment| &environment.name).collect();
+
+    for name in table.names.iter().map(|name| &name.value).filter(|name| !present.contains(name)) {
+        let mut absent = all.iter().flat_map(|found| &found.absent);
+        if let Some((_, path)) = absent.find(|(absent, _)| absent == name) {
             let (shown, help) =
                 (files.shown(path).display(), hint(similar_file(path, files).as_deref()));
             messages.push(format!(

@@ -14,11 +14,14 @@ use gen_lsp_types::{
 };
 use lsp_server::Notification;
 use std::collections::BTreeSet;
-use std::mem;
 use std::path::{Path, PathBuf};
+use std::{iter, mem};
 
 /// Maximum number of diagnostics for one file. Editors do not show more, but become slow.
 const MAX_DIAGNOSTICS: usize = 1000;
+
+/// Number of closed files whose diagnostics are sent between two requests. Thousands would delay one by a second.
+const FILES_AT_ONCE: usize = 128;
 
 /// The diagnostics that the client shows for a file.
 #[derive(PartialEq, Eq, Default)]
@@ -48,7 +51,7 @@ impl Session {
         self.is_checking = true;
     }
 
-    /// Checks some of the other files. After the last one, sends all diagnostics that have changed.
+    /// Checks some of the other files. After the last one, sends some of the diagnostics that have changed.
     pub(super) fn continue_check(&mut self) {
         if !mem::take(&mut self.is_checking) {
             return;
@@ -61,15 +64,18 @@ impl Session {
         // Whether a suppression in an open document is unused depends on the other files too.
         let mut paths: BTreeSet<PathBuf> = self.documents.keys().cloned().collect();
         if mem::take(&mut self.is_reloaded) {
-            paths.extend(self.published.keys().cloned());
+            self.unpublished.extend(self.published.keys().cloned());
         }
         for Folder { project, .. } in &mut self.folders {
             paths.extend(project.config_errors().iter().map(path_of));
             if self.client.options.diagnostic_mode == DiagnosticMode::Workspace {
-                paths.extend(project.take_rechecked());
+                self.unpublished.extend(project.take_rechecked());
             }
         }
+        paths.extend(iter::from_fn(|| self.unpublished.pop_first()).take(FILES_AT_ONCE));
         self.publish(paths);
+
+        self.is_checking = !self.unpublished.is_empty();
         self.warn_about_skipped_files();
     }
 

@@ -26,6 +26,8 @@ pub(super) struct Session {
     pub(super) is_changed: bool,
     /// Whether those of the other files are still to come.
     pub(super) is_checking: bool,
+    /// The checked files whose diagnostics may differ from the published ones.
+    pub(super) unpublished: BTreeSet<PathBuf>,
     /// Whether files may have been removed from the projects since all diagnostics were published.
     pub(super) is_reloaded: bool,
     /// The earliest time at which the disk is searched for changes again.
@@ -78,6 +80,7 @@ impl Session {
             published: BTreeMap::new(),
             is_changed: true,
             is_checking: false,
+            unpublished: BTreeSet::new(),
             is_reloaded: false,
             next_poll: Instant::now(),
             warnings: BTreeSet::new(),

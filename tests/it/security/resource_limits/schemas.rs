@@ -66,11 +66,11 @@ fn imports() {
 #[test]
 #[ignore = "takes long; .ci/run long-tests runs it"]
 fn patterns() {
-    let large = "the compiled pattern exceeds 2097152 bytes";
+    let large = "the compiled pattern exceeds 67108864 bytes";
     for (pattern, said) in [
-        ("(a{1000}){1000}".to_owned(), large),
+        ("((a{1000}){1000}){1000}".to_owned(), large),
         ("a{100000000}".to_owned(), ""),
-        ("\\\\pL{1000}".to_owned(), large),
+        ("\\\\pL{1000}".repeat(2), large),
         ("(".repeat(5000) + "a" + &")".repeat(5000), ""),
         ("[".repeat(5000), ""),
         ("(?i)".repeat(5000) + "(", ""),

@@ -289,6 +289,12 @@ fn upgraded(code: &str, old: &Upgrade, new: &Upgrade, migration: &Migration) -> 
 fn body_as_json(block: Node<'_>) -> Value {
     let mut body = json!({});
     for item in block.items().iter() {
+        // A `dynamic` block stands for one block with its content.
+        if let (Some(name), Some(content)) = (item.label(), item.items().find("content")) {
+            body[&*name.text] = json!([body_as_json(content)]);
+            continue;
+        }
+
         let known = REFERENCES.iter().find(|(reference, _)| *reference == item.word());
         body[&*item.name()] = match known {
             _ if item.is_block() => json!([body_as_json(item)]),

@@ -1199,6 +1199,7 @@ release "6.0.0" {
     to      = "compute_environment_order"
     value   = tolist(old)
     content = ["order = each.key", "compute_environment = each.value"]
+    example = "compute_environments = [\"arn:aws:batch:eu-west-1:123456789012:compute-environment/example\"]"
   }
 
   migration "spot-cpu" {

@@ -1,6 +1,7 @@
 //! Collects the omissions of a run: the checks that could not run for the requested files, and why.
 
 use super::unused_settings;
+use crate::languages::Semantics;
 use crate::omission::{Omission, OmissionKind};
 use crate::path::is_hidden;
 use crate::project::discovery::discover::by_path;
@@ -70,6 +71,10 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
 fn unchecked_recipients(file: &File, project: &Project) -> Option<Omission> {
     // The run has all that a list of changed files can break.
     if project.scope.changed.is_some() {
+        return None;
+    }
+    // A dialect passes no values, and asking for its recipients would parse it again.
+    if file.entry.file_type.semantics() == Semantics::Rootform {
         return None;
     }
 

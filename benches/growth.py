@@ -198,4 +198,5 @@ def main() -> None:
         sys.exit(f"these inputs grow by more than {MAX_GROWTH} times: {', '.join(too_costly)}")
 
 
-main()
+if __name__ == "__main__":
+    main()

@@ -2,6 +2,7 @@
 
 use super::decode::{Decoded, decode};
 use super::{Config, ConfigError, Globs, Located, MoreSettings, Style};
+use crate::path::is_same_path;
 use crate::source::{Documents, ReadError, Source, absolute, is_outside, repository_of};
 use std::fs;
 use std::ops::Deref;
@@ -153,7 +154,7 @@ impl<'a> Loader<'a> {
             let is_outside = is_outside(&path.value, &self.root);
             let Source { path, text } = self.read(&config, path)?;
             let file = LintFile { path, text: text.into(), is_outside };
-            if !loaded.lint_files.iter().any(|other| other.path.as_os_str() == file.path) {
+            if !loaded.lint_files.iter().any(|other| is_same_path(&other.path, &file.path)) {
                 loaded.lint_files.push(file);
             }
         }

@@ -106,8 +106,8 @@ impl Guess {
             let disjoint =
                 unshared.iter().filter(|other| other.variables.is_disjoint(&file.variables));
             let companions = shared.iter().chain(disjoint);
-            let set_elsewhere =
-                companions.flat_map(|other| &other.variables - &file.variables).collect();
+            let others = companions.flat_map(|other| other.variables.difference(&file.variables));
+            let set_elsewhere = others.copied().collect();
             let path = file.path.clone();
             self.selected.push(GuessedEnvironment {
                 path,

@@ -36,6 +36,10 @@ pub(crate) struct Guess {
     /// Whether no environment was left out because of a limit.
     pub(crate) is_complete: bool,
     pub(crate) omissions: Omissions,
+    /// The variables that the shared files set.
+    shared_variables: BTreeSet<DeclarationId>,
+    /// The variables of each other file.
+    unshared_variables: Vec<BTreeSet<DeclarationId>>,
 }
 
 /// A run with a file that `-var-file` selects, such as `prod.tfvars`.
@@ -43,8 +47,7 @@ pub(crate) struct GuessedEnvironment {
     pub(crate) path: PathBuf,
     /// Whether users copy the file and fill it in, so that its values are not the real ones.
     pub(crate) is_sample: bool,
-    /// The variables that other files may set in the same run.
-    pub(crate) set_elsewhere: BTreeSet<DeclarationId>,
+    variables: BTreeSet<DeclarationId>,
 }
 
 /// A file that `-var-file` may select.
@@ -102,19 +105,26 @@ impl Guess {
             .extend(shared.iter().filter(|file| !file.is_sample).map(|file| file.path.clone()));
 
         for file in environments.iter().take(MAX_ENVIRONMENTS) {
-            // A file that sets none of its variables may be selected together with it too.
-            let disjoint =
-                unshared.iter().filter(|other| other.variables.is_disjoint(&file.variables));
-            let companions = shared.iter().chain(disjoint);
-            let others = companions.flat_map(|other| other.variables.difference(&file.variables));
-            let set_elsewhere = others.copied().collect();
-            let path = file.path.clone();
             self.selected.push(GuessedEnvironment {
-                path,
+                path: file.path.clone(),
                 is_sample: file.is_sample,
-                set_elsewhere,
+                variables: file.variables.clone(),
             });
         }
+        self.shared_variables.extend(shared.iter().flat_map(|file| &file.variables));
+        self.unshared_variables.extend(unshared.iter().map(|file| file.variables.clone()));
+    }
+
+    /// Returns the variables that other files may set in the run of an environment.
+    pub(crate) fn set_elsewhere(
+        &self,
+        environment: &GuessedEnvironment,
+    ) -> BTreeSet<DeclarationId> {
+        let own = &environment.variables;
+
+        // A file that sets none of its variables may be selected together with it too.
+        let disjoint = self.unshared_variables.iter().filter(|other| other.is_disjoint(own));
+        self.shared_variables.difference(own).chain(disjoint.flatten()).copied().collect()
     }
 
     /// Checks for a root module. One with a backend or its own inputs counts even if examples or tests call it.

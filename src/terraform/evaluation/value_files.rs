@@ -87,13 +87,14 @@ impl<'a> ValueReader<'a> {
         self.shared = self.read_all(&environments.shared);
 
         let mut scenarios = Vec::new();
-        for GuessedEnvironment { path, is_sample, set_elsewhere } in &environments.selected {
+        for environment in &environments.selected {
+            let GuessedEnvironment { path, is_sample, .. } = environment;
             let mut given = self.read(path);
             if *is_sample {
                 self.checked_files.insert(path.clone(), Vec::new());
                 given = self.without_sample_values(&given);
             }
-            given.extend(set_elsewhere.iter().copied().map(Given::unknown));
+            given.extend(environments.set_elsewhere(environment).into_iter().map(Given::unknown));
 
             let mut scenario = Scenario { environment: Some(path.clone()), ..base.clone() };
             scenario.layers.push(Layer::new(path.clone(), given, self.files));

@@ -176,6 +176,9 @@ pub(crate) trait Engine: Sync {
 
     /// Returns the [`FileReport::summary`] of the file at `path`. It is freed with its unit.
     fn summary(&self, path: &Path, files: Files<'_>) -> Option<Summary>;
+
+    /// Checks whether the change that `--affected` is given may alter the inputs in the file at `path`.
+    fn has_changed_inputs(&self, path: &Path, files: Files<'_>) -> bool;
 }
 
 impl Files<'_> {

@@ -1,6 +1,7 @@
 //! The list of analyzers, which selects one for each file, and the [`Engine`] that they call back.
 
 use super::check::results::SingleCheck;
+use super::discovery::affected::Change;
 use crate::analysis::{Analyzer, Engine, FileReport, Passes, Summary};
 use crate::bake::BAKE;
 use crate::db::{Files, Workspace};
@@ -64,6 +65,10 @@ struct Services;
 impl Engine for Services {
     fn analyzer(&self, path: &Path, files: Files<'_>) -> Option<&'static dyn Analyzer> {
         of(path, files)
+    }
+
+    fn has_changed_inputs(&self, path: &Path, files: Files<'_>) -> bool {
+        files.option::<Change>().is_some_and(|change| change.affects_inputs_in(path, files))
     }
 
     fn passes(&self, paths: &mut dyn Iterator<Item = &Path>, files: Files<'_>) -> Arc<Passes> {

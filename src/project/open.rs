@@ -1,6 +1,7 @@
 //! Opening a project from paths, texts or standard input.
 
 use super::diagnostics::baseline::Baselines;
+use super::discovery::affected::Change;
 use super::discovery::discover;
 use super::discovery::{FileList, Scope};
 use super::file::File;
@@ -41,6 +42,8 @@ impl Project {
     ) -> Result<Self, Vec<ConfigError>> {
         let mut project = Self::empty(paths, options);
         project.scope.changed = Some(Vec::new());
+        let keys = paths.iter().map(|path| project.workspace.key(path)).collect();
+        project.workspace.set_option(Change::new(keys));
         project.discovery().search_paths();
 
         // A removed file is not checked, but its configuration may need it.

@@ -6,21 +6,54 @@ use super::Discovery;
 use crate::analysis::Analyzer;
 use crate::config::FILE_NAME;
 use crate::db::{Files, ParsedFile, parent};
-use crate::diagnostic::{Diagnostic, Related};
+use crate::diagnostic::Diagnostic;
 use crate::languages::{FileType, Semantics};
 use crate::lints::{dropped_attribute, missing_argument, unknown_argument};
 use crate::project::check::results::CheckedFile;
 use crate::project::file::{File, Purpose};
 use crate::project::{Project, analyzers};
 use crate::schema::find::Subject;
-use crate::syntax::named_values::named_values;
 use crate::terraform::example_calls::ExampleCalls;
+use crate::terraform::model::Role;
 use foldhash::{HashMap, HashSet};
 use std::any::Any;
 use std::collections::BTreeSet;
 use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::ptr;
+
+/// What `--affected` is given. It is an option of the run.
+pub(crate) struct Change {
+    /// The absolute paths of the files and directories.
+    paths: HashSet<PathBuf>,
+    /// The directories of the Terraform modules whose configuration has changed.
+    modules: HashSet<PathBuf>,
+}
+
+impl Change {
+    pub(crate) fn new(paths: HashSet<PathBuf>) -> Self {
+        let configuration = paths.iter().filter(|path| Role::of_file(path).is_configuration());
+        Self { modules: configuration.map(|path| parent(path).to_owned()).collect(), paths }
+    }
+
+    /// Checks whether the values that are written in the file at `path` may be different after the change.
+    pub(crate) fn affects_inputs_in(&self, path: &Path, files: Files<'_>) -> bool {
+        if path.ancestors().any(|path| self.paths.contains(path)) {
+            return true;
+        }
+
+        // The arguments of a `module` block can come from any file of its module.
+        if Role::of_file(path).is_configuration() {
+            return self.modules.contains(parent(path));
+        }
+
+        // The inputs of a Terragrunt unit can come from the files that it reads.
+        let read = analyzers::of(path, files).and_then(|analyzer| {
+            Some(analyzer.dependencies(&analyzer.unit_of(path, files)?, files))
+        });
+        read.iter().flatten().any(|path| self.paths.contains(path))
+    }
+}
 
 impl Discovery<'_> {
     /// Adds the files that the requested files can break, so that their errors are reported too: the other
@@ -79,7 +112,7 @@ impl Discovery<'_> {
 /// Checks whether a diagnostic in an affected file is caused by one of the given files.
 pub(crate) fn is_due_to_change(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
     has_cause_in_change(diagnostic, project)
-        || diagnostic.related.iter().any(|cause| is_repeated_in_change(cause, project))
+        || has_input_from_change(diagnostic, file, project)
         || is_about_changed_module(diagnostic, file, project)
         || is_about_changed_data(diagnostic, file, project)
 }
@@ -104,23 +137,14 @@ fn has_cause_in_change(diagnostic: &Diagnostic, project: &Project) -> bool {
     })
 }
 
-/// Checks whether one of the given files has the same input as the `cause` of a diagnostic. If `dev.tfvars` and
-/// `prod.tfvars` both have `tier = "gold"`, the diagnostic only refers to the first.
-fn is_repeated_in_change(cause: &Related, project: &Project) -> bool {
+/// Checks whether a diagnostic refers to an input from another unit, which the change may compute. The report marks
+/// `tier = local.tier` in a `module` block, but not the local value behind that.
+fn has_input_from_change(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
     let files = project.workspace.files();
-    let Some(file) = &cause.file else { return false };
-    let Some(text) = files.text(&project.workspace.key(&file.path)) else { return false };
-    let Some(name) = text.get(cause.span.range()) else { return false };
+    let related = diagnostic.related.iter().filter_map(|related| related.file.as_ref());
 
-    let values_in = |text: &str| named_values(text, |other| other == name.trim_matches('"'));
-    let Some(input) = values_in(&text).into_iter().find(|value| value.span.start >= cause.span.end)
-    else {
-        return false;
-    };
-    project.files.requested().filter_map(File::text).any(|changed| {
-        values_in(changed)
-            .iter()
-            .any(|value| changed[value.span.range()] == text[input.span.range()])
+    related.map(|other| project.workspace.key(&other.path)).any(|path| {
+        file.unit() != Some(parent(&path)) && files.engine().has_changed_inputs(&path, files)
     })
 }
 

@@ -146,6 +146,13 @@ impl Scenario {
         self.call_sites().any(|call| call.block().repetition.is_some())
     }
 
+    /// Checks whether the change that `--affected` is given may alter its inputs, or those of its callers.
+    pub(super) fn is_changed(&self, files: Files<'_>) -> bool {
+        let of_callers = self.call_sites().flat_map(|call| call.layers.iter());
+        let mut layers = self.layers.iter().chain(of_callers).filter(|layer| !layer.is_inline());
+        layers.any(|layer| files.engine().has_changed_inputs(&layer.path, files))
+    }
+
     /// Checks whether both have the same values, wherever these are written.
     pub(super) fn has_same_inputs(&self, other: &Self) -> bool {
         let [own, others] = [self, other].map(|scenario| {

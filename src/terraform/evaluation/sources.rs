@@ -53,18 +53,27 @@ pub(super) struct FoundScenarios {
 }
 
 impl FoundScenarios {
-    fn add(&mut self, scenario: &Scenario) {
+    /// Adds a scenario, unless an earlier one has the same inputs.
+    ///
+    /// A report names the first scenarios that have its mistake, and `--affected` only shows it if it names the
+    /// change. So the scenarios of a change come first.
+    fn add(&mut self, scenario: &Scenario, files: Files<'_>) {
         let list = if scenario.is_test { &mut self.tests } else { &mut self.scenarios };
-        // Only the first of equal scenarios is kept, so a report does not name the environments of the others.
-        if list.iter().any(|other| other.has_same_inputs(scenario)) {
-            return;
+        let position = if scenario.is_changed(files) {
+            list.partition_point(|other| other.is_changed(files))
+        } else {
+            list.len()
+        };
+
+        match list.iter().position(|other| other.has_same_inputs(scenario)) {
+            Some(equal) if equal < position => return,
+            Some(equal) => _ = list.remove(equal),
+            None => {}
         }
 
-        if list.len() == MAX_EVALUATIONS {
-            self.is_complete = false;
-        } else {
-            list.push(scenario.clone());
-        }
+        list.insert(position, scenario.clone());
+        self.is_complete &= list.len() <= MAX_EVALUATIONS;
+        list.truncate(MAX_EVALUATIONS);
     }
 
     fn add_declared(
@@ -77,7 +86,7 @@ impl FoundScenarios {
 
         self.is_complete &= declared.present.len() <= MAX_ENVIRONMENTS;
         for environment in declared.present.iter().take(MAX_ENVIRONMENTS) {
-            self.add(&reader.declared_scenario(environment, automatic));
+            self.add(&reader.declared_scenario(environment, automatic), reader.files);
         }
     }
 
@@ -109,7 +118,7 @@ impl FoundScenarios {
                 .iter()
                 .filter(|call| is_same_path(&call.directory, &module.directory))
             {
-                self.add(&call.scenario);
+                self.add(&call.scenario, files);
             }
         }
     }
@@ -140,7 +149,7 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
 
     // A caller in another repository may leave all variables at their defaults.
     if purpose == Purpose::Proof || !module.has_variables() {
-        found.add(&Scenario::default());
+        found.add(&Scenario::default(), files);
     }
     if !takes_inputs(module, files) {
         return found;
@@ -176,7 +185,7 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
             found.omissions.add(OmissionKind::Values, reason, None);
         }
         for scenario in reader.scenarios(&environments, &automatic) {
-            found.add(&scenario);
+            found.add(&scenario, files);
         }
     }
 
@@ -197,18 +206,18 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
                         Some(name).filter(|name| !name.is_empty()),
                     );
                 }
-                found.add(&Scenario { environment, ..scenario });
+                found.add(&Scenario { environment, ..scenario }, files);
             }
             Err(reason) => {
                 found.omissions.add(OmissionKind::Values, reason, None);
-                found.add(&Scenario { environment, ..Scenario::default() });
+                found.add(&Scenario { environment, ..Scenario::default() }, files);
             }
         }
     }
 
     if purpose == Purpose::Mistakes {
         for scenario in test_scenarios(typing, &automatic, files) {
-            found.add(&scenario);
+            found.add(&scenario, files);
         }
     }
 
@@ -218,7 +227,7 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
     found.shared = reader.shared;
     found.add_calls(module, purpose, files);
     if found.scenarios.is_empty() {
-        found.add(&Scenario::default());
+        found.add(&Scenario::default(), files);
     }
     found
 }

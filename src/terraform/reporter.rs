@@ -20,7 +20,7 @@ use std::cell::LazyCell;
 use std::sync::Arc;
 
 /// The number of related places from which a report gets no further ones.
-const ENOUGH_RELATED: usize = 10;
+pub(crate) const ENOUGH_RELATED: usize = 10;
 
 /// A mistake in a value.
 pub(crate) struct Finding {

@@ -15,6 +15,7 @@ use crate::project::{Project, analyzers};
 use crate::schema::find::Subject;
 use crate::terraform::example_calls::ExampleCalls;
 use crate::terraform::model::Role;
+use crate::terraform::reporter::ENOUGH_RELATED;
 use foldhash::{HashMap, HashSet};
 use std::any::Any;
 use std::collections::BTreeSet;
@@ -141,6 +142,11 @@ fn has_cause_in_change(diagnostic: &Diagnostic, project: &Project) -> bool {
 /// `tier = local.tier` in a `module` block, but not the local value behind that.
 fn has_input_from_change(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
     let files = project.workspace.files();
+    // A report with that many places may have left out those of the change.
+    if diagnostic.mild && diagnostic.related.len() >= ENOUGH_RELATED {
+        return true;
+    }
+
     let related = diagnostic.related.iter().filter_map(|related| related.file.as_ref());
 
     related.map(|other| project.workspace.key(&other.path)).any(|path| {

@@ -123,16 +123,22 @@ impl Planner<'_> {
 
         let directory = &called.module.directory;
         for scenario in runs {
-            let earlier =
-                || self.calls.iter().filter(|other| is_same_path(&other.directory, directory));
-            // Keep one scenario beyond the limit, so that the called module notices that there are too many.
-            let is_new = || {
-                earlier().count() <= MAX_EVALUATIONS
-                    && !earlier().any(|other| other.scenario.has_same_inputs(&scenario))
+            let is_to_module = |other: &Call| is_same_path(&other.directory, directory);
+            let is_equal = |other: &&mut Call| {
+                is_to_module(other) && other.scenario.has_same_inputs(&scenario)
             };
-            if self.is_asked || is_new() {
-                self.calls.push(Call { directory: directory.clone(), scenario });
+
+            if !self.is_asked {
+                if let Some(equal) = self.calls.iter_mut().find(is_equal) {
+                    equal.scenario.merge(&scenario, self.facts.files);
+                    continue;
+                }
+                // Keep one scenario beyond the limit, so that the called module notices that there are too many.
+                if self.calls.iter().filter(|other| is_to_module(other)).count() > MAX_EVALUATIONS {
+                    continue;
+                }
             }
+            self.calls.push(Call { directory: directory.clone(), scenario });
         }
     }
 }

@@ -56,6 +56,8 @@ pub(crate) struct Planner<'m> {
     pub(super) states: Vec<State>,
     /// The number of scenarios that have been evaluated.
     scenario_count: usize,
+    /// Whether the latest scenario [is changed](Scenario::is_changed).
+    is_in_change: bool,
 
     // The results.
     reporter: Reporter,
@@ -159,6 +161,7 @@ impl<'m> Planner<'m> {
             output_budget: Rc::new(StepBudget::for_size(0)),
             states: vec![State::default(); sources.module.declarations.len()],
             scenario_count: 0,
+            is_in_change: false,
             reporter: Reporter::default(),
             omissions: Omissions::default(),
             read_files: typing.read_files.iter().cloned().collect(),
@@ -173,9 +176,11 @@ impl<'m> Planner<'m> {
     pub(super) fn run(&mut self, scenario: &Scenario) {
         let module = self.facts.module;
 
-        // In a cycle, a value is read before it is evaluated. Reset all values, so that it does not come
-        // from the previous scenario.
-        if self.order.has_cycle {
+        // In a cycle, a value is read before it is evaluated, and must not come from the previous scenario. And a
+        // mistake that a change shares with the previous scenario has to be found again, to name that change.
+        let is_changed = scenario.is_changed(self.facts.files);
+        let was_changed = mem::replace(&mut self.is_in_change, is_changed);
+        if self.order.has_cycle || (is_changed && !was_changed) {
             self.values.of.clone_from(&self.typing.declaration_values);
             self.states.fill(State::default());
         }

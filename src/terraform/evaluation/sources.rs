@@ -53,27 +53,15 @@ pub(super) struct FoundScenarios {
 }
 
 impl FoundScenarios {
-    /// Adds a scenario, unless an earlier one has the same inputs.
-    ///
-    /// A report names the first scenarios that have its mistake, and `--affected` only shows it if it names the
-    /// change. So the scenarios of a change come first.
     fn add(&mut self, scenario: &Scenario, files: Files<'_>) {
         let list = if scenario.is_test { &mut self.tests } else { &mut self.scenarios };
-        let position = if scenario.is_changed(files) {
-            list.partition_point(|other| other.is_changed(files))
+        if let Some(equal) = list.iter_mut().find(|other| other.has_same_inputs(scenario)) {
+            equal.merge(scenario, files);
+        } else if list.len() == MAX_EVALUATIONS {
+            self.is_complete = false;
         } else {
-            list.len()
-        };
-
-        match list.iter().position(|other| other.has_same_inputs(scenario)) {
-            Some(equal) if equal < position => return,
-            Some(equal) => _ = list.remove(equal),
-            None => {}
+            list.push(scenario.clone());
         }
-
-        list.insert(position, scenario.clone());
-        self.is_complete &= list.len() <= MAX_EVALUATIONS;
-        list.truncate(MAX_EVALUATIONS);
     }
 
     fn add_declared(

@@ -3,6 +3,7 @@
 use crate::providers::{Member, flag};
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::Typing;
+use smol_str::SmolStr;
 use std::sync::Arc;
 
 /// The optional parts of an identity that default to a setting of the provider. A type with any other optional
@@ -48,9 +49,9 @@ const PATH_ARGUMENTS: [&str; 11] = [
 /// The arguments of a resource type that are equal if two resources manage the same object.
 pub(super) struct Identity {
     /// The arguments that name the object. If one is not set, the cloud chooses a name.
-    pub(super) names: Vec<Arc<str>>,
+    pub(super) names: Vec<SmolStr>,
     /// The arguments that say where it is. They need not be set.
-    pub(super) scopes: Vec<Arc<str>>,
+    pub(super) scopes: Vec<SmolStr>,
 }
 
 impl Identity {
@@ -70,7 +71,7 @@ impl Identity {
     fn from_provider(declared: &Member, schema: &Member) -> Option<Self> {
         let mut identity = Self { names: Vec::new(), scopes: Vec::new() };
         for part in declared.members() {
-            let name = Arc::clone(&part.name);
+            let name = part.name.clone();
             if part.is(flag::REQUIRED) {
                 // A part such as `arn` is only known once the object exists.
                 schema.get(&name).filter(|argument| !argument.is(flag::READ_ONLY))?;
@@ -84,11 +85,11 @@ impl Identity {
 
         // Providers leave out a parent that has a default, such as the bus of an event rule.
         let parents = schema.members().iter().filter(|argument| is_optional_parent(argument));
-        identity.scopes.extend(parents.map(|argument| Arc::clone(&argument.name)));
+        identity.scopes.extend(parents.map(|argument| argument.name.clone()));
 
         // Google Cloud gives an entry of a list, such as one rule of a perimeter, the identity of its owner.
         let is_specific =
-            |name: &Arc<str>| !schema.name.starts_with("google_") || names_itself(name, schema);
+            |name: &SmolStr| !schema.name.starts_with("google_") || names_itself(name, schema);
         identity.names.iter().any(is_specific).then_some(identity)
     }
 
@@ -114,8 +115,8 @@ impl Identity {
         };
         let scopes = schema.members().iter().filter(may_be_in_path);
         Some(Self {
-            names: vec![Arc::clone(&name.name)],
-            scopes: scopes.map(|argument| Arc::clone(&argument.name)).collect(),
+            names: vec![name.name.clone()],
+            scopes: scopes.map(|argument| argument.name.clone()).collect(),
         })
     }
 }

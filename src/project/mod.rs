@@ -54,6 +54,7 @@ use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
+use std::time::Duration;
 use threads::{MAX_SEQUENTIAL_ITEMS, Threads};
 
 /// A set of HCL files and the results of checking them.
@@ -145,8 +146,13 @@ impl Project {
     /// Frees the memory in the background, so that a program that is about to end does not wait.
     pub(crate) fn close(self: Box<Self>) {
         if self.files.len() > MAX_SEQUENTIAL_ITEMS {
+            // The thread waits first, or it would compete with the end of the program.
+            let free = || {
+                std::thread::sleep(Duration::from_millis(250));
+                drop(self);
+            };
             // If no thread can be started, it is freed here.
-            let _ = std::thread::Builder::new().stack_size(STACK_SIZE).spawn(|| drop(self));
+            let _ = std::thread::Builder::new().stack_size(STACK_SIZE).spawn(free);
         }
     }
 

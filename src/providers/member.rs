@@ -4,12 +4,13 @@ use super::flag;
 use super::rules::{LazyRules, Rules};
 use crate::schema::{self, BodyId, Item, Labels, Schema};
 use crate::types::{Collection, Field, Type};
+use smol_str::SmolStr;
 use std::sync::{Arc, OnceLock};
 
 /// An attribute, a type of nested blocks, or a whole definition such as a resource type.
 #[derive(Clone)]
 pub(crate) struct Member {
-    pub(crate) name: Arc<str>,
+    pub(crate) name: SmolStr,
     pub(super) flags: u32,
     /// The collections around the leaf, starting with the outermost. A single block has none.
     pub(crate) layers: Box<[Collection]>,
@@ -96,10 +97,8 @@ impl Member {
     /// Returns the type that a reference to it has.
     pub(crate) fn value(&self) -> Type {
         self.wrap(|body| {
-            let fields = body
-                .members
-                .iter()
-                .map(|member| Field::new(Arc::clone(&member.name), member.value()));
+            let fields =
+                body.members.iter().map(|member| Field::new(member.name.clone(), member.value()));
             body.value.get_or_init(|| Type::object(fields).or_null())
         })
     }
@@ -110,7 +109,7 @@ impl Member {
             let fields = body.members.iter().map(|member| {
                 let of = member.constraint();
                 let default = (!member.is(flag::REQUIRED | flag::FIELD)).then(|| of.null().into());
-                Field { name: Arc::clone(&member.name), of, default }
+                Field { name: member.name.clone(), of, default }
             });
             body.constraint.get_or_init(|| Type::object(fields).or_null())
         });

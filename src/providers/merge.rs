@@ -44,7 +44,7 @@ impl Merge {
         let newest = new.newest.clone().or_else(|| may_be_stricter.then(|| Arc::clone(new)));
 
         Arc::new(Member {
-            name: Arc::clone(&new.name),
+            name: new.name.clone(),
             newest,
             flags: self.flags(old, new),
             layers: if leaf.is_some() { new.layers.clone() } else { Box::default() },

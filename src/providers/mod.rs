@@ -34,6 +34,7 @@ use crate::suggest::similar_name;
 use crate::version::{Constraint, Version};
 use foldhash::HashMap;
 use release::{Definitions, Release};
+use smol_str::SmolStr;
 use std::sync::{Arc, PoisonError, RwLock};
 
 /// Address of the provider that is a part of Terraform.
@@ -125,7 +126,7 @@ pub(crate) struct Provider {
     previous: Option<Arc<Release>>,
     /// The major version after them.
     next: Option<Arc<Release>>,
-    definitions: [RwLock<HashMap<Arc<str>, Arc<Member>>>; 8],
+    definitions: [RwLock<HashMap<SmolStr, Arc<Member>>>; 8],
 }
 
 impl Provider {
@@ -200,7 +201,7 @@ impl Provider {
         let found = replacements::completed(self.merged(kind, name)?, successor);
 
         let mut known = known.write().unwrap_or_else(PoisonError::into_inner);
-        Some(Arc::clone(known.entry(Arc::clone(&found.name)).or_insert(found)))
+        Some(Arc::clone(known.entry(found.name.clone()).or_insert(found)))
     }
 
     /// Returns the union of a definition in all releases. That of a function is the newest.

@@ -7,6 +7,7 @@ use super::editor::UseSearch;
 use crate::db::Files;
 use crate::span::Span;
 use crate::types::Type;
+use smol_str::SmolStr;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -50,7 +51,7 @@ pub(crate) struct Inputs {
 
 /// An entry of `inputs`, which sets a variable.
 pub(crate) struct Input {
-    pub(crate) name: Arc<str>,
+    pub(crate) name: SmolStr,
     pub(crate) value: Type,
     pub(crate) name_span: Span,
     pub(crate) value_span: Span,

@@ -154,7 +154,7 @@ impl InputReader<'_> {
             let InputSpans { name_span, value_span } =
                 spans_by_name.get(&*field.name).copied().unwrap_or(fallback);
             let value = field.of.clone().marked(value.marks());
-            Input { name: Arc::clone(&field.name), value, name_span, value_span }
+            Input { name: field.name.clone(), value, name_span, value_span }
         };
         self.objects.push(Inputs {
             path,

@@ -7,8 +7,8 @@
 use super::marks::Marks;
 use super::unify::{common, is_alike, is_same};
 use super::value::{Collection, Field, Shape, Type};
+use smol_str::SmolStr;
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 /// Returns the type of a value that can be any one of `values`. If they come from a data file, objects
 /// with different attributes are combined too.
@@ -34,14 +34,13 @@ pub(super) fn any_of(values: &[&Type], is_from_file: bool) -> Type {
     }
 
     // Objects are combined attribute by attribute, which keeps the values on which they agree.
-    let mut by_name: BTreeMap<&Arc<str>, Vec<&Type>> = BTreeMap::new();
+    let mut by_name: BTreeMap<&SmolStr, Vec<&Type>> = BTreeMap::new();
     for field in non_null().flat_map(|value| value.fields().unwrap_or_default()) {
         by_name.entry(&field.name).or_default().push(&field.of);
     }
 
-    let fields = by_name
-        .into_iter()
-        .map(|(name, all)| Field::new(Arc::clone(name), any_of(&all, is_from_file)));
+    let fields =
+        by_name.into_iter().map(|(name, all)| Field::new(name.clone(), any_of(&all, is_from_file)));
 
     // An object that is read from a file is never `null`. This tells a merged one apart from it, in
     // `Type::is_merged_element`.

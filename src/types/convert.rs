@@ -6,8 +6,8 @@ use super::set_order::set_elements;
 use super::unify::{is_same, unify};
 use super::value::{Collection, Field, Shape, Type};
 use crate::text::counted;
+use smol_str::SmolStr;
 use std::fmt::Write as _;
-use std::sync::Arc;
 
 /// Maximum number of mismatches reported for one value.
 const MAX_MISMATCHES: usize = 20;
@@ -16,7 +16,7 @@ const MAX_MISMATCHES: usize = 20;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Key {
     Index(usize),
-    Name(Arc<str>),
+    Name(SmolStr),
     /// Each element.
     All,
 }
@@ -47,7 +47,7 @@ pub(crate) struct Mismatch {
     /// Description such as "expected a number, found a list".
     pub(crate) reason: String,
     /// Name of the required attribute that the part does not have.
-    pub(crate) missing: Option<Arc<str>>,
+    pub(crate) missing: Option<SmolStr>,
     /// Whether the conversion fails for all inputs, and the tool knows that without them.
     pub(crate) is_certain: bool,
 }
@@ -68,7 +68,7 @@ struct Conversion {
 
 impl Conversion {
     /// Records a mismatch of the current part, and returns the unknown type as its result.
-    fn fail(&mut self, reason: String, missing: Option<Arc<str>>) -> Type {
+    fn fail(&mut self, reason: String, missing: Option<SmolStr>) -> Type {
         if self.mismatches.len() < MAX_MISMATCHES {
             let is_certain = !self.marks.has(Marks::DEFERRED);
             self.mismatches.push(Mismatch { path: Vec::new(), reason, missing, is_certain });
@@ -167,7 +167,7 @@ impl Conversion {
             );
         };
 
-        let key = |field: &Field| Key::Name(Arc::clone(&field.name));
+        let key = |field: &Field| Key::Name(field.name.clone());
         Type::object(
             fields.iter().map(|field| field.with(self.convert_part(|| key(field), &field.of, of))),
         )
@@ -253,7 +253,7 @@ impl Conversion {
         any_element: Option<&Type>,
         field: &Field,
     ) -> Type {
-        let key = || Key::Name(Arc::clone(&field.name));
+        let key = || Key::Name(field.name.clone());
         let default = field.default.as_deref();
 
         if let Some(element) = any_element {
@@ -269,7 +269,7 @@ impl Conversion {
             (Some(given), _) => self.convert_part(key, given, &field.of),
             (None, Some(default)) => default.clone(),
             (None, None) => {
-                let name = Arc::clone(&field.name);
+                let name = field.name.clone();
                 self.fail(format!("missing attribute `{name}`"), Some(name))
             }
         }

@@ -8,7 +8,6 @@ use super::value::{Collection, Field, Type};
 use crate::messages::{invalid_index, wrong_type};
 use hcl_edit::expr::{Expression, ForExpr};
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 /// Maximum number of known elements for which the body of a loop is evaluated separately.
 const MAX_ITERATIONS: usize = 64;
@@ -143,7 +142,7 @@ impl<'a> Inference<'a> {
         let mut results = Vec::new();
         for (at, item) in collection.parts().enumerate() {
             let key = match collection.fields() {
-                Some(fields) => Type::string(Arc::clone(&fields[at].name)),
+                Some(fields) => Type::string(fields[at].name.clone()),
                 None if collection.kind() == Some(Collection::Set) => item.clone(),
                 None => Type::count(at),
             };

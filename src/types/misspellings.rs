@@ -4,7 +4,6 @@
 use super::convert::Key;
 use super::value::{Field, Shape, Type};
 use crate::suggest::similar_name;
-use std::sync::Arc;
 
 /// Number of misspellings in one value after which the search stops.
 const MAX_MISSPELLINGS: usize = 20;
@@ -19,7 +18,7 @@ pub(crate) fn misspelled_attributes(value: &Type, target: &Type) -> Vec<(Vec<Key
 
     for (at, part) in value.parts().enumerate() {
         let name = value.fields().map(|fields| &fields[at].name);
-        let key = || name.map_or(Key::Index(at), |name| Key::Name(Arc::clone(name)));
+        let key = || name.map_or(Key::Index(at), |name| Key::Name(name.clone()));
         let declared = match target.shape() {
             Shape::Collection(_, elements) => Some(&elements.of),
             Shape::Tuple(types) => types.get(at),

@@ -4,8 +4,7 @@ use super::Type;
 use super::unify::common;
 use crate::id::{FileId, Id};
 use crate::span::Span;
-use foldhash::{HashMap, HashMapExt};
-use smallvec::SmallVec;
+use std::cmp::Reverse;
 use std::sync::OnceLock;
 
 /// The types of expressions, and of each traversal up to one of its steps.
@@ -20,16 +19,21 @@ pub(crate) struct TypeTable {
 #[derive(Default)]
 struct FileTypes {
     recorded: Vec<(Span, Type)>,
-    /// The positions in `recorded` for each span. It is built on first use, since most files never need it.
-    index: OnceLock<HashMap<Span, SmallVec<[u32; 2]>>>,
+    /// The spans of `recorded` with their positions, sorted. It is built on first use, since most files never need it.
+    index: OnceLock<Vec<(SortKey, u32)>>,
 }
 
-/// Returns the positions in `recorded` for each span.
-fn index_by_span(recorded: &[(Span, Type)]) -> HashMap<Span, SmallVec<[u32; 2]>> {
-    let mut index: HashMap<_, SmallVec<_>> = HashMap::with_capacity(recorded.len());
-    for ((span, _), position) in recorded.iter().zip(0..) {
-        index.entry(*span).or_default().push(position);
-    }
+/// The end of a span and then its start, backwards. Inference visits the parts of an expression before the whole, so
+/// the types are recorded in long runs of this order.
+type SortKey = (u32, Reverse<u32>);
+
+const fn sort_key(span: Span) -> SortKey {
+    (span.end, Reverse(span.start))
+}
+
+fn index_by_span(recorded: &[(Span, Type)]) -> Vec<(SortKey, u32)> {
+    let mut index: Vec<_> = recorded.iter().map(|(span, _)| sort_key(*span)).zip(0..).collect();
+    index.sort_by_key(|(key, _)| *key);
     index
 }
 
@@ -51,9 +55,14 @@ impl TypeTable {
     /// iterations.
     pub(crate) fn get(&self, file: FileId, span: Span) -> Option<Type> {
         let FileTypes { recorded, index } = self.files.get(file.index())?;
-        let positions = index.get_or_init(|| index_by_span(recorded)).get(&span)?;
+        let index = index.get_or_init(|| index_by_span(recorded));
+        let wanted = sort_key(span);
+        let from_first = &index[index.partition_point(|(key, _)| *key < wanted)..];
 
-        let types = || positions.iter().map(|position| &recorded[*position as usize].1);
+        let types = || {
+            let entries = from_first.iter().take_while(|(key, _)| *key == wanted);
+            entries.map(|(_, position)| &recorded[*position as usize].1)
+        };
         let first = types().next()?;
         Some(if types().all(|of| of == first) { first.clone() } else { common(types()) })
     }

@@ -101,6 +101,11 @@ impl CheckedModule {
         for UnitDiagnostic { file, diagnostic } in found {
             checked.members[file].diagnostics.push(diagnostic);
         }
+        // They are kept for the whole run, and most files have fewer than a list reserves room for.
+        for member in &mut checked.members {
+            member.diagnostics.shrink_to_fit();
+        }
+
         if let Some(typing) = analysis.typing_if_inferred() {
             checked.secrets = Some(typing.secrets.clone());
         }

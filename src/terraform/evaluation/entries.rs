@@ -16,7 +16,6 @@ use crate::span::{Name, Span};
 use crate::syntax::document::Node;
 use crate::syntax::selections::selections;
 use crate::types::{Collection, Key, Type, convert, infer_constant};
-use std::sync::Arc;
 
 /// The keys and the attribute names that lead to a part of an input, in any order.
 #[derive(Clone, Default)]
@@ -68,7 +67,7 @@ impl Steps {
             value.items().filter(|_| value.kind() != Some(Collection::Set)).unwrap_or_default();
         let items = items.iter().enumerate().filter(|(index, _)| self.has(&index.to_string()));
 
-        let named = fields.map(|field| (Key::Name(Arc::clone(&field.name)), &field.of));
+        let named = fields.map(|field| (Key::Name(field.name.clone()), &field.of));
         let mut selected = named.chain(items.map(|(index, item)| (Key::Index(index), item)));
         selected.next().filter(|_| selected.next().is_none())
     }

@@ -13,7 +13,6 @@ use crate::terraform::typing::template_source::check_template_source;
 use crate::types::{Certainty, Collection, Field, Marks, Type, convert, infer_constant};
 use std::iter::repeat;
 use std::rc::Rc;
-use std::sync::Arc;
 
 /// The instances of a resource or a call.
 pub(super) enum Instances {
@@ -93,7 +92,7 @@ fn iterator(key: Type, value: Type) -> Type {
 fn iterators(collection: &Type) -> impl Iterator<Item = Type> {
     collection.parts().take(MAX_EVALUATIONS).enumerate().map(|(index, value)| {
         let key = match collection.fields() {
-            Some(fields) => Type::string(Arc::clone(&fields[index].name)),
+            Some(fields) => Type::string(fields[index].name.clone()),
             None if collection.kind() == Some(Collection::Set) => value.clone(),
             None => Type::count(index),
         };

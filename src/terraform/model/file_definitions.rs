@@ -122,6 +122,11 @@ impl FileDefinitions {
                 file.add_block(&block_type, block);
             }
         }
+
+        // They are kept for the whole run.
+        file.definitions.shrink_to_fit();
+        file.required_providers.shrink_to_fit();
+        file.required_versions.shrink_to_fit();
         file
     }
 

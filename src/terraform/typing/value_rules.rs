@@ -20,7 +20,7 @@ use crate::terraform::policies::USER_DATA;
 use crate::terraform::providers::SchemaFit;
 use crate::text::spelled;
 use crate::types::{Certainty, Key, Marks, Problem, Shape, Type, convert, known_parts, may_equal};
-use std::sync::Arc;
+use smol_str::SmolStr;
 
 /// Maximum number of allowed values that are listed.
 const MAX_LISTED: usize = 12;
@@ -64,7 +64,7 @@ struct RuleChecker<'a> {
     /// The keys that lead from the value of the argument to the current part.
     path: Vec<Key>,
     /// Those of the keys that name members in the schema.
-    fields: Vec<Arc<str>>,
+    fields: Vec<SmolStr>,
     found: BrokenRules,
 }
 
@@ -109,7 +109,7 @@ impl RuleChecker<'_> {
         for (index, part) in value.parts().enumerate() {
             let name = value.fields().map(|fields| &fields[index].name);
             let key = match name {
-                Some(name) => Key::Name(Arc::clone(name)),
+                Some(name) => Key::Name(name.clone()),
                 None => Key::Index(index),
             };
             let part = part.clone().marked(value.marks());
@@ -118,7 +118,7 @@ impl RuleChecker<'_> {
             if depth < member.layers.len() {
                 self.visit(&part, member, depth + 1);
             } else if let Some(field) = name.and_then(|name| member.get(name)) {
-                self.fields.push(Arc::clone(&field.name));
+                self.fields.push(field.name.clone());
                 self.visit(&part, field, 0);
                 self.fields.pop();
             }

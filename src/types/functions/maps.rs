@@ -6,7 +6,6 @@ use crate::types::convert::convert;
 use crate::types::marks::Marks;
 use crate::types::unify::{common, is_same};
 use crate::types::value::{Collection, Field, Type};
-use std::sync::Arc;
 
 const KEYED: &str = "a map or an object";
 
@@ -14,7 +13,7 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
     match (rule, arguments) {
         ("keys", [map]) => {
             expect_type(0, map, Type::is_keyed, KEYED)?;
-            let name = |field: &Field| Type::string(Arc::clone(&field.name));
+            let name = |field: &Field| Type::string(field.name.clone());
             Ok(Some(list_entries(map, || Type::STRING, name)))
         }
         ("values", [map]) => {

@@ -4,6 +4,7 @@ mod accessors;
 
 use super::Marks;
 use crate::eval::Number;
+use smol_str::SmolStr;
 use std::sync::Arc;
 use unicode_normalization::{IsNormalized, UnicodeNormalization, is_nfc_quick};
 
@@ -51,20 +52,20 @@ pub(crate) struct Elements {
 /// Attribute of an object, or element of a map.
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Field {
-    pub(crate) name: Arc<str>,
+    pub(crate) name: SmolStr,
     pub(crate) of: Type,
     /// In a type constraint, the value of an optional attribute that is not set.
     pub(crate) default: Option<Arc<Type>>,
 }
 
 impl Field {
-    pub(crate) fn new(name: impl Into<Arc<str>>, of: Type) -> Self {
+    pub(crate) fn new(name: impl Into<SmolStr>, of: Type) -> Self {
         Self { name: name.into(), of, default: None }
     }
 
     /// Returns a required attribute with the same name and the type `of`.
     pub(crate) fn with(&self, of: Type) -> Self {
-        Self::new(Arc::clone(&self.name), of)
+        Self::new(self.name.clone(), of)
     }
 }
 
@@ -78,7 +79,7 @@ pub(crate) enum Shape {
     Unknown,
     Bool(Option<bool>),
     Number(Option<Arc<Number>>),
-    String(Option<Arc<str>>),
+    String(Option<SmolStr>),
     Tuple(Arc<[Type]>),
     /// Attributes, sorted by name.
     Object(Arc<[Field]>),
@@ -183,8 +184,8 @@ impl Type {
     }
 
     /// Returns a constant string, normalized to Unicode NFC.
-    pub(crate) fn string(value: impl Into<Arc<str>>) -> Self {
-        let mut value: Arc<str> = value.into();
+    pub(crate) fn string(value: impl Into<SmolStr>) -> Self {
+        let mut value: SmolStr = value.into();
         if !value.is_ascii() && is_nfc_quick(value.chars()) != IsNormalized::Yes {
             value = value.nfc().collect::<String>().into();
         }

@@ -65,7 +65,18 @@ pub fn absolute(current: &Path, path: &Path) -> PathBuf {
         return joined;
     }
     let mut absolute = PathBuf::with_capacity(current.as_os_str().len() + 64);
-    for component in current.join(path).components() {
+
+    // Parsing components is slow, and `current` usually has most of them.
+    let joined;
+    let rest = if !cfg!(windows) && is_plain(current) {
+        absolute.push(current);
+        path
+    } else {
+        joined = current.join(path);
+        &joined
+    };
+
+    for component in rest.components() {
         match component {
             Component::CurDir => {}
             Component::ParentDir => drop(absolute.pop()),

@@ -206,7 +206,9 @@ impl Constraint {
     /// Parses clauses that are separated by commas. The error is the first invalid one.
     pub(crate) fn parse(text: &str) -> Result<Self, &str> {
         let clauses = text.split(',').map(str::trim).map(|text| Clause::parse(text).ok_or(text));
-        Ok(Self { clauses: clauses.collect::<Result<_, _>>()? })
+        let mut clauses: Vec<Clause> = clauses.collect::<Result<_, _>>()?;
+        clauses.shrink_to_fit();
+        Ok(Self { clauses })
     }
 
     pub(crate) fn allows(&self, version: &Version) -> bool {

@@ -197,8 +197,11 @@ impl Cache {
             shard.entry(node.path.clone()).or_default().push(Arc::clone(&node));
             return node;
         };
-        if let Some(node) = nodes.iter().find(|node| node.is::<T>()) {
-            return Arc::clone(node);
+        if let Some(position) = nodes.iter().position(|node| node.is::<T>()) {
+            // A directory has dozens of values. Those that are read most move to the front.
+            let earlier = position / 2;
+            nodes.swap(earlier, position);
+            return Arc::clone(&nodes[earlier]);
         }
         let node = create(nodes.first().map_or_else(new_key, |node| node.path.clone()));
         nodes.push(Arc::clone(&node));

@@ -10,7 +10,7 @@ use std::cell::Cell;
 use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, OnceLock};
 
 /// Maximum size in bytes of a file that is only read for what it says about HCL files, such as a script.
 pub(crate) const SMALL_FILE: usize = 1 << 20;
@@ -180,11 +180,13 @@ impl Listing {
 
 /// The text of a file.
 #[derive(Default)]
-#[expect(clippy::struct_field_names, reason = "the other fields say why there is no text")]
+#[expect(clippy::struct_field_names, reason = "the other fields are about the text")]
 pub(crate) struct Text {
     /// The text, unless the file cannot or must not be read.
     pub(crate) text: Option<Arc<str>>,
     pub(crate) is_git_crypt: bool,
+    /// For the search for equal files.
+    pub(super) hash: OnceLock<u64>,
     error: Mutex<Option<Box<ReadError>>>,
 }
 
@@ -223,6 +225,7 @@ impl Derived for Text {
             }
             Err(error) => Self {
                 text: None,
+                hash: OnceLock::new(),
                 is_git_crypt: error.is_git_crypt(),
                 error: Mutex::new(Some(Box::new(error))),
             },
@@ -267,10 +270,10 @@ impl Files<'_> {
 
     /// Returns the text of one of the [`Listing::scripts`] if it is small. The text is not kept.
     pub(crate) fn script(self, path: &Path) -> Option<String> {
-        if !self.has_at_most(path, SMALL_FILE) {
-            return None;
-        }
-        let source = self.workspace.documents.read_regular(path, String::new()).ok()?;
+        let size = self.get::<Size>(path).0.filter(|size| *size <= SMALL_FILE as u64)?;
+        // The extra byte is for the read that finds the end.
+        let buffer = String::with_capacity(size as usize + 1);
+        let source = self.workspace.documents.read_regular(path, buffer).ok()?;
         Some(source.text)
     }
 

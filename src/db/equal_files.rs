@@ -3,7 +3,7 @@
 //! Where each team or environment starts from a copy of a template, a third of the files repeat a recent one.
 
 use super::cache::{Value, lock};
-use super::{Derived, Files};
+use super::{Derived, Files, Text};
 use crate::path::file_name;
 use crate::syntax::recent::Recent;
 use smallvec::SmallVec;
@@ -39,9 +39,10 @@ impl Files<'_> {
         let name = file_name(path)?;
         let new_group =
             |_: &str| Some(Arc::new(Group { name: name.into(), values: Mutex::default() }));
+        let Text { text, hash, .. } = &*self.get(path);
         self.workspace
             .equal_files
-            .get(&self.text(path)?, new_group)
+            .get_hashed(text.as_ref()?, hash, new_group)
             .filter(|group| group.name == name)
     }
 }

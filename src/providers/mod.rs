@@ -35,7 +35,7 @@ use crate::version::{Constraint, Version};
 use foldhash::HashMap;
 use release::{Definitions, Release};
 use smol_str::SmolStr;
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 
 /// Address of the provider that is a part of Terraform.
 pub(crate) const CORE: &str = "terraform.io/builtin/terraform";
@@ -126,6 +126,8 @@ pub(crate) struct Provider {
     previous: Option<Arc<Release>>,
     /// The major version after them.
     next: Option<Arc<Release>>,
+    /// The built-in schema that a module without constraints gets.
+    unconstrained: OnceLock<Option<Arc<Self>>>,
     definitions: [RwLock<HashMap<SmolStr, Arc<Member>>>; 8],
 }
 
@@ -138,6 +140,7 @@ impl Provider {
             releases,
             previous: None,
             next: None,
+            unconstrained: OnceLock::new(),
             definitions: Default::default(),
         }
     }
@@ -269,9 +272,8 @@ impl Provider {
     pub(crate) fn identity_in_any_version(&self, name: &str) -> Option<Arc<Member>> {
         self.get(Kind::Identity, name).or_else(|| {
             self.next.as_ref()?;
-            choice::choose_built_in(self.address(), Constraint::default())
-                .ok()?
-                .get(Kind::Identity, name)
+            let choose = || choice::choose_built_in(self.address(), Constraint::default()).ok();
+            self.unconstrained.get_or_init(choose).as_ref()?.get(Kind::Identity, name)
         })
     }
 

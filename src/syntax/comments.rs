@@ -7,6 +7,10 @@ use std::ops::Range;
 
 /// Returns a text in native syntax without its comments. It may have syntax errors.
 pub(crate) fn without_comments(text: &str) -> String {
+    if memchr::memchr2(b'#', b'/', text.as_bytes()).is_none() {
+        return text.to_owned();
+    }
+
     let mut code = String::with_capacity(text.len());
     let mut start = 0;
     for comment in lex(text).iter().filter(|token| token.kind.is_comment()) {

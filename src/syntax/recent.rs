@@ -4,7 +4,7 @@ use foldhash::HashMap;
 use foldhash::fast::FixedState;
 use std::hash::BuildHasher;
 use std::mem;
-use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
+use std::sync::{LazyLock, Mutex, MutexGuard, OnceLock, PoisonError};
 
 /// Maximum size in bytes of the texts of one generation. Their trees are some 30 times as large.
 const GENERATION_SIZE: usize = 256 << 10;
@@ -43,10 +43,20 @@ impl<T: Clone> Recent<T> {
 
     /// Returns the result of `parse` for a text, without calling it if the text was parsed recently.
     pub(crate) fn get(&self, text: &str, parse: impl FnOnce(&str) -> Option<T>) -> Option<T> {
+        self.get_hashed(text, &OnceLock::new(), parse)
+    }
+
+    /// Like [`Self::get`], for a text that is looked up several times. `hash` keeps its hash.
+    pub(crate) fn get_hashed(
+        &self,
+        text: &str,
+        hash: &OnceLock<u64>,
+        parse: impl FnOnce(&str) -> Option<T>,
+    ) -> Option<T> {
         if text.len() > MAX_TEXT_SIZE {
             return parse(text);
         }
-        let hash = FixedState::default().hash_one(text);
+        let hash = *hash.get_or_init(|| FixedState::default().hash_one(text));
         if let Some(result) = self.lock().get(hash, text) {
             return Some(result);
         }

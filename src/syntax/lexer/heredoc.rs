@@ -3,6 +3,7 @@
 use super::classes::identifier_end;
 use super::{Lexer, Mode};
 use crate::span::Span;
+use crate::syntax::byte_scan;
 use crate::syntax::token::TokenKind;
 use memchr::{memchr, memchr3};
 
@@ -61,14 +62,14 @@ impl Lexer<'_> {
     /// closes the heredoc. Such a line contains only the marker, with optional spaces around it.
     /// The reference implementation also requires the line break.
     fn heredoc_close(&self, marker: Span, start: usize) -> Option<usize> {
-        let rest = &self.text[start..];
-        let blanks = self.bytes[start..].iter().take_while(|b| matches!(b, b' ' | b'\t')).count();
+        // Most lines are ruled out by their first character after the indentation.
         let marker = &self.text[marker.range()];
-        let plain = rest.get(blanks..)?.starts_with(marker);
-        if !plain && self.bytes.get(start + blanks).is_none_or(u8::is_ascii_graphic) {
+        let first = self.bytes.get(byte_scan::spaces(self.bytes, start))?;
+        if first.is_ascii_graphic() && marker.as_bytes().first() != Some(first) {
             return None;
         }
 
+        let rest = &self.text[start..];
         let line = &rest[..memchr(b'\n', rest.as_bytes())?];
         (line.trim() == marker).then(|| start + line.strip_suffix('\r').unwrap_or(line).len())
     }

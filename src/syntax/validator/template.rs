@@ -120,9 +120,8 @@ impl<E: Events> Checker<'_, E> {
     /// Reports a carriage return without a line feed, which is not allowed in a heredoc.
     fn stray_carriage_returns(&mut self, span: Span) {
         let text = &self.text[span.range()];
-        let stray = text
-            .match_indices('\r')
-            .map(|(n, _)| span.start as usize + n)
+        let stray = memchr::memchr_iter(b'\r', text.as_bytes())
+            .map(|n| span.start as usize + n)
             .find(|&at| self.text.as_bytes().get(at + 1) != Some(&b'\n'));
         if let Some(at) = stray {
             self.errors.push(messages::carriage_return(Span::new(at, at + 1)));

@@ -85,6 +85,10 @@ impl Observed {
     }
 
     pub(super) fn record(&mut self, file: FileId, span: Span, value: &Type) {
+        // Even one reference has several values, so a small list would have to grow again and again.
+        if self.values.is_empty() {
+            self.values.reserve(16);
+        }
         self.values.push(((file, span), value.clone()));
     }
 

@@ -10,7 +10,6 @@ use crate::span::Span;
 use crate::syntax::document::NodeId;
 use crate::terraform::environments::value_files::Purpose;
 use foldhash::{HashMap, HashMapExt, HashSet};
-use smallvec::SmallVec;
 use std::borrow::Borrow;
 use std::hash::{Hash, Hasher};
 use std::ops::Deref;
@@ -268,15 +267,10 @@ impl Module {
 
     /// Like [`Self::symbol`], for an address in parts: `["region"]`, or `["aws_vpc", "main"]` for a resource.
     pub(crate) fn named(&self, kind: SymbolKind, names: &[&str]) -> Option<&Declaration> {
-        let mut address = SmallVec::<[u8; 128]>::from_slice(kind.prefix().as_bytes());
-        for name in names {
-            address.extend_from_slice(name.as_bytes());
-            address.push(b'.');
-        }
-        address.pop();
+        let id = Symbol::with_address(kind, names, |address| self.ids.get(address))?;
 
         // Resources have no prefix, so `var.a` is also the address of a resource of the type `var`.
-        let found = &self.declarations[*self.ids.get(&address[..])?];
+        let found = &self.declarations[*id];
         (found.symbol.kind == kind).then_some(found)
     }
 

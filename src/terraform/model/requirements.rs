@@ -8,6 +8,7 @@ use crate::span::Span;
 use crate::version::{Constraint, Version};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// The providers and versions that a module requires, with override files applied.
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -31,11 +32,14 @@ pub(crate) struct Demand {
 }
 
 /// The requirements of the module in a directory. Unlike the module, they rarely change.
-impl Derived for Requirements {
+#[derive(PartialEq)]
+struct CachedRequirements(Arc<Requirements>);
+
+impl Derived for CachedRequirements {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        Self::clone(&files.get::<Module>(directory).requirements)
+        Self(Arc::clone(&files.get::<Module>(directory).requirements))
     }
 }
 
@@ -105,6 +109,10 @@ fn implied_address(name: &str) -> String {
 }
 
 impl Requirements {
+    pub(crate) fn of(directory: &Path, files: Files<'_>) -> Arc<Self> {
+        Arc::clone(&files.get::<CachedRequirements>(directory).0)
+    }
+
     pub(crate) fn new<'a>(files: impl IntoIterator<Item = &'a ModuleFile>) -> Self {
         let mut files: Vec<_> =
             files.into_iter().filter(|file| file.role.is_configuration()).collect();

@@ -79,6 +79,29 @@ impl Symbol {
         Self { kind, address: address.into() }
     }
 
+    /// Calls `read` with the address of a symbol. Unlike [`Self::new`], it does not allocate for usual names.
+    pub(super) fn with_address<T>(
+        kind: SymbolKind,
+        names: &[&str],
+        read: impl FnOnce(&[u8]) -> T,
+    ) -> T {
+        // The dots between the names are already there.
+        let mut buffer = [b'.'; 128];
+        let prefix = kind.prefix();
+        buffer[..prefix.len()].copy_from_slice(prefix.as_bytes());
+
+        let (mut start, mut end) = (prefix.len(), prefix.len());
+        for name in names {
+            end = start + name.len();
+            let Some(room) = buffer.get_mut(start..end) else {
+                return read(Self::new(kind, names).address.as_bytes());
+            };
+            room.copy_from_slice(name.as_bytes());
+            start = end + 1;
+        }
+        read(&buffer[..end])
+    }
+
     /// Returns the address without the prefix of the kind, such as `aws_ami.linux`.
     pub fn full_name(&self) -> &str {
         &self.address[self.kind.prefix().len()..]
@@ -152,4 +175,20 @@ pub enum Usage {
     Fallback,
     /// It is an address in a `moved`, `removed` or `import` block. The symbol may not exist.
     Address,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_of_any_length_have_one_address() {
+        for length in 0..150 {
+            let name = "a".repeat(length);
+            for names in [&[&*name][..], &["aws_ami", &name], &[&name, "linux"]] {
+                let address = Symbol::with_address(SymbolKind::Data, names, <[u8]>::to_vec);
+                assert_eq!(address, Symbol::new(SymbolKind::Data, names).address.as_bytes());
+            }
+        }
+    }
 }

@@ -102,7 +102,7 @@ impl Derived for Runs {
         let modules = reachable(directory, |caller| local_calls(caller, files));
         let direct = Run {
             directory: directory.to_owned(),
-            modules: modules.map(|module| files.get(&module)).collect(),
+            modules: modules.map(|module| Requirements::of(&module, files)).collect(),
             locks,
         };
         if deployments.is_empty() {
@@ -361,9 +361,8 @@ impl<'m> Providers<'m> {
                 run.add_versions(address, &mut constraints);
             }
 
-            let passes_other_provider = || {
-                files.get::<Requirements>(&root).replaced.iter().any(|replaced| replaced == name)
-            };
+            let passes_other_provider =
+                || Requirements::of(&root, files).replaced.iter().any(|replaced| replaced == name);
             if !is_declared && root != module.directory && passes_other_provider() {
                 return None;
             }
@@ -382,7 +381,7 @@ impl<'m> Providers<'m> {
         let nearest =
             self.files.ancestors(&self.module.directory).skip(1).find_map(|ancestor| {
                 let mut constraint = Constraint::default();
-                self.files.get::<Requirements>(ancestor).constrain(address, &mut constraint);
+                Requirements::of(ancestor, self.files).constrain(address, &mut constraint);
                 (!constraint.clauses.is_empty()).then_some(constraint)
             })?;
 

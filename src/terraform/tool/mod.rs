@@ -104,8 +104,7 @@ impl<'a> Toolchain<'a> {
         for directory in users() {
             let is_limit =
                 |demand: &&Demand| demand.address == CORE && demand.constraint.is_before(release);
-            if let Some(demand) =
-                files.get::<Requirements>(&directory).demands.iter().find(is_limit)
+            if let Some(demand) = Requirements::of(&directory, files).demands.iter().find(is_limit)
             {
                 return Some(Location { file: Some(files.get(&demand.path)), span: demand.span });
             }

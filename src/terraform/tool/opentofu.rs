@@ -19,16 +19,13 @@ const EVIDENCE: [(&str, &str); 7] = [
     ("mise.toml", "opentofu"),
 ];
 
-/// The items that only OpenTofu has, each after the types of the blocks around it.
-const OWN_SYNTAX: [&[&str]; 8] = [
-    &["data", "lifecycle", "enabled"],
-    &["ephemeral", "lifecycle", "enabled"],
-    &["language", "compatible_with"],
-    &["module", "lifecycle", "enabled"],
-    &["provider", "for_each"],
-    &["resource", "lifecycle", "enabled"],
-    &["symbols", "source"],
-    &["terraform", "encryption"],
+/// The items that only OpenTofu has: the types of the top-level blocks that can have one, and the names that lead to it.
+const OWN_SYNTAX: [(&[&str], &[&str]); 5] = [
+    (&["data", "ephemeral", "module", "resource"], &["lifecycle", "enabled"]),
+    (&["language"], &["compatible_with"]),
+    (&["provider"], &["for_each"]),
+    (&["symbols"], &["source"]),
+    (&["terraform"], &["encryption"]),
 ];
 
 /// The kinds of evidence, from the weakest. Syntax does not outweigh a version file, since it can be a mistake.
@@ -89,15 +86,18 @@ fn has_marker(directory: &Path, files: Files<'_>) -> bool {
 
 /// Checks whether a file has one of the items that only OpenTofu has.
 fn has_own_syntax(path: &Path, files: Files<'_>) -> bool {
-    OWN_SYNTAX.iter().any(|names| {
-        let [block_type, inner_names @ ..] = names else { return false };
-        if !names.iter().rev().all(|name| files.may_contain(path, name)) {
+    let may_contain = |name: &&str| files.may_contain(path, name);
+
+    OWN_SYNTAX.iter().any(|(block_types, inner_names)| {
+        if !inner_names.iter().all(may_contain) || !block_types.iter().any(may_contain) {
             return false;
         }
 
         let file = files.get::<ParsedFile>(path);
         let Some(document) = file.document() else { return false };
-        let mut blocks = document.top_level().blocks(block_type, label_count(block_type));
+        let mut blocks = block_types
+            .iter()
+            .flat_map(|name| document.top_level().blocks(name, label_count(name)));
         blocks.any(|block| {
             inner_names.iter().try_fold(block, |outer, name| outer.items().find(name)).is_some()
         })

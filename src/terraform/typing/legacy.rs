@@ -31,7 +31,7 @@ pub(crate) fn is_legacy(module: &Module, findings: &[Finding], files: Files<'_>)
     let mut users = reachable(&module.directory, |called| callers(called, files));
     users.any(|directory| {
         pinned_version(&directory, files).is_some_and(|pinned| pinned.major == 0)
-            || requires_old(&files.get(&directory))
+            || requires_old(&Requirements::of(&directory, files))
     })
 }
 

@@ -14,7 +14,7 @@ use crate::project::file::{File, Purpose};
 use crate::project::{Project, analyzers};
 use crate::schema::find::Subject;
 use crate::terraform::example_calls::ExampleCalls;
-use crate::terraform::model::Role;
+use crate::terraform::model::{Role, local_calls, reachable};
 use crate::terraform::reporter::ENOUGH_RELATED;
 use foldhash::{HashMap, HashSet};
 use std::any::Any;
@@ -43,16 +43,16 @@ impl Change {
             return true;
         }
 
-        // The arguments of a `module` block can come from any file of its module.
+        // A value in a module can come from any of its files, and from the outputs of the modules that it calls.
         if Role::of_file(path).is_configuration() {
-            return self.modules.contains(parent(path));
+            let mut used = reachable(parent(path), |caller| local_calls(caller, files));
+            return used.any(|module| self.modules.contains(&module));
         }
 
         // The inputs of a Terragrunt unit can come from the files that it reads.
-        let read = analyzers::of(path, files).and_then(|analyzer| {
-            Some(analyzer.dependencies(&analyzer.unit_of(path, files)?, files))
-        });
-        read.iter().flatten().any(|path| self.paths.contains(path))
+        let Some(analyzer) = analyzers::of(path, files) else { return false };
+        let Some(unit) = analyzer.unit_of(path, files) else { return false };
+        analyzer.dependencies(&unit, files).iter().any(|path| self.paths.contains(path))
     }
 }
 
@@ -138,17 +138,19 @@ fn has_cause_in_change(diagnostic: &Diagnostic, project: &Project) -> bool {
     })
 }
 
-/// Checks whether a diagnostic refers to an input from another unit, which the change may compute. The report marks
-/// `tier = local.tier` in a `module` block, but not the local value behind that.
+/// Checks whether the change may compute a value behind a diagnostic. The report marks `tier = local.tier` in a
+/// `module` block, but not the local value behind that.
 fn has_input_from_change(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
     let files = project.workspace.files();
-    // A report with that many places may have left out those of the change.
-    if diagnostic.mild && diagnostic.related.len() >= ENOUGH_RELATED {
+
+    // A mistake that only some inputs reach also depends on its own module. And a report with many places may have
+    // left out those of the change.
+    let may_lack_places = diagnostic.related.len() >= ENOUGH_RELATED;
+    if diagnostic.mild && (may_lack_places || files.engine().has_changed_inputs(&file.key, files)) {
         return true;
     }
 
     let related = diagnostic.related.iter().filter_map(|related| related.file.as_ref());
-
     related.map(|other| project.workspace.key(&other.path)).any(|path| {
         file.unit() != Some(parent(&path)) && files.engine().has_changed_inputs(&path, files)
     })

@@ -26,6 +26,7 @@ use crate::providers::Use;
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::syntax::document::Document;
+use foldhash::HashSet;
 use std::any::Any;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
@@ -57,6 +58,16 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
     /// Returns the units that get their inputs from a unit, such as the modules that it calls. A change of
     /// the unit can cause diagnostics in them.
     fn units_with_inputs_from(&self, _unit: &Path, _files: Files<'_>) -> Vec<PathBuf> {
+        Vec::new()
+    }
+
+    /// Returns the units to which a unit passes a value that it computes from the outputs of one of the `sources`.
+    fn receivers_of_outputs(
+        &self,
+        _unit: &Path,
+        _sources: &HashSet<&Path>,
+        _files: Files<'_>,
+    ) -> Vec<PathBuf> {
         Vec::new()
     }
 

@@ -42,8 +42,6 @@ impl Project {
     ) -> Result<Self, Vec<ConfigError>> {
         let mut project = Self::empty(paths, options);
         project.scope.changed = Some(Vec::new());
-        let keys = paths.iter().map(|path| project.workspace.key(path)).collect();
-        project.workspace.set_option(Change::new(keys));
         project.discovery().search_paths();
 
         // A removed file is not checked, but its configuration may need it.
@@ -51,6 +49,12 @@ impl Project {
             project.workspace.finder.for_file(path);
         }
         project.check_config()?;
+
+        // A file also changes in each place that links to it.
+        let given = paths.iter().map(|path| project.workspace.key(path));
+        let links =
+            project.files.iter().flat_map(|file| project.workspace.files().aliases(&file.key));
+        project.workspace.set_option(Change::new(given.chain(links).collect()));
         Ok(project)
     }
 

@@ -19,10 +19,11 @@ use super::environments::declared::{
 };
 use super::grammar;
 use super::model::{
-    FileDefinitions, FileReferences, Module, Role, SymbolKind, callers, is_hidden_code,
-    local_calls, module_directory, module_paths, modules_with_inputs, reachable,
+    FileDefinitions, FileReferences, Module, Role, SymbolKind, callers, has_finite_calls,
+    is_hidden_code, local_calls, module_directory, module_paths, modules_with_inputs, reachable,
 };
 use super::providers::{self, LOCK_FILE, Locks};
+use super::typing::Interface;
 use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, FileReport, SingleFile, UnitReport};
 use crate::config::{ConfigError, LoadedConfig};
@@ -36,6 +37,7 @@ use crate::span::Span;
 use crate::terraform::tool::Toolchain;
 use crate::text::find_word;
 use checked::CheckedModule;
+use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -74,6 +76,23 @@ impl Analyzer for Terraform {
         let Some(owner) = owner else { return Vec::new() };
         // Even a module without variables gets its versions from its callers.
         reachable(&owner, |caller| local_calls(caller, files)).collect()
+    }
+
+    fn receivers_of_outputs(
+        &self,
+        unit: &Path,
+        sources: &HashSet<&Path>,
+        files: Files<'_>,
+    ) -> Vec<PathBuf> {
+        let calls_source =
+            local_calls(unit, files).iter().any(|called| sources.contains(&**called));
+        if !calls_source || !has_finite_calls(unit, files) {
+            return Vec::new();
+        }
+
+        let interface = Interface::of(unit, files);
+        let receivers = interface.receivers_of_outputs(sources).into_iter();
+        receivers.flat_map(|receiver| modules_with_inputs(receiver, files)).collect()
     }
 
     fn units_with_values_in(&self, path: &Path, files: Files<'_>) -> Vec<PathBuf> {

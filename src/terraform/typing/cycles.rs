@@ -195,10 +195,10 @@ impl Graph {
         self.references(vertex.id).iter().filter(move |edge| self.depends_on(vertex, edge))
     }
 
-    /// Returns the declarations that an output depends on, directly or not.
-    pub(super) fn needed_by(&self, output: DeclarationId) -> BTreeSet<DeclarationId> {
+    /// Returns the declarations that `user` depends on, directly or not.
+    pub(super) fn needed_by(&self, user: DeclarationId) -> BTreeSet<DeclarationId> {
         let mut reached = HashSet::default();
-        let mut stack = vec![Vertex::whole(output)];
+        let mut stack = vec![Vertex::whole(user)];
         while let Some(vertex) = stack.pop() {
             for edge in self.edges_of(vertex) {
                 if reached.insert(edge.target) {

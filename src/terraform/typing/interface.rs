@@ -170,6 +170,23 @@ impl Interface {
         needed.into_iter().flatten().map(|id| &self.module.declarations[id])
     }
 
+    /// Returns the directories of the called modules whose arguments depend on a call of one of the `sources`.
+    pub(crate) fn receivers_of_outputs(&self, sources: &HashSet<&Path>) -> HashSet<&Path> {
+        let called_by = |id: DeclarationId| self.graph.called[id].as_deref().map(Self::directory);
+        let calls_source = |id| called_by(id).is_some_and(|called| sources.contains(called));
+
+        let mut receivers = HashSet::default();
+        for call in self.module.symbols(SymbolKind::Module) {
+            if let Some(called) = called_by(call.id)
+                && !receivers.contains(called)
+                && self.graph.needed_by(call.id).into_iter().any(calls_source)
+            {
+                receivers.insert(called);
+            }
+        }
+        receivers
+    }
+
     /// Returns the variables that the expression at a span in `user` refers to, also through local values.
     pub(crate) fn variables_at(
         &self,

@@ -240,6 +240,7 @@ pub(crate) fn make_pipe(path: &Path) {
 }
 
 /// The files that `rf providers --save export.json` needs.
+#[cfg(unix)]
 pub(crate) const EXPORT: [(&str, &str); 2] = [
     (
         "export.json",

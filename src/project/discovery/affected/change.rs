@@ -1,0 +1,107 @@
+//! Decides which diagnostics of the affected files a change may have caused.
+
+use super::may_be_read_as_data;
+use crate::db::{Files, parent};
+use crate::diagnostic::Diagnostic;
+use crate::languages::FileType;
+use crate::lints::{dropped_attribute, missing_argument, unknown_argument};
+use crate::project::check::results::CheckedFile;
+use crate::project::file::File;
+use crate::project::{Project, analyzers};
+use crate::terraform::model::{Role, local_calls, reachable};
+use crate::terraform::reporter::ENOUGH_RELATED;
+use foldhash::HashSet;
+use std::path::{Path, PathBuf};
+
+/// What `--affected` is given. It is an option of the run.
+pub(crate) struct Change {
+    /// The absolute paths of the files and directories.
+    paths: HashSet<PathBuf>,
+    /// The directories of the Terraform modules whose configuration has changed.
+    modules: HashSet<PathBuf>,
+}
+
+impl Change {
+    pub(crate) fn new(paths: HashSet<PathBuf>) -> Self {
+        let configuration = paths.iter().filter(|path| Role::of_file(path).is_configuration());
+        Self { modules: configuration.map(|path| parent(path).to_owned()).collect(), paths }
+    }
+
+    /// Checks whether the values that are written in the file at `path` may be different after the change.
+    pub(crate) fn affects_inputs_in(&self, path: &Path, files: Files<'_>) -> bool {
+        if path.ancestors().any(|path| self.paths.contains(path)) {
+            return true;
+        }
+
+        // A value in a module can come from any of its files, and from the outputs of the modules that it calls.
+        if Role::of_file(path).is_configuration() {
+            let mut used = reachable(parent(path), |caller| local_calls(caller, files));
+            return used.any(|module| self.modules.contains(&module));
+        }
+
+        // The inputs of a Terragrunt unit can come from the files that it reads.
+        let Some(analyzer) = analyzers::of(path, files) else { return false };
+        let Some(unit) = analyzer.unit_of(path, files) else { return false };
+        analyzer.dependencies(&unit, files).iter().any(|path| self.paths.contains(path))
+    }
+}
+
+/// Checks whether a diagnostic in an affected file is caused by one of the given files.
+pub(crate) fn is_due_to_change(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
+    has_cause_in_change(diagnostic, project)
+        || has_input_from_change(diagnostic, file, project)
+        || is_about_changed_module(diagnostic, file, project)
+        || is_about_changed_data(diagnostic, file, project)
+}
+
+/// Checks whether a diagnostic is a mistake in a unit that reads a changed data file. It is only a warning because it
+/// depends on the text of a file, and a value does not say from which file it comes.
+fn is_about_changed_data(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
+    let files = project.workspace.files();
+    let changed = project.scope.changed.iter().flatten().map(PathBuf::as_path);
+    let data: Vec<&Path> = changed.filter(|path| may_be_read_as_data(path, files)).collect();
+    diagnostic.mild && !data.is_empty() && files.readers::<CheckedFile>(&data).contains(&*file.key)
+}
+
+/// Checks whether a diagnostic refers to one of the given files, such as the input that it fails with.
+fn has_cause_in_change(diagnostic: &Diagnostic, project: &Project) -> bool {
+    let Project { workspace, scope, files, .. } = project;
+    let related = diagnostic.related.iter().filter_map(|related| related.file.as_ref());
+
+    related.flat_map(|file| workspace.files().aliases(&workspace.key(&file.path))).any(|path| {
+        scope.changed.iter().flatten().any(|changed| *changed == path)
+            || project.position(&path).is_some_and(|at| files[at].is_requested())
+    })
+}
+
+/// Checks whether the change may compute a value behind a diagnostic. The report marks `tier = local.tier` in a
+/// `module` block, but not the local value behind that.
+fn has_input_from_change(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
+    let files = project.workspace.files();
+
+    // A mistake that only some inputs reach also depends on its own module. And a report with many places may have
+    // left out those of the change.
+    let may_lack_places = diagnostic.related.len() >= ENOUGH_RELATED;
+    if diagnostic.mild && (may_lack_places || files.engine().has_changed_inputs(&file.key, files)) {
+        return true;
+    }
+
+    let related = diagnostic.related.iter().filter_map(|related| related.file.as_ref());
+    related.map(|other| project.workspace.key(&other.path)).any(|path| {
+        file.unit() != Some(parent(&path)) && files.engine().has_changed_inputs(&path, files)
+    })
+}
+
+/// Checks whether a diagnostic says that a value does not fit the variables of a module, and `file` uses a
+/// module with a given file. A removed variable has no place that the diagnostic could refer to.
+fn is_about_changed_module(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
+    let lints = [dropped_attribute::NAME, missing_argument::NAME, unknown_argument::NAME];
+    let files = project.workspace.files();
+    let is_about_call =
+        lints.contains(&diagnostic.lint) || file.entry.file_type == FileType::MARKDOWN;
+    let Some(unit) = file.unit().filter(|_| is_about_call) else { return false };
+    let Some(analyzer) = analyzers::of(&file.key, files) else { return false };
+
+    let used = analyzer.dependencies(unit, files);
+    project.files.requested().any(|other| used.iter().any(|module| module == parent(&other.key)))
+}

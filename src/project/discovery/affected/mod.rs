@@ -1,0 +1,139 @@
+//! Finds the files that a change can break, by following the dependencies between units backwards.
+//!
+//! A unit is a set of files that are checked together, such as a Terraform module. The files are its members.
+
+mod change;
+mod graph;
+
+pub(crate) use change::{Change, is_due_to_change};
+pub(crate) use graph::Graph;
+
+use super::Discovery;
+use crate::analysis::Analyzer;
+use crate::db::{Files, ParsedFile, parent};
+use crate::languages::{FileType, Semantics};
+use crate::project::analyzers;
+use crate::project::file::Purpose;
+use crate::schema::find::Subject;
+use crate::terraform::example_calls::ExampleCalls;
+use foldhash::HashSet;
+use std::collections::BTreeSet;
+use std::ffi::OsStr;
+use std::path::{Path, PathBuf};
+
+impl Discovery<'_> {
+    /// Adds the files that the requested files can break, so that their errors are reported too: the other
+    /// files of the same units, and the files of dependent units.
+    pub(crate) fn add_affected(&mut self) {
+        let affected = self.affected_paths();
+        if affected.is_empty() {
+            return;
+        }
+        for path in self.unless_ignored(&affected) {
+            self.add_found(path, Purpose::Affected);
+        }
+    }
+
+    /// Returns the paths of the files that the files of the project can break. Files that were given but are
+    /// removed, excluded or unreadable count as changed too.
+    fn affected_paths(&self) -> BTreeSet<PathBuf> {
+        let unreadable: Vec<_> =
+            self.files.problems.iter().map(|problem| self.workspace.key(&problem.path)).collect();
+
+        let mut changed: Vec<&Path> = self.files.iter().map(|file| &*file.key).collect();
+        changed
+            .extend(self.scope.changed.iter().flatten().chain(&unreadable).map(PathBuf::as_path));
+        affected(&changed, self.workspace.files())
+    }
+
+    /// Returns those of the `paths` that a search of their repository finds, as they are shown. So ignore files
+    /// and `exclude` apply.
+    fn unless_ignored(&self, paths: &BTreeSet<PathBuf>) -> Vec<PathBuf> {
+        let files = self.workspace.files();
+        let mut roots: Vec<_> = paths.iter().map(|path| files.repository(parent(path))).collect();
+        roots.dedup();
+
+        // Only the directories that lead to the paths are searched.
+        let on_the_way: HashSet<&OsStr> =
+            paths.iter().flat_map(|path| path.ancestors()).map(Path::as_os_str).collect();
+        let (discovered, links) = self.scope.discover_in(
+            &roots,
+            &|directory| on_the_way.contains(directory.as_os_str()),
+            self.workspace,
+        );
+        let discovered: HashSet<_> =
+            discovered.files.into_iter().chain(links).map(|entry| entry.path).collect();
+
+        // A search never finds attachments, such as `.terraform.lock.hcl`, so only `exclude` applies to them.
+        let is_attachment = |path: &Path| {
+            analyzers::of(path, files).is_some_and(|analyzer| analyzer.is_attachment(path))
+        };
+        let found = paths.iter().filter(|path| {
+            discovered.contains(*path) || (is_attachment(path) && !files.is_excluded(path))
+        });
+        found.map(|path| files.shown(path).to_owned()).collect()
+    }
+}
+
+/// Returns the members of all units that the `changed` files can break:
+///
+/// - the units that contain or read a changed file,
+/// - the units that depend on those, directly or indirectly, such as the callers of a changed module,
+/// - the units that get their inputs from a changed unit, such as the modules that it calls,
+/// - the units that get the outputs of a changed unit as inputs, such as other modules of its callers.
+fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
+    let graph = Graph::new(changed, files);
+
+    let mut units = graph.affected_by(changed, files);
+    units.extend(graph.receivers_of_outputs(changed, files));
+    units.extend(graph.transitive_dependents(graph.readers_of_all(changed, files)));
+
+    let members = units.into_iter().flat_map(|unit| unit.members.iter().cloned());
+    let users = changed.iter().flat_map(|path| users_of_schema(path, files));
+    members.chain(users).chain(with_examples_of(changed, files)).collect()
+}
+
+/// Returns the Markdown files with an example of a module that has one of the `changed` files.
+fn with_examples_of(changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> {
+    let Some(first) = changed.iter().find(|path| files.config(path).settings.include.has_markdown)
+    else {
+        return Vec::new();
+    };
+
+    let paths =
+        files.entries_below(&files.repository(parent(first))).into_iter().map(|(path, _)| path);
+    let has_example = |path: &PathBuf| {
+        FileType::of(path) == FileType::MARKDOWN
+            && ExampleCalls
+                .dependencies(path, files)
+                .iter()
+                .any(|module| changed.iter().any(|file| parent(file) == module))
+    };
+    paths.filter(has_example).collect()
+}
+
+/// Returns the files that are validated against the file at `path`, if that is a schema.
+fn users_of_schema(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    if FileType::of(path).semantics() != Semantics::Schema {
+        return Vec::new();
+    }
+
+    let uses_schema = |user: &&PathBuf| {
+        let (file, config) = (files.get::<ParsedFile>(user), files.config(user));
+        let subject = Subject {
+            schemas: files.schemas(),
+            path: files.shown(user),
+            file_type: file.file_type,
+            config: &config,
+        };
+        file.valid_document().is_some_and(|document| subject.uses(document, path))
+    };
+    let tree = files.tree(parent(path));
+    tree.files().map(|entry| &entry.path).filter(uses_schema).cloned().collect()
+}
+
+/// Checks whether a file may be read by units that do not list it as a member or dependency. This is the case
+/// for a removed file, and for a file without a known language, such as a template or a lock file.
+fn may_be_read_as_data(path: &Path, files: Files<'_>) -> bool {
+    FileType::of(path).semantics() == Semantics::Unknown || files.file(parent(path), path).is_none()
+}

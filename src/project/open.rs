@@ -51,10 +51,11 @@ impl Project {
         project.check_config()?;
 
         // A file also changes in each place that links to it.
+        let files = project.workspace.files();
         let given = paths.iter().map(|path| project.workspace.key(path));
-        let links =
-            project.files.iter().flat_map(|file| project.workspace.files().aliases(&file.key));
-        project.workspace.set_option(Change::new(given.chain(links).collect()));
+        let links = project.files.iter().flat_map(|file| files.aliases(&file.key));
+        let change = Change::new(given.chain(links).collect(), files);
+        project.workspace.set_option(change);
         Ok(project)
     }
 

@@ -8,7 +8,7 @@ use crate::lints::{dropped_attribute, missing_argument, unknown_argument};
 use crate::project::check::results::CheckedFile;
 use crate::project::file::File;
 use crate::project::{Project, analyzers};
-use crate::terraform::model::{Role, local_calls, reachable};
+use crate::terraform::model::{Role, callers, reachable};
 use crate::terraform::reporter::ENOUGH_RELATED;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
@@ -17,14 +17,19 @@ use std::path::{Path, PathBuf};
 pub(crate) struct Change {
     /// The absolute paths of the files and directories.
     paths: HashSet<PathBuf>,
-    /// The directories of the Terraform modules whose configuration has changed.
+    /// The directories of the Terraform modules whose configuration has changed, and of their direct and indirect
+    /// callers.
     modules: HashSet<PathBuf>,
 }
 
 impl Change {
-    pub(crate) fn new(paths: HashSet<PathBuf>) -> Self {
+    pub(crate) fn new(paths: HashSet<PathBuf>, files: Files<'_>) -> Self {
         let configuration = paths.iter().filter(|path| Role::of_file(path).is_configuration());
-        Self { modules: configuration.map(|path| parent(path).to_owned()).collect(), paths }
+        let changed: HashSet<&Path> = configuration.map(|path| parent(path)).collect();
+
+        let with_callers = |module| reachable(module, |called| callers(called, files));
+        let modules = changed.into_iter().flat_map(with_callers).collect();
+        Self { paths, modules }
     }
 
     /// Checks whether the values that are written in the file at `path` may be different after the change.
@@ -35,8 +40,7 @@ impl Change {
 
         // A value in a module can come from any of its files, and from the outputs of the modules that it calls.
         if Role::of_file(path).is_configuration() {
-            let mut used = reachable(parent(path), |caller| local_calls(caller, files));
-            return used.any(|module| self.modules.contains(&module));
+            return self.modules.contains(parent(path));
         }
 
         // The inputs of a Terragrunt unit can come from the files that it reads.

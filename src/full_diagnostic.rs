@@ -19,6 +19,8 @@ pub(crate) struct FullDiagnostic {
     pub(crate) subject: Option<Arc<Subject>>,
     /// The environments whose inputs cause it, such as `prod` or `env/prod.tfvars`.
     pub(crate) environments: Vec<String>,
+    /// Whether it shows with inputs that the change which `--affected` is given may alter.
+    pub(crate) has_changed_input: bool,
     pub(crate) precedence: Precedence,
     remedy: Remedy,
     /// Whether it is about the version of a provider that the run upgrades to.
@@ -109,6 +111,7 @@ impl From<Diagnostic> for FullDiagnostic {
             text,
             subject: None,
             environments: Vec::new(),
+            has_changed_input: false,
             precedence: Precedence::Only,
             remedy: Remedy::InText,
             is_for_upgrade: false,

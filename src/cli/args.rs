@@ -321,8 +321,9 @@ pub(super) struct LintArgs {
     /// Also report errors in the files that the given ones can break
     ///
     /// These are the other files of their modules and source roots, and those of the modules and
-    /// policy packs that depend on them. They are not fixed. The paths can be those of a commit:
-    /// they can be removed, and need not be HCL.
+    /// policy packs that depend on them. They are not fixed, and only show the warnings that
+    /// the change may cause. The paths can be those of a commit: they can be removed, and need not
+    /// be HCL.
     #[arg(help_heading = "Files", long)]
     pub(super) affected: bool,
 

@@ -177,9 +177,6 @@ fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {
         status = Status::Io;
     }
     if let Some(project) = &mut project {
-        if args.affected {
-            project.add_affected();
-        }
         status = report.project(project, args, output);
     }
 
@@ -243,6 +240,9 @@ impl Report {
         let allowed = if args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe };
         let mut status = Status::Success;
         let already_reported = project.problems().len();
+        if args.affected {
+            project.add_affected();
+        }
         if self.mode != Mode::Report {
             status = self.fix(project, allowed, output);
         }
@@ -268,6 +268,7 @@ impl Report {
         self.summary.hidden_by_baseline = comparison.hidden;
         self.summary.fixed_in_baseline = comparison.fixed;
         self.summary.omissions = project.omissions();
+        self.summary.with_unrelated_warnings = project.files_with_unrelated_warnings();
         self.summary.totals =
             (output.is_terminal() && self.format == OutputFormat::Text).then(|| project.totals());
 

@@ -20,6 +20,8 @@ pub(super) struct Summary {
     pub(super) totals: Option<Totals>,
     /// The number of diagnostics that were left out on a terminal.
     pub(super) not_shown: usize,
+    /// The number of files whose warnings `--affected` has left out.
+    pub(super) with_unrelated_warnings: usize,
     pub(super) fixed: usize,
     /// The number of files that were formatted after the fixes.
     pub(super) formatted: usize,
@@ -43,6 +45,12 @@ impl Summary {
             output.note(&format!(
                 "{} not shown; --show-all shows all",
                 counted(self.not_shown, "more report")
+            ));
+        }
+        if self.with_unrelated_warnings > 0 {
+            output.note(&format!(
+                "warnings in {} are not shown, since nothing ties them to this change; `rf lint` shows all",
+                counted(self.with_unrelated_warnings, "other file")
             ));
         }
         if self.has_hints && self.counts.warnings >= MANY_WARNINGS {

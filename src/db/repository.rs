@@ -198,6 +198,17 @@ impl Files<'_> {
         all
     }
 
+    /// Returns the symlinks below `root` with their targets, which need not exist.
+    pub(crate) fn symlinks_below(self, root: &Path) -> Vec<(PathBuf, PathBuf)> {
+        let entries = self.entries_below(root).into_iter();
+        let links = entries.filter(|(_, kind)| *kind == EntryKind::Unreadable);
+        links
+            .filter_map(|(link, _)| {
+                Some((link.clone(), absolute(parent(&link), &link.read_link().ok()?)))
+            })
+            .collect()
+    }
+
     /// Checks whether symlinks point to the file at `path`. Searches the repository.
     pub(crate) fn is_target_of_links(self, path: &Path) -> bool {
         matches!(&self.aliases(path)[..], [real, _, ..] if real == path)

@@ -184,7 +184,8 @@ impl Reporter {
 
         let diagnostic = &mut self.reports[position].diagnostic;
         if diagnostic.related.len() < ENOUGH_RELATED {
-            let Cause { places, environment } = causes();
+            let Cause { places, environment, is_changed } = causes();
+            diagnostic.has_changed_input |= is_changed;
             add_related(diagnostic, places);
             add_environments(diagnostic, environment);
         }
@@ -251,6 +252,7 @@ impl Reporter {
             Entry::Vacant(entry) => _ = entry.insert(finding),
             Entry::Occupied(first) => {
                 let (first, repeat) = (&mut first.into_mut().diagnostic, finding.diagnostic);
+                first.has_changed_input |= repeat.has_changed_input;
                 add_related(first, repeat.text.related);
                 add_environments(first, repeat.environments);
                 add_superseders(first, repeat.precedence);

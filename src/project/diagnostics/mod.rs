@@ -14,6 +14,7 @@ use super::file::State;
 use super::file::{File, FileDiagnostics, FullDiagnostics, Purpose, into_public};
 use super::secrets::{CarriedSecrets, Redactor, Secrets, spans_to_hide};
 use super::skipped::SkippedFile;
+use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::Level;
 use crate::omission::Omission;
 use crate::span::Span;
@@ -144,9 +145,7 @@ impl Project {
     ) -> Option<FullDiagnostics<'f>> {
         let mut found = file.diagnostics(self)?;
         if file.purpose == Purpose::Affected {
-            found.diagnostics.retain(|(level, found)| {
-                *level == Level::Deny || affected::is_due_to_change(found, file, self)
-            });
+            found.diagnostics.retain(|(level, found)| self.concerns_change(*level, found, file));
         }
 
         let mut redactor =
@@ -156,6 +155,26 @@ impl Project {
             redactor.redact(diagnostic);
         }
         Some(found)
+    }
+
+    /// Checks whether a diagnostic in an affected file is reported.
+    fn concerns_change(&self, level: Level, diagnostic: &FullDiagnostic, file: &File) -> bool {
+        level == Level::Deny || affected::is_due_to_change(diagnostic, file, self)
+    }
+
+    /// Counts the affected files with warnings that are not reported, since the change does not seem to cause them.
+    pub(crate) fn files_with_unrelated_warnings(&self) -> usize {
+        let affected: Vec<&File> =
+            self.files.iter().filter(|file| file.purpose == Purpose::Affected).collect();
+        let has_unrelated = self.map(&affected, |file| {
+            let Some(mut found) = file.diagnostics(self) else { return false };
+            self.baselines.hide(file, &mut found);
+            found
+                .diagnostics
+                .iter()
+                .any(|(level, found)| !self.concerns_change(*level, found, file))
+        });
+        has_unrelated.into_iter().filter(|has_one| *has_one).count()
     }
 
     /// Returns the spans of the secrets in the current text of a file, in order.

@@ -1,7 +1,7 @@
 //! Collects the omissions of a run: the checks that could not run for the requested files, and why.
 
 use super::unused_settings;
-use crate::languages::Semantics;
+use crate::languages::{FileType, Semantics};
 use crate::omission::{Omission, OmissionKind};
 use crate::path::is_hidden;
 use crate::project::discovery::discover::by_path;
@@ -61,9 +61,24 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
         }
     }
 
+    all.extend(removed_units(project));
     all.extend(unused_settings::of_run(project));
     all.sort_by(|a, b| by_path(&a.0, &b.0).then_with(|| a.1.cmp(&b.1)));
     all
+}
+
+/// Returns an omission for each Terragrunt file that a change removes. Its module may need the code that it generated.
+fn removed_units(project: &Project) -> impl Iterator<Item = (PathBuf, Omission)> {
+    let is_removed_unit =
+        |path: &&PathBuf| FileType::of(path).semantics() == Semantics::Terragrunt && !path.exists();
+    let reason = "it is removed, so its module is not known; run `rf lint` without `--affected`";
+
+    project.scope.changed.iter().flatten().filter(is_removed_unit).map(move |path| {
+        (
+            project.workspace.files().shown(path).to_owned(),
+            Omission::new(OmissionKind::Names, reason),
+        )
+    })
 }
 
 /// Returns an omission if the unit of a file passes values to modules outside of the run. A mistake that such a

@@ -6,8 +6,7 @@
 use super::listing::{Overview, Root};
 use super::overview::environments_in;
 use super::plan_inputs::PlanInputs;
-use crate::db::{EntryKind, Files, parent};
-use crate::path::absolute;
+use crate::db::Files;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::editor::nearest_module;
 use crate::terraform::evaluation::sources::only_shares_variables;
@@ -29,7 +28,7 @@ struct Change {
 /// Returns the environments of the repository that the files at the absolute `paths` affect, and the indexes of the
 /// paths that affect none.
 pub(crate) fn affected(paths: &[PathBuf], here: &Path, files: Files<'_>) -> (Overview, Vec<usize>) {
-    let links = symlinks(&files.repository(here), files);
+    let links = files.symlinks_below(&files.repository(here));
     let changes: Vec<_> = paths.iter().map(|path| Change::new(path, &links, files)).collect();
 
     let directories = plannable_directories(here, files);
@@ -130,15 +129,4 @@ impl Change {
         let as_values = values.map(|path| files.shown(path).display().to_string()).collect();
         Self { paths, as_values }
     }
-}
-
-/// Returns the symlinks in a repository with their targets, which need not exist.
-fn symlinks(repository: &Path, files: Files<'_>) -> Vec<(PathBuf, PathBuf)> {
-    let entries = files.entries_below(repository).into_iter();
-    let links = entries.filter(|(_, kind)| *kind == EntryKind::Unreadable);
-    links
-        .filter_map(|(link, _)| {
-            Some((link.clone(), absolute(parent(&link), &link.read_link().ok()?)))
-        })
-        .collect()
 }

@@ -27,6 +27,8 @@ pub(crate) struct Cause {
     pub(crate) places: Vec<Related>,
     /// The name of the environment, if it gives one of the inputs.
     pub(crate) environment: Option<String>,
+    /// Whether the scenario [is changed](Scenario::is_changed).
+    pub(crate) is_changed: bool,
 }
 
 /// The search for the variables behind an expression, along the references between declarations.
@@ -101,6 +103,7 @@ impl<'a> Causes<'a> {
                 .scenario
                 .environment_name(self.files)
                 .filter(|_| depends_on_environment),
+            is_changed: self.scenario.is_changed(self.files),
         }
     }
 

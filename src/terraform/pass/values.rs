@@ -217,9 +217,10 @@ impl<'a> ModuleContext<'a> {
     fn causes(&self, instance: InstanceId, places: &[(FileId, Span)], file: FileId) -> Cause {
         let mut all = Cause::default();
         for &(cause_file, span) in places {
-            let Cause { places, environment } =
+            let Cause { places, environment, is_changed } =
                 self.queries.analysis().causes(instance, cause_file, span);
             all.environment = all.environment.or(environment);
+            all.is_changed |= is_changed;
 
             for mut cause in places {
                 // A cause without a file is in `cause_file`, but would be shown in the diagnostic's file.

@@ -98,6 +98,24 @@ fn linked_file_is_checked_in_each_module() {
 }
 
 #[test]
+fn removed_file_affects_the_links_that_lead_to_it() {
+    let main = "output \"o\" {\n  value = 1\n}\n";
+    let dir = TestDir::new(&[
+        (".git/HEAD", ""),
+        ("a/main.tf", main),
+        ("b/main.tf", main),
+        ("c/main.tf", main),
+    ]);
+    dir.link("a/versions.tf", "common/versions.tf");
+    dir.link("b/versions.tf", "a/versions.tf");
+    dir.link("c/versions.tf", "other/versions.tf");
+
+    let run = dir.rf(&["lint", "--affected", "common/versions.tf"]).status(4);
+    assert_eq!(run.err.matches("is a broken symlink").count(), 2, "{}", run.err);
+    run.err_holds(&["`a/versions.tf`", "`b/versions.tf`"]);
+}
+
+#[test]
 fn link_that_leaves_the_directory_is_not_written() {
     let dir = shared();
     let before = dir.read("common/a.tf");

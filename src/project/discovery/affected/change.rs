@@ -1,14 +1,16 @@
 //! Decides which diagnostics of the affected files a change may have caused.
 
-use super::may_be_read_as_data;
+use super::{may_be_read_as_data, with_removed_directories};
 use crate::db::{Files, parent};
 use crate::diagnostic::Diagnostic;
-use crate::languages::FileType;
-use crate::lints::{dropped_attribute, missing_argument, unknown_argument};
+use crate::full_diagnostic::FullDiagnostic;
+use crate::languages::{FileType, Semantics};
+use crate::lints::{dropped_attribute, missing_argument, unknown_argument, unknown_symbol};
 use crate::project::check::results::CheckedFile;
 use crate::project::file::File;
 use crate::project::{Project, analyzers};
-use crate::terraform::model::{Role, callers, reachable};
+use crate::terraform::editor::nearest_module;
+use crate::terraform::model::{Role, callers, module_directory, reachable};
 use crate::terraform::reporter::ENOUGH_RELATED;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
@@ -24,11 +26,19 @@ pub(crate) struct Change {
 
 impl Change {
     pub(crate) fn new(paths: HashSet<PathBuf>, files: Files<'_>) -> Self {
-        let configuration = paths.iter().filter(|path| Role::of_file(path).is_configuration());
-        let changed: HashSet<&Path> = configuration.map(|path| parent(path)).collect();
+        // Without a variable file, the defaults apply, and no input is left that could point to it.
+        let changes_module = |path: &&PathBuf| match Role::of_file(path) {
+            Role::Values => !path.exists(),
+            role => role.is_configuration(),
+        };
+        let changed =
+            paths.iter().filter(changes_module).filter_map(|path| nearest_module(path, files));
+        let changed: HashSet<PathBuf> = changed.collect();
 
-        let with_callers = |module| reachable(module, |called| callers(called, files));
-        let modules = changed.into_iter().flat_map(with_callers).collect();
+        let modules = changed
+            .iter()
+            .flat_map(|module| reachable(module, |called| callers(called, files)))
+            .collect();
         Self { paths, modules }
     }
 
@@ -39,8 +49,9 @@ impl Change {
         }
 
         // A value in a module can come from any of its files, and from the outputs of the modules that it calls.
-        if Role::of_file(path).is_configuration() {
-            return self.modules.contains(parent(path));
+        let is_terraform = FileType::of(path).semantics() == Semantics::Terraform;
+        if is_terraform && Role::of_file(path) != Role::Values {
+            return self.modules.contains(module_directory(path));
         }
 
         // The inputs of a Terragrunt unit can come from the files that it reads.
@@ -51,7 +62,11 @@ impl Change {
 }
 
 /// Checks whether a diagnostic in an affected file is caused by one of the given files.
-pub(crate) fn is_due_to_change(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
+pub(crate) fn is_due_to_change(
+    diagnostic: &FullDiagnostic,
+    file: &File,
+    project: &Project,
+) -> bool {
     has_cause_in_change(diagnostic, project)
         || has_input_from_change(diagnostic, file, project)
         || is_about_changed_module(diagnostic, file, project)
@@ -63,7 +78,8 @@ pub(crate) fn is_due_to_change(diagnostic: &Diagnostic, file: &File, project: &P
 fn is_about_changed_data(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
     let files = project.workspace.files();
     let changed = project.scope.changed.iter().flatten().map(PathBuf::as_path);
-    let data: Vec<&Path> = changed.filter(|path| may_be_read_as_data(path, files)).collect();
+    let data = changed.filter(|path| may_be_read_as_data(path, files));
+    let data: Vec<&Path> = data.flat_map(|path| with_removed_directories(path, files)).collect();
     diagnostic.mild && !data.is_empty() && files.readers::<CheckedFile>(&data).contains(&*file.key)
 }
 
@@ -80,26 +96,26 @@ fn has_cause_in_change(diagnostic: &Diagnostic, project: &Project) -> bool {
 
 /// Checks whether the change may compute a value behind a diagnostic. The report marks `tier = local.tier` in a
 /// `module` block, but not the local value behind that.
-fn has_input_from_change(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
+fn has_input_from_change(diagnostic: &FullDiagnostic, file: &File, project: &Project) -> bool {
     let files = project.workspace.files();
 
     // A mistake that only some inputs reach also depends on its own module. And a report with many places may have
     // left out those of the change.
     let may_lack_places = diagnostic.related.len() >= ENOUGH_RELATED;
-    if diagnostic.mild && (may_lack_places || files.engine().has_changed_inputs(&file.key, files)) {
-        return true;
-    }
-
-    let related = diagnostic.related.iter().filter_map(|related| related.file.as_ref());
-    related.map(|other| project.workspace.key(&other.path)).any(|path| {
-        file.unit() != Some(parent(&path)) && files.engine().has_changed_inputs(&path, files)
-    })
+    diagnostic.has_changed_input
+        || (diagnostic.mild
+            && (may_lack_places || files.engine().has_changed_inputs(&file.key, files)))
 }
 
-/// Checks whether a diagnostic says that a value does not fit the variables of a module, and `file` uses a
+/// Checks whether a diagnostic says that code does not fit the variables or outputs of a module, and `file` uses a
 /// module with a given file. A removed variable has no place that the diagnostic could refer to.
 fn is_about_changed_module(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
-    let lints = [dropped_attribute::NAME, missing_argument::NAME, unknown_argument::NAME];
+    let lints = [
+        dropped_attribute::NAME,
+        missing_argument::NAME,
+        unknown_argument::NAME,
+        unknown_symbol::NAME,
+    ];
     let files = project.workspace.files();
     let is_about_call =
         lints.contains(&diagnostic.lint) || file.entry.file_type == FileType::MARKDOWN;

@@ -1,6 +1,6 @@
 //! The dependencies between the units of a repository.
 
-use super::may_be_read_as_data;
+use super::{may_be_read_as_data, with_removed_directories};
 use crate::analysis::Analyzer;
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
@@ -176,10 +176,7 @@ impl Graph {
     /// The only way to find out which files a check reads is to run it. To save time, this function only
     /// checks the [`Self::candidates`].
     fn readers(&self, path: &Path, files: Files<'_>) -> Vec<PathBuf> {
-        // Directories that were removed together with the file have changed too.
-        let is_removed = |path: &&Path| files.locate(parent(path), path).is_none();
-        let removed_directories = path.ancestors().skip(1).take_while(is_removed);
-        let changed: Vec<&Path> = [path].into_iter().chain(removed_directories).collect();
+        let changed = with_removed_directories(path, files);
         let candidates = self.candidates(path, &changed, files);
 
         // The results are not needed: the cache records what each check reads.

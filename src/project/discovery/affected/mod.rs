@@ -9,6 +9,8 @@ pub(crate) use change::{Change, is_due_to_change};
 pub(crate) use graph::Graph;
 
 use super::Discovery;
+use super::discover::Discovered;
+use super::error::Problem;
 use crate::analysis::Analyzer;
 use crate::db::{Files, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
@@ -25,13 +27,50 @@ impl Discovery<'_> {
     /// Adds the files that the requested files can break, so that their errors are reported too: the other
     /// files of the same units, and the files of dependent units.
     pub(crate) fn add_affected(&mut self) {
-        let affected = self.affected_paths();
+        let broken_links = self.broken_links();
+        if let Some(changed) = &mut self.scope.changed {
+            changed.extend(broken_links.iter().cloned());
+        }
+
+        let mut affected = self.affected_paths();
+        affected.extend(broken_links.iter().cloned());
         if affected.is_empty() {
             return;
         }
-        for path in self.unless_ignored(&affected) {
+
+        let (found, problems) = self.unless_ignored(&affected);
+        for path in found {
             self.add_found(path, Purpose::Affected);
         }
+        for Problem { path, kind } in problems {
+            let shown = self.workspace.files().shown(&path).to_owned();
+            let is_known = self.files.problems.iter().any(|known| known.path == shown);
+            if broken_links.contains(&path) && !is_known {
+                self.files.problems.push(Problem { path: shown, kind });
+            }
+        }
+    }
+
+    /// Returns the symlinks whose targets the change has removed.
+    fn broken_links(&self) -> Vec<PathBuf> {
+        let files = self.workspace.files();
+        let mut removed: Vec<PathBuf> =
+            self.scope.changed.iter().flatten().filter(|path| !path.exists()).cloned().collect();
+
+        let roots: BTreeSet<_> =
+            removed.iter().map(|path| files.repository(parent(path))).collect();
+        let mut links: Vec<_> = roots.iter().flat_map(|root| files.symlinks_below(root)).collect();
+        links.retain(|(_, target)| !target.exists());
+
+        // A link can lead to a directory of the removed file, or to another link.
+        let mut broken = Vec::new();
+        while let Some(path) = removed.pop() {
+            for (link, _) in links.extract_if(.., |(_, target)| path.starts_with(target)) {
+                removed.push(link.clone());
+                broken.push(link);
+            }
+        }
+        broken
     }
 
     /// Returns the paths of the files that the files of the project can break. Files that were given but are
@@ -47,8 +86,8 @@ impl Discovery<'_> {
     }
 
     /// Returns those of the `paths` that a search of their repository finds, as they are shown. So ignore files
-    /// and `exclude` apply.
-    fn unless_ignored(&self, paths: &BTreeSet<PathBuf>) -> Vec<PathBuf> {
+    /// and `exclude` apply. Also returns the problems of that search.
+    fn unless_ignored(&self, paths: &BTreeSet<PathBuf>) -> (Vec<PathBuf>, Vec<Problem>) {
         let files = self.workspace.files();
         let mut roots: Vec<_> = paths.iter().map(|path| files.repository(parent(path))).collect();
         roots.dedup();
@@ -56,13 +95,13 @@ impl Discovery<'_> {
         // Only the directories that lead to the paths are searched.
         let on_the_way: HashSet<&OsStr> =
             paths.iter().flat_map(|path| path.ancestors()).map(Path::as_os_str).collect();
-        let (discovered, links) = self.scope.discover_in(
+        let (Discovered { files: entries, problems, .. }, links) = self.scope.discover_in(
             &roots,
             &|directory| on_the_way.contains(directory.as_os_str()),
             self.workspace,
         );
         let discovered: HashSet<_> =
-            discovered.files.into_iter().chain(links).map(|entry| entry.path).collect();
+            entries.into_iter().chain(links).map(|entry| entry.path).collect();
 
         // A search never finds attachments, such as `.terraform.lock.hcl`, so only `exclude` applies to them.
         let is_attachment = |path: &Path| {
@@ -71,7 +110,7 @@ impl Discovery<'_> {
         let found = paths.iter().filter(|path| {
             discovered.contains(*path) || (is_attachment(path) && !files.is_excluded(path))
         });
-        found.map(|path| files.shown(path).to_owned()).collect()
+        (found.map(|path| files.shown(path).to_owned()).collect(), problems)
     }
 }
 
@@ -130,6 +169,12 @@ fn users_of_schema(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
     };
     let tree = files.tree(parent(path));
     tree.files().map(|entry| &entry.path).filter(uses_schema).cloned().collect()
+}
+
+/// Returns `path`, and the directories that were removed together with that file: they have changed too.
+fn with_removed_directories<'p>(path: &'p Path, files: Files<'_>) -> Vec<&'p Path> {
+    let is_removed = |path: &&Path| files.locate(parent(path), path).is_none();
+    [path].into_iter().chain(path.ancestors().skip(1).take_while(is_removed)).collect()
 }
 
 /// Checks whether a file may be read by units that do not list it as a member or dependency. This is the case

@@ -5,6 +5,7 @@ No check shows that a mapped value means the same as the old one. That needs the
 
 import argparse
 import json
+import re
 import sys
 import tempfile
 import textwrap
@@ -111,11 +112,16 @@ class Side:
             for config in (self.config, remove(self.config, self.leaves))
         )
         added = count_messages(diagnostics) - count_messages(baseline)
-        return sorted(each for each in diagnostics if each.path in paths or count_messages([each]) & added)
+        return sorted(each for each in diagnostics if is_at(each, paths) or count_messages([each]) & added)
 
     def plan(self, state: bytes) -> tuple[Values, list[AttributePath]]:
         planned, replacements = self.provider.plan(self.example.type, state, self.encode(self.config))
         return decode(planned), replacements
+
+
+def is_at(diagnostic: Diagnostic, paths: set[AttributePath]) -> bool:
+    """In nested blocks, the SDK can give a diagnostic the path of a random sibling. So its message has to agree."""
+    return diagnostic.path in paths and diagnostic.path[-1] in re.findall(r"\w+", diagnostic.message)
 
 
 def count_messages(diagnostics: list[Diagnostic]) -> Counter[str]:

@@ -206,6 +206,7 @@ pub(super) enum Color {
 }
 
 #[derive(Args, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
 pub(super) struct FmtArgs {
     /// Write nothing; list files that are not formatted, and exit with status 1 if there are any
     #[arg(long)]
@@ -218,6 +219,10 @@ pub(super) struct FmtArgs {
     /// Do not print the names of changed files
     #[arg(short, long)]
     pub(super) quiet: bool,
+
+    /// As in `cargo fmt --all`; subdirectories are always included
+    #[arg(long, hide = true)]
+    all: bool,
 
     #[command(flatten)]
     pub(super) files: FileArgs,
@@ -282,7 +287,12 @@ pub(super) struct LintArgs {
 
     /// Output format
     #[arg(help_heading = "Output", long, value_name = "FORMAT", default_value = "text")]
+    #[arg(aliases = ["output-format", "message-format"])]
     pub(super) format: OutputFormat,
+
+    /// As in `ruff check -q`: do not print the last line with the counts
+    #[arg(short, long, hide = true)]
+    pub(super) quiet: bool,
 
     /// Also write the diagnostics to a file; can be repeated
     ///

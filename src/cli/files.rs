@@ -5,7 +5,7 @@ use super::output::Output;
 use super::progress::Progress;
 use super::status::Status;
 use crate::analysis::custom::CustomLint;
-use crate::config::{ConfigChoice, ConfigError, Globs};
+use crate::config::{ConfigChoice, ConfigError, FILE_NAME, Globs};
 use crate::languages::FileType;
 use crate::lint::Level;
 use crate::project::secrets_in_configuration;
@@ -70,7 +70,10 @@ pub(super) fn open(
     if is_stdin(args, output)? {
         let opened = Project::open_stdin_with(args.stdin_filename.as_deref(), options);
         return match opened {
-            Ok(Stdin::Project(project)) => Ok(Input::Stdin(project)),
+            Ok(Stdin::Project(project)) => {
+                warn_of_misnamed_configs(&project, output);
+                Ok(Input::Stdin(project))
+            }
             Ok(Stdin::Excluded(bytes)) => Ok(Input::Excluded(bytes)),
             Err(OpenError::Read(problem)) => {
                 output.error(&problem.to_string());
@@ -88,6 +91,7 @@ pub(super) fn open(
     drop(progress);
     let project = opened.map_err(|errors| report_open_error(&OpenError::Config(errors), output))?;
     report_problems(project.problems(), output);
+    warn_of_misnamed_configs(&project, output);
 
     let is_empty = project.paths().next().is_none() && project.problems().is_empty();
     // The hooks pass Markdown files, whatever the configuration says about them.
@@ -101,6 +105,15 @@ pub(super) fn open(
         }
     }
     Ok(Input::Files(Box::new(project)))
+}
+
+fn warn_of_misnamed_configs(project: &Project, output: &mut Output) {
+    for path in project.misnamed_configs() {
+        let path = path.display();
+        output.warning(&format!(
+            "`{path}` has no effect: the configuration must be named `{FILE_NAME}`"
+        ));
+    }
 }
 
 /// Returns the custom lints of the current directory. On failure, returns the exit status.

@@ -8,8 +8,9 @@ use super::status::Status;
 use super::terraform_flags::TerraformFlags;
 use crate::lint::Level;
 use crate::project::{FormatMode, FormatOutcome, Project, SkippedFile};
-use crate::report::{FileReport, Format, Reporter};
+use crate::report::{FileReport, Format, Reporter, unformatted};
 use crate::source::raw_bytes::encode;
+use std::ffi::OsString;
 use std::path::Path;
 
 /// What happens to a file that is not formatted.
@@ -52,15 +53,20 @@ impl OnChange {
     }
 }
 
-/// Runs the command.
-pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
+/// Runs the command. `arguments` is the command line without the flags of Terraform.
+pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsString]) -> Status {
     let color = if terraform.no_color == Some(true) { Color::Never } else { args.files.color };
     let mut output = Output::new(color);
     let on_change = OnChange::new(args, terraform);
 
     let options = files::options(&args.files);
     let status = match files::open(&args.files, Paths::Requested, options, &mut output) {
-        Ok(Input::Files(mut project)) => format_files(&mut project, on_change, &mut output),
+        Ok(Input::Files(mut project)) => {
+            let advises =
+                output.is_terminal() && !args.quiet && on_change.status != Status::Success;
+            let command = advises.then(|| command_that_formats(arguments));
+            format_files(&mut project, on_change, command.as_deref(), &mut output)
+        }
         Ok(Input::Stdin(project)) if on_change.prints_text() => format_stdin(&project, &mut output),
         Ok(Input::Stdin(project)) => {
             report(project.format_files(on_change.mode()), on_change, &mut output)
@@ -77,7 +83,29 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags) -> Status {
     output.finish(status)
 }
 
-fn format_files(project: &mut Project, on_change: OnChange, output: &mut Output) -> Status {
+/// Returns the command line without the flags that keep it from writing.
+fn command_that_formats(arguments: &[OsString]) -> String {
+    let mut words = vec!["rf".to_owned()];
+    for argument in arguments.iter().skip(1).map(|argument| argument.to_string_lossy()) {
+        let is_plain = argument.chars().all(|c| c.is_alphanumeric() || "-_./\\=:,".contains(c));
+        match &*argument {
+            "--check" | "--diff" => {}
+            plain if is_plain => words.push(plain.to_owned()),
+            special => words.push(format!("'{}'", special.replace('\'', r"'\''"))),
+        }
+    }
+
+    words.pop_if(|last| last == "--");
+    words.join(" ")
+}
+
+/// Formats or checks the files. If some are not formatted, the last line advises to run `command`.
+fn format_files(
+    project: &mut Project,
+    on_change: OnChange,
+    command: Option<&str>,
+    output: &mut Output,
+) -> Status {
     let status = if project.problems().is_empty() { Status::Success } else { Status::Io };
     let mut outcomes = with_progress(project, |project| project.format_files(on_change.mode()));
 
@@ -88,7 +116,18 @@ fn format_files(project: &mut Project, on_change: OnChange, output: &mut Output)
         outcomes
             .extend(written.filter(|outcome| !matches!(outcome, Ok(FormatOutcome::Changed(_)))));
     }
-    status.max(report(outcomes, on_change, output))
+
+    let is_change = |outcome: &&FormatOutcome| {
+        matches!(outcome, FormatOutcome::Changed(_) | FormatOutcome::Diff(_))
+    };
+    let changes = outcomes.iter().flatten().filter(is_change).count();
+    let status = status.max(report(outcomes, on_change, output));
+    if let Some(command) = command
+        && changes > 0
+    {
+        output.error(&unformatted::summary(changes, command));
+    }
+    status
 }
 
 fn report(

@@ -16,7 +16,7 @@ use crate::project::{Change, FullDiagnostics, LintOverrides, Project, RunOptions
 use crate::report::abridge::abridge;
 use crate::report::order::by_importance;
 use crate::report::unchecked::Unchecked;
-use crate::report::{FileReport, OutputFormat, Reporter, Root};
+use crate::report::{FileReport, OutputFormat, Reporter, Root, unformatted};
 use crate::source::raw_bytes::encode;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{counted, grouped};
@@ -230,6 +230,7 @@ impl Report {
             summary: Summary {
                 is_dry_run: mode == Mode::Diff,
                 has_hints: is_for_people && !args.statistics && mode != Mode::Diff,
+                is_quiet: args.quiet,
                 ..Summary::default()
             },
         }
@@ -376,10 +377,11 @@ impl Report {
         if !self.shows_diagnostics() {
             return;
         }
+        let mut unformatted = Vec::new();
         if self.format == OutputFormat::Text {
             reports = by_importance(reports);
             if self.is_abridged {
-                self.fold(&mut reports, args, output);
+                unformatted = self.fold(&mut reports, args, output);
             }
         }
 
@@ -390,10 +392,17 @@ impl Report {
                 self.write(output, &text);
             }
         }
+        self.write(output, &unformatted::list(&unformatted, output.style));
     }
 
-    /// Shortens the reports for a terminal, and prints the numbers of the advice that is left out.
-    fn fold(&mut self, reports: &mut [FileReport<'_>], args: &LintArgs, output: &mut Output) {
+    /// Shortens the reports for a terminal, and prints the numbers of the advice that is left out. Returns the
+    /// unformatted files whose reports are left out.
+    fn fold<'a>(
+        &mut self,
+        reports: &mut [FileReport<'a>],
+        args: &LintArgs,
+        output: &mut Output,
+    ) -> Vec<&'a str> {
         let is_asked_for =
             |lint: &str| !args.select.is_empty() || args.deny.iter().any(|name| name == lint);
         let removed = abridge(reports, &is_asked_for);
@@ -405,6 +414,7 @@ impl Report {
         if !table.is_empty() {
             self.write(output, &format!("advice (--select NAME shows the places):\n{table}\n"));
         }
+        removed.unformatted
     }
 
     /// Adds a file that was not checked to all reports.

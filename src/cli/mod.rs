@@ -11,6 +11,7 @@ mod explain;
 mod files;
 mod fmt;
 mod graph;
+mod habits;
 mod init;
 mod lint;
 mod lints;
@@ -41,14 +42,19 @@ use std::ffi::OsString;
 
 /// Runs the program with these arguments. The first is the name of the program.
 pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Status {
+    let mut program = Cli::command();
     let mut arguments = arguments.into_iter().collect();
+    habits::move_flags_before_separator(&mut arguments, &program);
     let terraform = terraform_flags::TerraformFlags::take(&mut arguments);
-    let parsed = Cli::command()
-        .try_get_matches_from(arguments)
+
+    let parsed = program
+        .try_get_matches_from_mut(&arguments)
         .and_then(|matches| Ok((Cli::from_arg_matches(&matches)?, matches)));
     let (cli, matches) = match parsed {
         Ok(parsed) => parsed,
-        Err(error) => {
+        Err(mut error) => {
+            habits::suggest_spelling(&mut error, &arguments, &program);
+
             // Help and version are not errors.
             let status = if error.use_stderr() { Status::Usage } else { Status::Success };
             return match error.print() {
@@ -62,7 +68,7 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Status {
 
     let own_matches = matches.subcommand().map_or(&matches, |(_, own)| own);
     match &cli.command {
-        Command::Fmt(args) => fmt::run(args, terraform),
+        Command::Fmt(args) => fmt::run(args, terraform, &arguments),
         Command::Lint(args) => lint::run(args, own_matches, false),
         Command::Check(args) => lint::run(args, own_matches, true),
         Command::Eval(args) => eval::run(args, own_matches),

@@ -11,6 +11,7 @@ const MANY_WARNINGS: usize = 50;
 
 /// What a run has found and done.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub(super) struct Summary {
     pub(super) counts: Counts,
     /// The entries for files that were not checked, which `--max-warnings` does not count.
@@ -37,6 +38,8 @@ pub(super) struct Summary {
     pub(super) all_read: bool,
     /// Whether a person reads the diagnostics.
     pub(super) has_hints: bool,
+    /// Whether the line with the counts is left out. What was not checked is still named.
+    pub(super) is_quiet: bool,
 }
 
 impl Summary {
@@ -69,7 +72,8 @@ impl Summary {
             Some(totals) => omissions::detailed_summary(&self.omissions, totals),
             None => omissions::summary(&self.omissions),
         };
-        for line in not_checked.into_iter().chain(self.last_line()) {
+        let last_line = self.last_line().filter(|_| !self.is_quiet);
+        for line in not_checked.into_iter().chain(last_line) {
             output.print_error(&format!("{line}\n"));
         }
     }

@@ -13,6 +13,9 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
 use std::{fs, io};
 
+/// The names that the habits of other tools suggest for a configuration.
+const WRONG_NAMES: [&str; 2] = [".rf-lint.toml", "rf.toml"];
+
 /// Source of the configuration.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub enum ConfigChoice {
@@ -127,6 +130,30 @@ impl ConfigFinder {
             config.is_invalid || config.directory == Path::new(directory)
         };
         found.iter().filter(is_own).map(|(_, config)| config).chain(&self.fixed).cloned().collect()
+    }
+
+    /// Returns the files with one of the [`WRONG_NAMES`] in the directories that were searched so far, unless a
+    /// configuration extends them.
+    pub(crate) fn misnamed(&self) -> Vec<PathBuf> {
+        let configs = self.all();
+        let is_extended =
+            |path: &PathBuf| configs.iter().any(|config| config.inputs.contains(path));
+
+        let found = self.found.read().unwrap_or_else(PoisonError::into_inner);
+        let mut paths = Vec::new();
+        for directory in found.keys().map(Path::new) {
+            for path in WRONG_NAMES.map(|name| directory.join(name)) {
+                // `rf-lint.toml` can be a symlink to it.
+                let is_linked = || {
+                    fs::canonicalize(directory.join(FILE_NAME)).ok() == fs::canonicalize(&path).ok()
+                };
+                if path.is_file() && !is_extended(&path) && !is_linked() {
+                    paths.push(self.relative(&path).to_owned());
+                }
+            }
+        }
+        paths.sort();
+        paths
     }
 
     /// Checks whether the configuration excludes the file or directory at the absolute `path`, or a

@@ -59,6 +59,11 @@ impl Project {
         Ok(())
     }
 
+    /// Returns the files that look like a configuration, but have no effect because of their names.
+    pub(crate) fn misnamed_configs(&self) -> Vec<PathBuf> {
+        self.workspace.finder.misnamed()
+    }
+
     /// Returns a directory in the repository of the files.
     pub(super) fn any_directory(&self) -> PathBuf {
         let without_files = || self.workspace.key(Path::new(FILE_NAME));

@@ -18,7 +18,9 @@ const MAX_WARNINGS: usize = 10;
 pub(crate) struct Removed<'a> {
     /// The diagnostics of lints that only give advice.
     pub(crate) advice: Vec<FileReport<'a>>,
-    /// The number of all removed diagnostics.
+    /// The files that are not formatted. They make the run fail, and so have to be named.
+    pub(crate) unformatted: Vec<&'a str>,
+    /// The number of removed diagnostics, without those of these files.
     pub(crate) count: usize,
 }
 
@@ -40,11 +42,16 @@ pub(crate) fn abridge<'a>(
         let is_raised = level == Level::Deny
             && Declaration::named(found.lint)
                 .is_some_and(|lint| lint.group.default_level() != level);
-        !is_raised && !is_asked_for(found.lint)
+        !is_raised && found.lint != unformatted::NAME && !is_asked_for(found.lint)
     };
 
     let mut advice = Vec::new();
+    let mut unformatted = Vec::new();
     for report in reports.iter_mut() {
+        let about_format =
+            report.diagnostics.extract_if(.., |(_, found)| unformatted::is_fixable(found));
+        unformatted.extend(about_format.map(|_| report.path));
+
         let is_folded = |(level, found): &mut (Level, FullDiagnostic)| {
             may_fold(*level, found) && is_advice(*level, found.lint)
         };
@@ -54,11 +61,11 @@ pub(crate) fn abridge<'a>(
 
     merge_repeats(reports, &may_fold);
     limit_warnings(reports);
-    Removed { advice, count: before - total(reports) }
+    Removed { advice, count: before - total(reports) - unformatted.len(), unformatted }
 }
 
 fn is_advice(level: Level, name: &str) -> bool {
-    let Some(lint) = Declaration::named(name) else { return name == unformatted::NAME };
+    let Some(lint) = Declaration::named(name) else { return false };
     let is_housekeeping = [unused_definition::NAME, unpinned_module::NAME].contains(&name)
         || name.starts_with("legacy-");
     level == Level::Warn

@@ -7,8 +7,10 @@ use clap::ValueEnum;
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum, Debug)]
 pub(crate) enum OutputFormat {
     /// Messages with source excerpts
+    #[value(aliases = ["human", "full"])]
     Text,
     /// One line per diagnostic
+    #[value(alias = "short")]
     Concise,
     /// One JSON object
     Json,

@@ -1,12 +1,17 @@
 //! Files that are not formatted. `rf check` reports each like an error of a lint, but the level cannot be set.
 
-use crate::diagnostic::Diagnostic;
+use super::{Style, logs, message};
+use crate::diagnostic::{Diagnostic, Level};
 use crate::fmt::canonical::Rejection;
 use crate::span::Span;
+use crate::text::counted;
 
 pub(crate) const NAME: &str = "unformatted-file";
 
 pub(super) const PAGE: &str = include_str!("unformatted.md");
+
+/// Maximum number of names in a [`list`], so that the diagnostics above it stay within reach.
+const MAX_LISTED: usize = 50;
 
 /// Reports the first line of `text` that is not like that of the `formatted` text.
 pub(crate) fn changed(text: &str, formatted: &str) -> Diagnostic {
@@ -28,4 +33,25 @@ pub(crate) fn rejected(reason: &Rejection) -> Diagnostic {
 /// Checks whether a diagnostic is from [`changed`]. It has no edits, but `rf check --fix` resolves it.
 pub(super) fn is_fixable(diagnostic: &Diagnostic) -> bool {
     diagnostic.lint == NAME && diagnostic.help.is_some()
+}
+
+/// Returns a sentence such as "2 files are not formatted; run `rf fmt`".
+pub(crate) fn summary(count: usize, command: &str) -> String {
+    let verb = if count == 1 { "is" } else { "are" };
+    format!("{} {verb} not formatted; run `{command}`", counted(count, "file"))
+}
+
+/// Returns one error that names all `paths`, or an empty text if there are none.
+pub(crate) fn list(paths: &[&str], style: Style) -> String {
+    if paths.is_empty() {
+        return String::new();
+    }
+
+    let (listed, others) = paths.split_at(paths.len().min(MAX_LISTED));
+    let mut lines = vec![message(Level::Deny, &summary(paths.len(), "rf fmt"), style)];
+    lines.extend(listed.iter().map(|path| format!("  {}\n", logs::line(path))));
+    if !others.is_empty() {
+        lines.push(format!("  and {} more, which `rf fmt --check` lists\n", others.len()));
+    }
+    lines.concat() + "\n"
 }

@@ -16,7 +16,7 @@ fn flags_of_terraform_fmt_keep_their_meaning() {
         ("-check=false -list=0", 0, true, false, false),
         ("-write=maybe", 2, false, false, false),
         ("-recursive=false", 2, false, false, false),
-        ("-- -check", 4, false, false, false),
+        ("-- -check", 1, false, true, false),
     ] {
         let dir = TestDir::new(&[("a.tf", "a=1\n")]);
         let args: Vec<_> = std::iter::once("fmt").chain(flags.split(' ')).collect();

@@ -2,4 +2,5 @@
 
 mod adoption;
 mod check;
+mod habits;
 mod others;

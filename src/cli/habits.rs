@@ -1,0 +1,95 @@
+//! The spellings that users know from rustfmt, clippy and ruff. Some work, and for the others an error names ours.
+
+use clap::error::{ContextKind, ContextValue};
+use clap::{Arg, Command, Error};
+use std::ffi::OsString;
+use std::path::Path;
+
+const SEPARATOR: &str = "--";
+
+/// The commands that take flags after the separator, like `cargo fmt` and `cargo clippy`.
+const LIKE_CARGO: [&str; 3] = ["fmt", "lint", "check"];
+
+/// Moves the flags after `--` in front of it. Otherwise `rf fmt . -- --check` would rewrite the files.
+pub(super) fn move_flags_before_separator(arguments: &mut Vec<OsString>, program: &Command) {
+    let Some(command) = command_like_cargo(arguments, program) else { return };
+    let Some(separator) = arguments.iter().position(|argument| argument == SEPARATOR) else {
+        return;
+    };
+    // The paths of a change can be those of removed files, with any name.
+    if arguments[..separator].iter().any(|argument| argument == "--affected") {
+        return;
+    }
+
+    let mut paths = vec![SEPARATOR.into()];
+    let mut rest = arguments.split_off(separator).into_iter().skip(1);
+    while let Some(argument) = rest.next() {
+        if !is_flag(&argument) {
+            paths.push(argument);
+        } else if argument != SEPARATOR {
+            let needs_value = needs_value(&argument.to_string_lossy(), command);
+            arguments.push(argument);
+            if needs_value {
+                arguments.extend(rest.next());
+            }
+        }
+    }
+    arguments.append(&mut paths);
+}
+
+fn command_like_cargo<'c>(arguments: &[OsString], program: &'c Command) -> Option<&'c Command> {
+    let command = program.find_subcommand(arguments.get(1)?)?;
+    LIKE_CARGO.contains(&command.get_name()).then_some(command)
+}
+
+fn is_flag(argument: &OsString) -> bool {
+    let has_dash = matches!(argument.as_encoded_bytes(), [b'-', _, ..]);
+    has_dash && Path::new(argument).symlink_metadata().is_err()
+}
+
+/// Checks whether the next argument is the value of `flag`: it is for `-D`, but not for `-Dwarnings`.
+fn needs_value(flag: &str, command: &Command) -> bool {
+    let options = || command.get_arguments().filter(|option| option.get_action().takes_values());
+
+    if let Some(name) = flag.strip_prefix("--") {
+        let has_alias = |option: &Arg| option.get_all_aliases().unwrap_or_default().contains(&name);
+        return options().any(|option| option.get_long() == Some(name) || has_alias(option));
+    }
+
+    let is_option = |letter| options().any(|option| option.get_short() == Some(letter));
+    flag.split_once(is_option).is_some_and(|(_, value)| value.is_empty())
+}
+
+/// Adds the right spelling to an error about a command or a flag of another tool.
+pub(super) fn suggest_spelling(error: &mut Error, arguments: &[OsString], program: &Command) {
+    let unknown = error.get(ContextKind::InvalidSubcommand).or(error.get(ContextKind::InvalidArg));
+    let Some(unknown) = unknown.map(ToString::to_string) else { return };
+    let command = arguments.get(1).and_then(|name| program.find_subcommand(name));
+
+    if let Some(tip) = tip_for(command.map(Command::get_name), &unknown) {
+        error.remove(ContextKind::SuggestedSubcommand);
+        error.remove(ContextKind::SuggestedArg);
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
+    } else if command_like_cargo(arguments, program).is_some() && is_flag(&unknown.into()) {
+        // Clap would advise to write it after the separator, where it is a flag too.
+        error.remove(ContextKind::Suggested);
+    }
+}
+
+fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
+    Some(match (command, unknown) {
+        (None, "fix") => "run `rf lint --fix` to apply fixes, or `rf check --fix` to also format",
+        (None, "clippy") => "run `rf lint`",
+        (_, "--explain") => "run `rf explain NAME` to explain a lint",
+        (Some("fmt"), "--dry-run") => {
+            "use `--check` to list the files, or `--diff` to see the changes"
+        }
+        (None | Some("lint" | "check" | "upgrade" | "migrate"), "--dry-run") => {
+            "use `--diff` to see the changes without writing them"
+        }
+        (Some("fmt"), "--output-format" | "--message-format") => {
+            "run `rf check --format FORMAT` to report unformatted files in another format"
+        }
+        _ => return None,
+    })
+}

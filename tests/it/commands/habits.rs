@@ -1,0 +1,138 @@
+//! Tests of what users of rustfmt, clippy and ruff type, and of what a failed check tells them.
+
+use crate::helpers::program::{TestDir, run_with_summary};
+
+const UNTIDY: &str = "a=b.0\n";
+
+fn words(line: &str) -> Vec<&str> {
+    line.split(' ').collect()
+}
+
+#[test]
+fn a_check_after_the_separator_writes_nothing() {
+    let dir = TestDir::new(&[("a.hcl", UNTIDY)]);
+    for line in [
+        "fmt . -- --check",
+        "fmt --all -- --check",
+        "format -- a.hcl --check",
+        "fmt -- -check .",
+        "fmt . -- -- --check",
+        "fmt -- --color never -j 1 --check a.hcl",
+    ] {
+        dir.rf(&words(line)).status(1).out("a.hcl\n").err("");
+    }
+
+    let typo = dir.rf(&words("fmt . -- --emit")).status(2);
+    assert!(!typo.err.contains("-- --emit"), "{typo:?}");
+    assert_eq!(dir.read("a.hcl"), UNTIDY);
+}
+
+#[test]
+fn a_flag_after_the_separator_keeps_its_value_and_its_order() {
+    // The value is no path, although there is such a directory.
+    let dir = TestDir::new(&[("a.hcl", UNTIDY), ("warnings/b.hcl", "a = (\n")]);
+    for flags in ["-D warnings", "-Dwarnings", "--deny warnings", "--deny=warnings", "-qD warnings"]
+    {
+        let run =
+            dir.rf(&words(&format!("lint -A all -W legacy-index -- {flags} a.hcl"))).status(1);
+        assert!(run.out.contains("error[legacy-index]") && !run.out.contains("b.hcl"), "{run:?}");
+    }
+    dir.rf(&words("lint a.hcl -- -D")).status(2);
+}
+
+#[test]
+fn existing_files_and_the_paths_of_a_change_are_not_flags() {
+    let dir = TestDir::new(&[("-a.hcl", UNTIDY)]);
+    dir.rf(&words("lint --affected -- -a.hcl --fix")).status(0);
+    assert_eq!(dir.read("-a.hcl"), UNTIDY);
+
+    dir.rf(&words("fmt -- -a.hcl")).status(0);
+    assert_eq!(dir.read("-a.hcl"), "a = b.0\n");
+}
+
+#[test]
+fn flags_of_other_tools_are_hidden_aliases() {
+    let dir = TestDir::new(&[("a.hcl", UNTIDY)]);
+    for (theirs, ours) in [
+        ("check --output-format github", "check --format github"),
+        ("check -- --output-format full", "check"),
+        ("lint --message-format=short", "lint --format concise"),
+    ] {
+        assert_eq!(dir.rf(&words(theirs)), dir.rf(&words(ours)));
+    }
+
+    let help = dir.rf(&words("lint --help")).out;
+    assert!(!help.contains("--quiet") && !help.contains("output-format"), "{help}");
+}
+
+#[test]
+fn a_quiet_run_only_leaves_out_the_counts() {
+    let dir = TestDir::new(&[("main.tf", "resource \"acme_user\" \"a\" {}\n")]);
+    let [full, quiet] =
+        ["lint", "lint -q"].map(|line| run_with_summary(&dir.path(""), &words(line)));
+
+    assert_eq!(quiet.out, full.out);
+    assert!(quiet.err.starts_with("not checked: "), "{quiet:?}");
+    assert!(full.err.strip_prefix(&quiet.err).unwrap().starts_with("checked 1 file"), "{full:?}");
+}
+
+#[test]
+fn errors_name_the_right_spelling() {
+    let dir = TestDir::new(&[]);
+    for (line, tip) in [
+        ("fix .", "`rf lint --fix`"),
+        ("clippy -- -D warnings", "`rf lint`"),
+        ("fmt --dry-run", "`--check`"),
+        ("lint --fix -- --dry-run", "`--diff`"),
+        ("--explain legacy-index", "`rf explain NAME`"),
+        ("lint --explain=legacy-index", "`rf explain NAME`"),
+        ("fmt --message-format json", "`rf check --format FORMAT`"),
+    ] {
+        dir.rf(&words(line)).status(2).err_holds(&[tip]);
+    }
+}
+
+#[test]
+fn a_configuration_with_another_name_gets_a_warning_unless_it_is_used() {
+    for name in [".rf-lint.toml", "live/rf.toml"] {
+        let dir = TestDir::new(&[("live/a.hcl", "a = 1\n"), (name, "[lints]\nstyle = \"deny\"\n")]);
+        let warning = format!(
+            "warning: `{name}` has no effect: the configuration must be named `rf-lint.toml`\n"
+        );
+        for line in ["lint", "fmt --check", "check live/a.hcl"] {
+            dir.rf(&words(line)).status(0).err(&warning);
+        }
+
+        dir.rf(&["lint", "--config", name]).status(0).err("");
+        dir.write("rf-lint.toml", format!("extend = \"{name}\"\n"));
+        dir.rf(&["lint"]).status(0).err("");
+    }
+}
+
+#[test]
+#[ignore = "needs script of util-linux"]
+fn a_terminal_gets_the_command_that_formats() {
+    let dir = TestDir::new(&[("a.hcl", UNTIDY), ("my files/b.hcl", UNTIDY)]);
+    for (line, end) in [
+        ("fmt -- --check", "2 files are not formatted; run `rf fmt`"),
+        ("fmt -check 'my files'", "1 file is not formatted; run `rf fmt 'my files'`"),
+        ("fmt", "b.hcl"),
+    ] {
+        let shown = dir.on_terminal(line);
+        assert!(shown.trim_end().ends_with(end), "{shown}");
+    }
+}
+
+#[test]
+#[ignore = "needs script of util-linux"]
+fn a_terminal_names_the_unformatted_files_among_many_reports() {
+    let dir = TestDir::new(&[]);
+    let names = (0..30).map(|number| format!("f{number}.hcl"));
+    names.clone().for_each(|name| dir.write(&name, UNTIDY));
+
+    let shown = dir.on_terminal("check");
+    let (advice, list) =
+        shown.split_once("error: 30 files are not formatted; run `rf fmt`").unwrap();
+    assert!(advice.contains("legacy-index") && !advice.contains("unformatted"), "{shown}");
+    assert!(names.into_iter().all(|name| list.contains(&name)), "{shown}");
+}

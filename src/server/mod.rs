@@ -29,9 +29,9 @@ mod symbols;
 mod sync;
 mod syntax;
 
-use gen_lsp_types::{InitializeParams, InitializeResult, ServerInfo};
 use lsp_server::{Connection, ErrorCode, Message, Request, Response};
-use options::Client;
+use options::{Client, InitializeParams};
+use serde_json::json;
 use session::Session;
 use std::collections::VecDeque;
 use std::thread;
@@ -107,12 +107,10 @@ fn start(request: &Request) -> (Response, Option<(Client, InitializeParams)>) {
     };
 
     let client = Client::new(&params);
-    let name = "rf".to_owned();
-    let version = Some(env!("CARGO_PKG_VERSION").to_owned());
-    let result = InitializeResult {
-        capabilities: client.server_capabilities(),
-        server_info: Some(ServerInfo { name, version }),
-    };
+    let result = json!({
+        "capabilities": client.server_capabilities(),
+        "serverInfo": { "name": "rf", "version": env!("CARGO_PKG_VERSION") },
+    });
     (Response::new_ok(request.id.clone(), result), Some((client, params)))
 }
 

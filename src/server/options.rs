@@ -3,17 +3,10 @@
 use super::positions::Encoding;
 use super::{pages, semantic_tokens};
 use gen_lsp_types::{
-    ChangeNotifications, ClientCapabilities, CodeActionKind, CodeActionOptions, CodeActionProvider,
-    CompletionOptions, DefinitionProvider, DocumentFormattingProvider, DocumentHighlightProvider,
-    DocumentLinkOptions, DocumentOnTypeFormattingOptions, DocumentRangeFormattingProvider,
-    DocumentSymbolProvider, FoldingRangeProvider, Full, HoverProvider, InitializeParams,
-    InlayHintProvider, ReferencesProvider, RenameOptions, RenameProvider, SelectionRangeProvider,
-    SemanticTokensOptions, SemanticTokensProvider, ServerCapabilities, SignatureHelpOptions,
-    TextDocumentContent, TextDocumentContentOptions, TextDocumentSync, TextDocumentSyncKind,
-    TextDocumentSyncOptions, WorkspaceFoldersServerCapabilities, WorkspaceOptions,
-    WorkspaceSymbolProvider,
+    CodeActionKind, PositionEncodingKind, TextDocumentSyncKind, Uri, WorkspaceFolder,
 };
 use serde::Deserialize;
+use serde_json::{Value, json};
 use std::borrow::Cow;
 use std::collections::HashMap;
 use std::path::PathBuf;
@@ -72,6 +65,18 @@ impl Options {
     }
 }
 
+/// The parameters of `initialize` that the server reads. The complete type has a hundred nested ones, whose
+/// deserializers take long to compile.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct InitializeParams {
+    capabilities: Value,
+    initialization_options: Option<Value>,
+    pub(super) workspace_folders: Option<Vec<WorkspaceFolder>>,
+    /// Clients without workspace folders only send this.
+    pub(super) root_uri: Option<Uri>,
+}
+
 /// Parts of the protocol that the client supports, and the initialization options.
 #[derive(Default, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "clients support any combination")]
@@ -98,122 +103,76 @@ impl Client {
     /// Reads the parameters of `initialize`. If the initialization options are invalid, the defaults
     /// apply.
     pub(super) fn new(params: &InitializeParams) -> Self {
-        let options = params.initialization_options.clone().filter(|value| !value.is_null());
+        let options = params.initialization_options.clone();
         let (options, error) = match options.map(serde_json::from_value) {
             None => (Options::default(), None),
             Some(Ok(options)) => (options, None),
             Some(Err(error)) => (Options::default(), Some(error.to_string())),
         };
 
-        let ClientCapabilities { general, workspace, text_document, .. } = &params.capabilities;
-        let offered = general.as_ref().and_then(|general| general.position_encodings.as_deref());
-        let resolves_edits = || {
-            let actions = text_document.as_ref()?.code_action.as_ref()?;
-            let properties = &actions.resolve_support.as_ref()?.properties;
-            Some(properties.iter().any(|property| property == "edit"))
-        };
-        let has_snippets = || {
-            let completion = text_document.as_ref()?.completion.as_ref()?;
-            completion.completion_item.as_ref()?.snippet_support
-        };
-        let watches_files =
-            || workspace.as_ref()?.did_change_watched_files.as_ref()?.dynamic_registration;
-        let nests_symbols = || {
-            text_document.as_ref()?.document_symbol.as_ref()?.hierarchical_document_symbol_support
-        };
-        let prepares_rename = || text_document.as_ref()?.rename.as_ref()?.prepare_support;
+        let capability = |path| params.capabilities.pointer(path).unwrap_or(&Value::Null);
+        let has = |path| capability(path) == true;
+        let encodings =
+            Vec::<PositionEncodingKind>::deserialize(capability("/general/positionEncodings"));
+        let resolved = capability("/textDocument/codeAction/resolveSupport/properties").as_array();
 
         Self {
-            nests_symbols: nests_symbols().unwrap_or(false),
-            prepares_rename: prepares_rename().unwrap_or(false),
-            encoding: Encoding::choose(offered.unwrap_or_default()),
-            resolves_edits: resolves_edits().unwrap_or(false),
-            has_snippets: has_snippets().unwrap_or(false),
-            watches_files: watches_files().unwrap_or(false),
-            shows_pages: workspace.as_ref().is_some_and(|w| w.text_document_content.is_some()),
+            nests_symbols: has("/textDocument/documentSymbol/hierarchicalDocumentSymbolSupport"),
+            prepares_rename: has("/textDocument/rename/prepareSupport"),
+            encoding: Encoding::choose(&encodings.unwrap_or_default()),
+            resolves_edits: resolved.is_some_and(|properties| properties.contains(&"edit".into())),
+            has_snippets: has("/textDocument/completion/completionItem/snippetSupport"),
+            watches_files: has("/workspace/didChangeWatchedFiles/dynamicRegistration"),
+            shows_pages: capability("/workspace/textDocumentContent").is_object(),
             options,
             error,
         }
     }
 
     /// Returns what the server offers to this client.
-    pub(super) fn server_capabilities(&self) -> ServerCapabilities {
-        let has = |feature| self.options.has(feature);
-        ServerCapabilities {
-            position_encoding: Some(self.encoding.kind()),
-            text_document_sync: Some(TextDocumentSync::Options(TextDocumentSyncOptions {
-                open_close: Some(true),
-                change: Some(TextDocumentSyncKind::Incremental),
-                ..TextDocumentSyncOptions::default()
-            })),
-            workspace: Some(WorkspaceOptions {
-                workspace_folders: Some(WorkspaceFoldersServerCapabilities {
-                    supported: Some(true),
-                    change_notifications: Some(ChangeNotifications::Bool(true)),
-                }),
-                text_document_content: Some(TextDocumentContent::Options(
-                    TextDocumentContentOptions { schemes: vec![pages::SCHEME.to_owned()] },
-                )),
-                ..WorkspaceOptions::default()
-            }),
-            document_formatting_provider: has(Feature::Formatting)
-                .then_some(DocumentFormattingProvider::Bool(true)),
-            document_range_formatting_provider: has(Feature::Formatting)
-                .then_some(DocumentRangeFormattingProvider::Bool(true)),
-            document_on_type_formatting_provider: has(Feature::Formatting).then(|| {
-                DocumentOnTypeFormattingOptions {
-                    first_trigger_character: "}".to_owned(),
-                    more_trigger_character: Some(vec!["\n".to_owned()]),
-                }
-            }),
-            hover_provider: has(Feature::Hover).then_some(HoverProvider::Bool(true)),
-            completion_provider: has(Feature::Completion).then(|| CompletionOptions {
-                trigger_characters: Some([".", "\"", "(", "/"].map(str::to_owned).to_vec()),
-                ..CompletionOptions::default()
-            }),
-            signature_help_provider: has(Feature::SignatureHelp).then(|| SignatureHelpOptions {
-                trigger_characters: Some(["(", ","].map(str::to_owned).to_vec()),
-                ..SignatureHelpOptions::default()
-            }),
-            definition_provider: has(Feature::Definition).then_some(DefinitionProvider::Bool(true)),
-            references_provider: has(Feature::References).then_some(ReferencesProvider::Bool(true)),
-            document_highlight_provider: has(Feature::Highlight)
-                .then_some(DocumentHighlightProvider::Bool(true)),
-            rename_provider: has(Feature::Rename).then(|| {
-                if !self.prepares_rename {
-                    return RenameProvider::Bool(true);
-                }
-                RenameProvider::RenameOptions(RenameOptions {
-                    prepare_provider: Some(true),
-                    ..RenameOptions::default()
-                })
-            }),
-            document_symbol_provider: has(Feature::Symbols)
-                .then_some(DocumentSymbolProvider::Bool(true)),
-            workspace_symbol_provider: has(Feature::Symbols)
-                .then_some(WorkspaceSymbolProvider::Bool(true)),
-            folding_range_provider: has(Feature::Folding)
-                .then_some(FoldingRangeProvider::Bool(true)),
-            selection_range_provider: has(Feature::SelectionRanges)
-                .then_some(SelectionRangeProvider::Bool(true)),
-            semantic_tokens_provider: has(Feature::SemanticTokens).then(|| {
-                SemanticTokensProvider::SemanticTokensOptions(SemanticTokensOptions {
-                    legend: semantic_tokens::legend(),
-                    full: Some(Full::Bool(true)),
-                    ..SemanticTokensOptions::default()
-                })
-            }),
-            inlay_hint_provider: has(Feature::InlayHints).then_some(InlayHintProvider::Bool(true)),
-            document_link_provider: has(Feature::Links).then(DocumentLinkOptions::default),
-            code_action_provider: has(Feature::CodeActions).then(|| {
-                CodeActionProvider::CodeActionOptions(CodeActionOptions {
-                    code_action_kinds: Some(vec![CodeActionKind::QuickFix, FIX_ALL]),
-                    resolve_provider: Some(true),
-                    ..CodeActionOptions::default()
-                })
-            }),
-            ..ServerCapabilities::default()
+    pub(super) fn server_capabilities(&self) -> Value {
+        let mut capabilities = json!({
+            "positionEncoding": self.encoding.kind(),
+            "textDocumentSync": { "openClose": true, "change": TextDocumentSyncKind::Incremental },
+            "workspace": {
+                "workspaceFolders": { "supported": true, "changeNotifications": true },
+                "textDocumentContent": { "schemes": [pages::SCHEME] },
+            },
+        });
+
+        let on_type = json!({ "firstTriggerCharacter": "}", "moreTriggerCharacter": ["\n"] });
+        let completion = json!({ "triggerCharacters": [".", "\"", "(", "/"] });
+        let signatures = json!({ "triggerCharacters": ["(", ","] });
+        let rename =
+            if self.prepares_rename { json!({ "prepareProvider": true }) } else { json!(true) };
+        let tokens = json!({ "legend": semantic_tokens::legend(), "full": true });
+        let actions = json!({ "codeActionKinds": [CodeActionKind::QuickFix, FIX_ALL], "resolveProvider": true });
+
+        for (feature, name, options) in [
+            (Feature::Formatting, "documentFormattingProvider", json!(true)),
+            (Feature::Formatting, "documentRangeFormattingProvider", json!(true)),
+            (Feature::Formatting, "documentOnTypeFormattingProvider", on_type),
+            (Feature::Hover, "hoverProvider", json!(true)),
+            (Feature::Completion, "completionProvider", completion),
+            (Feature::SignatureHelp, "signatureHelpProvider", signatures),
+            (Feature::Definition, "definitionProvider", json!(true)),
+            (Feature::References, "referencesProvider", json!(true)),
+            (Feature::Highlight, "documentHighlightProvider", json!(true)),
+            (Feature::Rename, "renameProvider", rename),
+            (Feature::Symbols, "documentSymbolProvider", json!(true)),
+            (Feature::Symbols, "workspaceSymbolProvider", json!(true)),
+            (Feature::Folding, "foldingRangeProvider", json!(true)),
+            (Feature::SelectionRanges, "selectionRangeProvider", json!(true)),
+            (Feature::SemanticTokens, "semanticTokensProvider", tokens),
+            (Feature::InlayHints, "inlayHintProvider", json!(true)),
+            (Feature::Links, "documentLinkProvider", json!({})),
+            (Feature::CodeActions, "codeActionProvider", actions),
+        ] {
+            if self.options.has(feature) {
+                capabilities[name] = options;
+            }
         }
+        capabilities
     }
 }
 

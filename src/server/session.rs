@@ -1,13 +1,13 @@
 //! State of the server: the workspace folders with their projects, and the open documents.
 
 use super::diagnostics::Shown;
-use super::options::Client;
+use super::options::{Client, InitializeParams};
 use super::positions::Positions;
 use crate::config::ConfigChoice;
 use crate::project::{Overrides, Project};
 use gen_lsp_types::{
-    InitializeParams, MessageType, Notification as _, ShowMessageNotification, ShowMessageParams,
-    TextDocumentIdentifier, Uri, WorkspaceFolder, WorkspaceFolders,
+    MessageType, Notification as _, ShowMessageNotification, ShowMessageParams,
+    TextDocumentIdentifier, Uri, WorkspaceFolder,
 };
 use lsp_server::{Message, Notification};
 use std::collections::{BTreeMap, BTreeSet};
@@ -92,14 +92,8 @@ impl Session {
             session.warn(format!("rf: invalid initialization options: {error}"));
         }
 
-        #[expect(deprecated, reason = "clients without workspace folders only send the root")]
-        let root = params.root_uri.clone();
-        let root = root.map(|uri| WorkspaceFolder { uri, name: String::new() });
-        let folders = &params.workspace_folders_initialize_params.workspace_folders;
-        let folders = match folders {
-            Some(WorkspaceFolders::WorkspaceFolderList(folders)) => folders,
-            _ => root.as_slice(),
-        };
+        let root = params.root_uri.clone().map(|uri| WorkspaceFolder { uri, name: String::new() });
+        let folders = params.workspace_folders.as_deref().unwrap_or(root.as_slice());
         session.run_or_warn(|session| session.add_folders(folders));
         session
     }

@@ -1,6 +1,7 @@
 //! Changes to a text as byte-range edits: [`Edit`], [`Fix`] with its [`Safety`], and applying them.
 //! Independent of HCL.
 
+use crate::sort;
 use crate::span::Span;
 use crate::suggest::did_you_mean;
 
@@ -93,7 +94,7 @@ impl Fix {
 /// the start of a replaced span comes before the replacement.
 pub fn apply(text: &str, edits: &[Edit]) -> Option<String> {
     let mut order: Vec<&Edit> = edits.iter().collect();
-    order.sort_by_key(|e| (e.span.start, e.span.end));
+    sort::by_key(&mut order, |e| (e.span.start, e.span.end));
     let mut out = String::with_capacity(text.len());
     let mut done = 0;
     for edit in order {

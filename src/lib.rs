@@ -39,6 +39,7 @@ mod compat;
 pub mod config;
 mod db;
 pub mod diagnostic;
+mod diff;
 pub mod edit;
 pub mod eval;
 pub mod fmt;
@@ -63,6 +64,7 @@ pub mod rootform;
 pub mod schema;
 #[cfg(not(target_family = "wasm"))]
 pub mod server;
+mod sort;
 pub mod source;
 pub mod span;
 pub mod suggest;

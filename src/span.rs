@@ -1,5 +1,6 @@
 //! Byte ranges of a source text.
 
+use crate::sort;
 use std::borrow::Cow;
 use std::ops::Range;
 
@@ -109,7 +110,7 @@ pub struct Areas(Vec<Span>);
 impl Areas {
     /// Creates the set of these spans.
     pub fn of(mut places: Vec<Span>) -> Self {
-        places.sort_unstable_by_key(|place| (place.start, std::cmp::Reverse(place.end)));
+        sort::by_key(&mut places, |place| (place.start, std::cmp::Reverse(place.end)));
         let mut end = None;
         places.retain(|place| {
             let outermost = end.is_none_or(|end| end < place.end);

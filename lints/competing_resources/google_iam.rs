@@ -6,6 +6,7 @@
 
 use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::sort;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::{ArgumentKey, EqualPair, Instance, ModuleContext};
 use indexmap::IndexMap;
@@ -59,7 +60,7 @@ pub(super) fn check(context: &ModuleContext<'_>) {
 
     for mut resources in by_object_type.into_values() {
         // Each resource is paired with the first one for the same object or role, which has the widest scope.
-        resources.sort_by_key(|resource| scope_of(resource));
+        sort::by_key(&mut resources, |resource| scope_of(resource));
         check_scope(Scope::Policy, &resources, context);
 
         // A binding with a condition is separate from others for its role. Conditions are not compared.

@@ -3,6 +3,7 @@
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
+use crate::sort;
 use crate::span::{Name, Span};
 use crate::text::listed;
 
@@ -84,7 +85,7 @@ pub(crate) fn formerly_shared(
 ) -> Diagnostic {
     let edits = definitions.into_iter().chain([Edit::replace(span, format!("{kind}.{name}"))]);
     let mut edits: Vec<_> = edits.collect();
-    edits.sort_by_key(|edit| edit.span);
+    sort::by_key(&mut edits, |edit| edit.span);
     not_built_in(span, kind, name)
         .fix(Fix::risky(format!("make it a {kind} of this dialect"), edits))
 }

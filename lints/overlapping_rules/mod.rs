@@ -8,6 +8,7 @@ use crate::messages::unknown_match_type::is_impossible;
 use crate::rootform::condition::{Cases, implies};
 use crate::rootform::passes::{RootContext, RootPass};
 use crate::rootform::root::{Root, RuleRef};
+use crate::sort;
 use crate::text::counted;
 use foldhash::{HashSet, HashSetExt};
 use std::collections::BTreeMap;
@@ -40,7 +41,7 @@ fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) 
         .filter(|name| !types.insert(*name) && !is_impossible(name))
         .collect();
     all.retain(|rule| repeated.contains(&rule.matching.of_type));
-    all.sort_by_key(|rule| (&rule.matching.of_type, &rule.matching.kind));
+    sort::by_key(&mut all, |rule| (&rule.matching.of_type, &rule.matching.kind));
     let groups = all.chunk_by(|a, b| {
         a.matching.of_type == b.matching.of_type && a.matching.kind == b.matching.kind
     });

@@ -6,6 +6,7 @@ use super::{environments, eval, graph, migrate, providers, upgrade};
 use crate::config::{Globs, Located};
 use crate::lint::Level;
 use crate::report::OutputFormat;
+use crate::sort;
 use crate::span::Span;
 use clap::{ArgGroup, ArgMatches, Args, Parser, Subcommand, ValueEnum};
 use std::path::PathBuf;
@@ -444,6 +445,6 @@ pub(super) fn levels_in_order(matches: &ArgMatches) -> Vec<(String, Level)> {
         let places = matches.indices_of(flag).unwrap_or_default();
         levels.extend(places.zip(names).map(|(place, name)| (place, name.clone(), level)));
     }
-    levels.sort_by_key(|(place, ..)| *place);
+    sort::by_key(&mut levels, |(place, ..)| *place);
     levels.into_iter().map(|(_, name, level)| (name, level)).collect()
 }

@@ -1,9 +1,11 @@
 //! Unified diffs of changes, which `patch` and `git apply` accept.
 
+use crate::diff::operations;
 use crate::project::Change;
 use crate::report::{logs, masked};
 use crate::source::raw_bytes::Escapes;
-use similar::{ChangeTag, TextDiff};
+use similar::udiff::UnifiedHunkHeader;
+use similar::{ChangeTag, group_diff_ops};
 use std::fmt::Write as _;
 use std::path::Path;
 
@@ -57,19 +59,19 @@ fn encoded(diff: String, change: &Change, style: DiffStyle) -> Vec<u8> {
 fn diff(paths: [&Path; 2], texts: [&str; 2], shown: [&str; 2], style: DiffStyle) -> String {
     let [old, new] = texts.map(lines);
     let [old_shown, new_shown] = shown.map(lines);
-    let changes = TextDiff::configure().diff_slices(&old, &new);
+    let hunks = group_diff_ops(operations(&old, &new, None), CONTEXT);
 
     let mut out = String::new();
     let mut line = |color: &str, text: &str| push_line(text, color, style, &mut out);
-    for (index, hunk) in changes.unified_diff().context_radius(CONTEXT).iter_hunks().enumerate() {
+    for (index, hunk) in hunks.iter().enumerate() {
         if index == 0 {
             let [old, new] = paths.map(header_name);
             line(BOLD, &format!("--- {old}\n"));
             line(BOLD, &format!("+++ {new}\n"));
         }
 
-        line(CYAN, &format!("{}\n", hunk.header()));
-        for change in hunk.iter_changes() {
+        line(CYAN, &format!("{}\n", UnifiedHunkHeader::new(hunk)));
+        for change in hunk.iter().flat_map(|operation| operation.iter_changes(&old, &new)) {
             let color = match change.tag() {
                 ChangeTag::Delete => RED,
                 ChangeTag::Insert => GREEN,

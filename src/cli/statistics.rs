@@ -3,6 +3,7 @@
 use super::table::{self, Align};
 use crate::lint::Level;
 use crate::report::{Counts, FileReport};
+use crate::sort;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -27,7 +28,7 @@ impl Statistics {
         }
 
         let mut lints: Vec<_> = self.lints.iter().collect();
-        lints.sort_by_key(|(_, counts)| Reverse(counts.errors + counts.warnings));
+        sort::by_key(&mut lints, |(_, counts)| Reverse(counts.errors + counts.warnings));
         let mut rows = vec![["lint", "count", "fixable", "unsafe", "level"].map(str::to_owned)];
         for (lint, &Counts { errors, warnings, fixable, unsafely_fixable }) in lints {
             let level = match (errors, warnings) {

@@ -41,26 +41,33 @@ const SHARDS: usize = 31;
 /// The nodes of each path.
 type Shard = HashMap<SharedPath, SmallVec<[Arc<Node>; 4]>>;
 
-/// Function that computes the value of a removed node again, and returns the new node if the value
-/// is the same.
-type Confirm = fn(&Node, &Workspace) -> Option<Arc<Node>>;
-
 pub(super) type Value = dyn Any + Send + Sync;
 
-/// What the cache has to know of an implementation of [`Derived`].
-struct Kind {
+/// An implementation of [`Derived`] without its type, so that the cache is compiled once, and not for each type.
+pub(super) struct Kind {
+    pub(super) derive: fn(&Path, Files<'_>) -> Arc<Value>,
+    is_shared: bool,
     is_temporary: fn(&Value) -> bool,
-    confirm: Option<Confirm>,
+    is_same: Option<fn(&Value, &Value) -> bool>,
 }
 
 impl Kind {
     fn of<T: Derived>() -> &'static Self {
         const {
             &Self {
+                derive: |path, files| Arc::new(T::derive(path, files)),
+                is_shared: T::IS_SHARED,
                 is_temporary: |value| value.downcast_ref().is_some_and(T::is_temporary),
-                confirm: if T::IS_SAME.is_some() { Some(confirm::<T>) } else { None },
+                is_same: if T::IS_SAME.is_some() { Some(is_same::<T>) } else { None },
             }
         }
+    }
+}
+
+fn is_same<T: Derived>(old: &Value, new: &Value) -> bool {
+    match (T::IS_SAME, old.downcast_ref(), new.downcast_ref()) {
+        (Some(is_same), Some(old), Some(new)) => is_same(old, new),
+        _ => false,
     }
 }
 
@@ -70,15 +77,15 @@ pub(super) struct Cache([Mutex<Shard>; SHARDS]);
 
 /// A derived value with its readers.
 pub(super) struct Node {
-    value_type: TypeId,
-    kind: &'static Kind,
+    pub(super) value_type: TypeId,
+    pub(super) kind: &'static Kind,
     path: SharedPath,
     /// It is locked while it is computed.
     value: Mutex<Option<Arc<Value>>>,
     readers: Mutex<SmallVec<[Weak<Node>; 3]>>,
 }
 
-pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
@@ -91,17 +98,25 @@ impl Node {
         self.value_type == TypeId::of::<T>()
     }
 
-    fn value<T: Derived>(self: &Arc<Self>, workspace: &Workspace) -> Arc<T> {
+    fn value(self: &Arc<Self>, workspace: &Workspace) -> Arc<Value> {
         let files = Files { workspace, reader: Some(self) };
         let mut value = lock(&self.value);
-        let value = value.get_or_insert_with(|| {
-            if T::IS_SHARED {
-                files.derive_shared::<T>(self.path())
+        Arc::clone(value.get_or_insert_with(|| {
+            if self.kind.is_shared {
+                files.derive_shared(self)
             } else {
-                Arc::new(T::derive(self.path(), files))
+                (self.kind.derive)(self.path(), files)
             }
-        });
-        Arc::clone(value).downcast().expect("a node has the value of its kind")
+        }))
+    }
+
+    /// Computes the value of a removed node again, and returns the new node if the value is the same.
+    fn confirm(&self, workspace: &Workspace) -> Option<Arc<Self>> {
+        let before = lock(&self.value).clone()?;
+        let new = workspace.node(self.value_type, self.kind, self.path());
+        // A panic happens again, and is reported, when a reader needs the value.
+        let after = catch_unwind(AssertUnwindSafe(|| new.value(workspace))).ok()?;
+        self.kind.is_same?(&*before, &*after).then_some(new)
     }
 
     fn add_reader(&self, reader: &Arc<Self>) {
@@ -120,18 +135,12 @@ impl Node {
     }
 }
 
-fn confirm<T: Derived>(old: &Node, workspace: &Workspace) -> Option<Arc<Node>> {
-    let before = lock(&old.value).clone()?.downcast::<T>().ok()?;
-    let new = workspace.node::<T>(old.path());
-    // A panic happens again, and is reported, when a reader needs the value.
-    let after = catch_unwind(AssertUnwindSafe(|| new.value::<T>(workspace))).ok()?;
-    T::IS_SAME?(&before, &after).then_some(new)
-}
-
 impl Files<'_> {
     /// Returns the value for an absolute `path` without `.` and `..`.
     pub(crate) fn get<T: Derived>(self, path: &Path) -> Arc<T> {
-        self.read(&self.workspace.node::<T>(path))
+        let value = self.read(TypeId::of::<T>(), Kind::of::<T>(), path);
+        let Ok(value) = value.downcast() else { unreachable!("a node has the value of its kind") };
+        value
     }
 
     /// Frees the [temporary](Derived::is_temporary) values of `path`. What depends on them stays valid.
@@ -164,7 +173,8 @@ impl Files<'_> {
         found
     }
 
-    fn read<T: Derived>(self, node: &Arc<Node>) -> Arc<T> {
+    fn read(self, value_type: TypeId, kind: &'static Kind, path: &Path) -> Arc<Value> {
+        let node = self.workspace.node(value_type, kind, path);
         if let Some(reader) = self.reader {
             node.add_reader(reader);
         }
@@ -181,11 +191,17 @@ impl Cache {
     }
 
     /// Returns the node of a value. `new_key` returns the path for the first node that has it.
-    fn node<T: Derived>(&self, path: &Path, new_key: impl FnOnce() -> SharedPath) -> Arc<Node> {
+    fn node(
+        &self,
+        value_type: TypeId,
+        kind: &'static Kind,
+        path: &Path,
+        new_key: impl FnOnce() -> SharedPath,
+    ) -> Arc<Node> {
         let create = |path| {
             Arc::new(Node {
-                value_type: TypeId::of::<T>(),
-                kind: Kind::of::<T>(),
+                value_type,
+                kind,
                 path,
                 value: Mutex::default(),
                 readers: Mutex::default(),
@@ -197,7 +213,7 @@ impl Cache {
             shard.entry(node.path.clone()).or_default().push(Arc::clone(&node));
             return node;
         };
-        if let Some(position) = nodes.iter().position(|node| node.is::<T>()) {
+        if let Some(position) = nodes.iter().position(|node| node.value_type == value_type) {
             // A directory has dozens of values. Those that are read most move to the front.
             let earlier = position / 2;
             nodes.swap(earlier, position);
@@ -236,8 +252,8 @@ impl Cache {
 }
 
 impl Workspace {
-    fn node<T: Derived>(&self, path: &Path) -> Arc<Node> {
-        self.cache.node::<T>(path, || {
+    fn node(&self, value_type: TypeId, kind: &'static Kind, path: &Path) -> Arc<Node> {
+        self.cache.node(value_type, kind, path, || {
             let request = self.requested.get_key_value(path.as_os_str());
             request.map_or_else(|| path.into(), |(requested, _)| requested.clone())
         })
@@ -257,14 +273,14 @@ impl Workspace {
                 if node.is::<T>() {
                     discarded.push(node.path.clone());
                 }
-                match node.kind.confirm {
-                    Some(confirm) => unconfirmed.push((node, confirm)),
+                match node.kind.is_same {
+                    Some(_) => unconfirmed.push(node),
                     None => outdated.extend(node.take_readers()),
                 }
             }
             // A value that is confirmed with an outdated one is discarded again in the next round.
-            for (old, confirm) in unconfirmed.drain(..) {
-                match confirm(&old, self) {
+            for old in unconfirmed.drain(..) {
+                match old.confirm(self) {
                     Some(new) => lock(&new.readers).append(&mut *lock(&old.readers)),
                     None => outdated.extend(old.take_readers()),
                 }

@@ -4,6 +4,7 @@ use super::cache::lock;
 use super::ignored::IGNORE_FILES;
 use super::{Derived, Files, Storage, parent};
 use crate::languages::{FileType, may_run_terraform};
+use crate::sort;
 use crate::source::{ReadError, Source, absolute};
 use crate::text::file_contains;
 use std::cell::Cell;
@@ -158,9 +159,9 @@ impl Listing {
 
     fn sort(&mut self) {
         let by_path = |a: &Entry, b: &Entry| a.path.as_os_str().cmp(b.path.as_os_str());
-        self.entries.sort_unstable_by(by_path);
-        self.hidden.sort_unstable_by(by_path);
-        self.scripts.sort_unstable_by(|a, b| a.as_os_str().cmp(b.as_os_str()));
+        sort::by(&mut self.entries, by_path);
+        sort::by(&mut self.hidden, by_path);
+        sort::by(&mut self.scripts, |a, b| a.as_os_str().cmp(b.as_os_str()));
         self.scripts.dedup();
     }
 

@@ -2,8 +2,8 @@
 //!
 //! Where each team or environment starts from a copy of a template, a third of the files repeat a recent one.
 
-use super::cache::{Value, lock};
-use super::{Derived, Files, Text};
+use super::cache::{Node, Value, lock};
+use super::{Files, Text};
 use crate::path::file_name;
 use crate::syntax::recent::Recent;
 use smallvec::SmallVec;
@@ -22,15 +22,18 @@ pub(super) struct Group {
 }
 
 impl Files<'_> {
-    /// Computes a [shared](Derived::IS_SHARED) value, unless an equal file already has it.
-    pub(super) fn derive_shared<T: Derived>(self, path: &Path) -> Arc<Value> {
-        let Some(group) = self.group_of(path) else { return Arc::new(T::derive(path, self)) };
-        if let Some(known) = lock(&group.values).iter().find(|value| value.is::<T>()) {
+    /// Computes a [shared](super::Derived::IS_SHARED) value, unless an equal file already has it.
+    pub(super) fn derive_shared(self, node: &Node) -> Arc<Value> {
+        let derive = || (node.kind.derive)(node.path(), self);
+        let Some(group) = self.group_of(node.path()) else { return derive() };
+
+        let is_wanted = |value: &Value| value.type_id() == node.value_type;
+        if let Some(known) = lock(&group.values).iter().find(|value| is_wanted(value.as_ref())) {
             return Arc::clone(known);
         }
 
         // It is computed without the lock, since it can need another value of the group.
-        let value: Arc<Value> = Arc::new(T::derive(path, self));
+        let value = derive();
         lock(&group.values).push(Arc::clone(&value));
         value
     }

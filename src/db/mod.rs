@@ -20,7 +20,7 @@ mod tests;
 mod watch;
 
 pub(crate) use all_entries::AllEntries;
-pub(crate) use cache::Derived;
+pub(crate) use cache::{Derived, lock};
 pub(crate) use disk::{Entry, EntryKind, Listing, SMALL_FILE, Text};
 pub(crate) use parallel::STACK_SIZE;
 pub(crate) use parsed::ParsedFile;

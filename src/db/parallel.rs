@@ -31,22 +31,25 @@ impl Files<'_> {
         let mut results: Vec<Option<T>> = items.iter().map(|_| None).collect();
         let queue = Mutex::new(items.iter().zip(&mut results));
         let next = || lock(&queue).next();
-        let run = || {
+        self.run_in_threads(items.len(), &|| {
             while let Some((item, result)) = next() {
                 *result = Some(work(item));
             }
-        };
+        });
+        results.into_iter().flatten().collect()
+    }
 
+    /// Calls `run` in as many threads as are useful for a number of `items`, and waits for them.
+    fn run_in_threads(self, items: usize, run: &(dyn Fn() + Sync)) {
         thread::scope(|scope| {
             let start = |_| Builder::new().stack_size(STACK_SIZE).spawn_scoped(scope, run).ok();
-            let others: Vec<_> = (1..self.threads_for(items.len())).filter_map(start).collect();
+            let others: Vec<_> = (1..self.threads_for(items)).filter_map(start).collect();
 
             run();
             for thread in others {
                 thread.join().unwrap_or_else(|panic| resume_unwind(panic));
             }
         });
-        results.into_iter().flatten().collect()
     }
 
     fn threads_for(self, items: usize) -> usize {

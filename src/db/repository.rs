@@ -3,6 +3,7 @@
 use super::{Derived, Entry, EntryKind, Files, Listing, Storage, parent};
 use crate::languages::FileType;
 use crate::path::{by_path, file_name, is_within, split_plain};
+use crate::sort;
 use crate::source::{Source, absolute};
 use foldhash::HashMap;
 use ignore::WalkBuilder;
@@ -171,7 +172,7 @@ impl Files<'_> {
             }
         }
 
-        found.sort_by(|(a, _), (b, _)| by_path(a, b));
+        sort::by(&mut found, |(a, _), (b, _)| by_path(a, b));
         found
     }
 

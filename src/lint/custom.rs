@@ -10,6 +10,7 @@ use crate::messages::invalid_label;
 use crate::migration::rows::{EarlierMigrations, Migration};
 use crate::schema::built_in::BuiltIn;
 use crate::schema::{BodyId, Schema};
+use crate::sort;
 use crate::span::{Name, Span};
 use crate::syntax::document::{Document, Node};
 use foldhash::HashSet;
@@ -85,7 +86,7 @@ impl CustomLints {
             self.errors.push(ConfigError::new(path, text, Span::at(offset), message));
         }
 
-        errors.sort_by_key(|error| error.span);
+        sort::by_key(&mut errors, |error| error.span);
         self.errors.extend(errors.into_iter().map(|error| ConfigError {
             help: error.help.or(error.fix.map(|fix| fix.message)),
             ..ConfigError::new(path, text, error.span, error.message)

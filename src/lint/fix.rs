@@ -2,6 +2,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Safety, apply};
+use crate::sort;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -47,7 +48,7 @@ pub fn apply_fixes<'d>(
 /// enclosing ones.
 pub(crate) fn choose<T>(mut candidates: Vec<Candidate<'_, T>>) -> Vec<Candidate<'_, T>> {
     candidates.retain(|candidate| !candidate.parts.is_empty());
-    candidates.sort_by_key(|Candidate { parts, lint, .. }| {
+    sort::by_key(&mut candidates, |Candidate { parts, lint, .. }| {
         let Part { file, extent, .. } = parts[0];
         (parts.len() == 1, file, extent.start, Reverse(extent.end), *lint)
     });

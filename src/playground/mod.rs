@@ -9,6 +9,7 @@ use crate::diagnostic::{Diagnostic, Level};
 use crate::edit::Safety;
 use crate::lint::Declaration;
 use crate::project::{FileDiagnostics, FormatMode, FormatOutcome, Project, RunOptions};
+use crate::sort;
 use offsets::Offsets;
 use serde::{Deserialize, Serialize};
 use similar::TextDiff;
@@ -152,7 +153,7 @@ fn answer(Request { files, action }: &Request) -> Answer {
 /// Returns the diagnostics in the order of their files and positions.
 fn diagnostics(project: &Project) -> impl Iterator<Item = FileDiagnostics<'_>> {
     project.diagnostics().map(|mut file| {
-        file.diagnostics.sort_by_key(|(_, found)| found.span.start);
+        sort::by_key(&mut file.diagnostics, |(_, found)| found.span.start);
         file
     })
 }

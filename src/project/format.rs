@@ -23,6 +23,7 @@ use crate::messages::unused_allow;
 use crate::omission::{OmissionKind, Omissions};
 use crate::redact::SecretSource;
 use crate::report::unformatted;
+use crate::sort;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::span::Span;
@@ -342,7 +343,7 @@ fn merge_changes(changes: &mut Vec<Change>, later: Vec<Change>) {
     changes.extend(later);
 
     // The sort is stable, so the changes of a file stay in their order.
-    changes.sort_by(|a, b| by_path(&a.path, &b.path));
+    sort::by(changes, |a, b| by_path(&a.path, &b.path));
     changes.dedup_by(|second, first| {
         let is_same_file = second.path == first.path;
         if is_same_file {

@@ -12,6 +12,7 @@ use crate::config::{self, ConfigError, ConfigFinder};
 use crate::db::{Storage, Workspace, parent};
 use crate::languages::{UNNAMED, is_template, name_of_stdin};
 use crate::schema::find::Schemas;
+use crate::sort;
 use crate::source::{Documents, Source};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
@@ -158,7 +159,7 @@ impl Project {
         storage: Storage,
     ) -> Result<Self, Vec<ConfigError>> {
         self.workspace.storage = storage;
-        texts.sort_by(|a, b| discover::by_path(&a.0, &b.0));
+        sort::by(&mut texts, |a, b| discover::by_path(&a.0, &b.0));
         for (path, text) in &texts {
             self.set_text(path, Some(text));
         }

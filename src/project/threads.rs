@@ -1,10 +1,10 @@
 //! The threads of a project, and the count of the files that they have processed.
 
-use crate::db::STACK_SIZE;
+use crate::db::{STACK_SIZE, lock};
 use rayon::prelude::*;
 use rayon::{ThreadPool, ThreadPoolBuilder};
 use std::sync::atomic::AtomicU64;
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock};
 
 /// Up to this number of files, starting threads costs more than it saves.
 pub(super) const MAX_SEQUENTIAL_ITEMS: usize = 8;
@@ -41,22 +41,36 @@ impl Threads {
         items: &[I],
         work: impl Fn(&mut B, &I) -> T + Sync,
     ) -> Vec<T> {
-        let build_pool =
-            || ThreadPoolBuilder::new().num_threads(self.count).stack_size(STACK_SIZE).build().ok();
-        if items.len() > MAX_SEQUENTIAL_ITEMS
-            && self.count != 1
-            && let Some(pool) = self.pool.get_or_init(build_pool)
-        {
-            return pool.install(|| {
-                items
-                    .par_iter()
-                    .with_max_len(items.len().div_ceil(JOBS))
-                    .map_init(B::default, &work)
-                    .collect()
-            });
+        let run = |items: &[I]| -> Vec<T> {
+            let mut buffers = B::default();
+            items.iter().map(|item| work(&mut buffers, item)).collect()
+        };
+        let Some(pool) = self.pool_for(items.len()) else { return run(items) };
+
+        let jobs: Vec<&[I]> = items.chunks(items.len().div_ceil(JOBS)).collect();
+        let by_job: Vec<Mutex<Vec<T>>> = jobs.iter().map(|_| Mutex::default()).collect();
+        run_jobs(pool, jobs.len(), &|job| *lock(&by_job[job]) = run(jobs[job]));
+
+        let mut results = Vec::with_capacity(items.len());
+        for of_job in by_job {
+            results.append(&mut lock(&of_job));
+        }
+        results
+    }
+
+    /// Returns the pool, if it is worth using for a number of `items`.
+    fn pool_for(&self, items: usize) -> Option<&ThreadPool> {
+        if items <= MAX_SEQUENTIAL_ITEMS || self.count == 1 {
+            return None;
         }
 
-        let mut buffers = B::default();
-        items.iter().map(|item| work(&mut buffers, item)).collect()
+        let build =
+            || ThreadPoolBuilder::new().num_threads(self.count).stack_size(STACK_SIZE).build().ok();
+        self.pool.get_or_init(build).as_ref()
     }
+}
+
+/// Calls `run` with the number of each job. It is not generic, so that rayon is compiled once.
+fn run_jobs(pool: &ThreadPool, count: usize, run: &(dyn Fn(usize) + Sync)) {
+    pool.install(|| (0..count).into_par_iter().with_max_len(1).for_each(run));
 }

@@ -2,6 +2,7 @@
 
 use super::release::Release;
 use super::store::Stored;
+use crate::sort;
 use crate::version::Version;
 use std::borrow::Cow;
 use std::sync::{Arc, LazyLock};
@@ -34,9 +35,9 @@ pub(super) static RELEASES: LazyLock<Vec<Arc<Release>>> = LazyLock::new(|| {
     let order = |a: &Arc<Release>, b: &Arc<Release>| {
         (&a.address, &a.version).cmp(&(&b.address, &b.version))
     };
-    all.sort_by(order);
+    sort::by(&mut all, order);
     all.extend(super::guide::releases(&all));
-    all.sort_by(order);
+    sort::by(&mut all, order);
     all
 });
 

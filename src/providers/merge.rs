@@ -2,6 +2,7 @@
 
 use super::flag;
 use super::member::{Body, Leaf, Member};
+use crate::sort;
 use crate::types::Type;
 use foldhash::HashMap;
 use std::sync::Arc;
@@ -71,7 +72,7 @@ impl Merge {
             });
         }
 
-        members.sort_by(|a, b| a.name.cmp(&b.name));
+        sort::by(&mut members, |a, b| a.name.cmp(&b.name));
         Arc::clone(self.bodies.entry(key).or_insert(Arc::new(Body::new(members))))
     }
 

@@ -43,6 +43,7 @@ pub use summary::Counts;
 use crate::analysis::custom::CustomLint;
 use crate::diagnostic::Diagnostic;
 use crate::full_diagnostic::FullDiagnostic;
+use crate::sort;
 use std::sync::{Arc, OnceLock};
 
 use crate::lint::{Declaration, Group, Level};
@@ -110,7 +111,7 @@ impl<'a> FileReport<'a> {
         diagnostics.retain(|(level, _)| *level != Level::Allow);
         // At the same position, `LEADING` comes first, then the longest span. The name makes the order
         // the same in every run.
-        diagnostics.sort_by(|(_, a), (_, b)| {
+        sort::by(&mut diagnostics, |(_, a), (_, b)| {
             let key = |f: &Diagnostic| {
                 (f.span.start, f.lint != LEADING, std::cmp::Reverse(f.span.end), f.lint)
             };

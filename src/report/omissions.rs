@@ -2,6 +2,7 @@
 
 use crate::omission::Totals;
 use crate::omission::{NOT_CHECKED_OUT, NOT_INSTALLED, Omission, OmissionKind};
+use crate::sort;
 use crate::text::{counted, on_one_line};
 use serde::Serialize;
 use std::borrow::Cow;
@@ -69,7 +70,7 @@ fn largest_causes(omissions: &[&Omission]) -> String {
     }
 
     let mut causes = Vec::from_iter(counts);
-    causes.sort_by_key(|(_, count)| Reverse(*count));
+    sort::by_key(&mut causes, |(_, count)| Reverse(*count));
     if let [(only, _)] = causes[..] {
         return only.to_owned();
     }

@@ -3,6 +3,7 @@
 use super::{FileReport, unformatted};
 use crate::diagnostic::Diagnostic;
 use crate::lint::{Declaration, Group, Level};
+use crate::sort;
 use std::mem;
 
 /// A part of the output. They are printed in this order.
@@ -45,6 +46,6 @@ pub(crate) fn by_importance(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_>>
         }
     }
 
-    parts.sort_by_key(|(section, _)| *section);
+    sort::by_key(&mut parts, |(section, _)| *section);
     parts.into_iter().map(|(_, part)| part).collect()
 }

@@ -11,6 +11,7 @@ use crate::edit::{Edit, Fix, Safety};
 use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::{Declaration, Level};
 use crate::lints;
+use crate::sort;
 use crate::source::text::{BOM, LineIndex, has_bom};
 use crate::span::Span;
 use serde::Serialize;
@@ -352,7 +353,7 @@ fn lines(index: &LineIndex<'_>, span: Span) -> Lines {
 fn sarif_fix<'a>(file: &File<'_>, fix: &'a Fix) -> SarifFix<'a> {
     // Edits at the same position keep their order.
     let mut edits: Vec<&Edit> = fix.edits.iter().collect();
-    edits.sort_by_key(|edit| (edit.span.start, edit.span.end));
+    sort::by_key(&mut edits, |edit| (edit.span.start, edit.span.end));
     let replacements = edits.into_iter().map(|edit| Replacement {
         deleted_region: deleted(file, edit.span),
         inserted_content: Some(edit.text.as_str())

@@ -6,6 +6,7 @@
 use super::escape;
 use super::snippet::{ShownFile, lines_of};
 use crate::edit::{Edit, Fix, Safety};
+use crate::sort;
 use annotate_snippets::{Patch, Snippet};
 use std::ops::Range;
 
@@ -37,7 +38,7 @@ pub(super) fn patch(
         .take(MAX_EDITS + 1)
         .map(|edit| trimmed(edit, text))
         .collect::<Option<_>>()?;
-    edits.sort_by_key(|(range, _)| (range.start, range.end));
+    sort::by_key(&mut edits, |(range, _)| (range.start, range.end));
     if !suits_patch(&edits, text) {
         return None;
     }

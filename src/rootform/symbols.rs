@@ -2,6 +2,7 @@
 
 use super::model::{File, Reference};
 use super::typing::{self, SymbolKind};
+use crate::sort;
 use crate::span::{Name, Span};
 use crate::symbol::{Occurrence, Role, Symbol};
 
@@ -46,7 +47,7 @@ pub fn occurrences(text: &str, file: &File<'_>) -> Vec<Occurrence> {
         queries.flat_map(|query| &query.symbols).for_each(|symbol| found.symbol(symbol));
     }
 
-    found.found.sort_by_key(|occurrence| occurrence.name);
+    sort::by_key(&mut found.found, |occurrence| occurrence.name);
     found.found
 }
 

@@ -9,6 +9,7 @@ use super::syntax::Syntax;
 use crate::lint::known_names;
 use crate::schema::types::Type;
 use crate::schema::{Attribute, Block, Item, Labels, Value};
+use crate::sort;
 use crate::span::Span;
 use crate::syntax::token::TokenKind;
 use gen_lsp_types::{
@@ -37,7 +38,7 @@ pub(super) fn complete(
         }
         _ => true,
     });
-    choices.sort_by_key(|choice| choice.is_deprecated);
+    sort::by_key(&mut choices, |choice| choice.is_deprecated);
 
     let range = opened.positions.range(Span::new(start, offset));
     let items = choices.into_iter().enumerate().map(|(rank, choice)| choice.into_item(rank, range));

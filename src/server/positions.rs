@@ -1,9 +1,10 @@
 //! Conversion between byte offsets and the positions of the protocol, in the negotiated encoding.
 
+use crate::diff;
 use crate::edit::{Edit, apply};
 use crate::span::Span;
 use gen_lsp_types::{Position, PositionEncodingKind, Range, TextEdit};
-use similar::{Algorithm, DiffOp, capture_diff_slices_deadline};
+use similar::DiffOp;
 use std::cell::Cell;
 use std::time::{Duration, Instant};
 
@@ -152,7 +153,7 @@ pub(super) fn small_edits(old: &str, new: &str) -> Vec<Edit> {
     let old_lines: Vec<&str> = old.split_inclusive('\n').collect();
     let new_lines: Vec<&str> = new.split_inclusive('\n').collect();
     let deadline = Some(Instant::now() + DIFF_TIME);
-    let ops = capture_diff_slices_deadline(Algorithm::Myers, &old_lines, &new_lines, deadline);
+    let ops = diff::operations(&old_lines, &new_lines, deadline);
 
     let length = |lines: &[&str]| lines.iter().map(|line| line.len()).sum::<usize>();
     let mut edits = Vec::new();

@@ -9,6 +9,7 @@ use crate::edit::{Edit, Fix};
 use crate::messages::{missing_attribute, too_few_blocks};
 use crate::schema::types::Type;
 use crate::schema::{Item, Labels};
+use crate::sort;
 use crate::span::Span;
 
 /// Returns the fix for a diagnostic about something that is missing in a block.
@@ -28,7 +29,7 @@ pub(super) fn fix(opened: &Opened<'_>, diagnostic: &Diagnostic) -> Option<Fix> {
 
     let mut declared = Place::new(opened, &syntax, open).declared();
     // Attributes come before blocks.
-    declared.sort_by_key(|item| item.key().0);
+    sort::by_key(&mut declared, |item| item.key().0);
     declared.retain(|item| !has_item(&syntax, index, item.key().1));
 
     let line = text[..whole.start as usize].rsplit('\n').next()?;

@@ -3,6 +3,7 @@
 use super::positions::Positions;
 use super::session::Session;
 use super::syntax::Syntax;
+use crate::sort;
 use crate::span::Span;
 use crate::syntax::token::TokenKind;
 use gen_lsp_types::{
@@ -81,7 +82,7 @@ pub(super) fn selection(
 
 /// Returns the smallest of the spans `around` a position, with the larger ones as its parents.
 fn nest(mut around: Vec<Span>, positions: &Positions<'_>) -> SelectionRange {
-    around.sort_by_key(|span| std::cmp::Reverse(span.len()));
+    sort::by_key(&mut around, |span| std::cmp::Reverse(span.len()));
     around.drain(..around.len().saturating_sub(MAX_DEPTH));
 
     let mut range = SelectionRange::default();

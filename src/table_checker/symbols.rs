@@ -5,6 +5,7 @@ use super::rename::{check_scripts, check_unit};
 use super::{Mention, TableAnalyzer};
 use crate::analysis::symbols::{Rename, Symbols};
 use crate::db::{Files, ParsedFile};
+use crate::sort;
 use crate::symbol::{Occurrence, Role, Symbol};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -51,7 +52,7 @@ impl Symbols for TableAnalyzer {
             add(&imported.mention, Role::Reference, Some(&imported.home));
         }
 
-        all.sort_by_key(|occurrence| occurrence.name);
+        sort::by_key(&mut all, |occurrence| occurrence.name);
         all.dedup();
         all
     }

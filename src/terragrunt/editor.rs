@@ -10,6 +10,7 @@ use crate::analysis::editor::{Cursor, Editor};
 use crate::analysis::symbols::{Rename, Symbols};
 use crate::db::{Files, ParsedFile, parent};
 use crate::schema::{self, Item};
+use crate::sort;
 use crate::span::Span;
 use crate::symbol::{Occurrence, Symbol};
 use crate::table_checker::{TableAnalyzer, object};
@@ -31,7 +32,7 @@ impl Symbols for Terragrunt {
         let unit = files.get::<Unit>(parent(path));
         if unit.is_configured_by(path) && Arc::ptr_eq(file, &files.get(path)) {
             all.extend(module_names(&unit, path, files).found);
-            all.sort_by_key(|found| found.name);
+            sort::by_key(&mut all, |found| found.name);
         }
         all
     }

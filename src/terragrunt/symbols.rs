@@ -5,6 +5,7 @@ use super::Unit;
 use super::evaluation::{Evaluator, tree_of};
 use super::unit::has_only_literal_keys;
 use crate::db::{Files, ParsedFile};
+use crate::sort;
 use crate::span::Span;
 use crate::symbol::{Occurrence, Role, Symbol};
 use crate::syntax::document::{Document, Node, ValueTree};
@@ -168,6 +169,6 @@ pub(super) fn module_names(unit: &Unit, file: &Path, files: Files<'_>) -> Module
     let mut names = ModuleNames::of_inputs(document, &unit.modules);
     names.add_mock_outputs(unit, document, files);
     names.add_used_outputs(unit, document, files);
-    names.found.sort_by_key(|found| found.name);
+    sort::by_key(&mut names.found, |found| found.name);
     names
 }

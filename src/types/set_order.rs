@@ -6,6 +6,7 @@
 use super::constant::compare;
 use super::convert::convert;
 use super::value::{Collection, Shape, Type};
+use crate::sort;
 
 /// Maximum number of digits of a number whose text for the hash is its usual decimal form.
 const MAX_DIGITS: usize = 10;
@@ -13,7 +14,7 @@ const MAX_DIGITS: usize = 10;
 /// Sorts constants of the same type in the order of a set, and removes duplicates. Returns `None`
 /// if that order is not known.
 pub(super) fn set_elements(mut elements: Vec<Type>) -> Option<Vec<Type>> {
-    elements.sort_by(compare);
+    sort::by(&mut elements, compare);
     elements.dedup_by(|a, b| compare(a, b).is_eq());
     if elements.len() < 2 || elements[0].is_primitive() {
         return Some(elements);
@@ -25,7 +26,7 @@ pub(super) fn set_elements(mut elements: Vec<Type>) -> Option<Vec<Type>> {
         write_for_hash(&element, &mut text)?;
         keyed.push((text, element));
     }
-    keyed.sort_by(|(a, _), (b, _)| a.cmp(b));
+    sort::by(&mut keyed, |(a, _), (b, _)| a.cmp(b));
     Some(keyed.into_iter().map(|(_, element)| element).collect())
 }
 

@@ -3,6 +3,7 @@
 use super::Type;
 use super::unify::common;
 use crate::id::{FileId, Id};
+use crate::sort;
 use crate::span::Span;
 use std::cmp::Reverse;
 use std::sync::OnceLock;
@@ -33,7 +34,7 @@ const fn sort_key(span: Span) -> SortKey {
 
 fn index_by_span(recorded: &[(Span, Type)]) -> Vec<(SortKey, u32)> {
     let mut index: Vec<_> = recorded.iter().map(|(span, _)| sort_key(*span)).zip(0..).collect();
-    index.sort_by_key(|(key, _)| *key);
+    sort::by_key(&mut index, |(key, _)| *key);
     index
 }
 

@@ -4,6 +4,7 @@
 use super::convert::convert;
 use super::marks::Marks;
 use super::value::{Collection, Field, Shape, Type};
+use crate::sort;
 use std::mem::discriminant;
 use std::sync::Arc;
 
@@ -188,7 +189,9 @@ fn unify_by_conversion(types: &[&Type]) -> Option<Type> {
 
     // Lists and maps are tried first.
     let mut candidates: Vec<Type> = types.iter().map(|of| of.erased()).collect();
-    candidates.sort_by_key(|of| !matches!(of.kind(), Some(Collection::List | Collection::Map)));
+    sort::by_key(&mut candidates, |of| {
+        !matches!(of.kind(), Some(Collection::List | Collection::Map))
+    });
     let fits = |of, target| convert(of, target).is_ok();
     candidates.iter().find(|target| candidates.iter().all(|of| fits(of, target))).cloned()
 }

@@ -8,6 +8,7 @@ mod rename;
 pub(crate) use rename::Rename;
 
 use crate::db::{Files, ParsedFile, parent};
+use crate::sort;
 use crate::symbol::{Occurrence, Symbol};
 use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
@@ -106,7 +107,7 @@ fn files_to_search(path: &Path, home: &Path, files: Files<'_>) -> Vec<PathBuf> {
     paths.extend(unit_members(path, files));
     paths.extend(members_of_home(path, home, files));
 
-    paths.sort_by(|a, b| a.as_os_str().cmp(b.as_os_str()));
+    sort::by(&mut paths, |a, b| a.as_os_str().cmp(b.as_os_str()));
     paths.dedup();
     paths
 }
@@ -206,7 +207,7 @@ impl Uses {
         for (path, found) in self.found {
             let in_file = by_file.entry(files.real_path(&path)).or_default();
             in_file.extend(found);
-            in_file.sort_by_key(|found| found.name);
+            sort::by_key(in_file, |found| found.name);
             in_file.dedup_by_key(|found| found.name);
         }
         by_file

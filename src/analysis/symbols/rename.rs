@@ -3,6 +3,7 @@
 use super::{Uses, files_to_search, home, unit_members};
 use crate::db::{Files, ParsedFile, parent};
 use crate::edit::Edit;
+use crate::sort;
 use crate::source::text::LineIndex;
 use crate::span::Span;
 use crate::symbol::Symbol;
@@ -131,7 +132,7 @@ impl<'a> Rename<'a> {
 
         by_file.retain(|_, edits| !edits.is_empty());
         for edits in by_file.values_mut() {
-            edits.sort_by_key(|edit| edit.span);
+            sort::by_key(edits, |edit| edit.span);
         }
         by_file
     }

@@ -14,6 +14,7 @@ use super::{
 };
 use crate::diagnostic::Level;
 use crate::languages;
+use crate::sort;
 use crate::source::{absolute, is_url};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
@@ -68,7 +69,7 @@ pub(super) fn decode(
     if errors.is_empty() {
         return Ok(config);
     }
-    errors.sort_by_key(|error| error.span);
+    sort::by_key(&mut errors, |error| error.span);
     Err(errors)
 }
 
@@ -418,7 +419,7 @@ impl Decoder<'_> {
 /// Returns the entries of `table` in the order of the file; the parser sorts them by name.
 fn in_order<'t>(table: &'t DeTable<'t>) -> Vec<(&'t Key<'t>, &'t Value<'t>)> {
     let mut entries: Vec<_> = table.iter().collect();
-    entries.sort_by_key(|(key, _)| key.span().start);
+    sort::by_key(&mut entries, |(key, _)| key.span().start);
     entries
 }
 

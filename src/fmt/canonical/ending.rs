@@ -2,6 +2,7 @@
 //! removes a byte order mark.
 
 use super::{Document, skip};
+use crate::sort;
 use crate::source::text::{LineEnding, line_endings};
 use crate::syntax::token::TokenKind as T;
 use memchr::memchr;
@@ -67,7 +68,7 @@ fn kept(doc: &Document) -> Vec<Range<usize>> {
         !skipped.iter().any(inside)
     });
     kept.extend(skipped);
-    kept.sort_by_key(|range| range.start);
+    sort::by_key(&mut kept, |range| range.start);
     kept
 }
 

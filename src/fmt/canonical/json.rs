@@ -9,6 +9,7 @@ use crate::fmt::MAX_ROUNDS;
 use crate::fmt::layout::Scratch;
 use crate::rootform::bodies::{SourceBody, bodies};
 use crate::schema::Value;
+use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::{BodyRef, Document, ValueRef};
 use crate::syntax::json;
@@ -94,7 +95,7 @@ fn sorted<'a>(
         let name = group[group.len() - 1].name.value(text);
         groups.push((rank(&name, order.0.block(&name).is_some()), group));
     }
-    groups.sort_by_key(|(rank, _)| *rank);
+    sort::by_key(&mut groups, |(rank, _)| *rank);
     heading.iter().chain(groups.into_iter().flat_map(|(_, group)| group))
 }
 

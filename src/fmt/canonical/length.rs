@@ -7,6 +7,7 @@ use crate::rootform::expression::parse_native;
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::typing::MAX_BYTES;
 use crate::schema::{BodyId, Value};
+use crate::sort;
 use crate::syntax::document::ValueRef;
 use crate::syntax::literal::span_of;
 
@@ -53,7 +54,7 @@ fn restore(docs: [&Document; 2], blocks: [Option<usize>; 2], body: BodyId, out: 
 /// Returns the items of a block sorted by name. Formatting keeps the order of those with one name.
 fn by_name(doc: &Document, block: Option<usize>) -> Vec<usize> {
     let mut items: Vec<usize> = doc.outline.body(block).collect();
-    items.sort_by_key(|index| (doc.name(*index), doc.outline.item(*index).is_block()));
+    sort::by_key(&mut items, |index| (doc.name(*index), doc.outline.item(*index).is_block()));
     items
 }
 

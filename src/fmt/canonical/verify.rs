@@ -8,6 +8,7 @@ use super::{Document, Rejection};
 use crate::fmt::skip::is_skipped;
 use crate::rootform::grammar::STRUCTURE;
 use crate::schema::{Body, BodyId, Schema, Value};
+use crate::sort;
 use crate::syntax::document::{self, BodyRef, Item};
 use crate::syntax::token::{Token, TokenKind as T};
 use std::ops::Range;
@@ -124,7 +125,7 @@ fn shape(doc: &Document, schema: &Schema, body: BodyId, block: Option<usize>) ->
         _ => {}
     }
     if block.is_some() {
-        items.sort_by_key(|item| item.rank);
+        sort::by_key(&mut items, |item| item.rank);
         comments.sort();
     }
     BodyShape { items, comments }
@@ -192,7 +193,7 @@ fn json_shape(json: document::Document<'_>, body: BodyRef<'_>, id: BodyId) -> Bo
     let known = STRUCTURE.schema.body(id);
     let items = json.items(body, &STRUCTURE.schema, known);
     let mut items: Vec<_> = items.iter().map(|item| json_item_shape(json, item, known)).collect();
-    items.sort_by_key(|item| item.rank);
+    sort::by_key(&mut items, |item| item.rank);
 
     let mut comments = Vec::new();
     if let BodyRef::Json(object) = body {

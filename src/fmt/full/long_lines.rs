@@ -9,6 +9,7 @@ use super::expressions::{Expressions, Place, Shape};
 use super::lines::{Line, skip_template};
 use super::row::{self, Columns, Opened, Parent, Row};
 use crate::edit::Edit;
+use crate::sort;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::TokenKind as T;
 use foldhash::HashSet;
@@ -139,7 +140,7 @@ fn parse_expressions<'a>(
     }
 
     // A root that is inside of another one is parsed with it.
-    roots.sort_by_key(|(tokens, _)| (tokens.start, Reverse(tokens.end)));
+    sort::by_key(&mut roots, |(tokens, _)| (tokens.start, Reverse(tokens.end)));
     let mut expressions = Expressions::default();
     let mut parsed_end = 0;
     for (tokens, place) in roots {

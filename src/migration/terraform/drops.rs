@@ -6,6 +6,7 @@ use crate::migration::refusal::{Attempt, Refusal};
 use crate::migration::rewriter::{Rewriter, Rule};
 use crate::migration::rows::{Change, Destination};
 use crate::migration::setting::Setting;
+use crate::sort;
 use crate::syntax::document::Node;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::terraform::model::Declaration;
@@ -41,7 +42,7 @@ impl<'a> Fixer<'a> {
             dropped.push(argument);
         }
 
-        dropped.sort_by_key(|argument| argument.extent());
+        sort::by_key(&mut dropped, |argument| argument.extent());
         if dropped.is_empty() {
             return Ok(Vec::new());
         }

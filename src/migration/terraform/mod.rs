@@ -22,6 +22,7 @@ use crate::id::FileId;
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::migration::rows::{Migration, of_provider};
 use crate::providers::Member;
+use crate::sort;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Absence, Declaration};
 use crate::terraform::pass::ModuleContext;
@@ -55,7 +56,7 @@ pub(crate) fn new_demands<'a>(
         context.module.declarations.iter().filter_map(|declaration| typing.schema_fit(declaration));
     let mut fits: Vec<_> =
         fits.filter(|fit| fit.upgrade.is_some() || fit.provider.follows_guide()).collect();
-    fits.sort_by_key(|fit| fit.provider.address());
+    sort::by_key(&mut fits, |fit| fit.provider.address());
     fits.dedup_by_key(|fit| fit.provider.address());
 
     let mut all = Vec::new();

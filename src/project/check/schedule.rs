@@ -10,6 +10,7 @@ use crate::project::file::{File, State};
 use crate::project::skipped::Skip;
 use crate::project::threads::{MAX_SEQUENTIAL_ITEMS, Threads};
 use crate::project::{Problem, Project, analyzers};
+use crate::sort;
 use foldhash::HashMap;
 use std::any::Any;
 use std::mem;
@@ -84,7 +85,7 @@ impl<'p> Scheduler<'p> {
         });
 
         let mut outcomes = outcomes.into_inner().unwrap_or_else(PoisonError::into_inner);
-        outcomes.sort_unstable_by_key(|outcome| outcome.file);
+        sort::by_key(&mut outcomes, |outcome| outcome.file);
         outcomes
     }
 
@@ -231,7 +232,7 @@ fn in_dependency_order(batches: &[Batch]) -> Vec<&Batch> {
     // Starting at the batches that no other one needs keeps prerequisites next to their readers.
     let mut starts: Vec<usize> = (0..batches.len()).collect();
     let is_prerequisite = |batch: &Batch| batch.pending_readers.load(Ordering::Relaxed) > 1;
-    starts.sort_by_key(|position| is_prerequisite(&batches[*position]));
+    sort::by_key(&mut starts, |position| is_prerequisite(&batches[*position]));
 
     let mut is_visited = vec![false; batches.len()];
     let mut visit = |position: usize| {

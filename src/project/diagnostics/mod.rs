@@ -17,6 +17,7 @@ use super::skipped::SkippedFile;
 use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::Level;
 use crate::omission::Omission;
+use crate::sort;
 use crate::span::Span;
 use baseline::{Baselines, Comparison, MissingBaseline};
 use foldhash::HashSet;
@@ -68,7 +69,7 @@ impl Project {
             }
         }
 
-        reported.sort_by(|a, b| by_path(a.path, b.path));
+        sort::by(&mut reported, |a, b| by_path(a.path, b.path));
         reported.into_iter()
     }
 

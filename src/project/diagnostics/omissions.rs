@@ -7,6 +7,7 @@ use crate::path::is_hidden;
 use crate::project::discovery::discover::by_path;
 use crate::project::file::{File, State};
 use crate::project::{Project, analyzers};
+use crate::sort;
 use crate::terraform::model::{Module, ModuleFile};
 use foldhash::HashSet;
 use std::collections::BTreeSet;
@@ -63,7 +64,7 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
 
     all.extend(removed_units(project));
     all.extend(unused_settings::of_run(project));
-    all.sort_by(|a, b| by_path(&a.0, &b.0).then_with(|| a.1.cmp(&b.1)));
+    sort::by(&mut all, |a, b| by_path(&a.0, &b.0).then_with(|| a.1.cmp(&b.1)));
     all
 }
 

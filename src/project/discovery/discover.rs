@@ -9,6 +9,7 @@ use super::error::{Problem, ProblemKind};
 use super::walk::{FoundFile, OutsideFile, Root, walk};
 use crate::config::{Config, ConfigFinder};
 use crate::languages::{FileType, is_template, needs_content};
+use crate::sort;
 use crate::source::Source;
 use std::collections::{BTreeMap, HashMap};
 use std::ffi::OsStr;
@@ -291,7 +292,7 @@ impl<'a> Search<'a> {
         let mut problems = self.problems;
         problems.extend(walked.problems);
         problems.extend(outside_root_problems(walked.outside, &self.roots));
-        problems.sort_by(|a, b| by_path(&a.path, &b.path));
+        sort::by(&mut problems, |a, b| by_path(&a.path, &b.path));
         // Nested roots report the same problem twice.
         problems.dedup_by(|a, b| {
             a.path == b.path && std::mem::discriminant(&a.kind) == std::mem::discriminant(&b.kind)
@@ -312,8 +313,8 @@ impl<'a> Search<'a> {
             walked.files.into_iter().map(|found| into_entry(found, &self.roots)).collect()
         };
 
-        files.sort_unstable_by(|a, b| by_path(&a.path, &b.path));
-        duplicates.sort_unstable_by(|a, b| by_path(&a.path, &b.path));
+        sort::by(&mut files, |a, b| by_path(&a.path, &b.path));
+        sort::by(&mut duplicates, |a, b| by_path(&a.path, &b.path));
         (Discovered { files, problems, excluded: walked.excluded || self.excluded }, duplicates)
     }
 }
@@ -387,7 +388,7 @@ mod tests {
     #[test]
     fn files_of_a_directory_are_adjacent() {
         let mut paths = ["a.rf", "a-b/x", "a/y", "a/b/x", "/a", "a/b.rf", "a"].map(Path::new);
-        paths.sort_by(|a, b| by_path(a, b));
+        sort::by(&mut paths, |a, b| by_path(a, b));
         let expected = ["/a", "a", "a/b/x", "a/b.rf", "a/y", "a-b/x", "a.rf"].map(Path::new);
         assert_eq!(paths, expected);
         for length in 1..20 {

@@ -1,12 +1,13 @@
 //! The literals in a secret value, and where they are after fixes or formatting have changed the text.
 
+use crate::diff;
 use crate::edit::Edit;
 use crate::redact::SecretSource;
 use crate::span::{Span, overlapping};
 use crate::syntax::lexer::lex;
 use crate::syntax::token::{Token, TokenKind};
 use foldhash::HashMap;
-use similar::{Algorithm, DiffTag, capture_diff_slices};
+use similar::DiffTag;
 use std::sync::{Mutex, PoisonError};
 
 /// Returns the parts of a secret value in native syntax that can show anything. In `try(var.a[0], "b")`, that is only
@@ -89,7 +90,7 @@ pub(crate) fn carried_secrets(
     let mut sources: Vec<&str> =
         tainted.flat_map(|edits| edits.iter().map(|edit| &*edit.text)).collect();
 
-    for operation in capture_diff_slices(Algorithm::Myers, &old_texts, &new_texts) {
+    for operation in diff::operations(&old_texts, &new_texts, None) {
         let (tag, old_range, new_range) = operation.as_tag_tuple();
         if tag == DiffTag::Equal {
             carried.extend(

@@ -10,6 +10,7 @@ use super::release::{Definitions, Release};
 use super::store::Stored;
 use super::{Body, Fit, Kind, Leaf, Member, NoSchema, Provider, flag, original};
 use crate::db::{AllEntries, Derived, EntryKind, Files, parent};
+use crate::sort;
 use crate::version::{Constraint, Version};
 use foldhash::HashMap;
 use layout::Index;
@@ -79,7 +80,7 @@ impl SavedFiles {
         });
 
         all.extend(built_in);
-        all.sort_by_key(|candidate| candidate.version());
+        sort::by_key(&mut all, |candidate| candidate.version());
         all.dedup_by_key(|candidate| candidate.version());
         all
     }

@@ -8,6 +8,7 @@ use crate::rootform::typing::SymbolKind;
 use crate::rootform::value::MAX_TEXT;
 use crate::schema;
 use crate::schema::match_body::{Fault, names};
+use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::{Block, BodyRef, Document, Item, is_bodies};
 use crate::syntax::validator::MAX_ERRORS;
@@ -70,7 +71,7 @@ pub(crate) fn decode_with_keywords<'t>(
     file.broken.append(&mut decoder.misread);
     file.unread_reference = decoder.unread_reference;
     file.refused = decoder.refuse(start);
-    decoder.diagnostics[start..].sort_by_key(|diagnostic| diagnostic.span);
+    sort::by_key(&mut decoder.diagnostics[start..], |diagnostic| diagnostic.span);
     (file, decoder.keywords)
 }
 

@@ -8,6 +8,7 @@ use crate::messages::{
     unknown_block,
 };
 use crate::rootform::typing::SymbolKind;
+use crate::sort;
 use crate::span::Span;
 use foldhash::{HashMap, HashMapExt};
 use std::collections::hash_map::Entry;
@@ -161,7 +162,7 @@ impl Check<'_> {
             };
             let named = named.filter(|(kind, ..)| has_place(*kind));
             let mut named: Vec<(_, &SpannedName, _)> = named.collect();
-            named.sort_by_key(|(_, _, header)| *header);
+            sort::by_key(&mut named, |(_, _, header)| *header);
 
             for (kind, name, header) in named {
                 let first = match seen.entry((kind, &name.name)) {

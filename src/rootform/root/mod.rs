@@ -32,6 +32,7 @@ pub use rule_index::{Link, Matched, RuleIndex};
 pub use symbol_table::Names;
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, RelatedFile, Texts};
+use crate::sort;
 use crate::span::Span;
 use std::cell::OnceCell;
 use std::sync::{Arc, OnceLock};
@@ -103,7 +104,9 @@ impl Root {
             RootKind::Pack => check.totals(),
         }
 
-        check.diagnostics.sort_by_key(|it| (it.file, it.diagnostic.span, it.diagnostic.lint));
+        sort::by_key(&mut check.diagnostics, |it| {
+            (it.file, it.diagnostic.span, it.diagnostic.lint)
+        });
         check.diagnostics
     }
 }

@@ -7,6 +7,7 @@ use crate::messages::undecidable_query::{self, Remedy};
 use crate::rootform::builtins;
 use crate::rootform::model::EmissionKind;
 use crate::rootform::typing::SymbolKind;
+use crate::sort;
 
 /// Owner, kind and name of a symbol.
 type Qualified<'a> = (&'a str, SymbolKind, &'a str);
@@ -179,7 +180,7 @@ impl Linked<'_> {
             if common.is_empty() || !root.is_resolved() {
                 return Vec::new();
             }
-            common.sort_by_key(|rule| rule.name);
+            sort::by_key(&mut common, |rule| rule.name);
         }
         common
     }

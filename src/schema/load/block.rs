@@ -7,6 +7,7 @@ use crate::schema::match_body::{BodyContents, check};
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::{BlockRules, LabelRule, Located, Pattern};
 use crate::schema::{Block, Body, BodyId, Item, Labels};
+use crate::sort;
 use crate::syntax::document::Block as Written;
 use crate::syntax::pattern::{compile, compile_within, is_too_large};
 use std::collections::HashSet;
@@ -170,7 +171,7 @@ impl Loader<'_> {
         // Use the order of `label_names` if both contain the same names.
         if names.value.iter().all(|name| rules.iter().any(|rule| rule.name == *name)) {
             let place = |rule: &LabelRule| names.value.iter().position(|name| *name == rule.name);
-            rules.sort_by_key(place);
+            sort::by_key(&mut rules, place);
         }
         rules
     }

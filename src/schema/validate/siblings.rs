@@ -4,6 +4,7 @@ use super::{BodyPosition, Walk};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{attribute_group, conflicting_attributes, missing_companion};
 use crate::schema::match_body::BodyContents;
+use crate::sort;
 use crate::span::{Name, Span};
 use foldhash::HashSet;
 
@@ -31,7 +32,7 @@ impl<'t, 's> Walk<'t, 's> {
 
                 let mut names = [(name, span), (other_name, place)]
                     .map(|(name, span)| Name { text: name.into(), span });
-                names.sort_by_key(|name| name.span);
+                sort::by_key(&mut names, |name| name.span);
                 let diagnostic = conflicting_attributes::conflict(&names[0], &names[1]);
                 out.push(self.schema.pointed(diagnostic, other.origin, "conflict defined here"));
             }

@@ -8,6 +8,7 @@ use crate::schema::{Attribute, Item, Value};
 use crate::server::hover::abridged;
 use crate::server::loops::Loops;
 use crate::server::place::Place;
+use crate::sort;
 use crate::syntax::escape::in_quotes;
 use crate::syntax::token::{Token, TokenKind as T};
 use crate::types::{self, Signature};
@@ -99,7 +100,7 @@ fn add_keywords_and_functions(
     choices.extend(keywords.into_iter().map(|keyword| Choice::plain(keyword, Kind::Keyword)));
 
     let mut signatures: Vec<&Signature> = functions.all().collect();
-    signatures.sort_by_key(|signature| signature.name);
+    sort::by_key(&mut signatures, |signature| signature.name);
     for signature in signatures {
         choices.push(function(signature.name, signature.label, adds_parentheses));
     }
@@ -159,7 +160,7 @@ fn keys(place: &Place<'_>, declared: &Attribute) -> Option<Vec<Choice>> {
 
     let mut fields: Vec<_> =
         fields.iter().filter(|field| !object.earlier.contains(&&*field.name)).collect();
-    fields.sort_by_key(|field| field.optional);
+    sort::by_key(&mut fields, |field| field.optional);
     let choices = fields.into_iter().map(|field| Choice {
         text: format!("{} = ", field.name),
         detail: Some(abridged(&field.of.to_string())),

@@ -5,6 +5,7 @@
 use super::tree::{Document, Kind, Value};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{duplicate_attribute, duplicate_object_key};
+use crate::sort;
 use crate::span::Span;
 use std::borrow::Cow;
 use std::collections::HashMap;
@@ -40,7 +41,7 @@ pub fn duplicates(text: &str, document: &Document, dialect: Dialect) -> Vec<Diag
             _ => {}
         }
     }
-    diagnostics.sort_by_key(|diagnostic| diagnostic.span);
+    sort::by_key(&mut diagnostics, |diagnostic| diagnostic.span);
     diagnostics
 }
 

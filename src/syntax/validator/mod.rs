@@ -23,6 +23,7 @@ mod value_messages;
 use super::token::{Token, TokenKind};
 use crate::diagnostic::Diagnostic;
 use crate::messages::nesting_too_deep;
+use crate::sort;
 use crate::span::Span;
 use std::ops::Range;
 
@@ -243,7 +244,7 @@ impl<'a, E: Events> Checker<'a, E> {
         }
 
         while self.pop().is_some() {}
-        self.errors.sort_by_key(|error| error.span);
+        sort::by_key(&mut self.errors, |error| error.span);
         self.errors
     }
 

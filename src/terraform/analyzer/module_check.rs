@@ -9,6 +9,7 @@ use crate::id::{FileId, Id};
 use crate::languages::{Family, FileType};
 use crate::messages::{invalid_index, unknown_attribute, unknown_symbol};
 use crate::omission::Omissions;
+use crate::sort;
 use crate::span::Span;
 use crate::terraform::checks;
 use crate::terraform::evaluation::ScenarioResults;
@@ -71,7 +72,7 @@ impl<'a> ModuleCheck<'a> {
 
         let mut found = check.found.into_diagnostics();
         found.retain(|found| analysis.module.files[found.file].is_own());
-        found.sort_by_key(|found| found.diagnostic.span);
+        sort::by_key(&mut found, |found| found.diagnostic.span);
         for (enabled, fixer) in check.fixers {
             let mut context =
                 ModuleContext::new(analysis.module, &check.queries, passes.options_of(enabled));

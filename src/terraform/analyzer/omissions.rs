@@ -2,6 +2,7 @@
 
 use crate::db::{Files, parent};
 use crate::omission::{NO_MODULE, OmissionKind, Omissions};
+use crate::sort;
 use crate::terraform::editor::nearest_module;
 use crate::terraform::environments::declared::{Environments, users_of};
 use crate::terraform::environments::value_files::Purpose;
@@ -95,7 +96,7 @@ fn has_backend_settings(file: &ModuleFile, files: Files<'_>) -> bool {
 /// Adds the calls of modules that cannot be read completely.
 fn add_calls(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omissions) {
     let mut calls: Vec<_> = module.symbols(SymbolKind::Module).collect();
-    calls.sort_by_key(|call| &call.symbol.address);
+    sort::by_key(&mut calls, |call| &call.symbol.address);
 
     for call in calls {
         if let Some(called) = queries.called(call)

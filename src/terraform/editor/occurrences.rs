@@ -1,5 +1,6 @@
 //! The names in a Terraform file that define or refer to a symbol.
 
+use crate::sort;
 use crate::span::Span;
 use crate::symbol::{Occurrence, Role, Symbol};
 use crate::terraform::model::{
@@ -55,7 +56,7 @@ pub(crate) fn occurrences(
     }
 
     found.retain(|occurrence| occurrence.symbol.kind != SymbolKind::Provider.noun());
-    found.sort_by_key(|occurrence| occurrence.name);
+    sort::by_key(&mut found, |occurrence| occurrence.name);
     found.dedup_by_key(|occurrence| occurrence.name);
     found
 }

@@ -4,6 +4,7 @@ use super::module_of;
 use crate::analysis::editor::{Cursor, Header, PluginFunction};
 use crate::providers::{Kind, Member, Provider, flag};
 use crate::schema::Item;
+use crate::sort;
 use crate::span::Span;
 use crate::terraform::model::{Definition, FileDefinitions, FileReferences, SymbolKind};
 use crate::terraform::providers::Providers;
@@ -162,7 +163,7 @@ pub(super) fn functions(cursor: &Cursor<'_>) -> Vec<PluginFunction> {
         }
     }
 
-    functions.sort_by(|a, b| a.name.cmp(&b.name));
+    sort::by(&mut functions, |a, b| a.name.cmp(&b.name));
     functions
 }
 

@@ -4,6 +4,7 @@
 
 use crate::analysis::editor::{Cursor, Hint};
 use crate::id::{FileId, Id, ScenarioId};
+use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
@@ -162,7 +163,7 @@ fn arguments(
             }
         }
     }
-    found.sort_by_key(|argument| argument.name);
+    sort::by_key(&mut found, |argument| argument.name);
     found
 }
 

@@ -6,6 +6,7 @@ use crate::db::{EntryKind, Files, Listing, parent};
 use crate::id::DeclarationId;
 use crate::languages::FileType;
 use crate::omission::Omissions;
+use crate::sort;
 use crate::terraform::evaluation::MAX_EVALUATIONS;
 use crate::terraform::model::{FileDefinitions, Module, Role, SymbolKind, callers};
 use crate::terraform::typing::inputs::load_order;
@@ -82,7 +83,7 @@ impl Guess {
             }
         }
 
-        found.automatic.sort_by(|a, b| load_order(a).cmp(&load_order(b)));
+        sort::by(&mut found.automatic, |a, b| load_order(a).cmp(&load_order(b)));
         found.select(candidates);
         found
     }

@@ -7,6 +7,7 @@ use crate::db::Files;
 use crate::db::ParsedFile;
 use crate::diagnostic::{Location, Related, RelatedFile};
 use crate::id::{DeclarationId, FileId};
+use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Role, Sources, SymbolKind};
@@ -70,7 +71,7 @@ impl<'a> Causes<'a> {
 
         // A value that is written for this scenario explains more than a default.
         let mut variables: Vec<&Declaration> = of_kind(SymbolKind::Variable).collect();
-        variables.sort_by_key(|variable| self.scenario.given(variable.id).is_none());
+        sort::by_key(&mut variables, |variable| self.scenario.given(variable.id).is_none());
         variables.truncate(MAX_CAUSES);
 
         let steps = self.steps(file, span);

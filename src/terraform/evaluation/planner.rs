@@ -17,6 +17,7 @@ use crate::db::Files;
 use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::messages::late_repetition;
 use crate::omission::{OmissionKind, Omissions};
+use crate::sort;
 use crate::span::Span;
 use crate::terraform::model::{Declaration, Sources, SymbolKind};
 use crate::terraform::reporter::{Origin, Reporter};
@@ -282,7 +283,7 @@ impl<'m> Planner<'m> {
         }
 
         results.findings = self.reporter.into_findings();
-        results.findings.sort_by_key(|finding| (finding.file, finding.diagnostic.span));
+        sort::by_key(&mut results.findings, |finding| (finding.file, finding.diagnostic.span));
         results.read_files = self.read_files;
         results.calls = self.calls;
         results.custom_diagnostics =

@@ -2,6 +2,7 @@
 
 use crate::db::{Files, parent};
 use crate::id::DeclarationId;
+use crate::sort;
 use crate::terraform::environments::declared;
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::Interface;
@@ -88,7 +89,7 @@ impl Layer {
                 given.value = given.value.hidden();
             }
         }
-        given.sort_by_key(|given| given.variable);
+        sort::by_key(&mut given, |given| given.variable);
         Self { path, call: None, given: given.into() }
     }
 

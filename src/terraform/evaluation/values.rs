@@ -11,6 +11,7 @@ use crate::db::{Derived, Files};
 use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::languages::FileType;
 use crate::omission::OmissionKind;
+use crate::sort;
 use crate::span::Span;
 use crate::terraform::model::{Declaration, Module, Sources};
 use crate::terraform::typing::Typing;
@@ -97,7 +98,7 @@ impl Observed {
         let place_at = |position: &usize| self.values[*position].0;
         let sorted = self.sorted.get_or_init(|| {
             let mut positions: Vec<usize> = (0..self.values.len()).collect();
-            positions.sort_by_key(place_at);
+            sort::by_key(&mut positions, place_at);
             positions
         });
 

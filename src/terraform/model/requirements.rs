@@ -4,6 +4,7 @@ use super::file_definitions::ProviderSource;
 use super::{Audience, Definition, Module, ModuleFile, Role, VersionText};
 use crate::db::{Derived, Files};
 use crate::providers::{CORE, address};
+use crate::sort;
 use crate::span::Span;
 use crate::version::{Constraint, Version};
 use std::collections::BTreeMap;
@@ -117,7 +118,7 @@ impl Requirements {
         let mut files: Vec<_> =
             files.into_iter().filter(|file| file.role.is_configuration()).collect();
         // Later files replace entries of earlier ones, so override files come last.
-        files.sort_by_key(|file| (file.role == Role::Override, !file.is_own()));
+        sort::by_key(&mut files, |file| (file.role == Role::Override, !file.is_own()));
 
         let mut requirements = Self::default();
         let mut constraints = LocalConstraints::default();

@@ -10,6 +10,7 @@ use crate::messages::{
 };
 use crate::omission::OmissionKind;
 use crate::providers::{Kind, Member, Rules, flag};
+use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::{Dynamic, Node};
 use crate::terraform::model::{Declaration, callers};
@@ -350,7 +351,7 @@ fn check_group(
         return report_broken_rule(evaluator, body, certainty, diagnostic);
     }
 
-    set_members.sort_unstable_by_key(|member| member.name);
+    sort::by_key(&mut set_members, |member| member.name);
     if rule == GroupRule::ExactlyOne
         && let [first, second, ..] = &set_members[..]
     {

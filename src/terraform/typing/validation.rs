@@ -12,6 +12,7 @@ use super::variables::{DefaultValue, check_validations, declare_variable};
 use super::walk::Walk;
 use crate::analysis::cycles::dependencies_first;
 use crate::id::{DeclarationId, FileId, Id};
+use crate::sort;
 use crate::terraform::model::{Declaration, References, Role, SymbolKind};
 use crate::types::StepBudget;
 use foldhash::HashMap;
@@ -86,7 +87,7 @@ fn locals_in_order<'m>(facts: &Facts<'m>) -> impl Iterator<Item = &'m Declaratio
     let uses = LazyCell::new(|| {
         let mut uses: Vec<_> =
             references.all().filter(|(_, found)| found.symbol.kind == SymbolKind::Local).collect();
-        uses.sort_unstable_by_key(|(file, found)| (*file, found.span.start));
+        sort::by_key(&mut uses, |(file, found)| (*file, found.span.start));
         uses
     });
     let targets_of = |id: DeclarationId| {

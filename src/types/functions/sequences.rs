@@ -2,6 +2,7 @@
 
 use super::rule::{Failure, Outcome, expect_integer, expect_type, invalid, list};
 use super::strings::has_one_byte_per_character;
+use crate::sort;
 use crate::types::constant::{compare, equals};
 use crate::types::convert::convert;
 use crate::types::marks::Marks;
@@ -182,7 +183,7 @@ fn sortable_items(items: &Type) -> Option<&[Type]> {
 /// Returns the elements of the result of `sort`, if they are known.
 fn sorted_items(items: &Type) -> Option<Vec<Type>> {
     let mut sorted = sortable_items(items)?.to_vec();
-    sorted.sort_by(compare);
+    sort::by(&mut sorted, compare);
     Some(sorted)
 }
 
@@ -191,9 +192,9 @@ fn distinct_items(items: &Type) -> Option<Vec<Type>> {
     let mut kept: Vec<(usize, &Type)> = sortable_items(items)?.iter().enumerate().collect();
 
     // Sorting makes equal elements adjacent. The indexes then restore their order.
-    kept.sort_by(|(_, a), (_, b)| compare(a, b));
+    sort::by(&mut kept, |(_, a), (_, b)| compare(a, b));
     kept.dedup_by(|(_, a), (_, b)| compare(a, b).is_eq());
-    kept.sort_by_key(|(at, _)| *at);
+    sort::by_key(&mut kept, |(at, _)| *at);
     Some(kept.into_iter().map(|(_, item)| item.clone()).collect())
 }
 
@@ -206,7 +207,7 @@ fn combine_sets(rule: &str, sets: &[Type], of: &Type) -> Option<Type> {
     // A set of objects is not in the order of `compare`, which the binary search needs.
     let mut others: Vec<Vec<&Type>> = others.iter().map(|set| set.parts().collect()).collect();
     for elements in &mut others {
-        elements.sort_by(|a, b| compare(a, b));
+        sort::by(elements, |a, b| compare(a, b));
     }
     let has = |elements: &[&Type], item: &Type| {
         elements.binary_search_by(|other| compare(other, item)).is_ok()

@@ -4,6 +4,7 @@ mod accessors;
 
 use super::Marks;
 use crate::eval::Number;
+use crate::sort;
 use smol_str::SmolStr;
 use std::sync::Arc;
 use unicode_normalization::{IsNormalized, UnicodeNormalization, is_nfc_quick};
@@ -215,7 +216,7 @@ impl Type {
         if !fields.is_sorted_by(|a, b| a.name < b.name) {
             // The sort is stable, and `dedup_by` keeps the first of equal names.
             fields.reverse();
-            fields.sort_by(|a, b| a.name.cmp(&b.name));
+            sort::by(&mut fields, |a, b| a.name.cmp(&b.name));
             fields.dedup_by(|a, b| a.name == b.name);
         }
 

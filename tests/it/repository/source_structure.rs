@@ -147,11 +147,25 @@ fn messages_import_only_basic_modules() {
             for found in import.captures_iter(&code(&path)) {
                 let is_basic = matches!(
                     &found[1],
-                    "diagnostic" | "edit" | "messages" | "span" | "suggest" | "text"
+                    "diagnostic" | "edit" | "messages" | "sort" | "span" | "suggest" | "text"
                 );
                 assert!(is_basic, "{} imports `{}`", path.display(), &found[1]);
             }
         }
+    }
+}
+
+#[test]
+fn closures_do_not_compile_the_sort_again() {
+    let package = Path::new(env!("CARGO_MANIFEST_DIR"));
+    for path in sources(&package.join("src")).into_iter().chain(sources(&package.join("lints"))) {
+        let code = code(&path);
+        let has_own_sort = code.contains(".sort_by") || code.contains(".sort_unstable_by");
+        assert!(
+            !has_own_sort || path.ends_with("src/sort.rs"),
+            "use `crate::sort` in {}",
+            path.display()
+        );
     }
 }
 

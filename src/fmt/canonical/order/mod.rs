@@ -12,6 +12,7 @@ pub(super) use terraform::TerraformOrder;
 use super::Document;
 use super::gap::{Gaps, blank_lines, near};
 use crate::fmt::skip::is_skipped;
+use crate::sort;
 use std::ops::Range;
 
 /// Parts of the comments that suppress diagnostics in the next item, even across a blank line.
@@ -165,7 +166,7 @@ impl Writer<'_> {
         let end = self.line_start(last.tokens.end);
         self.copy(self.line_start(first.tokens.start));
         for run in pieces.split_mut(|piece| piece.is_pinned) {
-            run.sort_by_key(|piece| piece.position);
+            sort::by_key(run, |piece| piece.position);
         }
         let mut previous_group = None;
         for piece in pieces {

@@ -1,21 +1,52 @@
-//! Checks the dependencies against `deny.toml`, like `cargo deny`, but without that program and
-//! without network access.
+//! Checks that the tests reuse the build of the program, and checks the dependencies against `deny.toml`, like
+//! `cargo deny`, but without that program and without network access.
 
 use serde_json::Value;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-/// Returns the dependencies for all platforms, with their licences.
-fn packages() -> Vec<Value> {
+/// Returns the output of a command of cargo for this package.
+fn cargo(args: &[&str]) -> String {
     let output = Command::new(env!("CARGO"))
-        .args(["metadata", "--format-version", "1", "--locked", "--offline"])
+        .args(args)
+        .args(["--locked", "--offline", "--color=never"])
         .current_dir(env!("CARGO_MANIFEST_DIR"))
         .output()
         .expect("cargo runs");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    let metadata: Value = serde_json::from_slice(&output.stdout).expect("it is JSON");
+    String::from_utf8(output.stdout).expect("it is UTF-8")
+}
+
+#[test]
+fn the_tests_do_not_compile_the_library_again() {
+    // A crate can be built twice, for the program and for a macro. Its depth tells the two apart.
+    let crates_with_features = |edges| -> BTreeSet<String> {
+        let tree = cargo(&[
+            "tree",
+            "--edges",
+            edges,
+            "--no-dedupe",
+            "--prefix=depth",
+            "--format= {p} {f}",
+        ]);
+        tree.lines().map(str::to_owned).collect()
+    };
+    let [for_program, for_tests] = ["normal,build", "normal,build,dev"].map(crates_with_features);
+
+    let changed: Vec<_> = for_program.difference(&for_tests).collect();
+    assert!(
+        changed.is_empty(),
+        "a dev-dependency adds features to these; add them to `Cargo.toml`: {changed:#?}"
+    );
+    assert_eq!(read_toml("Cargo.toml")["profile"].get("test"), None);
+}
+
+/// Returns the dependencies for all platforms, with their licences.
+fn packages() -> Vec<Value> {
+    let metadata = cargo(&["metadata", "--format-version", "1"]);
+    let metadata: Value = serde_json::from_str(&metadata).expect("it is JSON");
     metadata["packages"].as_array().expect("it is a list").clone()
 }
 

@@ -11,8 +11,7 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-# The start of the first command of the README.
-COMMAND = re.compile(r"^cargo run -- ([^#\n]+)", re.MULTILINE)
+ARGUMENTS = ["check", "samples/untidy/stages"]
 ESCAPE = re.compile(r"\x1b\[(\d+)m")
 RESET = "0"
 STYLES = {
@@ -29,11 +28,10 @@ MARGIN = 16
 
 
 def run(program: Path) -> list[str]:
-    """Runs the first command of the README in the checkout. Returns it with its output."""
-    arguments = COMMAND.findall((ROOT / "README.md").read_text())[0].split()
-    command = [str(program), *arguments, "--color=always"]
+    """Runs the command in the checkout. Returns it with its output."""
+    command = [str(program), *ARGUMENTS, "--color=always"]
     done = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
-    return [" ".join(["$ rf", *arguments]), *done.stdout.decode().splitlines()]
+    return [" ".join(["$ rf", *ARGUMENTS]), *done.stdout.decode().splitlines()]
 
 
 def spans(line: str) -> str:

@@ -1,6 +1,6 @@
 rule "subnet" {
-  as = "${rf.concept.subnet}"
+  as = "${rf.concept.subnet}" # built in
   match {
-      type="aws_subnet"
+    type=("aws_default_subnet")
   }
 }

@@ -134,7 +134,8 @@ fn is_header(place: &str) -> bool {
 /// Checks whether a value, such as a list, heredoc or computed value, is written differently in
 /// JSON.
 fn is_respelled(native: &str, json: &str) -> bool {
-    native.contains(['[', '{', '?', '<']) || native.starts_with("(\"") || json == "null"
+    let has_parentheses = native.starts_with("(\"") || native.starts_with("(\n");
+    native.contains(['[', '{', '?', '<']) || has_parentheses || json == "null"
 }
 
 /// Checks that `sources` have the same diagnostics after conversion to JSON. Returns the lints of

@@ -80,7 +80,8 @@ pub struct Diagnostic {
     pub message: String,
     /// The underlined span.
     pub span: Span,
-    /// The span of everything that the message refers to, if that is more than what is underlined.
+    /// The span of everything that the message refers to, and so may quote. It is empty if the texts quote no value.
+    /// Without it, they may quote the underlined and the related places.
     pub about: Option<Span>,
     /// A short label for the underlined span; may be empty.
     pub label: String,
@@ -283,6 +284,23 @@ impl Diagnostic {
     pub fn about(mut self, span: Span) -> Self {
         self.about = Some(span);
         self
+    }
+
+    /// Declares that its texts only quote names, syntax, and values whose marks allow it. So they are also shown if it
+    /// is at a secret.
+    #[must_use]
+    pub(crate) fn quoting_no_secret(mut self) -> Self {
+        self.mark_as_quoting_no_secret();
+        self
+    }
+
+    /// Like [`Self::quoting_no_secret`], for a diagnostic that was built before.
+    pub(crate) fn mark_as_quoting_no_secret(&mut self) {
+        self.about = Some(Span::default());
+    }
+
+    pub(crate) fn may_quote_secret(&self) -> bool {
+        self.about != Some(Span::default())
     }
 
     /// Sets the label of the underlined span.

@@ -27,8 +27,6 @@ pub(crate) struct FullDiagnostic {
     pub(crate) is_for_upgrade: bool,
     /// In an upgrade, the first release that accepts the result of its fix.
     pub(crate) fix_needs: Option<Arc<ProviderRelease>>,
-    /// Whether its check knew which values are secret, so that its texts show none.
-    pub(crate) omits_secrets: bool,
 }
 
 /// The part of a top-level block that a diagnostic is about, wherever that is reported. Both `acl = "private"` and
@@ -116,7 +114,6 @@ impl From<Diagnostic> for FullDiagnostic {
             remedy: Remedy::InText,
             is_for_upgrade: false,
             fix_needs: None,
-            omits_secrets: false,
         }
     }
 }

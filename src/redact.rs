@@ -1,24 +1,16 @@
 //! Keeps the source code of secrets out of the texts of a diagnostic.
 //!
 //! A computed value carries its secrecy, so a message never gets it. Source code does not: syntax errors and the
-//! lints of single files are reported before it is known what is secret. If such a diagnostic is *at* a secret, each
-//! of its texts is either kept or withheld as a whole. No text is searched for a value, and none is rewritten.
+//! lints of single files are reported before it is known what is secret. So a diagnostic says which source it
+//! [is about](Diagnostic::about), and loses all its texts if that is secret. No text is searched or rewritten.
 //! Excerpts of the source are masked by [`crate::report`].
 
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::edit::Edit;
 use crate::span::{Span, merged, overlapping};
-use crate::text::find_word;
 
 /// The label that replaces one at a secret.
 const HIDDEN_LABEL: &str = "the details would show a sensitive value";
-
-/// Number of bytes before a secret in which the names that a message quotes are looked up.
-const MAX_NAME_DISTANCE: usize = 200;
-
-/// What messages quote as syntax.
-const SYNTAX: [&str; 14] =
-    [",", "=", ":", "(", ")", "[", "]", "{", "}", "\"", "?", ".", "${…}", "null"];
 
 /// Withholds the texts of `diagnostics` that may show one of the `sensitive` values of their file, and the fixes
 /// that contain one.
@@ -32,7 +24,6 @@ pub fn hide(diagnostics: &mut [Diagnostic], sensitive: &[Span]) {
 /// The text of a file with its secrets.
 #[derive(Clone, Copy)]
 pub(crate) struct SecretSource<'a> {
-    /// It can be empty. No name is then known to be public.
     pub(crate) text: &'a str,
     /// In order, and without overlaps.
     pub(crate) secrets: &'a [Span],
@@ -59,40 +50,33 @@ impl<'a> SecretSource<'a> {
     /// Withholds the texts of a diagnostic that may quote a secret at one of its places in this file.
     pub(crate) fn hide_texts(self, diagnostic: &mut Diagnostic) {
         let related = diagnostic.related.iter().filter(|related| related.file.is_none());
-        let mut places = [diagnostic.span]
-            .into_iter()
-            .chain(diagnostic.about)
-            .chain(related.map(|related| related.span));
-        let Some(place) = places.find(|place| self.touched(*place).next().is_some()) else {
-            return;
-        };
-        let is_public = |text: &str| self.is_public(text, place);
-
-        if !is_public(&diagnostic.message) {
-            diagnostic.message =
-                format!("{} in a sensitive value", diagnostic.lint.replace('-', " "));
-        }
-        if !is_public(&diagnostic.label) {
-            diagnostic.label.clear();
-        }
-        for related in &mut diagnostic.related {
-            if related.file.is_none() && !is_public(&related.message) {
-                HIDDEN_LABEL.clone_into(&mut related.message);
+        let may_quote_secret = match diagnostic.about {
+            Some(about) => {
+                diagnostic.may_quote_secret() && self.is_secret(about.to(diagnostic.span))
             }
+            None => related
+                .map(|related| related.span)
+                .chain([diagnostic.span])
+                .any(|place| self.is_secret(place)),
+        };
+        if !may_quote_secret {
+            return;
         }
-        diagnostic.help.take_if(|help| !is_public(help));
-        if let Some(fix) = diagnostic.fix.as_mut().filter(|fix| !is_public(&fix.message)) {
-            fix.message = format!("fix the {}", diagnostic.lint.replace('-', " "));
+
+        diagnostic.message = format!("{} in a sensitive value", diagnostic.lint.replace('-', " "));
+        diagnostic.label.clear();
+        diagnostic.help = None;
+        for related in diagnostic.related.iter_mut().filter(|related| related.file.is_none()) {
+            HIDDEN_LABEL.clone_into(&mut related.message);
         }
+        replace_title(diagnostic);
     }
 
     /// Withholds the title of a fix that edits a secret, as in "replace it with `…`".
     pub(crate) fn hide_title(self, diagnostic: &mut Diagnostic) {
-        if let Some(fix) = &mut diagnostic.fix
-            && let Some(edit) = fix.edits.iter().find(|edit| self.is_touched_by(edit))
-            && !self.is_public(&fix.message, edit.span)
-        {
-            fix.message = format!("fix the {}", diagnostic.lint.replace('-', " "));
+        let mut edits = diagnostic.fix.iter().flat_map(|fix| &fix.edits);
+        if diagnostic.may_quote_secret() && edits.any(|edit| self.is_touched_by(edit)) {
+            replace_title(diagnostic);
         }
     }
 
@@ -106,7 +90,11 @@ impl<'a> SecretSource<'a> {
     }
 
     pub(crate) fn is_touched_by(self, edit: &Edit) -> bool {
-        self.touched(edit.span).next().is_some()
+        self.is_secret(edit.span)
+    }
+
+    fn is_secret(self, place: Span) -> bool {
+        self.touched(place).next().is_some()
     }
 
     /// Returns the secrets that overlap a span, or that start at an empty one.
@@ -115,40 +103,11 @@ impl<'a> SecretSource<'a> {
             .iter()
             .copied()
     }
+}
 
-    /// Checks whether a text about `place` only quotes syntax, and the code that is visible there.
-    fn is_public(self, text: &str, place: Span) -> bool {
-        // If a secret has a backtick, it is not clear where a quotation of it ends.
-        let has_backtick =
-            |secret: Span| self.text.get(secret.range()).is_none_or(|source| source.contains('`'));
-        if self.touched(place).any(has_backtick) {
-            return !text.contains('`');
-        }
-
-        let visible = self.visible_code(place);
-        let mut quotations = text.split('`').skip(1).step_by(2);
-        quotations.all(|quoted| {
-            SYNTAX.contains(&quoted)
-                || (!quoted.is_empty()
-                    && visible.iter().any(|code| find_word(code, quoted).is_some()))
-        })
-    }
-
-    /// Returns the parts of the text at and before `place` that are not secret.
-    fn visible_code(self, place: Span) -> Vec<&'a str> {
-        let first =
-            self.touched(place).next().map_or(place.start, |secret| secret.start.min(place.start));
-        let earliest = (first as usize).saturating_sub(MAX_NAME_DISTANCE);
-        let mut start =
-            (0..=earliest).rfind(|offset| self.text.is_char_boundary(*offset)).unwrap_or(0);
-
-        let mut parts = Vec::new();
-        for secret in overlapping(self.secrets, Span { start: start as u32, end: place.end + 1 }) {
-            parts.extend(self.text.get(start..secret.start as usize));
-            start = secret.end as usize;
-        }
-        parts.extend(self.text.get(start..place.end as usize));
-        parts
+fn replace_title(diagnostic: &mut Diagnostic) {
+    if let Some(fix) = &mut diagnostic.fix {
+        fix.message = format!("fix the {}", diagnostic.lint.replace('-', " "));
     }
 }
 
@@ -156,8 +115,8 @@ impl<'a> SecretSource<'a> {
 pub(crate) fn hide_related_labels(diagnostic: &mut Diagnostic) {
     for related in &mut diagnostic.related {
         if let Some(source) = related.file.as_deref().map(SecretSource::of)
-            && source.touched(related.span).next().is_some()
-            && !source.is_public(&related.message, related.span)
+            && diagnostic.about.is_none()
+            && source.is_secret(related.span)
         {
             HIDDEN_LABEL.clone_into(&mut related.message);
         }
@@ -169,7 +128,7 @@ mod tests {
     use super::*;
     use crate::edit::Fix;
 
-    const TEXT: &str = "pin = \"hunter2\" # `odd`";
+    const TEXT: &str = "pin = \"hunter2\"        ";
     const SECRET: Span = Span { start: 7, end: 14 };
 
     fn hidden(mut diagnostic: Diagnostic) -> Diagnostic {
@@ -186,22 +145,22 @@ mod tests {
     }
 
     #[test]
-    fn names_and_syntax_stay() {
-        for (span, message) in
-            [(SECRET, "expected `]` in `pin`"), (Span::new(0, 3), "use `code` instead")]
-        {
-            assert_eq!(hidden(Diagnostic::new("one", span, message)).message, message);
+    fn texts_that_are_not_about_a_secret_stay() {
+        let name = Span::new(0, 3);
+        for diagnostic in [
+            Diagnostic::new("one", SECRET, "expected `]` in `pin`").quoting_no_secret(),
+            Diagnostic::new("one", name, "use `code` instead"),
+            Diagnostic::new("one", name, "too long").about(name).related(SECRET, "set here"),
+        ] {
+            assert_eq!(hidden(diagnostic.clone()), diagnostic);
         }
     }
 
     #[test]
-    fn without_the_text_no_quotation_is_public() {
-        let mut all = [
-            Diagnostic::new("one", SECRET, "found `a`b`"),
-            Diagnostic::new("one", SECRET, "too long"),
-        ];
+    fn a_quotation_needs_no_backticks() {
+        let mut all = [Diagnostic::new("one", SECRET, "expected at most 9, found 4711")];
         hide(&mut all, &[SECRET]);
-        assert_eq!(all.map(|found| found.message), ["one in a sensitive value", "too long"]);
+        assert_eq!(all[0].message, "one in a sensitive value");
     }
 
     #[test]

@@ -7,6 +7,7 @@ use crate::span::Span;
 /// Reports an ephemeral value in a `place` that Terraform stores.
 pub(crate) fn ephemeral(span: Span, place: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("an ephemeral value is not allowed in {place}"))
+        .quoting_no_secret()
 }
 
 /// Reports an ephemeral output of a root module.
@@ -17,11 +18,13 @@ pub(crate) fn ephemeral_output(span: Span) -> Diagnostic {
 /// Reports a sensitive value in an output of a root module.
 pub(crate) fn sensitive_output(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("output `{name}` contains a sensitive value"))
+        .quoting_no_secret()
         .help("add `sensitive = true` to the output")
 }
 
 /// Reports a sensitive `for_each`.
 pub(crate) fn sensitive_keys(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "a sensitive value is not allowed in `for_each`")
+        .quoting_no_secret()
         .help("use `nonsensitive(…)` if the keys are not secret")
 }

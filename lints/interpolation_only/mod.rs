@@ -166,14 +166,16 @@ fn in_key_or_operand(wrapper: &[Token], after: &[Token]) -> Diagnostic {
             Edit::replace(Span { start: closing.span.start, ..span }, ")"),
         ];
         return Diagnostic::new(NAME, span, "unnecessary interpolation in an object key")
+            .quoting_no_secret()
             .fix(Fix::safe("write the expression in parentheses instead", edits));
     }
     Diagnostic::new(NAME, span, MESSAGE)
+        .quoting_no_secret()
         .help("remove the quotes and `${…}`; a key or an operation needs parentheses")
 }
 
 fn around_whole_value(text: &str, wrapper: &[Token], place: Place, safety: Safety) -> Diagnostic {
-    let diagnostic = Diagnostic::new(NAME, span_of(wrapper), MESSAGE);
+    let diagnostic = Diagnostic::new(NAME, span_of(wrapper), MESSAGE).quoting_no_secret();
     let Some(edits) = unwrapping(text, wrapper, place) else {
         return diagnostic
             .help("write the expression without quotes, in parentheses if it has several lines");

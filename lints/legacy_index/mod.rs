@@ -85,7 +85,7 @@ fn in_native(text: &str, tokens: &[Token], language: &Language, out: &mut Vec<Di
 
 /// Checks the splat operator `.*` at `span`. `after` starts with the token after the `*`.
 fn check_splat(span: Span, after: &[Token]) -> Option<Diagnostic> {
-    let diagnostic = Diagnostic::new(NAME, span, "legacy splat syntax `.*`");
+    let diagnostic = Diagnostic::new(NAME, span, "legacy splat syntax `.*`").quoting_no_secret();
 
     // The two splats only differ if an index follows their attributes: `a.*.b[0]` indexes the resulting list,
     // but `a[*].b[0]` indexes each `b`.

@@ -86,7 +86,8 @@ impl Lookups<'_, '_> {
             LookupRanges { call: self.range(call)?, map: self.range(map)?, key: self.range(key)? };
 
         let span = self.tree.place(ranges.call.clone().into());
-        let diagnostic = Diagnostic::new(NAME, span, "`lookup` without a default value");
+        let diagnostic =
+            Diagnostic::new(NAME, span, "`lookup` without a default value").quoting_no_secret();
         if may_have_instances(map)
             && self.context.is_single_instance(&plain_reference(map).unwrap_or_default().join("."))
         {

@@ -9,6 +9,11 @@ pub(crate) fn error(span: Span, message: impl Into<String>) -> Diagnostic {
     Diagnostic::new(NAME, span, message).code("HCL_PARSE")
 }
 
+/// Creates a syntax error whose texts are always the same, so that they can be shown at a secret.
+pub(crate) fn plain_error(span: Span, message: &'static str) -> Diagnostic {
+    error(span, message).quoting_no_secret()
+}
+
 /// Reports a JSON value that is neither an object nor an array of objects, and therefore not a
 /// body.
 pub(crate) fn not_a_body(span: Span, found: &str) -> Diagnostic {
@@ -24,6 +29,6 @@ pub(crate) fn byte_order_mark(span: Span, reader: &str) -> Diagnostic {
 
 /// Reports the first marker of a merge conflict.
 pub(crate) fn merge_conflict(marker: Span) -> Diagnostic {
-    error(marker, "unresolved merge conflict")
+    plain_error(marker, "unresolved merge conflict")
         .help("keep one of the two versions, and remove the lines with the markers")
 }

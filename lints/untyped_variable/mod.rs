@@ -33,7 +33,8 @@ fn check(context: &ModuleContext<'_>) {
         } else {
             "add a `type`, such as `type = string`"
         };
-        let diagnostic = Diagnostic::new(NAME, declaration.header, message).help(help);
+        let diagnostic =
+            Diagnostic::new(NAME, declaration.header, message).quoting_no_secret().help(help);
         context.report(declaration.file, diagnostic);
     }
 }

@@ -38,8 +38,9 @@ pub(super) fn check(context: &ModuleContext<'_>) {
         }
 
         let message = format!("unused {} `{}`", symbol.kind.noun(), symbol.full_name());
-        let diagnostic =
-            Diagnostic::new(NAME, definition.header, message).help("use it or remove it");
+        let diagnostic = Diagnostic::new(NAME, definition.header, message)
+            .quoting_no_secret()
+            .help("use it or remove it");
         context.report(file, diagnostic);
     }
 }

@@ -108,6 +108,10 @@ pub(crate) mod flag {
     pub(crate) const VALUE_RULES: u32 = 1 << 10;
     /// It has rules for which members are set, or for the number of its blocks.
     pub(crate) const BODY_RULES: u32 = 1 << 11;
+    /// In a union of releases, one of them calls it or a part of it secret. This flag is never stored.
+    pub(crate) const SECRET_IN_SOME: u32 = 1 << 12;
+    /// The flags of a value that no output may show.
+    pub(crate) const SECRET: u32 = SENSITIVE | WRITE_ONLY | SECRET_IN_SOME;
 }
 
 /// Returns the form of the source of a provider that identifies it, such as `hashicorp/aws`. The two

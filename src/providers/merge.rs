@@ -44,10 +44,14 @@ impl Merge {
             !self.is_same_major && new.contains(flag::VALUE_RULES | flag::BODY_RULES);
         let newest = new.newest.clone().or_else(|| may_be_stricter.then(|| Arc::clone(new)));
 
+        // A union of different types has no parts that could keep their own flags.
+        let has_flag = if leaf.is_some() { Member::is } else { Member::contains };
+        let is_secret = has_flag(old, flag::SECRET) || has_flag(new, flag::SECRET);
+
         Arc::new(Member {
             name: new.name.clone(),
             newest,
-            flags: self.flags(old, new),
+            flags: self.flags(old, new) | if is_secret { flag::SECRET_IN_SOME } else { 0 },
             layers: if leaf.is_some() { new.layers.clone() } else { Box::default() },
             leaf: leaf.unwrap_or(Leaf::Value(Type::UNKNOWN)),
             min: old.min.min(new.min),

@@ -262,6 +262,18 @@ impl Provider {
         })
     }
 
+    /// Checks whether the name at `path` is only known from a release after the version in use.
+    pub(crate) fn may_precede(&self, kind: Kind, path: &[&str]) -> bool {
+        let at_or_below = match self.fit {
+            Fit::Between => self.releases.first(),
+            Fit::Earlier => self.previous.as_ref(),
+            Fit::Exact | Fit::Uncertain => return false,
+        };
+
+        let has_name = |release: &Arc<Release>| release.member_at(kind, path).is_some();
+        self.releases.iter().any(has_name) && !at_or_below.is_some_and(has_name)
+    }
+
     /// Checks whether the next major version has the name at `path`.
     pub(crate) fn is_in_next_major(&self, kind: Kind, path: &[&str]) -> bool {
         self.next.as_ref().is_some_and(|next| next.member_at(kind, path).is_some())
@@ -327,6 +339,11 @@ pub(crate) fn corrected_name(kind: Kind, path: &[&str]) -> Option<String> {
         None => newest.names(kind),
     };
     known.into_iter().find(|known| is_misspelled(path[wrong], known)).map(str::to_owned)
+}
+
+/// Returns a definition as the newest built-in release that has it describes it.
+pub(crate) fn in_any_release(address: &str, kind: Kind, name: &str) -> Option<Arc<Member>> {
+    builtin::releases(original(address)).iter().rev().find_map(|release| release.get(kind, name))
 }
 
 /// Checks whether `rf` has a schema for the provider with an [`address`].

@@ -62,6 +62,12 @@ pub(crate) fn literal_arguments(text: &str, function: &str) -> Vec<Span> {
     found
 }
 
+/// Returns the keys of the objects in a value, at any depth.
+pub(crate) fn names_in<'t>(value: &[Token], text: &'t str) -> impl Iterator<Item = &'t str> {
+    let separators = (0..value.len()).filter(|at| value[*at].kind == TokenKind::Equal);
+    separators.filter_map(|at| name_at_end(&value[..at], text))
+}
+
 /// Checks whether the tokens of a value have a string or a number.
 pub(crate) fn has_literal(value: &[Token]) -> bool {
     use TokenKind::{HeredocText, Number, QuotedText};

@@ -186,6 +186,10 @@ impl Reporter {
         if diagnostic.related.len() < ENOUGH_RELATED {
             let Cause { places, environment, is_changed } = causes();
             diagnostic.has_changed_input |= is_changed;
+            // The inputs are only named, and not quoted.
+            if !places.is_empty() && !diagnostic.span.is_empty() {
+                diagnostic.text.about.get_or_insert(diagnostic.text.span);
+            }
             add_related(diagnostic, places);
             add_environments(diagnostic, environment);
         }

@@ -21,6 +21,7 @@ mod marks;
 mod misspellings;
 mod operators;
 pub(crate) mod partial;
+mod passed;
 mod scope;
 mod set_order;
 mod source;
@@ -38,11 +39,12 @@ pub(crate) use constraint::declared_type;
 pub(crate) use convert::{Key, Mismatch, convert, is_known_to_fit};
 pub(crate) use functions::{
     Functions, Property, STANDARD_FUNCTIONS, STANDARD_TABLE, Signature, TemplateSpans,
-    check_template_file, decode_yaml, passed_names,
+    check_template_file, decode_yaml,
 };
 pub(crate) use marks::Marks;
 pub(crate) use misspellings::misspelled_attributes;
 pub(crate) use partial::{UNKNOWN_GAP, is_gap, known_parts, may_equal};
+pub(crate) use passed::{Passed, passed_references};
 pub(crate) use scope::{
     Access, Certainty, File, FileRequest, NoScope, Problem, Reference, Scope, Step,
 };

@@ -92,7 +92,8 @@ impl Covers {
     /// Checks whether the underlined span of a diagnostic, or its wider [`Diagnostic::about`] span, begins in
     /// a cover for its lint.
     pub(super) fn suppress(&self, diagnostic: &Diagnostic) -> bool {
-        let mut spans = diagnostic.about.into_iter().chain([diagnostic.span]);
+        let mut spans =
+            diagnostic.about.filter(|about| !about.is_empty()).into_iter().chain([diagnostic.span]);
         spans.any(|span| self.contain(diagnostic.lint, span))
     }
 }

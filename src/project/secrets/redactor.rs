@@ -58,9 +58,7 @@ impl<'a> Redactor<'a> {
         if self.is_about_name(diagnostic) {
             return;
         }
-        if !diagnostic.omits_secrets {
-            self.source.hide_texts(diagnostic);
-        }
+        self.source.hide_texts(diagnostic);
         // The title of a migration only has names.
         if !diagnostic.has_migration() {
             self.source.hide_title(diagnostic);

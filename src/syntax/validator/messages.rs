@@ -3,12 +3,12 @@
 
 use super::{Checker, Events, Frame, Open};
 use crate::diagnostic::Diagnostic;
-use crate::messages::syntax_error::error;
+use crate::messages::syntax_error::{error, plain_error};
 use crate::span::Span;
 use crate::syntax::token::TokenKind as T;
 
 pub(super) fn too_many_errors(span: Span) -> Diagnostic {
-    error(span, "too many errors; the rest of the file was not checked")
+    plain_error(span, "too many errors; the rest of the file was not checked")
         .help("check that this is an HCL file")
 }
 
@@ -18,12 +18,12 @@ pub(super) fn bad_number(span: Span, text: &str) -> Diagnostic {
 }
 
 pub(super) fn exponent_out_of_range(span: Span) -> Diagnostic {
-    error(span, "the exponent of this number is out of range")
+    plain_error(span, "the exponent of this number is out of range")
         .help("use an exponent from -2147483648 to 2147483646")
 }
 
 pub(super) fn single_equal(span: Span, inside: Option<Frame>) -> Diagnostic {
-    error(span, "expected `==`, found `=`").help(match inside {
+    plain_error(span, "expected `==`, found `=`").help(match inside {
         Some(Frame::Tuple) => "use `==` to compare values, or `{ key = value }` for an object",
         Some(Frame::Call) => "use `==` to compare values; arguments have no names",
         _ => "use `==` to compare values",
@@ -40,7 +40,7 @@ pub(super) fn no_operator(span: Span, written: &str) -> Diagnostic {
 }
 
 pub(super) fn nested_splat(span: Span, first: Span) -> Diagnostic {
-    error(span, "`.*` cannot follow another `.*`")
+    plain_error(span, "`.*` cannot follow another `.*`")
         .related(first, "first splat")
         .help("write `[*]` instead")
 }
@@ -51,20 +51,21 @@ pub(super) fn legacy_index(span: Span, text: &str) -> Diagnostic {
 }
 
 pub(super) fn arrow_in_tuple(span: Span) -> Diagnostic {
-    error(span, "`=>` is not allowed in a `for` expression in `[…]`")
+    plain_error(span, "`=>` is not allowed in a `for` expression in `[…]`")
         .help("use `{…}` to create an object")
 }
 
 pub(super) fn line_break_in_string(span: Span, text: &str) -> Diagnostic {
     if text.starts_with('\r') && !text.starts_with("\r\n") {
-        return error(span, "a quoted string cannot contain a carriage return").help("write `\\r`");
+        return plain_error(span, "a quoted string cannot contain a carriage return")
+            .help("write `\\r`");
     }
-    error(span, "a quoted string cannot contain a line break")
+    plain_error(span, "a quoted string cannot contain a line break")
         .help("write `\\n`, or use a heredoc for several lines")
 }
 
 pub(super) fn carriage_return(span: Span) -> Diagnostic {
-    error(span, "unexpected carriage return").help("end lines with LF or CRLF")
+    plain_error(span, "unexpected carriage return").help("end lines with LF or CRLF")
 }
 
 pub(super) fn bad_escape(span: Span, text: &str) -> Diagnostic {
@@ -250,21 +251,21 @@ impl<E: Events> Checker<'_, E> {
     pub(super) fn template_in_label(&mut self, quote: usize) -> Box<Diagnostic> {
         let span = self.tokens[quote].span.to(self.here());
         Box::new(
-            error(span, "a block label cannot contain a template")
+            plain_error(span, "a block label cannot contain a template")
                 .help("write plain text, with `$${` for a literal `${` and `%%{` for `%{`"),
         )
     }
 
     pub(super) fn unclosed_string(&mut self, quote: usize) -> Box<Diagnostic> {
         Box::new(
-            error(self.tokens[quote].span, "this string is never closed")
+            plain_error(self.tokens[quote].span, "this string is never closed")
                 .help("add the closing `\"`, or use a heredoc for several lines"),
         )
     }
 
     pub(super) fn unclosed_label(&mut self, quote: usize) -> Box<Diagnostic> {
         Box::new(
-            error(self.tokens[quote].span, "this label is never closed")
+            plain_error(self.tokens[quote].span, "this label is never closed")
                 .help("add the closing `\"`"),
         )
     }

@@ -29,6 +29,7 @@ impl<E: Events> Checker<'_, E> {
         let close = closing(opener.kind);
         Box::new(
             error(opener.span, format!("`{text}` is never closed"))
+                .quoting_no_secret()
                 .help(format!("add the matching `{close}`")),
         )
     }

@@ -15,21 +15,14 @@ use crate::terraform::environments::declared::users_of;
 use crate::terraform::model::{
     Absence, Declaration, FileDefinitions, Module, Role, SymbolKind, module_directory,
 };
-use crate::terraform::providers::{Providers, sensitive_arguments};
+use crate::terraform::providers::{Providers, is_named_like_secret, secret_arguments};
+use crate::terraform::typing::secrets::{SECRET_FLAGS, has_secret_flag};
 use crate::terraform::typing::{Interface, Typing};
 use crate::text::find_word;
-use crate::types::constant_bool;
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-
-/// The ends of the names of arguments that providers mark as sensitive. In tests and after a syntax error,
-/// they are used instead of the schemas.
-const SENSITIVE_ENDS: [&str; 5] = ["password", "private_key", "secret", "secret_key", "token"];
-
-/// The arguments that make the value of a variable secret.
-const SECRET_FLAGS: [&str; 2] = ["sensitive", "ephemeral"];
 
 /// Returns the spans of the secret values in the file at `path`.
 pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
@@ -108,14 +101,11 @@ fn in_providers_of_test(test: Document<'_>, path: &Path, files: Files<'_>) -> Ve
             && let Ok(schema_fit) = providers.schema_fit(&name.text, Kind::Configuration)
             && let Some(definition) = schema_fit.provider.get(Kind::Configuration, "")
         {
-            spans.extend(sensitive_arguments(block, &definition).into_iter().map(Node::value_span));
+            let secrets = secret_arguments(block, Some(&definition));
+            spans.extend(secrets.iter().map(|secret| secret.attribute.value_span()));
         }
     }
     spans
-}
-
-fn is_named_like_secret(name: &str) -> bool {
-    SENSITIVE_ENDS.iter().any(|end| name.ends_with(end))
 }
 
 /// Guesses the secret values in a configuration file with syntax errors from their names.
@@ -229,12 +219,6 @@ impl Derived for SensitiveVariables {
         }
         Self(names)
     }
-}
-
-/// Checks whether a `variable` block sets one of the [`SECRET_FLAGS`] to anything but `false`.
-fn has_secret_flag(variable: Node<'_>) -> bool {
-    let mut flags = SECRET_FLAGS.iter().filter_map(|name| variable.attribute(name));
-    flags.any(|flag| constant_bool(flag) != Some(false))
 }
 
 /// Returns the values in a `*.tfvars` file whose names the module lacks, if it may have a secret variable. Any of

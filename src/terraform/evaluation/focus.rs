@@ -70,7 +70,7 @@ impl Walk for Focus {
 
     fn note(&mut self, note: Note<'_>) {
         match note {
-            Note::Secret(_) => self.has_secret = true,
+            Note::Secret => self.has_secret = true,
             Note::ReadFile(reader, path) => self.read_files.push((reader, path.to_owned())),
             _ => {}
         }

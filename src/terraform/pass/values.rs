@@ -185,7 +185,9 @@ impl<'a> ModuleContext<'a> {
     pub(crate) fn report_values(&self, values: &[&Value], diagnostic: Diagnostic) {
         let places: Vec<_> = values.iter().map(|value| (value.file, value.span)).collect();
         let mut diagnostic = FullDiagnostic::from(diagnostic);
-        diagnostic.omits_secrets = values.iter().any(|value| value.is_secret());
+        if values.iter().any(|value| value.is_secret()) {
+            diagnostic.mark_as_quoting_no_secret();
+        }
         self.report_because(values[0].instance, values[0].file, diagnostic, &places);
     }
 

@@ -4,15 +4,14 @@
 //! the schema that defines it. Type inference looks the bindings up to check values and references.
 
 use super::bodies::{BodyChecker, Merging};
-use super::faults::sensitive_arguments;
-use super::{Providers, SchemaFit, is_used};
+use super::{Providers, SchemaFit, SecretArgument, is_used, secret_arguments};
 use crate::db::Files;
 use crate::diagnostic::Severity;
 use crate::full_diagnostic::{FullDiagnostic, UnitDiagnostic};
 use crate::id::FileId;
 use crate::messages::{unknown_block, unresolved_schema};
 use crate::omission::{OmissionKind, Omissions};
-use crate::providers::{Kind, Member};
+use crate::providers::{Kind, Member, flag, in_any_release};
 use crate::span::Span;
 use crate::suggest::{Budget, similar_name};
 use crate::syntax::document::Node;
@@ -115,10 +114,9 @@ impl Matches {
 pub(crate) struct Bindings<'m> {
     pub(crate) providers: Providers<'m>,
     pub(crate) found: Vec<UnitDiagnostic>,
-    /// The arguments that are sensitive in another version of their provider.
-    pub(crate) unbound_secrets: Vec<Node<'m>>,
-    /// The values of the unknown arguments whose names are close to that of a sensitive one.
-    pub(crate) misspelled_secrets: Vec<(FileId, Span)>,
+    pub(crate) secrets: Vec<SecretArgument<'m>>,
+    /// The number of bodies so far that do not fit their schemas.
+    pub(super) faulty_bodies: usize,
     pub(crate) omissions: Omissions,
     pub(crate) matches: Matches,
     pub(super) suggestions: Vec<Suggestion>,
@@ -139,9 +137,8 @@ impl<'m> Bindings<'m> {
         let mut bindings = Self {
             providers,
             found: Vec::new(),
-            unbound_secrets: Vec::new(),
-            misspelled_secrets: Vec::new(),
-
+            secrets: Vec::new(),
+            faulty_bodies: 0,
             omissions: Omissions::default(),
             matches: Matches::default(),
             suggestions: Vec::new(),
@@ -154,15 +151,21 @@ impl<'m> Bindings<'m> {
             if definition.provider_name().is_none() || !module.files[file].role.is_configuration() {
                 continue;
             }
+            let Some(block) = sources.node(file, definition.node) else { continue };
+            let faulty_before = bindings.faulty_bodies;
+
             // If an exported schema file cannot be read, no provider has a schema. Report that only once.
             if let Some(error) = &bindings.providers.catalog.error {
-                bindings
-                    .report(file, unresolved_schema::unreadable(definition.header, error).into());
-                break;
-            }
-            if let Some(block) = sources.node(file, definition.node) {
+                if bindings.found.is_empty() {
+                    bindings.report(
+                        file,
+                        unresolved_schema::unreadable(definition.header, error).into(),
+                    );
+                }
+            } else {
                 bindings.bind_definition(block, definition);
             }
+            bindings.find_secrets(block, definition, bindings.faulty_bodies > faulty_before);
         }
 
         for block_type in ["action", "list"] {
@@ -210,25 +213,8 @@ impl<'m> Bindings<'m> {
         let Some(local_name) = local_name else { return };
 
         let Some(schema_fit) = self.find_schema_fit(block, definition, local_name) else { return };
-        let type_name = definition
-            .symbol
-            .type_name()
-            .filter(|_| definition.resource().is_some())
-            .unwrap_or_default();
-        if schema_fit.upgrade.is_some()
-            && let Some(before) = self
-                .providers
-                .before_upgrade(local_name)
-                .and_then(|provider| provider.get(schema_fit.kind, type_name))
-        {
-            self.unbound_secrets.extend(sensitive_arguments(block, &before));
-        }
-
         let position = NamePosition::new(block.file, definition.name);
         let Some(member) = self.resolve_type(block, definition, &schema_fit) else {
-            if let Some(former) = schema_fit.former(&[type_name]) {
-                self.unbound_secrets.extend(sensitive_arguments(block, &former));
-            }
             self.matches.unknown_types.insert(position, schema_fit);
             return;
         };
@@ -267,6 +253,39 @@ impl<'m> Bindings<'m> {
             severity: Severity::Error,
         };
         checker.check_body(&block.to_block(), name_in_messages, &member);
+    }
+
+    /// Finds the secret arguments of a resource or a `provider` block, after it is bound.
+    fn find_secrets(&mut self, block: Node<'m>, definition: &Definition, has_faults: bool) {
+        let bound = self.matches.get(block.file, definition.name);
+        if let Some(Bound { schema_fit, member }) = bound {
+            if has_faults || member.contains(flag::SECRET) {
+                self.secrets.extend(secret_arguments(block, Some(member)));
+            }
+            if !has_faults && schema_fit.upgrade.is_none() {
+                return;
+            }
+        }
+
+        // The code may be written for another release than that of its schema.
+        let Some(kind) = Kind::of_block(&block.name()) else { return };
+        let local_name = definition.provider_name().unwrap_or_default();
+        let type_name =
+            definition.resource().and(definition.symbol.type_name()).unwrap_or_default();
+        let others = [
+            bound.and_then(|bound| bound.schema_fit.former(&[type_name])),
+            self.providers
+                .before_upgrade(local_name)
+                .and_then(|before| before.get(kind, type_name)),
+            in_any_release(&self.module.requirements.address(local_name), kind, type_name),
+        ];
+
+        for other in others.iter().flatten() {
+            self.secrets.extend(secret_arguments(block, Some(other)));
+        }
+        if bound.is_none() && others.iter().all(Option::is_none) {
+            self.secrets.extend(secret_arguments(block, None));
+        }
     }
 
     /// Matches the `config` of an `action` or a `list` block with its schema.
@@ -310,6 +329,7 @@ impl<'m> Bindings<'m> {
         };
         for config in block.items().blocks("config", 0) {
             checker.check_body(&config.to_block(), &label.text, &member);
+            checker.bindings.secrets.extend(secret_arguments(config, Some(&member)));
         }
     }
 

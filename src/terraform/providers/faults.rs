@@ -14,7 +14,6 @@ use crate::schema::match_body::{self, Fault, FaultContext};
 use crate::span::Name;
 use crate::suggest::similar_name;
 use crate::syntax::document::{Attribute, Node};
-use crate::terraform::nested_blocks::blocks_of_type;
 use crate::text::listed;
 use std::sync::Arc;
 
@@ -122,14 +121,13 @@ impl<'m> BodyChecker<'_, 'm> {
             return;
         }
 
-        self.record_former_secrets(matched);
+        self.bindings.faulty_bodies += 1;
 
         let taken_names = matched.contents.taken_names();
         for fault in &matched.contents.faults {
             let mut diagnostic = self.diagnose_fault(fault, matched, &taken_names);
             if let Fault::UnknownAttribute(attribute) = fault {
                 self.record_suggestion(attribute, diagnostic.as_deref_mut(), matched.member);
-                self.record_misspelled_secret(attribute, matched.member);
             }
 
             match (diagnostic, fault.misplaced_name()) {
@@ -165,24 +163,6 @@ impl<'m> BodyChecker<'_, 'm> {
                 member: Arc::clone(member),
                 found_index: self.bindings.found.len(),
             });
-        }
-    }
-
-    /// Records the value of an unknown `attribute` as a secret, if its name is similar to that of a sensitive
-    /// member of `parent`.
-    fn record_misspelled_secret(&mut self, attribute: &Attribute<'m>, parent: &Member) {
-        let mut secrets = parent.members().iter().filter(|member| member.is(flag::SENSITIVE));
-        if secrets.any(|secret| is_misspelled(&attribute.name.text, &secret.name)) {
-            self.bindings.misspelled_secrets.push((self.file, attribute.value.span()));
-        }
-    }
-
-    /// Records the secrets in the items that the provider has removed, or no longer takes as blocks.
-    fn record_former_secrets(&mut self, matched: &MatchedBody<'_, 'm>) {
-        let items: Vec<_> = self.document.items_of(self.file, matched.block.body).iter().collect();
-        let former = self.schema_fit.former(&self.path);
-        for parent in former.as_deref().into_iter().chain([matched.member]) {
-            add_sensitive(&items, parent, &mut self.bindings.unbound_secrets);
         }
     }
 
@@ -330,22 +310,5 @@ impl<'m> BodyChecker<'_, 'm> {
             return diagnostic;
         }
         diagnostic.help(format!("did you mean {}?", listed(&longer_names, "or")))
-    }
-}
-
-/// Returns the arguments in a block that its `definition` calls sensitive, at any depth.
-pub(crate) fn sensitive_arguments<'m>(block: Node<'m>, definition: &Member) -> Vec<Node<'m>> {
-    let mut found = Vec::new();
-    add_sensitive(&block.items().iter().collect::<Vec<_>>(), definition, &mut found);
-    found
-}
-
-fn add_sensitive<'m>(items: &[Node<'m>], parent: &Member, found: &mut Vec<Node<'m>>) {
-    for member in parent.members().iter().filter(|member| member.contains(flag::SENSITIVE)) {
-        found.extend(items.iter().filter(|item| item.is(&member.name) && !item.is_block()));
-
-        for block in blocks_of_type(items, &member.name) {
-            found.extend(sensitive_arguments(block.node, member));
-        }
     }
 }

@@ -12,16 +12,19 @@ mod lock_file;
 mod paths;
 pub(crate) mod save;
 mod schema_fit;
+mod secret_arguments;
 mod usage;
 mod versions;
 
 pub(crate) use bindings::Bound;
 pub(super) use bindings::{Bindings, Matches};
 pub(crate) use bodies::meta_arguments;
-pub(crate) use faults::sensitive_arguments;
 pub(super) use functions::check_call;
 pub(crate) use lock_file::{LOCK_FILE, Locks};
 pub(crate) use schema_fit::SchemaFit;
+pub(crate) use secret_arguments::{
+    SecretArgument, SecretParts, is_named_like_secret, secret_arguments,
+};
 pub(super) use usage::is_used;
 pub(super) use versions::{Providers, SingleVersion};
 pub(crate) use versions::{RootVersion, usage};

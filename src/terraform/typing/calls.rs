@@ -83,7 +83,7 @@ pub(crate) fn check_arguments(
             evaluator.infer_unless_literal(item);
             // A variable stays secret if its file has a syntax error, or if its name is misspelled.
             if called.as_ref().is_some_and(|called| called.may_mean_secret_variable(&name)) {
-                evaluator.walk.note(Note::Secret(item));
+                evaluator.walk.note(Note::Secret);
             }
         }
     }
@@ -103,7 +103,7 @@ fn check_argument(
     let mut value = evaluator.infer(argument);
     let Some(input) = called.input(variable) else { return Type::UNKNOWN };
     if called.is_secret(variable) {
-        evaluator.walk.note(Note::Secret(argument));
+        evaluator.walk.note(Note::Secret);
         value = value.hidden();
     }
 

@@ -1,8 +1,9 @@
 //! What an evaluation reads: the [`Facts`] of a module, and the [`Values`] of one scenario.
 
 use crate::db::Files;
-use crate::id::FileId;
+use crate::id::{DeclarationId, FileId};
 use crate::types::{Certainty, Collection, StepBudget, Type};
+use foldhash::HashSet;
 use std::cell::Cell;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -23,6 +24,8 @@ pub(crate) struct Facts<'m> {
     pub(crate) called: &'m [Option<Arc<Interface>>],
     /// For each file, whether all its values are secret.
     pub(super) is_confidential: &'m [bool],
+    /// The variables and local values that are secret.
+    pub(super) secrets: &'m HashSet<DeclarationId>,
 }
 
 impl<'m> Facts<'m> {

@@ -142,7 +142,7 @@ impl Input {
                 failed_validation::failed(written.span, &written.name, &rejection.message);
             let mut problem = Problem::failure(certainty, diagnostic);
             // The message is about the condition, and not about the value.
-            problem.diagnostic.omits_secrets = true;
+            problem.diagnostic.mark_as_quoting_no_secret();
             checked.problems.push(problem);
             checked.rejection = Some(Arc::new(rejection.at_condition));
         } else {

@@ -27,7 +27,7 @@ pub(crate) struct Interface {
     /// as sensitive in a plan.
     pub(crate) unmarked_sensitive_outputs: Vec<DeclarationId>,
     /// The ids of the variables and local values that are [secret](super::secrets).
-    secrets: HashSet<DeclarationId>,
+    pub(super) secrets: HashSet<DeclarationId>,
     /// The cached result of [`Self::instance`].
     instance: OnceLock<Type>,
 }
@@ -125,7 +125,10 @@ impl Interface {
     pub(crate) fn may_mean_secret_variable(&self, name: &str) -> bool {
         let is_meant =
             |id: &DeclarationId| is_misspelled(name, self.module.declarations[*id].symbol.name());
-        self.is_secret_variable(name) || self.secrets.iter().any(is_meant)
+        if self.module.named(SymbolKind::Variable, &[name]).is_some() {
+            return self.is_secret_variable(name);
+        }
+        self.secrets.iter().any(is_meant)
     }
 
     /// Returns the requirements of the variable with a name.

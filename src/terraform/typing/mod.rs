@@ -29,7 +29,7 @@ mod references;
 pub(super) mod remote_state;
 pub(super) mod repetition;
 mod resources;
-mod secrets;
+pub(super) mod secrets;
 pub(super) mod template_source;
 mod test_files;
 mod validation;
@@ -51,7 +51,7 @@ use crate::diagnostic::Severity;
 use crate::id::{DeclarationId, FileId};
 use crate::messages::invalid_reference;
 use crate::omission::Omissions;
-use crate::providers::{Member, flag};
+use crate::providers::Member;
 use crate::span::{Areas, Span};
 use crate::syntax::document::Node;
 use crate::terraform::providers::{Bound, SchemaFit};
@@ -77,6 +77,8 @@ pub(crate) struct Typing {
     pub(crate) types: TypeTable,
     /// For each file, the spans of the secret values.
     pub(crate) secrets: Vec<Vec<Span>>,
+    /// The names of the attributes with secret values, also of those whose source shows nothing.
+    secret_attributes: HashSet<(FileId, Span)>,
     /// The data files and templates that were read, each with the id of the declaration that reads it.
     pub(crate) read_files: Vec<(DeclarationId, PathBuf)>,
     pub(crate) omissions: Omissions,
@@ -124,8 +126,8 @@ impl Typing {
 
     pub(crate) fn facts<'m>(&'m self, sources: &'m Sources<'m>, files: Files<'m>) -> Facts<'m> {
         let Self { matches, is_confidential, interface, .. } = self;
-        let called = &interface.graph.called;
-        Facts { module: sources.module, sources, files, matches, called, is_confidential }
+        let (called, secrets) = (&interface.graph.called, &interface.secrets);
+        Facts { module: sources.module, sources, files, matches, called, is_confidential, secrets }
     }
 
     /// Returns what is known about the value of an attribute whatever the inputs of the module are.
@@ -137,12 +139,7 @@ impl Typing {
 
     /// Hides the `value` of an attribute if that is secret.
     pub(crate) fn without_secret(&self, attribute: Node<'_>, value: Type) -> Type {
-        let is_secret = self.secrets[attribute.file]
-            .iter()
-            .any(|secret| secret.overlaps(attribute.value_span()))
-            || self
-                .argument(attribute)
-                .is_some_and(|member| member.is(flag::SENSITIVE | flag::WRITE_ONLY));
+        let is_secret = self.secret_attributes.contains(&(attribute.file, attribute.name_span()));
         if is_secret { value.hidden() } else { value }
     }
 

@@ -66,14 +66,14 @@ pub(super) fn check_against_provider_schema(
     let Some(bound) = evaluator.facts.matches.of_argument(argument) else { return false };
     let member = bound.member;
 
-    let is_sensitive = member.contains(flag::SENSITIVE);
+    let is_sensitive = member.contains(flag::SECRET);
     let value = if accepts_literal(member, argument) {
         evaluator.infer_unless_literal(argument)
     } else {
         evaluator.try_infer(argument)
     };
     if is_sensitive {
-        evaluator.walk.note(Note::Secret(argument));
+        evaluator.walk.note(Note::Secret);
     }
 
     if let Some(value) = value {

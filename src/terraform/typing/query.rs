@@ -4,7 +4,7 @@ use super::calls::called_modules;
 use super::context::Context;
 use super::evaluator::Evaluator;
 use super::facts::Facts;
-use super::secrets::confidential_files;
+use super::secrets::{Secrets, confidential_files};
 use super::validation::{Validated, validate};
 use super::walk::Walk;
 use crate::db::Files;
@@ -73,10 +73,12 @@ fn ask<T>(
     answer: impl FnOnce(&Facts<'_>, Validated, Query) -> T,
 ) -> T {
     let sources = &Sources::new(module, files);
-    let matches = &Bindings::new(sources, Providers::new(module, files), files).matches;
+    let bindings = Bindings::new(sources, Providers::new(module, files), files);
+    let matches = &bindings.matches;
     let (called, _) = &called_modules(module, files);
     let is_confidential = &confidential_files(module, files);
-    let facts = Facts { module, sources, files, matches, called, is_confidential };
+    let secrets = &Secrets::of(bindings.secrets, called, sources).declarations;
+    let facts = Facts { module, sources, files, matches, called, is_confidential, secrets };
 
     let mut query = Query { position, ..Query::default() };
     answer(&facts, validate(&facts, &mut query), query)

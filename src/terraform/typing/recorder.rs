@@ -23,6 +23,7 @@ use crate::terraform::providers::{Bindings, Providers, SingleVersion};
 use crate::terraform::reporter::Finding;
 use crate::types::{StepBudget, Type, TypeTable};
 use foldhash::{HashMap, HashSet};
+use std::mem;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -41,7 +42,6 @@ struct Records {
     /// For each declaration, the references in it.
     edges: Vec<Vec<Edge>>,
     workspace_uses: WorkspaceUses,
-    secrets: Secrets,
     read_files: Vec<(DeclarationId, PathBuf)>,
     /// For each file, the values that Terraform may never look at.
     optional: Vec<Vec<Span>>,
@@ -61,13 +61,11 @@ impl Walk for Recorder<'_> {
     fn note(&mut self, note: Note<'_>) {
         let Self { facts, records } = self;
         match note {
-            Note::Attribute { .. } => {}
+            Note::Attribute { .. } | Note::Secret => {}
             Note::Dependency(found) => records.edges[found.owner].push(Edge::new(found, facts)),
             Note::Workspace { owner, file, span } => {
                 records.workspace_uses.entry(owner).or_default().push((file, span));
             }
-            Note::Secret(attribute) => records.secrets.add(attribute, facts.sources),
-            Note::SecretLiterals(attribute) => records.secrets.add_literals(attribute),
             Note::ReadFile(reader, path) => records.read_files.push((reader, path.to_owned())),
             Note::Optional(item) => records.optional[item.file].push(item.value_span()),
             Note::Guarded(content) => records.guarded[content.file].push(content.extent()),
@@ -98,8 +96,8 @@ fn passed_variable(argument: Node<'_>, facts: &Facts<'_>) -> Option<DeclarationI
     Some(facts.resolve(argument.file, SymbolKind::Variable, &[name])?.id)
 }
 
-/// Validates a module, and completes its variables and secrets with what that has shown.
-fn record(facts: &Facts<'_>, unbound_secrets: &[Node<'_>]) -> (Validated, Records) {
+/// Validates a module, and completes its variables with what that has shown.
+fn record(facts: &Facts<'_>) -> (Validated, Records) {
     let module = facts.module;
     let records = Records {
         edges: vec![Vec::new(); module.declarations.len()],
@@ -111,10 +109,6 @@ fn record(facts: &Facts<'_>, unbound_secrets: &[Node<'_>]) -> (Validated, Record
     let mut validated = validate(facts, &mut recorder);
 
     let mut records = recorder.records;
-    for argument in unbound_secrets {
-        records.secrets.add(*argument, facts.sources);
-    }
-    records.secrets.add_variables(&validated.inputs, facts.sources);
     for (variable, forward) in records.forwards.drain(..) {
         if let Some(input) = &mut validated.inputs[variable] {
             input.is_secret |= forward.input().is_some_and(|receiver| receiver.is_secret);
@@ -176,6 +170,7 @@ fn infer_for(
     let mut bindings = Bindings::new(sources, providers, files);
     let (called, mut omissions) = called_modules(module, files);
     let is_confidential = confidential_files(module, files);
+    let secrets = Secrets::of(mem::take(&mut bindings.secrets), &called, sources);
     let matches = &bindings.matches;
     let facts = Facts {
         module,
@@ -184,9 +179,10 @@ fn infer_for(
         matches,
         called: &called,
         is_confidential: &is_confidential,
+        secrets: &secrets.declarations,
     };
 
-    let (validated, records) = record(&facts, &bindings.unbound_secrets);
+    let (validated, records) = record(&facts);
     let Validated { values, problems, inputs, mut given, unmarked_sensitive_outputs } = validated;
     let mut findings = problems.findings;
     let interface = Interface::new(
@@ -195,7 +191,7 @@ fn infer_for(
         &values.of,
         unmarked_sensitive_outputs,
         Graph::new(records.edges, records.workspace_uses, called.clone()),
-        records.secrets.declarations,
+        secrets.declarations.clone(),
     );
     given.files = check_own_files(&facts, &interface, &values.budget, &mut findings);
     bindings.review_suggestions(sources, &records.types);
@@ -214,15 +210,11 @@ fn infer_for(
     }
     omissions.extend(&bindings.omissions);
 
-    let mut secrets = vec![Vec::new(); module.files.len()];
-    for (file, span) in records.secrets.spans.into_iter().chain(bindings.misspelled_secrets) {
-        secrets[file].push(span);
-    }
-
     let typing = Typing {
         interface: Arc::new(interface),
         types: records.types,
-        secrets,
+        secrets: secrets.spans,
+        secret_attributes: secrets.attributes,
         read_files: records.read_files,
         omissions,
         findings,

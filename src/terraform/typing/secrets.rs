@@ -1,7 +1,10 @@
 //! The secrets in a module: the values of sensitive arguments and variables, and of the variables and local
 //! values that are passed to them unchanged.
+//!
+//! They are found before anything is evaluated. Their spans are masked in excerpts and diffs, and their values get
+//! [`Marks::HIDDEN`](crate::types::Marks::HIDDEN), so all commands hide the same.
 
-use super::input::Input;
+use super::Interface;
 use crate::db::Files;
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
@@ -9,18 +12,188 @@ use crate::syntax::document::{Node, ValueRef, ValueTree};
 use crate::syntax::named_values::has_literal;
 use crate::syntax::parse::unwrapped;
 use crate::terraform::model::{Declaration, FileOrigin, Module, Role, Sources, SymbolKind};
+use crate::terraform::providers::{SecretArgument, SecretParts, secret_arguments};
 use crate::terraform::test_run::TestRun;
-use crate::types::passed_names;
+use crate::types::{Passed, constant_bool, passed_references};
 use foldhash::HashSet;
 use hcl_edit::expr::Expression;
+use std::sync::Arc;
 
-/// The secrets that inference has found so far.
-#[derive(Default)]
+/// The arguments that make the value of a variable or an output secret.
+pub(crate) const SECRET_FLAGS: [&str; 2] = ["sensitive", "ephemeral"];
+
+/// The secrets of a module.
 pub(super) struct Secrets {
     /// The ids of the variables and local values.
     pub(super) declarations: HashSet<DeclarationId>,
-    /// The index of the file and the span of each value whose source can show a secret.
-    pub(super) spans: Vec<(FileId, Span)>,
+    /// The names of the attributes with secret values.
+    pub(super) attributes: HashSet<(FileId, Span)>,
+    /// For each file, the values whose source can show a secret.
+    pub(super) spans: Vec<Vec<Span>>,
+}
+
+impl Secrets {
+    /// Finds the secrets, starting with the `arguments` for providers. `called` has the module of each call.
+    pub(super) fn of<'m>(
+        mut arguments: Vec<SecretArgument<'m>>,
+        called: &[Option<Arc<Interface>>],
+        sources: &'m Sources<'m>,
+    ) -> Self {
+        let module = sources.module;
+        let mut secrets = Self {
+            declarations: HashSet::default(),
+            attributes: HashSet::default(),
+            spans: vec![Vec::new(); module.files.len()],
+        };
+
+        for declaration in &module.declarations {
+            let blocks = || sources.nodes(declaration);
+            match declaration.symbol.kind {
+                SymbolKind::Variable if blocks().any(has_secret_flag) => {
+                    secrets.declarations.insert(declaration.id);
+                    arguments.extend(written_values(declaration, None, sources));
+                }
+                // What such an output refers to need not be secret.
+                SymbolKind::Output if blocks().any(has_secret_flag) => {
+                    blocks()
+                        .filter_map(|block| block.attribute("value"))
+                        .for_each(|value| secrets.add_attribute(value));
+                }
+                SymbolKind::Module => {
+                    arguments.extend(
+                        blocks().flat_map(|call| in_call(call, called[declaration.id].as_deref())),
+                    );
+                }
+                _ => {}
+            }
+        }
+
+        secrets.add_with_sources(arguments, sources);
+        secrets.add_inputs_of_tests(sources);
+        secrets
+    }
+
+    /// Adds secret arguments, and all that they pass on unchanged. Chains of local values can be too long for recursion.
+    fn add_with_sources<'m>(
+        &mut self,
+        mut pending: Vec<SecretArgument<'m>>,
+        sources: &'m Sources<'m>,
+    ) {
+        let mut followed = HashSet::default();
+
+        while let Some(SecretArgument { attribute, block, parts }) = pending.pop() {
+            self.add_attribute(attribute);
+            let trees = trees_of(attribute);
+            let in_tree =
+                |tree| passed_references(ValueTree::expression(tree), &|key| parts.includes(key));
+
+            for passed in trees.iter().flat_map(in_tree) {
+                if let Some(source) = declaration_of(&passed, sources.module) {
+                    self.declarations.insert(source.id);
+                    if followed.insert((source.id, passed.attribute.map(str::to_owned))) {
+                        pending.extend(written_values(source, passed.attribute, sources));
+                    }
+                } else if passed.name == Some("value")
+                    && let Some(for_each) = collection_of(passed.root, attribute, block)
+                    && !self.attributes.contains(&(for_each.file, for_each.name_span()))
+                {
+                    pending.push(SecretArgument {
+                        attribute: for_each,
+                        block,
+                        parts: SecretParts::All,
+                    });
+                }
+            }
+        }
+    }
+
+    fn add_attribute(&mut self, attribute: Node<'_>) {
+        if self.attributes.insert((attribute.file, attribute.name_span()))
+            && is_written_out(attribute)
+        {
+            self.spans[attribute.file].push(attribute.value_span());
+        }
+    }
+
+    fn add_inputs_of_tests(&mut self, sources: &Sources<'_>) {
+        let runs = TestRun::all(sources);
+        let own_values = runs.iter().flat_map(|run| run.own_values());
+        let runs_by_file = runs.chunk_by(|a, b| a.block.file == b.block.file);
+        for attribute in own_values.chain(runs_by_file.flat_map(|runs| runs[0].shared_values())) {
+            if let Some(variable) = sources.module.named(SymbolKind::Variable, &[&attribute.name()])
+                && self.declarations.contains(&variable.id)
+            {
+                self.spans[attribute.file].push(attribute.value_span());
+            }
+        }
+    }
+}
+
+/// Checks whether a block sets one of the [`SECRET_FLAGS`] to anything but `false`.
+pub(crate) fn has_secret_flag(block: Node<'_>) -> bool {
+    let is_flag = |item: &Node<'_>| SECRET_FLAGS.iter().any(|name| item.is(name));
+    block.items().iter().filter(is_flag).any(|flag| constant_bool(flag) != Some(false))
+}
+
+/// Returns the arguments of a `module` block that are for secret variables.
+fn in_call<'m>(block: Node<'m>, called: Option<&Interface>) -> Vec<SecretArgument<'m>> {
+    let Some(called) = called else { return secret_arguments(block, None) };
+
+    let secret = block.items().iter().filter(|item| called.may_mean_secret_variable(&item.name()));
+    secret.map(|attribute| SecretArgument { attribute, block, parts: SecretParts::All }).collect()
+}
+
+/// Returns the tree of a value. In JSON, each string in it has its own.
+fn trees_of(attribute: Node<'_>) -> Vec<ValueTree<'_>> {
+    let mut trees = Vec::new();
+    let mut pending = Vec::from_iter(attribute.value());
+    while let Some(value) = pending.pop() {
+        trees.extend(attribute.document().template_tree(value));
+        if let ValueRef::Json(json) = value {
+            let properties =
+                json.as_object().unwrap_or_default().iter().map(|property| &property.value);
+            pending
+                .extend(properties.chain(json.as_array().unwrap_or_default()).map(ValueRef::Json));
+        }
+    }
+    trees
+}
+
+fn declaration_of<'m>(passed: &Passed<'_>, module: &'m Module) -> Option<&'m Declaration> {
+    match passed.root {
+        "var" => module.named(SymbolKind::Variable, &[passed.name?]),
+        "local" => module.named(SymbolKind::Local, &[passed.name?]),
+        _ => None,
+    }
+}
+
+/// Returns the `for_each` whose current element has the name `iterator` in an attribute of a top-level block.
+fn collection_of<'m>(iterator: &str, attribute: Node<'_>, mut block: Node<'m>) -> Option<Node<'m>> {
+    let mut innermost = block.attribute("for_each").filter(|_| iterator == "each");
+    let encloses = |item: &Node<'_>| item.is_block() && item.extent().covers(attribute.extent());
+
+    while let Some(inner) = block.items().iter().find(encloses) {
+        let dynamic = inner.dynamic_blocks().find(|dynamic| dynamic.iterator == iterator);
+        innermost = dynamic.and_then(|dynamic| dynamic.for_each()).or(innermost);
+        block = inner;
+    }
+    innermost
+}
+
+/// Returns the attributes of a local value, or the defaults of a variable, also in override files. If one attribute
+/// of the value is `selected`, the others do not make their sources secret.
+fn written_values<'m>(
+    declaration: &Declaration,
+    selected: Option<&str>,
+    sources: &'m Sources<'_>,
+) -> Vec<SecretArgument<'m>> {
+    let is_local = declaration.symbol.kind == SymbolKind::Local;
+    let value_of = |block: Node<'m>| {
+        let attribute = if is_local { block } else { block.attribute("default")? };
+        let parts = selected.map_or(SecretParts::All, |name| SecretParts::Only(name.to_owned()));
+        Some(SecretArgument { attribute, block, parts })
+    };
+    sources.nodes(declaration).filter_map(value_of).collect()
 }
 
 /// Returns for each file of a module whether all values that are written in it are secret.
@@ -52,72 +225,4 @@ fn is_written_out(attribute: Node<'_>) -> bool {
         _ => false,
     };
     has_literal(tokens) && !attribute.tree().is_some_and(is_file)
-}
-
-impl Secrets {
-    /// Records that the value of an attribute is secret, and with it the variables and local values that
-    /// it passes on unchanged.
-    pub(super) fn add(&mut self, attribute: Node<'_>, sources: &Sources<'_>) {
-        // Chains of local values can be too long for recursion.
-        let mut stack = vec![attribute];
-        while let Some(attribute) = stack.pop() {
-            self.add_literals(attribute);
-            for source in passed_declarations(attribute, sources.module) {
-                if self.declarations.insert(source.id) {
-                    stack.extend(written_values(source, sources));
-                }
-            }
-        }
-    }
-
-    pub(super) fn add_literals(&mut self, attribute: Node<'_>) {
-        if is_written_out(attribute) {
-            self.spans.push((attribute.file, attribute.value_span()));
-        }
-    }
-
-    /// Records the sensitive and ephemeral variables, and the values that tests give to any secret variable.
-    pub(super) fn add_variables(&mut self, inputs: &[Option<Box<Input>>], sources: &Sources<'_>) {
-        for (variable, input) in sources.module.declarations.iter().zip(inputs) {
-            if input.as_ref().is_some_and(|input| input.is_secret) {
-                self.declarations.insert(variable.id);
-                for default in written_values(variable, sources) {
-                    self.add(default, sources);
-                }
-            }
-        }
-
-        let runs = TestRun::all(sources);
-        let own_values = runs.iter().flat_map(|run| run.own_values());
-        let runs_by_file = runs.chunk_by(|a, b| a.block.file == b.block.file);
-        for attribute in own_values.chain(runs_by_file.flat_map(|runs| runs[0].shared_values())) {
-            if let Some(variable) = sources.module.named(SymbolKind::Variable, &[&attribute.name()])
-                && self.declarations.contains(&variable.id)
-            {
-                self.spans.push((attribute.file, attribute.value_span()));
-            }
-        }
-    }
-}
-
-/// Returns the variables and local values that the value of an attribute can be, or be a part of.
-fn passed_declarations<'m>(attribute: Node<'_>, module: &'m Module) -> Vec<&'m Declaration> {
-    let tree = attribute.value().and_then(|value| attribute.document().template_tree(value));
-    let Some(tree) = tree else { return Vec::new() };
-
-    let declaration = |(root, name)| match root {
-        "var" => module.named(SymbolKind::Variable, &[name]),
-        "local" => module.named(SymbolKind::Local, &[name]),
-        _ => None,
-    };
-    passed_names(tree.expression()).into_iter().filter_map(declaration).collect()
-}
-
-/// Returns the attributes of a local value, or the defaults of a variable, also in override files.
-fn written_values<'m>(declaration: &Declaration, sources: &'m Sources<'_>) -> Vec<Node<'m>> {
-    let nodes = sources.nodes(declaration);
-    match declaration.symbol.kind {
-        SymbolKind::Local => nodes.collect(),
-        _ => nodes.filter_map(|block| block.attribute("default")).collect(),
-    }
 }

@@ -141,7 +141,8 @@ impl Validator<'_> {
     fn infer_local(&mut self, local: &Declaration) {
         let Some(attribute) = self.facts.sources.nodes(local).last() else { return };
         let value = self.evaluate(Some(local), |evaluator| evaluator.infer(attribute));
-        self.result.values.of[local.id] = Some(value);
+        let is_secret = self.facts.secrets.contains(&local.first);
+        self.result.values.of[local.id] = Some(if is_secret { value.hidden() } else { value });
     }
 
     /// Checks the block of a variable, an output, a module call or a resource.

@@ -74,10 +74,8 @@ pub(crate) enum Note<'a> {
         file: FileId,
         span: Span,
     },
-    /// The value of an attribute is secret.
-    Secret(Node<'a>),
-    /// The literals in an attribute are secret. What it refers to need not be.
-    SecretLiterals(Node<'a>),
+    /// The value of the current attribute is secret.
+    Secret,
     /// A declaration reads a data file or a template.
     ReadFile(DeclarationId, &'a Path),
     /// Terraform may never look at the value of an item.

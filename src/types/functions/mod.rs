@@ -36,9 +36,8 @@ pub(crate) use yaml::decode as decode_yaml;
 
 use super::constraint::constraint;
 use super::value::Type;
-use crate::syntax::parse::{expression, step_name, unwrapped};
+use crate::syntax::parse::expression;
 use foldhash::HashMap;
-use hcl_edit::expr::Expression;
 use smallvec::SmallVec;
 use std::sync::LazyLock;
 
@@ -185,25 +184,4 @@ fn parse_type(text: &str) -> Option<Type> {
     let mut errors = Vec::new();
     let of = constraint(&expression(text)?, text, &|span| span, &mut errors);
     errors.is_empty().then_some(of)
-}
-
-/// Returns the root and the name of each reference such as `var.db.key` that an expression can result in:
-/// the expression itself, a branch of it, or an argument of a function that returns one unchanged.
-pub(crate) fn passed_names(expr: &Expression) -> Vec<(&str, &str)> {
-    match unwrapped(expr) {
-        Expression::Traversal(traversal) => {
-            let root = unwrapped(&traversal.expr).as_variable();
-            match (root, traversal.operators.first().and_then(|step| step_name(step))) {
-                (Some(root), Some(name)) => vec![(root.as_str(), name)],
-                _ => Vec::new(),
-            }
-        }
-        Expression::Conditional(choice) => {
-            [passed_names(&choice.true_expr), passed_names(&choice.false_expr)].concat()
-        }
-        Expression::FuncCall(call) if STANDARD_FUNCTIONS.is(&call.name.name, Property::Passing) => {
-            call.args.iter().flat_map(passed_names).collect()
-        }
-        _ => Vec::new(),
-    }
 }

@@ -8,6 +8,10 @@ pub(crate) enum Property {
     Total,
     /// It can return one of its arguments unchanged.
     Passing,
+    /// The result has elements of its arguments, unchanged.
+    Collecting,
+    /// The result comes from the elements of its first argument, or is the default in its third.
+    Selecting,
     /// Each call has a different result.
     Impure,
     /// The result is never `null`.
@@ -32,6 +36,8 @@ impl Property {
             "evaluated" => Self::Evaluated,
             "total" => Self::Total,
             "passing" => Self::Passing,
+            "collecting" => Self::Collecting,
+            "selecting" => Self::Selecting,
             "impure" => Self::Impure,
             "not-null" => Self::NotNull,
             "not-empty" => Self::NotEmpty,

@@ -8,7 +8,6 @@ use crate::terraform::model::Declaration;
 use crate::terraform::typing::context::Section;
 use crate::terraform::typing::evaluator::{Evaluator, find, flag};
 use crate::terraform::typing::variables::constraint;
-use crate::terraform::typing::walk::Note;
 use crate::types::{Certainty, Marks, Type};
 
 /// The value of an output.
@@ -60,9 +59,6 @@ pub(crate) fn output_value(
         is_ephemeral: flag(items, "ephemeral", false),
     };
     report_exposed_output(evaluator, output, attribute, &value, flags);
-    if flags.is_sensitive == Some(true) || flags.is_ephemeral == Some(true) {
-        evaluator.walk.note(Note::SecretLiterals(attribute));
-    }
 
     let marks = value.all_marks();
     let converted = match target {

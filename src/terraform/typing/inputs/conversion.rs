@@ -64,7 +64,9 @@ impl<'a> Written<'a> {
         }
 
         for problem in &mut checked.problems {
-            problem.diagnostic.omits_secrets = is_secret;
+            if is_secret {
+                problem.diagnostic.mark_as_quoting_no_secret();
+            }
         }
         checked
     }

@@ -1,0 +1,115 @@
+//! The arguments whose values are secret. A schema decides where it knows the name, and otherwise the name itself.
+
+use crate::providers::{Member, flag, is_misspelled};
+use crate::syntax::document::{Node, ValueRef};
+use crate::syntax::named_values::names_in;
+use crate::types::Collection;
+use std::sync::Arc;
+
+/// The ends of the names of arguments that providers mark as sensitive.
+const SECRET_ENDS: [&str; 9] = [
+    "api_key",
+    "connection_string",
+    "passphrase",
+    "password",
+    "private_key",
+    "secret",
+    "secret_access_key",
+    "secret_key",
+    "token",
+];
+
+pub(crate) fn is_named_like_secret(name: &str) -> bool {
+    let name = name.trim_end_matches("_wo").as_bytes();
+    let has_end = |end: &&str| {
+        name[name.len().saturating_sub(end.len())..].eq_ignore_ascii_case(end.as_bytes())
+    };
+    SECRET_ENDS.iter().any(has_end)
+}
+
+/// An attribute whose value is secret, or has secret parts.
+pub(crate) struct SecretArgument<'m> {
+    pub(crate) attribute: Node<'m>,
+    /// The top-level block that contains it.
+    pub(crate) block: Node<'m>,
+    pub(crate) parts: SecretParts,
+}
+
+/// The secret attributes of the objects in a value.
+pub(crate) enum SecretParts {
+    All,
+    Only(String),
+    InSchema(Arc<Member>),
+    ByName,
+}
+
+impl SecretParts {
+    pub(crate) fn includes(&self, key: &str) -> bool {
+        match self {
+            Self::All => true,
+            Self::Only(name) => name == key,
+            Self::InSchema(member) => {
+                member.get(key).is_none_or(|part| part.contains(flag::SECRET))
+            }
+            Self::ByName => is_named_like_secret(key),
+        }
+    }
+
+    /// Returns `None` if nothing is secret in an attribute of a body with the definition `parent`.
+    fn of(attribute: Node<'_>, parent: Option<&Member>) -> Option<Self> {
+        let name = attribute.name();
+        if let Some(member) = parent.and_then(|parent| parent.get(&name)) {
+            let is_whole = member.is(flag::SECRET) || member.layers.contains(&Collection::Map);
+            let parts = || if is_whole { Self::All } else { Self::InSchema(Arc::clone(member)) };
+            return member.contains(flag::SECRET).then(parts);
+        }
+
+        // The report of a typo would show the value.
+        let is_meant =
+            |member: &Arc<Member>| member.is(flag::SECRET) && is_misspelled(&name, &member.name);
+        if is_named_like_secret(&name)
+            || parent.is_some_and(|parent| parent.members().iter().any(is_meant))
+        {
+            return Some(Self::All);
+        }
+
+        let Some(ValueRef::Native(tokens)) = attribute.value() else { return None };
+        names_in(tokens, attribute.document().text())
+            .any(is_named_like_secret)
+            .then_some(Self::ByName)
+    }
+}
+
+/// Returns the secret arguments at any depth of a top-level block, which may have a `definition`.
+pub(crate) fn secret_arguments<'m>(
+    block: Node<'m>,
+    definition: Option<&Member>,
+) -> Vec<SecretArgument<'m>> {
+    let mut found = Vec::new();
+    let mut pending = vec![(block, definition)];
+    while let Some((body, parent)) = pending.pop() {
+        let member = |name: &str| parent?.get(name).map(Arc::as_ref);
+        for item in body.items().iter() {
+            if item.is("dynamic") && item.is_block() {
+                for dynamic in item.dynamic_blocks() {
+                    pending.extend(
+                        dynamic.generated().map(|content| (content, member(&dynamic.label.text))),
+                    );
+                }
+                continue;
+            }
+
+            // In JSON, an object can be a value or a block.
+            let is_declared_block =
+                || member(&item.name()).is_some_and(|member| member.is(flag::BLOCK));
+            let is_value = !item.is_block() || (item.is_json() && !is_declared_block());
+            if is_value && let Some(parts) = SecretParts::of(item, parent) {
+                found.push(SecretArgument { attribute: item, block, parts });
+            } else if item.is_block() {
+                pending
+                    .extend(item.blocks(0).into_iter().map(|inner| (inner, member(&item.name()))));
+            }
+        }
+    }
+    found
+}

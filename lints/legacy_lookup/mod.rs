@@ -88,10 +88,19 @@ impl Lookups<'_, '_> {
         let span = self.tree.place(ranges.call.clone().into());
         let diagnostic =
             Diagnostic::new(NAME, span, "`lookup` without a default value").quoting_no_secret();
-        if may_have_instances(map)
-            && self.context.is_single_instance(&plain_reference(map).unwrap_or_default().join("."))
-        {
-            return Some(self.with_attribute_fix(diagnostic, ranges, key));
+        if may_have_instances(map) {
+            match self
+                .context
+                .is_single_instance(&plain_reference(map).unwrap_or_default().join("."))
+            {
+                Some(true) => return Some(self.with_attribute_fix(diagnostic, ranges, key)),
+                Some(false) => {}
+                None => {
+                    return Some(diagnostic.help(
+                        "write an attribute after a dot, or the key of an instance in brackets",
+                    ));
+                }
+            }
         }
 
         let Some(edits) = self.rewrite_as_index(ranges, map) else {

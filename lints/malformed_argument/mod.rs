@@ -9,9 +9,9 @@ use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::syntax::document::Node;
 use crate::syntax::pattern;
-use crate::terraform::environments::value_files::is_placeholder;
 use crate::terraform::nested_blocks::attributes_at;
 use crate::terraform::pass::{ModuleContext, ModulePass};
+use crate::terraform::purpose::is_placeholder;
 use crate::types::Type;
 use table::Syntax;
 

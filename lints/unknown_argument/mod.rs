@@ -8,9 +8,9 @@ use crate::id::{FileId, Id};
 use crate::lint::declare_lint;
 use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::Budget;
-use crate::terraform::environments::value_files::Purpose;
 use crate::terraform::model::{Absence, Module, Place, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
+use crate::terraform::purpose::Purpose;
 use crate::types::is_known_to_fit;
 
 declare_lint! {

@@ -8,9 +8,9 @@ use crate::schema::removal::removal_with_comments;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
-use crate::terraform::examples::Examples;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::ModuleContext;
+use crate::terraform::purpose::{Examples, sign_of_publication};
 use crate::terraform::scripts::{Scripts, is_in_copied_file};
 use crate::terraform::variable_setters::VariableSetters;
 use foldhash::HashMap;
@@ -27,6 +27,7 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagn
     }
 
     let setters = LazyCell::new(|| VariableSetters::of(&module.directory, files));
+    let publication = LazyCell::new(|| sign_of_publication(module, files));
     let scripts = Scripts::around(&module.directory, files);
     let by_header: HashMap<_, _> = module
         .declarations
@@ -58,7 +59,15 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagn
             // Unused provider configurations are never removed.
             _ => true,
         };
-        if !has_effect && let Some(edit) = removal(node, symbol.name()) {
+        if has_effect {
+            continue;
+        }
+
+        if symbol.kind == SymbolKind::Variable
+            && let Some(sign) = *publication
+        {
+            diagnostic.refuse_fix(&format!("the module may have callers elsewhere: {sign}"));
+        } else if let Some(edit) = removal(node, symbol.name()) {
             diagnostic.set_fix(Fix::risky(format!("remove the {}", symbol.kind.noun()), [edit]));
         }
     }

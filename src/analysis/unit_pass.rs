@@ -35,8 +35,9 @@ pub(crate) trait TypedUnit {
     }
 
     /// Checks whether an address is that of a resource without `count` and `for_each`, which takes no index.
-    fn is_single_instance(&self, _address: &str) -> bool {
-        false
+    /// Returns `None` if its definition cannot be read.
+    fn is_single_instance(&self, _address: &str) -> Option<bool> {
+        Some(false)
     }
 }
 
@@ -68,7 +69,7 @@ impl UnitContext<'_> {
     }
 
     /// See [`TypedUnit::is_single_instance`].
-    pub(crate) fn is_single_instance(&self, address: &str) -> bool {
+    pub(crate) fn is_single_instance(&self, address: &str) -> Option<bool> {
         self.unit.is_single_instance(address)
     }
 

@@ -236,6 +236,8 @@ impl File {
             format!("the file is not in the run; add `{}` to the paths", directory.display())
         } else if checked.is_pinned {
             "a hash pins the text of the file".to_owned()
+        } else if checked.linted.template.is_some() {
+            format!("the file {}", Cause::Placeholders)
         } else if let Some(other) = other {
             format!(
                 "`{}` has to change with it, and is not one of the files to fix",

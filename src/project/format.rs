@@ -28,6 +28,7 @@ use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::span::Span;
 use crate::syntax::other_format::OtherFormat;
+use crate::terraform::purpose::Template;
 use foldhash::HashSet;
 use std::cell::RefCell;
 use std::mem;
@@ -327,10 +328,11 @@ pub(super) fn check_formatting(
     if file_type != FileType::MARKDOWN {
         file.document()?;
     }
-    match find_skip_cause(path, file_type, text, &result, files) {
+    let as_template = || Template::of(path, file, files).map(|_| Cause::Placeholders);
+    match find_skip_cause(path, file_type, text, &result, files).or_else(as_template) {
         None => Some(Box::new(diagnostic)),
         // The lints still check this file, so nothing else says that its format is not checked.
-        Some(cause @ Cause::Pinned) => {
+        Some(cause @ (Cause::Pinned | Cause::Placeholders)) => {
             omissions.add(OmissionKind::Format, &format!("it {cause}"), None);
             None
         }

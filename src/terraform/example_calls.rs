@@ -3,8 +3,9 @@
 //! Examples leave out arguments and use names that they do not define, so only what is written is judged.
 
 use super::model::{Module, SymbolKind, has_finite_calls};
+use super::purpose::{EmptyValues, without_placeholders};
 use super::typing::calls::META_ARGUMENTS;
-use super::typing::inputs::{dropped_attributes, without_placeholders};
+use super::typing::inputs::dropped_attributes;
 use super::typing::{Interface, Written};
 use crate::analysis::symbols::Symbols;
 use crate::analysis::{Analyzer, UnitReport};
@@ -109,7 +110,7 @@ fn check_argument(
         return if called.module.may_hide(&[&name]) { Vec::new() } else { vec![unknown.into()] };
     };
 
-    let value = without_placeholders(infer_constant(argument).of);
+    let value = without_placeholders(infer_constant(argument).of, EmptyValues::AreBlanks);
     let value = if value.as_str() == Some("...") { Type::UNKNOWN } else { value };
     let value = if called.is_secret_variable(&name) { value.hidden() } else { value };
     let problems = input.check(&Written::of(argument), &value, budget).problems;

@@ -12,6 +12,7 @@ use crate::id::{DeclarationId, FileId, ScenarioId};
 use crate::messages::exposed_value;
 use crate::span::Span;
 use crate::terraform::model::{Module, callers};
+use crate::terraform::purpose::is_library;
 use crate::types::{Certainty, Problem, Type};
 use foldhash::HashMap;
 use indexmap::IndexMap;
@@ -317,15 +318,4 @@ fn add_related(diagnostic: &mut Diagnostic, places: Vec<Related>) {
             diagnostic.related.push(place);
         }
     }
-}
-
-/// Checks whether a module is laid out for others to call: it is below `modules`, and configures no provider.
-fn is_library(module: &Module, files: Files<'_>) -> bool {
-    let configures_provider = module
-        .declarations
-        .iter()
-        .filter_map(|declaration| declaration.provider())
-        .any(|block| !block.is_passed);
-    !configures_provider
-        && files.ancestors(&module.directory).skip(1).any(|above| above.ends_with("modules"))
 }

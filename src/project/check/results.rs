@@ -11,7 +11,7 @@ use crate::full_diagnostic::FullDiagnostic;
 use crate::languages::Semantics;
 use crate::lint::settings::Settings;
 use crate::lint::{Directives, check_file, is_error};
-use crate::messages::syntax_error;
+use crate::messages::{interpolation_only, syntax_error};
 use crate::migration;
 use crate::omission::Omissions;
 use crate::project::RunOptions;
@@ -22,6 +22,7 @@ use crate::project::secrets::Secrets;
 use crate::schema::find::Subject;
 use crate::schema::{BodyId, Schema};
 use crate::syntax::document::Document;
+use crate::terraform::purpose::Template;
 use crate::terraform::upgrade::UpgradeRun;
 use crate::types::StepBudget;
 use foldhash::HashSet;
@@ -39,6 +40,7 @@ pub(crate) struct Linted {
     pub(crate) settings: Arc<Settings>,
     /// Whether its syntax errors are merge conflicts.
     has_conflict: bool,
+    pub(crate) template: Option<Template>,
     pub(crate) analyzer: Option<&'static dyn Analyzer>,
 }
 
@@ -96,6 +98,12 @@ impl SingleCheck {
             check_file(parsed, Some(&subject), analyzer, &settings.passes)
         };
 
+        // The quotes around a placeholder are those of the value that replaces it.
+        let template = Template::of(path, parsed, files);
+        if template.is_some() {
+            report.diagnostics.retain(|found| found.lint != interpolation_only::NAME);
+        }
+
         // Some analyzers run the custom lints themselves. For all other files, they run here.
         let language = parsed.file_type.language.name;
         let budget = || StepBudget::for_size(parsed.text.len()).into();
@@ -142,6 +150,7 @@ impl SingleCheck {
             directives: directives.shared(),
             settings,
             has_conflict: parsed.has_conflict(),
+            template,
             analyzer,
         };
         Self { linted: Arc::new(linted), summary }
@@ -232,7 +241,8 @@ impl Derived for CheckedFile {
 
         let is_shared =
             unit.is_some() && !linted.directives.is_empty() && files.aliases(path).len() > 1;
-        let skip_cause = find_skip_cause(path, &linted.report, &from_unit, files);
+        let skip_cause = find_skip_cause(path, &linted.report, &from_unit, files)
+            .or((linted.template == Some(Template::Certain)).then_some(Cause::Placeholders));
 
         let all =
             || linted.report.diagnostics.iter().chain(from_unit.iter().map(|found| &found.text));

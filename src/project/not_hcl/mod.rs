@@ -56,6 +56,8 @@ pub(crate) enum Cause {
     LfsPointer,
     /// It is a schema whose text [a hash pins](super::pinned). Only the formatter skips it.
     Pinned,
+    /// It is a file of values with references, which a program has to replace. `rf fmt` does not skip it.
+    Placeholders,
     /// Its name or its first line shows a format that has nothing to do with HCL.
     Unrelated,
 }
@@ -90,6 +92,7 @@ impl fmt::Display for Cause {
             Self::Encrypted(program) => write!(f, "is encrypted with {program}"),
             Self::LfsPointer => f.write_str("is a Git LFS pointer; run `git lfs pull`"),
             Self::Pinned => f.write_str("is pinned by its hash, which formatting would change"),
+            Self::Placeholders => f.write_str("has placeholders in `${…}`"),
             Self::Unrelated => f.write_str("is not an HCL file"),
         }
     }

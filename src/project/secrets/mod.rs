@@ -28,6 +28,7 @@ use crate::redact::hide_related_labels;
 use crate::source::is_outside;
 use crate::span::{Span, merged};
 use crate::syntax::named_values::literal_arguments;
+use crate::terraform::purpose::is_variables_file;
 use literals::revealing_parts;
 use std::path::Path;
 use std::sync::Arc;
@@ -145,12 +146,6 @@ fn with_hidden(file: &RelatedFile, spans: Vec<Span>) -> Arc<RelatedFile> {
     let copy = RelatedFile::new(&file.path, &file.text);
     copy.hide(spans);
     Arc::new(copy)
-}
-
-/// Checks for a name such as `prod.tfvars` or `a.pkrvars.hcl`.
-fn is_variables_file(path: &Path) -> bool {
-    let name = path.file_name().unwrap_or_default().to_string_lossy();
-    name.split('.').any(|part| matches!(part, "tfvars" | "pkrvars"))
 }
 
 fn all_value_spans(path: &Path, text: &str) -> Vec<Span> {

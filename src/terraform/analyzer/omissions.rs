@@ -5,10 +5,10 @@ use crate::omission::{NO_MODULE, OmissionKind, Omissions};
 use crate::sort;
 use crate::terraform::editor::nearest_module;
 use crate::terraform::environments::declared::{Environments, users_of};
-use crate::terraform::environments::value_files::Purpose;
 use crate::terraform::evaluation::add_declared_omissions;
 use crate::terraform::model::{Absence, Module, ModuleFile, References, Role, SymbolKind};
 use crate::terraform::pass::ModuleQueries;
+use crate::terraform::purpose::Purpose;
 use foldhash::HashSet;
 use std::collections::BTreeSet;
 

@@ -140,12 +140,14 @@ impl TypedUnit for Queries<'_> {
         Some(self.analysis.typing().types.get(file, span)?.marked(marks))
     }
 
-    fn is_single_instance(&self, address: &str) -> bool {
-        let is_resource = |found: &&Declaration| found.resource().is_some();
-        self.module
-            .symbol(address)
-            .filter(is_resource)
-            .is_some_and(|found| found.repetition.is_none())
+    fn is_single_instance(&self, address: &str) -> Option<bool> {
+        if let Some(found) = self.module.symbol(address) {
+            return Some(found.resource().is_some() && found.repetition.is_none());
+        }
+
+        // Unless it is a reference, the address starts with the variable of a loop.
+        let mut undefined = self.references().undefined(self.module);
+        undefined.all(|(_, reference)| *reference.symbol.address != *address).then_some(false)
     }
 
     fn is_never_null(&self, file: FileId, span: Span, expression: &Expression) -> bool {

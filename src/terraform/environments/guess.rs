@@ -1,7 +1,7 @@
 //! Guesses with which `*.tfvars` files a root module is run. It only looks at paths and at the names of
 //! variables; the [values](crate::terraform::evaluation::value_files) are read afterwards.
 
-use super::value_files::{Purpose, hidden_value_files, is_loaded_automatically};
+use super::value_files::{hidden_value_files, is_loaded_automatically};
 use crate::db::{EntryKind, Files, Listing, parent};
 use crate::id::DeclarationId;
 use crate::languages::FileType;
@@ -9,6 +9,7 @@ use crate::omission::Omissions;
 use crate::sort;
 use crate::terraform::evaluation::MAX_EVALUATIONS;
 use crate::terraform::model::{FileDefinitions, Module, Role, SymbolKind, callers};
+use crate::terraform::purpose::Purpose;
 use crate::terraform::typing::inputs::load_order;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

@@ -8,7 +8,7 @@ use crate::db::{Derived, Files, Listing, Storage};
 use crate::id::{DeclarationId, FileId, Id};
 use crate::span::Span;
 use crate::syntax::document::NodeId;
-use crate::terraform::environments::value_files::Purpose;
+use crate::terraform::purpose::Purpose;
 use foldhash::{HashMap, HashMapExt, HashSet};
 use std::borrow::Borrow;
 use std::hash::{Hash, Hasher};

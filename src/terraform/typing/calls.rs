@@ -16,6 +16,7 @@ use crate::messages::exposed_value;
 use crate::omission::{OmissionKind, Omissions};
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Module, SymbolKind, has_finite_calls};
+use crate::terraform::purpose::is_example;
 use crate::types::{Certainty, Marks, Type};
 use std::sync::Arc;
 
@@ -102,6 +103,12 @@ fn check_argument(
 ) -> Type {
     let mut value = evaluator.infer(argument);
     let Some(input) = called.input(variable) else { return Type::UNKNOWN };
+    // In an example, `name = ""` is a blank for the reader to fill in.
+    if value.as_str() == Some("")
+        && is_example(&evaluator.facts.module.directory, evaluator.facts.files)
+    {
+        value = Type::STRING;
+    }
     if called.is_secret(variable) {
         evaluator.walk.note(Note::Secret);
         value = value.hidden();

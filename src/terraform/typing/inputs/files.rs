@@ -11,11 +11,10 @@ use crate::id::{DeclarationId, FileId, Id};
 use crate::messages::duplicate_attribute;
 use crate::syntax::document::Node;
 use crate::terraform::environments::declared;
-use crate::terraform::environments::value_files::{
-    Purpose, hidden_value_files, is_loaded_automatically, is_placeholder,
-};
+use crate::terraform::environments::value_files::{hidden_value_files, is_loaded_automatically};
 use crate::terraform::grammar::non_constant;
 use crate::terraform::model::{FileDefinitions, Module, Role, SymbolKind};
+use crate::terraform::purpose::{EmptyValues, Purpose, without_placeholders};
 use crate::terraform::reporter::Finding;
 use crate::terraform::typing::Interface;
 use crate::terraform::typing::context::Occasions;
@@ -66,6 +65,9 @@ impl ValueFile<'_> {
         let module = &self.interface.module;
         let set_later = LazyCell::new(|| variables_set_after(self.path, module, self.files));
 
+        let attributes: Vec<_> = attributes.collect();
+        let empty = EmptyValues::in_file(self.path, &attributes, self.files);
+
         let mut all = CheckedValues::default();
         let mut seen = HashSet::default();
         for attribute in attributes {
@@ -75,7 +77,7 @@ impl ValueFile<'_> {
             };
             let Some(input) = self.interface.input(variable) else { continue };
 
-            let mut checked = self.check_value(attribute, variable, input);
+            let mut checked = self.check_value(attribute, variable, input, empty);
             // The check of the file itself reports this as a syntax error.
             if !seen.insert(variable) {
                 let message = format!("`{}` is set twice in one file of values", input.name);
@@ -119,10 +121,16 @@ impl ValueFile<'_> {
         all
     }
 
-    fn check_value(&self, attribute: Node<'_>, variable: DeclarationId, input: &Input) -> Checked {
+    fn check_value(
+        &self,
+        attribute: Node<'_>,
+        variable: DeclarationId,
+        input: &Input,
+        empty: EmptyValues,
+    ) -> Checked {
         let written = Written::of(attribute);
         let Inferred { of, problems, .. } = infer_constant(attribute);
-        let value = without_placeholders(of);
+        let value = without_placeholders(of, empty);
         let is_secret = self.is_confidential || self.interface.is_secret(variable);
         let value = if is_secret { value.hidden() } else { value };
 
@@ -208,22 +216,4 @@ fn variables_set_after(path: &Path, module: &Module, files: Files<'_>) -> HashSe
 pub(crate) fn load_order(path: &Path) -> (bool, &OsStr) {
     let (_, stem) = Role::of(path);
     (stem != "terraform", path.as_os_str())
-}
-
-/// Replaces the placeholders in a value, such as `"CHANGE_ME"`, with unknown values.
-pub(crate) fn without_placeholders(value: Type) -> Type {
-    fn has_placeholder(value: &Type) -> bool {
-        value.as_str().is_some_and(is_placeholder) || value.parts().any(has_placeholder)
-    }
-
-    if !has_placeholder(&value) {
-        return value;
-    }
-
-    let part = |part: &Type| without_placeholders(part.clone());
-    match (value.fields(), value.items()) {
-        (Some(fields), _) => Type::object(fields.iter().map(|field| field.with(part(&field.of)))),
-        (_, Some(items)) => Type::tuple(items.iter().map(part)),
-        _ => Type::UNKNOWN,
-    }
 }

@@ -22,7 +22,7 @@ use std::sync::Arc;
 
 pub(crate) use conversion::Written;
 pub(crate) use dropped::dropped_attributes;
-pub(crate) use files::{Placement, ValueFile, check_own_files, load_order, without_placeholders};
+pub(crate) use files::{Placement, ValueFile, check_own_files, load_order};
 
 /// Maximum number of variables that a value is followed to, when modules pass it on unchanged.
 const MAX_FORWARDS: usize = 32;

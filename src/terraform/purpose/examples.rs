@@ -3,12 +3,14 @@
 //!
 //! Examples often have `...` and placeholders, so they are read line by line, and may only withhold a fix.
 
-use super::model::Role;
+use super::values::is_sample_name;
 use crate::db::{AllEntries, Derived, Entry, EntryKind, Files, Listing, SMALL_FILE};
 use crate::source::absolute;
 use crate::source::text::strip_bom;
 use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
+use crate::terraform::model::{Module, Role, SymbolKind, callers};
+use crate::text::find_word;
 use crate::types::Type;
 use std::path::{Path, PathBuf};
 
@@ -18,9 +20,18 @@ const MAX_DEPTH: usize = 2;
 /// The start of the name of a README, in lower case.
 const README: &str = "readme";
 
-/// The assignments in the examples of the module in a directory.
+/// Words in the heading above a list of inputs.
+const INPUT_HEADINGS: [&str; 4] = ["argument", "input", "parameter", "variable"];
+
+/// The examples of the module in a directory.
 #[derive(Default, PartialEq, Eq)]
-pub(crate) struct Examples(Vec<Assignment>);
+pub(crate) struct Examples {
+    assignments: Vec<Assignment>,
+    /// Whether a call in a README has a source that is not a local path.
+    pub(super) has_remote_source: bool,
+    /// Whether its own README has a list of its variables.
+    pub(super) lists_inputs: bool,
+}
 
 #[derive(PartialEq, Eq)]
 struct Assignment {
@@ -52,7 +63,63 @@ impl Derived for Examples {
             );
         }
         examples.add_subdirectories(module, module, MAX_DEPTH, files);
+
+        // With `-var-file`, a root module can get a file from anywhere.
+        if callers(module, files).is_empty() {
+            for path in &files.get::<LooseSamples>(&files.repository(module)).0 {
+                examples.add_sample(path, files);
+            }
+        }
+
+        let own = files.get::<ExampleFiles>(module);
+        let readmes = own.0.iter().filter(|(_, name)| name.starts_with(README));
+        let mut texts = readmes.filter_map(|(path, _)| files.text_up_to(path, SMALL_FILE));
+        examples.lists_inputs = texts.any(|text| lists_inputs(&text, &files.get(module)));
         examples
+    }
+}
+
+/// Checks whether a README names a variable of a module in a list, below a heading or a column such as "Inputs".
+fn lists_inputs(readme: &str, module: &Module) -> bool {
+    let is_listed = |line: &&str| {
+        line.trim_start().starts_with(['#', '-', '*', '`', '<']) || line.contains('|')
+    };
+    let introduces_inputs = |line: &&str| {
+        let line = line.to_lowercase();
+        INPUT_HEADINGS.iter().any(|word| line.contains(word))
+    };
+    let names_variable = |line: &str| {
+        // Markdown can escape the `_` in a name.
+        let line = line.replace('\\', "");
+        module
+            .symbols(SymbolKind::Variable)
+            .any(|variable| find_word(&line, variable.symbol.name()).is_some())
+    };
+
+    readme.lines().skip_while(|line| !introduces_inputs(line)).filter(is_listed).any(names_variable)
+}
+
+/// The samples of a repository that are in no module and below none, such as `config/prod.tfvars.example`.
+#[derive(PartialEq, Eq)]
+struct LooseSamples(Vec<PathBuf>);
+
+impl Derived for LooseSamples {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        let mut paths = Vec::new();
+        for (directory, listing) in &files.tree(root).directories {
+            for entry in listing.entries.iter().filter(|entry| entry.is_derived_name()) {
+                let name =
+                    entry.path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
+                if is_sample_name(&name)
+                    && !files.ancestors(directory).any(|above| is_module(above, files))
+                {
+                    paths.push(entry.path.clone());
+                }
+            }
+        }
+        Self(paths)
     }
 }
 
@@ -67,7 +134,7 @@ impl Derived for ExampleFiles {
         let mut found = Vec::new();
         for name in files.get::<AllEntries>(directory).0.keys() {
             let lower_case = name.to_string_lossy().to_lowercase();
-            if lower_case.starts_with(README) || is_sample(&lower_case) {
+            if lower_case.starts_with(README) || is_sample_name(&lower_case) {
                 found.extend(files.file(directory, name).map(|path| (path, lower_case)));
             }
         }
@@ -85,12 +152,12 @@ fn is_module(directory: &Path, files: Files<'_>) -> bool {
 
 impl Examples {
     pub(crate) fn set(&self, variable: &str) -> bool {
-        self.0.iter().any(|assignment| assignment.name == variable)
+        self.assignments.iter().any(|assignment| assignment.name == variable)
     }
 
     /// Returns the type of each literal that an example gives to a variable.
     pub(crate) fn types_of(&self, variable: &str) -> impl Iterator<Item = Type> {
-        self.0
+        self.assignments
             .iter()
             .filter(move |assignment| assignment.name == variable)
             .filter_map(Assignment::literal_type)
@@ -128,17 +195,24 @@ impl Examples {
         files: Files<'_>,
     ) {
         for (path, name) in &files.get::<ExampleFiles>(directory).0 {
-            let text = || files.text_up_to(path, SMALL_FILE).unwrap_or_default();
-
             if name.starts_with(README) {
-                self.add_calls(strip_bom(&text()), is_source);
+                self.add_calls(
+                    strip_bom(&files.text_up_to(path, SMALL_FILE).unwrap_or_default()),
+                    is_source,
+                );
             } else if has_samples {
-                // JSON can have all its properties in one line.
-                let separators: &[char] =
-                    if name.contains(".json") { &['\n', ',', '{'] } else { &['\n'] };
-                self.0.extend(strip_bom(&text()).split(separators).filter_map(Assignment::in_line));
+                self.add_sample(path, files);
             }
         }
+    }
+
+    fn add_sample(&mut self, path: &Path, files: Files<'_>) {
+        let text = files.text_up_to(path, SMALL_FILE).unwrap_or_default();
+        let text = strip_bom(&text).trim_start();
+
+        // JSON can have all its properties in one line.
+        let separators: &[char] = if text.starts_with('{') { &['\n', ',', '{'] } else { &['\n'] };
+        self.assignments.extend(text.split(separators).filter_map(Assignment::in_line));
     }
 
     /// Adds the arguments of the `module` blocks in a text whose `source` is accepted.
@@ -161,18 +235,14 @@ impl Examples {
             }
 
             let source = arguments.iter().find(|argument| argument.name == "source");
-            if is_source(
-                source.and_then(|source| source.value.split('"').nth(1)).unwrap_or_default(),
-            ) {
-                self.0.append(&mut arguments);
+            let source =
+                source.and_then(|source| source.value.split('"').nth(1)).unwrap_or_default();
+            if is_source(source) {
+                self.has_remote_source |= source.contains('/') && !source.starts_with('.');
+                self.assignments.append(&mut arguments);
             }
         }
     }
-}
-
-/// Checks for a name such as `terraform.tfvars.sample`. Those that Terraform can read are files of the module.
-fn is_sample(name: &str) -> bool {
-    name.contains("tfvars") && !name.ends_with("tfvars") && !name.ends_with("tfvars.json")
 }
 
 impl Assignment {

@@ -1,0 +1,52 @@
+//! What a module or a file is for: to be deployed, to be called from elsewhere, or to be copied and filled in.
+//! Checks and fixes ask here, and do not guess it on their own.
+
+mod examples;
+mod values;
+
+pub(crate) use examples::Examples;
+pub(crate) use values::{
+    EmptyValues, Purpose, Template, is_placeholder, is_variables_file, without_placeholders,
+};
+
+use super::model::{Module, callers};
+use crate::db::Files;
+use std::path::Path;
+
+/// The last words in the names of directories with code that is only shown.
+const EXAMPLE_WORDS: [&str; 5] = ["example", "examples", "sample", "samples", "skeleton"];
+
+/// Checks whether a directory of the repository is an example, as `examples/basic` and `vpc-example` are.
+pub(crate) fn is_example(directory: &Path, files: Files<'_>) -> bool {
+    let below = directory.strip_prefix(files.repository(directory)).unwrap_or(directory);
+    let mut last_words =
+        below.iter().filter_map(|name| name.to_str()?.rsplit(['-', '_', '.']).next());
+    last_words.any(|last| EXAMPLE_WORDS.iter().any(|word| word.eq_ignore_ascii_case(last)))
+}
+
+/// Checks whether a module is laid out for others to call: it is below `modules`, and configures no provider.
+pub(crate) fn is_library(module: &Module, files: Files<'_>) -> bool {
+    let mut providers = module.declarations.iter().filter_map(|declaration| declaration.provider());
+    providers.all(|block| block.is_passed) && is_below_modules(module, files)
+}
+
+/// Returns the evidence that a module is published, and so has callers in other repositories. Searches the repository.
+pub(crate) fn sign_of_publication(module: &Module, files: Files<'_>) -> Option<&'static str> {
+    let examples = files.get::<Examples>(&module.directory);
+    let is_only_shown =
+        || callers(&module.directory, files).iter().all(|caller| is_example(caller, files));
+
+    if examples.lists_inputs {
+        Some("its README lists its inputs")
+    } else if examples.has_remote_source {
+        Some("a README gives its remote source")
+    } else if is_below_modules(module, files) && is_only_shown() {
+        Some("it is below `modules`, and nothing here deploys it")
+    } else {
+        None
+    }
+}
+
+fn is_below_modules(module: &Module, files: Files<'_>) -> bool {
+    files.ancestors(&module.directory).skip(1).any(|above| above.ends_with("modules"))
+}

@@ -1,5 +1,6 @@
 //! The passes of lints for Rootform, what they get, and what they share.
 
+mod assertions;
 mod assumptions;
 mod condition;
 mod explanation;
@@ -135,6 +136,7 @@ pub(crate) fn check_source(single: &SingleFile<'_>, out: &mut Vec<Diagnostic>) -
 
     assumptions::keep_outside(&file.refused, first_of_passes, passes, out);
     assumptions::add_to_diagnostics(&file, first_of_decoding, passes, out);
+    assertions::withhold_erasing_fixes(document.text(), &file, out);
     if let Document::Native { text, tokens, outline } = document {
         one_line::mark_unsafe_fixes(text, tokens, outline, out);
     }

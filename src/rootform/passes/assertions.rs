@@ -1,0 +1,45 @@
+//! Withholds the fixes that would leave a policy with `assert = true`.
+//!
+//! An assertion that is always true has a wrong operator or bound. Such a fix would erase what it was meant to test.
+
+use crate::diagnostic::Diagnostic;
+use crate::edit::{Edit, apply};
+use crate::rootform::condition::constant;
+use crate::rootform::expression::{Expr, Kind, parse_native};
+use crate::rootform::model::File;
+use crate::span::Span;
+use crate::syntax::lexer::lex;
+
+const HELP: &str = "correct the assertion; there is no fix, because the policy would never fail";
+
+pub(super) fn withhold_erasing_fixes(text: &str, file: &File<'_>, diagnostics: &mut [Diagnostic]) {
+    for diagnostic in diagnostics {
+        let Some(fix) = &diagnostic.fix else { continue };
+
+        let mut assertions = file.policies.iter().filter_map(|policy| policy.assertion.as_ref());
+        if assertions.any(|field| is_erased(&field.value.0.expr, &fix.edits, text)) {
+            diagnostic.fix = None;
+            diagnostic.help = Some(HELP.to_owned());
+        }
+    }
+}
+
+/// Checks whether `edits` are in an assertion that is more than a literal, and leave it always true.
+fn is_erased(assertion: &Expr<'_>, edits: &[Edit], text: &str) -> bool {
+    let whole = assertion.span;
+    if !edits.iter().all(|edit| whole.covers(edit.span))
+        || matches!(assertion.bare().kind, Kind::Bool(_))
+    {
+        return false;
+    }
+
+    let relative = |Edit { span, text }: &Edit| {
+        Edit::replace(Span { start: span.start - whole.start, end: span.end - whole.start }, text)
+    };
+    let edits: Vec<Edit> = edits.iter().map(relative).collect();
+    let Some(result) = apply(&text[whole.range()], &edits) else { return false };
+
+    // The parentheses allow line breaks.
+    let result = format!("({result})");
+    constant(&parse_native(&result, &lex(&result)).expr) == Some(true)
+}

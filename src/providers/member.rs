@@ -67,6 +67,10 @@ impl Member {
         self.flags & flags != 0
     }
 
+    pub(crate) const fn remove_flags(&mut self, flags: u32) {
+        self.flags &= !flags;
+    }
+
     /// Checks whether it or one of its parts has any of these flags.
     pub(crate) fn contains(&self, flags: u32) -> bool {
         self.is(flags) || self.body().is_some_and(|body| body.flags & flags != 0)

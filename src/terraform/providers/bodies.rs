@@ -180,13 +180,20 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
 
         // The deprecation is reported with the value, where the path of the argument is not known any more.
         let mut member = Arc::clone(member);
-        if member.is(flag::DEPRECATED) {
+        if self.is_deprecated(&member) {
             Arc::make_mut(&mut member).replacement = self.replacement(&member);
+        } else if member.is(flag::DEPRECATED) {
+            Arc::make_mut(&mut member).remove_flags(flag::DEPRECATED);
         }
 
         let position = self.name_position(&attribute.name);
         let binding = Binding { member, schema_fit_index: self.schema_fit_index };
         self.bindings.matches.names.insert(position, binding);
+    }
+
+    fn is_deprecated(&self, member: &Member) -> bool {
+        member.is(flag::DEPRECATED)
+            && self.schema_fit.deprecates(&[&self.path[..], &[&member.name]].concat(), member)
     }
 
     /// Returns what to use in place of a deprecated member of the current body.
@@ -207,7 +214,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
                 &member.name,
                 self.schema_fit.adjust_error(diagnostic).at_most(read_only_severity),
             );
-        } else if member.is(flag::DEPRECATED) {
+        } else if self.is_deprecated(member) {
             let replacement = self.replacement(member);
             let diagnostic = deprecated_block::of_provider(
                 block_type.span,

@@ -23,6 +23,21 @@ impl SchemaFit {
         }
     }
 
+    /// Checks whether the `member` at `path` is deprecated. That is not reported if a pin or a lock file selects a
+    /// version that may lack its replacement.
+    pub(super) fn deprecates(&self, path: &[&str], member: &Member) -> bool {
+        if !member.is(flag::DEPRECATED) {
+            return false;
+        }
+        let Some(replacement) = self.replacement(path, Some(member)) else { return true };
+
+        // The replacement is in the same body, or is a resource type.
+        let names: Vec<&str> = replacement.split('.').collect();
+        let sibling = [&path[..path.len() - 1], &names].concat();
+        !self.provider.may_precede(self.kind, &sibling)
+            && !self.provider.may_precede(Kind::Resource, &names)
+    }
+
     /// Returns the member at `path` in the major version before this one.
     pub(crate) fn former(&self, path: &[&str]) -> Option<Arc<Member>> {
         Some(self.removed(path)?.1)
@@ -34,7 +49,7 @@ impl SchemaFit {
         span: impl FnOnce() -> Span,
         definition: &Member,
     ) -> Option<FullDiagnostic> {
-        if !definition.is(flag::DEPRECATED) || self.kind == Kind::Configuration {
+        if !self.deprecates(&[&definition.name], definition) || self.kind == Kind::Configuration {
             return None;
         }
 
@@ -51,7 +66,10 @@ impl SchemaFit {
     /// Returns the diagnostic for an output of a whole resource, as in `value = aws_instance.web`, if the
     /// resource has deprecated attributes.
     pub(crate) fn exported(&self, span: Span, definition: &Member) -> Option<FullDiagnostic> {
-        let deprecated = definition.members().iter().filter(|member| member.is(flag::DEPRECATED));
+        let deprecated = definition
+            .members()
+            .iter()
+            .filter(|member| self.deprecates(&[&definition.name, &member.name], member));
         let names: Vec<&str> = deprecated.map(|member| &*member.name).collect();
         if names.is_empty() {
             return None;

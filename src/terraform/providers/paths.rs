@@ -216,7 +216,7 @@ impl<'a> SchemaCursor<'a> {
         };
 
         self.path.push(name);
-        if member.is(flag::DEPRECATED) && self.result.deprecation.is_none() {
+        if self.schema_fit.deprecates(&self.path, member) && self.result.deprecation.is_none() {
             let replacement = self.schema_fit.replacement(&self.path, Some(member));
             let deprecation = self.schema_fit.deprecated(span, name, replacement.as_deref());
             self.result.deprecation = Some(self.about(&self.path, deprecation));

@@ -44,6 +44,8 @@ pub(crate) enum OmissionKind {
     Stack,
     /// The format of a file that must not change.
     Format,
+    /// The changes of one major version of a provider, for one root module.
+    Upgrade,
 }
 
 impl OmissionKind {
@@ -62,6 +64,7 @@ impl OmissionKind {
             Self::Setting => "setting",
             Self::Stack => "stack",
             Self::Format => "format",
+            Self::Upgrade => "upgrade",
         }
     }
 
@@ -79,6 +82,7 @@ impl OmissionKind {
             Self::CustomLint => counted(count, "custom lint"),
             Self::Setting => format!("{} without an effect", counted(count, "setting")),
             Self::Stack => format!("{} of stacks", counted(count, "file")),
+            Self::Upgrade => format!("{} of the upgrade", counted(count, "step")),
             Self::Format => format!("the format of {}", counted(count, "file")),
         }
     }

@@ -13,7 +13,7 @@ use crate::terraform::model::Declaration;
 use crate::terraform::origins::Origin;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::providers::RootVersion;
-use crate::terraform::upgrade::{roots_before, upgrades};
+use crate::terraform::upgrade::{crosses, roots_before, upgrades};
 use crate::types::Type;
 
 declare_lint! {
@@ -29,8 +29,7 @@ fn check(context: &ModuleContext<'_>) {
     for upgrade in upgrades(context.files()) {
         let roots = roots_before(&context.module.directory, &upgrade.address, context.files());
         let is_before = |root: &RootVersion, migration: &Migration| {
-            let major = migration.since.major;
-            upgrade.old_major.map_or_else(|| root.is_before(major), |old| old < major)
+            crosses(root, migration.since.major, upgrade, context.files().option())
         };
 
         // Code without a required argument cannot have run with the new version.

@@ -18,7 +18,7 @@ use crate::providers::{Options, Upgrade, original};
 use crate::report::{Counts, FileReport, OutputFormat, Reporter, omissions};
 use crate::text::{counted, quoted};
 use clap::Args;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 pub(super) const EXAMPLES: &str = "\
@@ -222,7 +222,9 @@ impl Request<'_> {
 
         if self.format == TextOrJson::Json {
             let paths: Vec<_> = changes.iter().map(|change| &*change.path).collect();
-            output.print(text + &reporter.end_with_changes(&counts, &project.omissions(), &paths));
+            output.print(
+                text + &reporter.end_with_changes(&counts, &upgraded.omissions(project), &paths),
+            );
             return counts;
         }
 
@@ -286,7 +288,7 @@ fn report_unchecked(upgraded: &Upgraded, project: &Project, output: &mut Output)
         report_skipped(&file, output);
     }
 
-    let all = project.omissions();
+    let all = upgraded.omissions(project);
     let mut calls = Vec::new();
     for (path, omission) in
         all.iter().filter(|(_, omission)| omission.kind == OmissionKind::ModuleCall)
@@ -303,13 +305,14 @@ fn report_unchecked(upgraded: &Upgraded, project: &Project, output: &mut Output)
         output.print_error(&format!("{line}\n"));
     }
 
-    for (upgrade, roots) in upgraded.with_unchecked_defaults(project) {
-        let roots: Vec<_> = roots.iter().map(|root| format!("`{}`", root.display())).collect();
-        output.note(&format!(
-            "changed defaults were not checked for {}, which may be on the new version already; if not, name the version in use, as in `{}`",
-            some_of(&roots),
-            upgrade.written_with(upgrade.first.major - 1),
-        ));
+    let mut roots_by_reason: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+    for (root, omission) in
+        all.iter().filter(|(_, omission)| omission.kind == OmissionKind::Upgrade)
+    {
+        roots_by_reason.entry(&omission.reason).or_default().push(format!("`{}`", root.display()));
+    }
+    for (reason, roots) in roots_by_reason {
+        output.note(&format!("in {}, {reason}", some_of(&roots)));
     }
 
     let remaining = upgraded.remaining(project);

@@ -147,6 +147,25 @@ pub(super) fn extent_with_comments(item: Node<'_>) -> Span {
     Span { start: span.start, end: span.start + length as u32 }
 }
 
+/// Returns the tokens of an item with all comments since the item before it, also those above a blank line.
+fn with_heading(tokens: &[Token], item: Span) -> Range<usize> {
+    let own = with_comments(tokens, item);
+    let is_code = |token: &Token| token.kind != TokenKind::Newline && !token.kind.is_comment();
+    let previous = tokens[..own.start].iter().rposition(is_code).unwrap_or(0);
+
+    // A comment in the last line of the previous item belongs to that.
+    let mut later_lines =
+        (previous..own.start).skip_while(|at| !tokens[*at].kind.ends_line()).skip(1);
+    later_lines.find(|at| tokens[*at].kind.is_comment()).unwrap_or(own.start)..own.end
+}
+
+/// Returns the comments that a blank line separates from the item below them, with that line.
+pub(super) fn heading_of(item: Node<'_>) -> &str {
+    let tokens = tokens_of(item);
+    let start = tokens[with_heading(tokens, item.extent()).start].span.start;
+    item.text(Span { start, end: extent_with_comments(item).start })
+}
+
 /// Returns the span between the braces of a block that has neither labels nor comments before them.
 pub(super) fn inside_of(block: Node<'_>) -> Option<Span> {
     let brace = tokens_in(block, block.extent()).nth(1)?;
@@ -180,6 +199,15 @@ pub(super) fn selections_in(block: Node<'_>) -> Option<Vec<Selection>> {
 
 /// Returns the edits that remove items of one body with their comments. Neighbors are removed together.
 pub(super) fn removals(items: &[Node<'_>]) -> Vec<Edit> {
+    removals_of_tokens(items, with_comments)
+}
+
+/// Like [`removals`], but also removes their [headings](heading_of).
+pub(super) fn removals_with_headings(items: &[Node<'_>]) -> Vec<Edit> {
+    removals_of_tokens(items, with_heading)
+}
+
+fn removals_of_tokens(items: &[Node<'_>], select: fn(&[Token], Span) -> Range<usize>) -> Vec<Edit> {
     let Some(first) = items.first() else { return Vec::new() };
     let (text, tokens) = (first.document().text(), tokens_of(*first));
     let is_blank = |between: Range<usize>| {
@@ -189,7 +217,7 @@ pub(super) fn removals(items: &[Node<'_>]) -> Vec<Edit> {
     // The tokens of each run of adjacent items.
     let mut runs: Vec<Range<usize>> = Vec::new();
     for item in items {
-        let own = with_comments(tokens, item.extent());
+        let own = select(tokens, item.extent());
         match runs.last_mut() {
             Some(run) if is_blank(run.end..own.start) => run.end = own.end,
             _ => runs.push(own),

@@ -5,7 +5,8 @@ use super::in_place::{is_free_in, iterator_refusal, iterator_uses};
 use super::refusal::{Attempt, OrRefuse, Refusal};
 use super::rewriter::Rewriter;
 use super::setting::{
-    Setting, comments_in, extent_with_comments, inside_of, name_of, removals, replacement,
+    Setting, comments_in, extent_with_comments, heading_of, inside_of, name_of,
+    removals_with_headings, replacement,
 };
 use crate::edit::Edit;
 use crate::providers::{Member, flag};
@@ -62,7 +63,7 @@ impl Rewriter<'_> {
             format!("{name} = {}", self.list(&setting.items, member)?)
         };
 
-        let mut edits = removals(others);
+        let mut edits = removals_with_headings(others);
         edits.push(replacement(*first, &code).or_refuse(*first)?);
         Ok(edits)
     }
@@ -76,6 +77,12 @@ impl Rewriter<'_> {
         for run in blocks.chunk_by(|a, b| a.is("dynamic") == b.is("dynamic")) {
             let mut lines = String::new();
             for block in run {
+                // The heading of the first block stays above the list.
+                if block.extent() != blocks[0].extent() && !heading_of(*block).is_empty() {
+                    lines += line_break;
+                    lines += heading_of(*block);
+                }
+
                 let element = self.expression(*block, member, Form::List)? + ",";
                 lines += &self.with_comments(*block, &element);
                 lines += line_break;

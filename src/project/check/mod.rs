@@ -91,7 +91,12 @@ impl Project {
         let mut reports: Vec<Arc<UnitReport>> = Vec::new();
         for Outcome { file: at, state, problem } in outcomes {
             self.files.set_state(at, state);
-            self.files.problems.extend(problem.map(|problem| *problem));
+            // An upgrade checks each file several times.
+            let is_new = |problem: &Problem| {
+                self.files.problems.iter().all(|known| known.path != problem.path)
+            };
+            let problem = problem.map(|problem| *problem).filter(is_new);
+            self.files.problems.extend(problem);
 
             if let Some(checked) = self.files[at].checked()
                 && let Some(report) = &checked.unit

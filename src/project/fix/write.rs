@@ -2,8 +2,10 @@
 
 use super::round::PendingFile;
 use crate::project::Change;
+use crate::sort;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, ReplaceErrorKind, Replacer};
+use foldhash::HashMap;
 use indexmap::IndexMap;
 use std::collections::BTreeSet;
 use std::io;
@@ -16,6 +18,14 @@ pub(crate) struct WriteGroups {
     interdependent: BTreeSet<PathBuf>,
     /// The units that share a fix with another unit. All of them are one group.
     linked: BTreeSet<PathBuf>,
+    /// The files that an upgrade has changed, by their paths as they are shown. They have groups of their own.
+    pub(crate) upgraded: HashMap<PathBuf, UpgradedFile>,
+}
+
+pub(crate) struct UpgradedFile {
+    /// The directory of one of the modules that are written with it.
+    pub(crate) group: PathBuf,
+    pub(crate) has_constraint: bool,
 }
 
 impl WriteGroups {
@@ -43,7 +53,15 @@ impl WriteGroups {
                 Some(unit) if change.fixes > 0 && self.interdependent.contains(unit) => unit,
                 _ => &change.path,
             };
+            let key = self.upgraded.get(&change.path).map_or(key, |file| &file.group);
             groups.entry(key).or_default().push(change);
+        }
+
+        // If the process is killed, the old constraints still tell the next run what is left to do.
+        for group in groups.values_mut() {
+            sort::by_key(group, |change| {
+                self.upgraded.get(&change.path).is_some_and(|file| file.has_constraint)
+            });
         }
 
         let replacer = Replacer::default();

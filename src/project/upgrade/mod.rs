@@ -1,9 +1,12 @@
 //! The engine of `rf upgrade`: migrates the requested modules to new versions of providers, and finds what is left.
 
 mod obstacles;
+mod omissions;
+mod readiness;
 
 use super::file::Purpose;
 use super::fix::fixer::Fixer;
+use super::fix::write::UpgradedFile;
 use super::fix::{FixSelection, FixSource};
 use super::{Fixes, FullDiagnostics, Project};
 use crate::db::parent;
@@ -17,7 +20,7 @@ use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::{Directories, Module, callers, local_calls, module_paths, reachable};
 use crate::terraform::providers::RootVersion;
 use crate::terraform::upgrade::{UpgradeRun, need_of};
-use foldhash::HashSet;
+use foldhash::{HashMap, HashSet};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
@@ -42,13 +45,23 @@ impl Project {
         let directories = self.files.requested().map(|file| parent(&file.key).to_owned()).collect();
         let mut run = UpgradeRun { directories, raises_constraints, ..UpgradeRun::default() };
 
-        for directory in self.add_dependencies(&run.directories) {
+        let modules = self.add_dependencies(&run.directories);
+        for directory in &modules {
             for Upgrade { address, .. } in &upgrades {
                 let files = self.workspace.files();
-                if uses(&directory, address, self) {
-                    let roots = RootVersion::all(&directory, address, files);
+                if uses(directory, address, self) {
+                    let roots = RootVersion::all(directory, address, files);
                     run.roots_before.insert((directory.clone(), address.clone()), roots);
                 }
+            }
+        }
+
+        for upgrade in &upgrades {
+            let Some(old) = upgrade.old_major else { continue };
+            if roots_in_run(&run, upgrade)
+                .any(|root| root.locked.is_some() && root.is_before(old + 1))
+            {
+                run.with_old_lock.insert(upgrade.address.clone());
             }
         }
 
@@ -59,6 +72,11 @@ impl Project {
             earlier.extend(
                 all.map(|(_, found)| (file.path.to_owned(), found.lint, found.text.message)),
             );
+        }
+
+        if raises_constraints {
+            self.check_with(&upgrades, &run);
+            readiness::find_waiting_roots(&modules, &mut run, self);
         }
 
         let steps = self.steps(&upgrades, &run);
@@ -72,6 +90,9 @@ impl Project {
             fixer.apply_rounds();
         }
         let applied = fixer.finish();
+        if raises_constraints {
+            self.write_groups.upgraded = self.group_by_calls(&applied);
+        }
 
         obstacles::add(self, &run);
         Upgraded { fixes: applied, notes, upgrades, run, earlier }
@@ -98,6 +119,38 @@ impl Project {
             self.discovery().add_found(path, Purpose::Dependency);
         }
         modules
+    }
+
+    /// Puts the changed files of all modules that calls connect into one group, so that no constraint is raised on the
+    /// disk without the code that it is for.
+    fn group_by_calls(&self, fixes: &Fixes) -> HashMap<PathBuf, UpgradedFile> {
+        let files = self.workspace.files();
+        let neighbors = |module: &Path| -> Directories {
+            callers(module, files)
+                .iter()
+                .chain(local_calls(module, files).iter())
+                .cloned()
+                .collect()
+        };
+
+        let mut group_of_module: HashMap<PathBuf, PathBuf> = HashMap::default();
+        let mut upgraded = HashMap::default();
+        for change in &fixes.changes {
+            let path = self.workspace.key(&change.path);
+            let module = parent(&path);
+            if !group_of_module.contains_key(module) {
+                group_of_module
+                    .extend(reachable(module, neighbors).map(|other| (other, module.to_owned())));
+            }
+
+            let demands = &files.get::<Module>(module).requirements.demands;
+            let has_constraint = demands.iter().any(|demand| demand.path == path);
+            upgraded.insert(
+                change.path.clone(),
+                UpgradedFile { group: group_of_module[module].clone(), has_constraint },
+            );
+        }
+        upgraded
     }
 
     fn check_with(&mut self, upgrades: &[Upgrade], run: &UpgradeRun) {
@@ -205,7 +258,7 @@ impl Upgraded {
                     return *level == Level::Deny && is_error(found);
                 }
 
-                // Once the constraints are raised, nothing shows that the module still needs its old default.
+                // If a person raises the constraints, nothing shows that the module still needs its old default.
                 let is_outside =
                     || !self.run.directories.contains(parent(&project.workspace.key(file.path)));
                 if self.stops_plan(file.path, found)
@@ -247,7 +300,8 @@ impl Upgraded {
         let mut roots = BTreeSet::new();
         for upgrade in &self.upgrades {
             let old = roots_in_run(&self.run, upgrade).filter(|root| {
-                root.locked.as_ref().is_none_or(|locked| *locked < *upgrade.version)
+                self.run.upgrades(root)
+                    && root.locked.as_ref().is_none_or(|locked| *locked < *upgrade.version)
             });
             roots.extend(
                 old.map(|root| {
@@ -265,7 +319,8 @@ impl Upgraded {
                 |major: &u64| roots_in_run(&self.run, upgrade).all(|root| root.is_before(*major));
             let first_new =
                 (1..=upgrade.first.major).find(is_after_all).filter(|major| *major > 1)?;
-            upgrade.old_major.is_none().then(|| upgrade.written_with(first_new - 1))
+            let is_raised = roots_in_run(&self.run, upgrade).any(|root| self.run.upgrades(root));
+            (is_raised && upgrade.old_major.is_none()).then(|| upgrade.written_with(first_new - 1))
         };
         self.upgrades.iter().filter_map(argument).collect()
     }
@@ -273,28 +328,6 @@ impl Upgraded {
     /// Checks whether a requested root only allows later major versions than that of an upgrade.
     pub(crate) fn is_beyond(&self, upgrade: &Upgrade) -> bool {
         roots_in_run(&self.run, upgrade).any(|root| root.is_after(upgrade.first.major))
-    }
-
-    /// Returns the upgrades that change defaults, each with the roots that do not show whether they are still before it.
-    pub(crate) fn with_unchecked_defaults(
-        &self,
-        project: &Project,
-    ) -> Vec<(&Upgrade, BTreeSet<PathBuf>)> {
-        let mut found = Vec::new();
-        for upgrade in self.upgrades.iter().filter(|upgrade| upgrade.old_major.is_none()) {
-            let major = upgrade.first.major;
-            let mut rows = of_provider(&upgrade.address).iter();
-            let roots: BTreeSet<_> = roots_in_run(&self.run, upgrade)
-                .filter(|root| !root.is_before(major))
-                .map(|root| project.workspace.files().shown_directory(&root.directory).to_owned())
-                .collect();
-            if !roots.is_empty()
-                && rows.any(|row| row.default.is_some() && row.since.major == major)
-            {
-                found.push((upgrade, roots));
-            }
-        }
-        found
     }
 }
 

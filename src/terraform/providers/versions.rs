@@ -152,6 +152,11 @@ impl RootVersion {
         }
     }
 
+    /// Checks whether nothing is locked, and a constraint starts before this major version.
+    pub(crate) fn may_be_before(&self, major: u64) -> bool {
+        self.locked.is_none() && self.allowed.oldest().is_some_and(|oldest| oldest.major < major)
+    }
+
     pub(crate) fn is_after(&self, major: u64) -> bool {
         self.allowed.oldest().is_some_and(|oldest| oldest.major > major)
     }

@@ -54,8 +54,10 @@ pub(super) fn check(
 
         // A shared `versions.tf` can change if all modules that link it are upgraded.
         let aliases = context.files().aliases(&demand.path);
-        let is_only_shared_in_run =
-            aliases.len() > 1 && aliases.iter().all(|path| run.directories.contains(parent(path)));
+        let is_only_shared_in_run = aliases.len() > 1
+            && aliases.iter().all(|path| {
+                run.directories.contains(parent(path)) && !run.waiting.contains_key(parent(path))
+            });
         let obstacle = context
             .why_not_rewritable(file)
             .filter(|reason| *reason != SHARED_FILE || !is_only_shared_in_run);

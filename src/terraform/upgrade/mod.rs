@@ -29,6 +29,31 @@ pub(crate) struct UpgradeRun {
     pub(crate) roots_before: HashMap<ModuleProvider, Vec<RootVersion>>,
     /// The first release that a module works with after its fixes. The fixed code does not show that any more.
     pub(crate) needed: HashMap<ModuleProvider, Version>,
+    /// The requested roots that keep their constraints, each with the reason why its modules are not all migrated.
+    pub(crate) waiting: HashMap<PathBuf, String>,
+    /// The addresses of the providers that a requested root still locks at the old version that the user has named.
+    pub(crate) with_old_lock: HashSet<String>,
+}
+
+impl UpgradeRun {
+    pub(crate) fn upgrades(&self, root: &RootVersion) -> bool {
+        self.directories.contains(&root.directory) && !self.waiting.contains_key(&root.directory)
+    }
+}
+
+/// Checks whether an upgrade is known to take the objects of a root into a `major` version.
+pub(crate) fn crosses(
+    root: &RootVersion,
+    major: u64,
+    upgrade: &Upgrade,
+    run: Option<&UpgradeRun>,
+) -> bool {
+    let Some(old) = upgrade.old_major else { return root.is_before(major) };
+
+    // If all lock files are new, a bot has raised them. If only some are, their roots were upgraded earlier.
+    let locks_are_true = run.is_some_and(|run| run.with_old_lock.contains(&upgrade.address));
+    let is_done = locks_are_true && root.locked.is_some() && !root.is_before(major);
+    old < major && !is_done
 }
 
 /// Returns the new versions of providers that the run checks against.
@@ -51,11 +76,13 @@ pub(super) fn complete(
 ) {
     let directory = &context.module.directory;
     for upgrade in upgrades(context.files()) {
-        let mut outside = roots_before(directory, &upgrade.address, context.files());
-        outside.retain(|root| {
-            !run.directories.contains(&root.directory) && root.directory != *directory
+        let mut behind = roots_before(directory, &upgrade.address, context.files());
+        behind.retain(|root| {
+            // Outside of the run, a better reason withholds all fixes.
+            !run.upgrades(root) && run.directories.contains(directory)
         });
-        protect_callers(&outside, upgrade, context, found);
+        let breaks = |root: &RootVersion, needed: &Version| root.stays_before(needed);
+        protect_roots(&behind, &breaks, upgrade, run, context, found);
 
         if run.raises_constraints {
             let recorded = run.needed.get(&(directory.clone(), upgrade.address.clone()));
@@ -64,7 +91,12 @@ pub(super) fn complete(
                 needs.chain(recorded).max().filter(|_| run.directories.contains(directory));
 
             let mut raised = constraints::check(upgrade, needed, run, context);
-            protect_callers(&outside, upgrade, context, &mut raised);
+            let harms = |root: &RootVersion, needed: &Version| {
+                breaks(root, needed)
+                    || run.waiting.contains_key(&root.directory)
+                    || loses_old_version(root, upgrade, context.files())
+            };
+            protect_roots(&behind, &harms, upgrade, run, context, &mut raised);
             found.extend(raised);
         }
     }
@@ -79,22 +111,41 @@ pub(crate) fn need_of<'d>(
     (diagnostic.has_migration() && *address == upgrade.address).then_some(version)
 }
 
-/// Withholds the fixes whose results do not work in one of the roots `outside` of the run.
-fn protect_callers(
-    outside: &[RootVersion],
+/// Checks whether only the constraints of its modules show that a root is on the old version.
+fn loses_old_version(root: &RootVersion, upgrade: &Upgrade, files: Files<'_>) -> bool {
+    let own = &files.get::<Module>(&root.directory).requirements.demands;
+    let has_own_bound = own
+        .iter()
+        .any(|demand| demand.address == upgrade.address && excludes(&demand.constraint, upgrade));
+    root.locked.is_none() && root.is_before(upgrade.first.major) && !has_own_bound
+}
+
+/// Withholds the fixes that harm one of the roots which stay `behind`. `harms` gets the release that a fix needs.
+fn protect_roots(
+    behind: &[RootVersion],
+    harms: &dyn Fn(&RootVersion, &Version) -> bool,
     upgrade: &Upgrade,
+    run: &UpgradeRun,
     context: &ModuleContext<'_>,
     found: &mut [UnitDiagnostic],
 ) {
     for UnitDiagnostic { diagnostic, .. } in found {
-        if let Some(needed) = need_of(diagnostic, upgrade)
-            && let Some(root) = outside.iter().find(|root| root.stays_before(needed))
-        {
-            let root = context.files().shown_directory(&root.directory).display();
-            diagnostic.withhold_fix(&format!(
-                "`{root}` calls the module too and stays on a version before {needed}; add it to the paths"
-            ));
-        }
+        let Some(needed) = need_of(diagnostic, upgrade) else { continue };
+        let harmed = behind.iter().filter(|root| harms(root, needed));
+        // A root outside of the run is the cause that users can remove.
+        let Some(root) = harmed.min_by_key(|root| run.waiting.contains_key(&root.directory)) else {
+            continue;
+        };
+
+        let name = context.files().shown_directory(&root.directory).display();
+        let reason = match run.waiting.get(&root.directory) {
+            Some(cause) => format!("`{name}` keeps its version while {cause}"),
+            None if root.stays_before(needed) => format!(
+                "`{name}` calls the module too and stays on a version before {needed}; add it to the paths"
+            ),
+            None => format!("`{name}` has no other bound for its version; add it to the paths"),
+        };
+        diagnostic.withhold_fix(&reason);
     }
 }
 

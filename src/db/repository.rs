@@ -76,6 +76,8 @@ impl Derived for Resolved {
 pub(crate) struct Tree {
     /// The directories with their entries, in the order of their paths.
     pub(crate) directories: Vec<(PathBuf, Arc<Listing>)>,
+    /// The files with [derived names](Entry::is_derived_name), also those in other directories.
+    pub(crate) with_derived_names: Vec<PathBuf>,
     /// The symlinks to files, by their targets.
     links: HashMap<PathBuf, Vec<PathBuf>>,
 }
@@ -93,9 +95,15 @@ impl Derived for Tree {
             }
         }
 
+        let entries = directories.iter().flat_map(|(_, listing)| &listing.entries);
+        let with_derived_names = entries
+            .filter(|entry| entry.is_derived_name())
+            .map(|entry| entry.path.clone())
+            .collect();
+
         directories
             .retain(|(_, listing)| listing.entries.iter().any(|entry| entry.file_type.is_some()));
-        Self { directories, links }
+        Self { directories, with_derived_names, links }
     }
 }
 

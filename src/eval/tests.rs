@@ -80,11 +80,8 @@ fn recorded_results_match() {
 }
 
 #[test]
-#[ignore = "needs RF_REFERENCE_DATA"]
 fn static_strings_match_the_reference_data() {
-    let folder = std::env::var_os("RF_REFERENCE_DATA").expect("RF_REFERENCE_DATA is set");
-    let path = std::path::Path::new(&folder).join("static_strings.jsonl");
-    let cases = std::fs::read_to_string(path).unwrap();
+    let cases = include_str!("../../tests/reference/static_strings.jsonl");
     let mut run = 0;
     for line in cases.lines() {
         let case: serde_json::Value = serde_json::from_str(line).unwrap();

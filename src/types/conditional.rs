@@ -37,7 +37,13 @@ impl<'a> Inference<'a> {
         let (yes, no) = match (yes, no) {
             (Some(yes), Some(no)) => (yes, no),
             // One branch fails but is not taken, so the result is the other branch as it is.
-            (yes, no) => return yes.or(no).unwrap_or(Type::UNKNOWN).marked(condition.marks()),
+            (yes, no) => {
+                return yes.or(no).unwrap_or(Type::UNKNOWN).marked(self.in_release(
+                    condition.marks(),
+                    &condition,
+                    [&Type::UNKNOWN; 2],
+                ));
+            }
         };
 
         // HCL converts both branches to one type, whichever is taken.
@@ -68,7 +74,8 @@ impl<'a> Inference<'a> {
         let deferred = (yes.all_marks() | no.all_marks()) & Marks::DEFERRED;
         let inherited = (yes.marks() | no.marks() | unified.marks()).without(Marks::LATE);
         let marks = condition.marks() | inherited | deferred | Marks::LATE.when(is_late);
-        let unified = reset_late_marks(unified, has_late_element);
+        let marks = self.in_release(marks, condition, [yes, no]);
+        let unified = reset_late_marks(unified.unmarked(Marks::SENSITIVE), has_late_element);
 
         if let Some(taken) = taken {
             // A literal `null` has no type, so `true ? [1] : null` does not convert `[1]`.
@@ -89,6 +96,26 @@ impl<'a> Inference<'a> {
 
         // The unified type does not depend on the condition, so a deferred condition does not defer it.
         unified.with_guarantee_of(&[yes, no]).marked(marks.without(Marks::DEFERRED) | deferred)
+    }
+
+    /// Returns the `marks` of a conditional as the release in use has them. What it does not mark stays hidden.
+    pub(super) fn in_release(
+        &self,
+        marks: Marks,
+        condition: &Type,
+        [yes, no]: [&Type; 2],
+    ) -> Marks {
+        let of_result = match condition.as_bool() {
+            Some(true) => yes.marks(),
+            Some(false) => no.marks(),
+            None => yes.marks() & no.marks(),
+        };
+
+        let depends_on_release = marks.without(of_result).has(Marks::SENSITIVE);
+        if depends_on_release && !self.scope.marks_conditionals(condition.as_bool().is_some()) {
+            return marks.without(Marks::SENSITIVE) | Marks::HIDDEN;
+        }
+        marks
     }
 
     /// Infers the branch that is taken if `condition` has the value `when`. Returns `None` if it is

@@ -94,6 +94,12 @@ pub(crate) trait Scope {
         false
     }
 
+    /// Checks whether a sensitive condition, or a sensitive branch that is not taken, makes a conditional sensitive.
+    /// Older releases of HCL only keep the marks of the branch that is taken.
+    fn marks_conditionals(&self, _is_condition_known: bool) -> bool {
+        true
+    }
+
     /// Returns whether the scope asks for the final values after an apply. Inference can then compute results
     /// that the tool leaves unknown during a plan.
     fn is_after_apply(&self) -> bool {

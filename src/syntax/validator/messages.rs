@@ -104,8 +104,31 @@ impl<E: Events> Checker<'_, E> {
         }
     }
 
-    /// Returns an error at the next token: `expected X, found Y`.
+    /// Returns an error at the next token: `expected X, found Y`. `what` only describes syntax.
     pub(super) fn expected(&mut self, what: &str) -> Diagnostic {
+        let finds_delimiter = matches!(
+            self.peek(),
+            None | Some(
+                T::Newline
+                    | T::LineComment
+                    | T::OpenQuote
+                    | T::CloseQuote
+                    | T::OpenHeredoc
+                    | T::CloseHeredoc
+                    | T::OpenBrace
+                    | T::CloseBrace
+                    | T::OpenBracket
+                    | T::CloseBracket
+                    | T::CloseParen
+                    | T::Comma
+            )
+        );
+        let diagnostic = self.expected_near_word(what);
+        if finds_delimiter { diagnostic.quoting_no_secret() } else { diagnostic }
+    }
+
+    /// Like [`Self::expected`], if `what` quotes a word of the source, which can be a part of a secret.
+    fn expected_near_word(&mut self, what: &str) -> Diagnostic {
         let found = self.found();
         error(self.place(), format!("expected {what}, found {found}"))
     }
@@ -165,14 +188,14 @@ impl<E: Events> Checker<'_, E> {
         let has_one_string = header.first().is_some_and(|t| t.kind == T::OpenQuote)
             && header.iter().filter(|t| t.kind == T::OpenQuote).count() == 1;
         if has_one_string && kind.is_none_or(T::ends_line) && !self.body_follows(name) {
-            let diagnostic = self.expected(&format!("`=` or `{{` after `{word}`"));
+            let diagnostic = self.expected_near_word(&format!("`=` or `{{` after `{word}`"));
             return Box::new(diagnostic.help(format!(
                 "write `{word} = \"…\"` for an attribute or `{word} \"…\" {{ … }}` for a block"
             )));
         }
 
         if has_labels {
-            let diagnostic = self.expected(&format!("`{{` to open block `{word}`"));
+            let diagnostic = self.expected_near_word(&format!("`{{` to open block `{word}`"));
             let help = match kind {
                 Some(T::Newline | T::LineComment) => {
                     "put `{` on the same line as the block type".to_owned()
@@ -189,7 +212,7 @@ impl<E: Events> Checker<'_, E> {
             return self.with_foreign_help(diagnostic, &help);
         }
 
-        let diagnostic = self.expected(&format!("`=` or `{{` after `{word}`"));
+        let diagnostic = self.expected_near_word(&format!("`=` or `{{` after `{word}`"));
         let help = match kind {
             Some(T::Colon | T::EqualEqual) => format!("write `{word} = …`"),
             Some(T::Dot | T::OpenBracket) => {
@@ -218,7 +241,8 @@ impl<E: Events> Checker<'_, E> {
     pub(super) fn no_line_break_after_attribute(&mut self) -> Box<Diagnostic> {
         let open = self.stack.last().map_or(0, |o| o.token);
         let name = self.tokens[open].text(self.text).to_owned();
-        let diagnostic = self.expected(&format!("a line break after the value of `{name}`"));
+        let diagnostic =
+            self.expected_near_word(&format!("a line break after the value of `{name}`"));
         let help = match self.peek() {
             Some(T::Comma) => "remove the comma; attributes are separated by line breaks",
             Some(T::CloseBrace | T::CloseBracket | T::CloseParen) => {
@@ -308,7 +332,7 @@ impl<E: Events> Checker<'_, E> {
     }
 
     pub(super) fn more_in_directive(&mut self, word: &str) -> Box<Diagnostic> {
-        let diagnostic = self.expected(&format!("`}}` after `{word}`"));
+        let diagnostic = self.expected_near_word(&format!("`}}` after `{word}`"));
         Box::new(diagnostic.help(format!("write `%{{ {word} }}`")))
     }
 }

@@ -9,6 +9,8 @@ mod secrets;
 mod shared;
 
 use super::deployed::with_added_files;
+use crate::diagnostic::Assumptions;
+use crate::terraform::tool::features::CHECKED_RUN_NAMES;
 pub(super) use roots::Roots;
 pub(crate) use secrets::SecretNames;
 
@@ -220,9 +222,33 @@ impl Analyzer for Terraform {
             if diagnostics.iter().any(|found| checked.may_depend_on_others(found)) {
                 shared::reconcile(&checked, file, diagnostics, &mut report.omissions, files);
             }
+            if file.role == Role::Test {
+                member.refuted = member.refuted.and(refuted_by_release(&file.path, files));
+            }
             report.set_member(&file.path, member);
         }
         report
+    }
+}
+
+/// Returns the assumptions of the diagnostics in a test that do not hold for the release which runs its module.
+fn refuted_by_release(path: &Path, files: Files<'_>) -> Assumptions {
+    let assumed = Assumptions::CHECKS_RUN_NAMES;
+    let is_too_old = |directory: PathBuf| {
+        Toolchain::of(&files.get::<Module>(&directory), files).is_before(CHECKED_RUN_NAMES)
+    };
+
+    // Finding the release can search the repository.
+    let is_assumed = files
+        .engine()
+        .file_report(path, files)
+        .diagnostics
+        .iter()
+        .any(|found| found.assumptions.meet(assumed));
+    if is_assumed && owning_module(path, files).is_some_and(is_too_old) {
+        assumed
+    } else {
+        Assumptions::NONE
     }
 }
 

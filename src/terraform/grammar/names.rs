@@ -1,6 +1,7 @@
 //! Checks that the labels of blocks and the aliases of providers are valid names.
 
 use super::Rules;
+use crate::diagnostic::Assumptions;
 use crate::messages::invalid_label::invalid_name;
 use crate::span::Name;
 use crate::syntax::document::{Attribute, Block};
@@ -57,7 +58,8 @@ impl<'t> Rules<'_, 't> {
             bytes if bytes.iter().copied().all(is_valid) => return,
             _ => "only letters, digits, `_` and `-` are allowed",
         };
-        self.out.push(invalid_name(name, noun, reason));
+        let assumed = if noun == "run" { Assumptions::CHECKS_RUN_NAMES } else { Assumptions::NONE };
+        self.out.push(invalid_name(name, noun, reason).given(assumed));
     }
 
     pub(super) fn check_provider_name(&mut self, name: &Name<'_>) {

@@ -416,6 +416,8 @@ impl<'m> Bindings<'m> {
 
         if let Some(diagnostic) = schema_fit.deprecated_type(span, &member) {
             self.report(block.file, about_type(diagnostic));
+        } else if member.is(flag::DEPRECATED) {
+            self.record_unchecked_resource(definition, &schema_fit.unchecked_deprecation_reason());
         }
         Some(member)
     }

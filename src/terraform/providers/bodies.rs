@@ -8,6 +8,7 @@ use crate::diagnostic::Severity;
 use crate::full_diagnostic::FullDiagnostic;
 use crate::id::FileId;
 use crate::messages::{deprecated_block, unknown_attribute};
+use crate::omission::OmissionKind;
 use crate::providers::{Fit, Kind, Member, flag};
 use crate::schema::Schema;
 use crate::schema::match_body::{self, BodyContents};
@@ -180,7 +181,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
 
         // The deprecation is reported with the value, where the path of the argument is not known any more.
         let mut member = Arc::clone(member);
-        if self.is_deprecated(&member) {
+        if self.check_deprecation(&member) {
             Arc::make_mut(&mut member).replacement = self.replacement(&member);
         } else if member.is(flag::DEPRECATED) {
             Arc::make_mut(&mut member).remove_flags(flag::DEPRECATED);
@@ -191,9 +192,23 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         self.bindings.matches.names.insert(position, binding);
     }
 
-    fn is_deprecated(&self, member: &Member) -> bool {
-        member.is(flag::DEPRECATED)
-            && self.schema_fit.deprecates(&[&self.path[..], &[&member.name]].concat(), member)
+    /// Checks whether a member of the current body is deprecated, and records an omission if that is not certain.
+    fn check_deprecation(&mut self, member: &Member) -> bool {
+        if !member.is(flag::DEPRECATED) {
+            return false;
+        }
+
+        let path = [&self.path[..], &[&member.name]].concat();
+        let is_certain = self.schema_fit.deprecates(&path, member);
+        if !is_certain {
+            let name = format!("{}.{}", self.address, path[1..].join("."));
+            self.bindings.omissions.add(
+                OmissionKind::Arguments,
+                &self.schema_fit.unchecked_deprecation_reason(),
+                [name],
+            );
+        }
+        is_certain
     }
 
     /// Returns what to use in place of a deprecated member of the current body.
@@ -214,7 +229,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
                 &member.name,
                 self.schema_fit.adjust_error(diagnostic).at_most(read_only_severity),
             );
-        } else if self.is_deprecated(member) {
+        } else if self.check_deprecation(member) {
             let replacement = self.replacement(member);
             let diagnostic = deprecated_block::of_provider(
                 block_type.span,

@@ -38,6 +38,13 @@ impl SchemaFit {
             && !self.provider.may_precede(Kind::Resource, &names)
     }
 
+    pub(super) fn unchecked_deprecation_reason(&self) -> String {
+        format!(
+            "{} deprecates it, but the version in use may lack its replacement",
+            self.provider.newest_label()
+        )
+    }
+
     /// Returns the member at `path` in the major version before this one.
     pub(crate) fn former(&self, path: &[&str]) -> Option<Arc<Member>> {
         Some(self.removed(path)?.1)

@@ -4,7 +4,7 @@
 //! Examples often have `...` and placeholders, so they are read line by line, and may only withhold a fix.
 
 use super::values::is_sample_name;
-use crate::db::{AllEntries, Derived, Entry, EntryKind, Files, Listing, SMALL_FILE};
+use crate::db::{AllEntries, Derived, Entry, EntryKind, Files, Listing, SMALL_FILE, parent};
 use crate::source::absolute;
 use crate::source::text::strip_bom;
 use crate::syntax::lexer::lex;
@@ -107,19 +107,11 @@ impl Derived for LooseSamples {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
-        let mut paths = Vec::new();
-        for (directory, listing) in &files.tree(root).directories {
-            for entry in listing.entries.iter().filter(|entry| entry.is_derived_name()) {
-                let name =
-                    entry.path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
-                if is_sample_name(&name)
-                    && !files.ancestors(directory).any(|above| is_module(above, files))
-                {
-                    paths.push(entry.path.clone());
-                }
-            }
-        }
-        Self(paths)
+        let is_loose_sample = |path: &&PathBuf| {
+            path.file_name().and_then(|name| name.to_str()).is_some_and(is_sample_name)
+                && !files.ancestors(parent(path)).any(|above| is_module(above, files))
+        };
+        Self(files.tree(root).with_derived_names.iter().filter(is_loose_sample).cloned().collect())
     }
 }
 

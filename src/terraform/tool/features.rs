@@ -16,6 +16,14 @@ pub(crate) const OPEN_VALIDATIONS: Since = Since::both(Release::new(1, 9), Relea
 /// `&&` and `||` ignore a failure in one operand if the other decides the result.
 pub(crate) const SHORT_CIRCUIT: Since = Since::both(Release::new(1, 12), Release::new(1, 10));
 
+// The rules that early releases of Terraform 1 do not enforce. `tests/it/real_tools/releases.rs` looks for others.
+/// A conditional has the marks of its condition and of both branches, if its condition is not known yet.
+pub(crate) const MARKED_CONDITIONALS: Release = Release::new(1, 7);
+/// The same if its condition is known.
+pub(crate) const MARKED_KNOWN_CONDITIONALS: Release = Release::new(1, 10);
+/// The name of a `run` block must be an identifier.
+pub(crate) const CHECKED_RUN_NAMES: Release = Release::new(1, 7);
+
 pub(crate) static TABLE: LazyLock<Vec<Row>> =
     LazyLock::new(|| include_str!("features.txt").lines().filter_map(Row::parse).collect());
 

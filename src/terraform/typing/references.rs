@@ -18,6 +18,8 @@ use crate::terraform::identifiers;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::providers;
 use crate::terraform::providers::Providers;
+use crate::terraform::tool::Toolchain;
+use crate::terraform::tool::features::{MARKED_CONDITIONALS, MARKED_KNOWN_CONDITIONALS};
 use crate::types::partial::{MODULE_GAP, ROOT_GAP};
 use crate::types::{
     File, FileRequest, Functions, Marks, Problem, Reference, Scope, Step, StepBudget, Type,
@@ -114,6 +116,12 @@ impl Scope for Evaluator<'_> {
 
     fn known_string_pattern(&self, expression: &Expression) -> Option<&'static str> {
         identifiers::form_of(expression)
+    }
+
+    fn marks_conditionals(&self, is_condition_known: bool) -> bool {
+        let since =
+            if is_condition_known { MARKED_KNOWN_CONDITIONALS } else { MARKED_CONDITIONALS };
+        !Toolchain::of(self.facts.module, self.facts.files).is_before(since)
     }
 
     fn is_planning(&self) -> bool {

@@ -27,7 +27,10 @@ fn main() -> ExitCode {
                 .with_ignored_flag(!variations::is_in_sample(case))
         });
 
-    let conclusion = libtest_mimic::run(&Arguments::from_args(), trials.chain(varied).collect());
-    variations::print_counts();
+    let args = Arguments::from_args();
+    let conclusion = libtest_mimic::run(&args, trials.chain(varied).collect());
+    if args.filter.is_none() && args.skip.is_empty() && !args.list {
+        variations::assert_counts(!args.ignored && !args.include_ignored);
+    }
     conclusion.exit_code()
 }

@@ -4,10 +4,12 @@
 mod exceptions;
 mod repository;
 mod rewrite;
+mod secrets;
 
 use crate::helpers::mdtest::{Case, Variant};
 use repository::{Diagnostic, Report, Repository};
 use rewrite::Rewritten;
+use secrets::Secrecy;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
@@ -16,8 +18,30 @@ use std::sync::Mutex;
 /// One in so many cases is in the sample that `cargo test` runs.
 const SAMPLE: u64 = 24;
 
-/// The formats besides the default one.
-const FORMATS: [&str; 7] = ["concise", "json", "sarif", "github", "gitlab", "junit", "checkstyle"];
+/// The start of the names of the cases that are in each sample. Together, they have all kinds of variations.
+const ALWAYS_VARIED: &str = "variations/all_kinds";
+
+/// The kinds of variations, each with the least number that the cases outside of the sample must have. With fewer, a
+/// pattern no longer matches the cases.
+const KINDS: [(&str, usize); 17] = [
+    ("affected", 1000),
+    ("declared values", 5),
+    ("fixes", 1000),
+    ("ignored values", 5),
+    ("literal from a file of values", 30),
+    ("literal from a local value", 30),
+    ("moved values", 5),
+    ("newer lock file", 50),
+    ("one directory", 100),
+    ("one file", 1000),
+    ("one lint", 1000),
+    ("open constraint", 50),
+    ("secret after a migration", 15),
+    ("secret file", 15),
+    ("secret local value", 5),
+    ("secret variable", 10),
+    ("values by flag", 3),
+];
 
 /// The number of variations that have run, by their kinds.
 static COUNTS: Mutex<BTreeMap<&str, usize>> = Mutex::new(BTreeMap::new());
@@ -34,12 +58,22 @@ fn is_varied(variant: &Variant) -> bool {
 pub(crate) fn is_in_sample(case: &Case) -> bool {
     let mut hasher = DefaultHasher::new();
     (&case.name, std::env::var("PROPTEST_RNG_SEED").ok()).hash(&mut hasher);
-    hasher.finish().is_multiple_of(SAMPLE)
+    case.name.starts_with(ALWAYS_VARIED) || hasher.finish().is_multiple_of(SAMPLE)
 }
 
-pub(crate) fn print_counts() {
-    for (kind, count) in COUNTS.lock().unwrap().iter() {
+/// Checks that each kind has run often enough, after the sample or after all other cases.
+pub(crate) fn assert_counts(is_sample: bool) {
+    let counts = COUNTS.lock().unwrap();
+    for (kind, count) in counts.iter() {
         eprintln!("{count:6} variations: {kind}");
+    }
+
+    for (kind, least) in KINDS {
+        let least = if is_sample { 1 } else { least };
+        assert!(
+            counts.get(kind).is_some_and(|count| *count >= least),
+            "expected {least} of the kind `{kind}`"
+        );
     }
 }
 
@@ -97,7 +131,7 @@ impl Check<'_> {
     ) {
         let is_silent = |mistake: &&&Diagnostic| {
             !varied.diagnostics.iter().any(|found| is_same(mistake, found))
-                && !varied.has_new_omission_for(mistake, self.original)
+                && !varied.has_new_omission_for(mistake, self.original, self.repository)
         };
         let silent = mistakes.iter().filter(is_silent);
         let faults =
@@ -193,29 +227,19 @@ impl Check<'_> {
             return;
         }
 
-        let reports = FORMATS.map(|format| format!("--report={format}=.git/{format}"));
-        let lint: Vec<&str> =
-            ["lint"].into_iter().chain(reports.iter().map(String::as_str)).collect();
-        let commands = [
-            &lint[..],
-            &["lint", "--diff", "--unsafe-fixes"],
-            &["fmt", "--diff"],
-            &["environments"],
-        ];
+        for (index, literal) in rewrite::recognizable_strings(self.repository).iter().enumerate() {
+            // The ways take turns, since each needs many commands.
+            let in_turn = [Secrecy::ALL[(self.line + index) % Secrecy::ALL.len()]];
+            let ways = if self.case.name.starts_with(ALWAYS_VARIED) {
+                &Secrecy::ALL[..]
+            } else {
+                &in_turn
+            };
 
-        for (repository, secret) in rewrite::with_secrets(self.repository) {
-            let dir = repository.write();
-            let mut outputs: Vec<String> =
-                commands.iter().map(|args| repository::output(&dir, args)).collect();
-            outputs.extend(FORMATS.map(|format| dir.read(&format!(".git/{format}"))));
-
-            // SARIF starts with the pages of all lints, whose examples can have the same string.
-            let results = outputs.iter().filter_map(|output| output.rsplit("\"results\"").next());
-            let leaks = results.flat_map(str::lines).filter(|line| line.contains(&secret));
-            self.record(
-                "secret",
-                leaks.take(1).map(|line| ("all", format!("{secret:?} is in {line}"))).collect(),
-            );
+            for way in ways {
+                let faults = way.faults(literal, self.repository);
+                self.record(way.kind(), faults.into_iter().map(|fault| ("all", fault)).collect());
+            }
         }
     }
 }

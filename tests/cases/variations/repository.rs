@@ -49,10 +49,13 @@ pub(super) struct Position {
     pub(super) column: usize,
 }
 
-#[derive(Deserialize, PartialEq, Eq)]
+#[derive(Default, Deserialize, PartialEq, Eq)]
 struct Omission {
     path: String,
+    kind: String,
     reason: String,
+    #[serde(default)]
+    names: Vec<String>,
 }
 
 impl Repository {
@@ -73,6 +76,23 @@ impl Repository {
         copy
     }
 
+    /// Returns the address of the resource or the module call that contains a line.
+    pub(super) fn address_at(&self, path: &str, line: usize) -> Option<String> {
+        let lines = self.files.get(path)?.lines().take(line);
+        let header = lines.filter(|line| line.starts_with(char::is_alphabetic)).last()?;
+        let words: Vec<&str> = header
+            .split('{')
+            .next()?
+            .split_whitespace()
+            .map(|word| word.trim_matches('"'))
+            .collect();
+        match words[0] {
+            "resource" => Some(words[1..].join(".")),
+            "data" | "module" => Some(words.join(".")),
+            _ => None,
+        }
+    }
+
     pub(super) fn write(&self) -> TestDir {
         let dir = TestDir::new(&[]);
         for (path, text) in &self.files {
@@ -84,11 +104,13 @@ impl Repository {
     pub(super) fn lint(&self, flags: &[&str]) -> Report {
         let args = [&["lint", "--format", "json"], flags].concat();
         let run = run_with_summary(&self.write().path(""), &args);
-        // A run that refuses to start is not silent.
-        if run.status == Some(2) {
-            let refusal = Omission { path: ".".to_owned(), reason: run.err };
+        // A run that refuses its file of values is not silent about that.
+        if run.err.starts_with("error: invalid `--var-file`") {
+            let refusal = Omission { path: ".".to_owned(), reason: run.err, ..Omission::default() };
             return Report { diagnostics: Vec::new(), not_checked: vec![refusal] };
         }
+
+        assert_ne!(run.status, Some(2), "{args:?}: {}", run.err);
         serde_json::from_str(&run.out)
             .unwrap_or_else(|error| panic!("{args:?}: {error}: {}", run.err))
     }
@@ -96,16 +118,11 @@ impl Repository {
     /// Returns the files as a command leaves them.
     pub(super) fn after(&self, args: &[&str]) -> Self {
         let dir = self.write();
-        output(&dir, args);
+        let run = dir.rf(args);
+        assert!(matches!(run.status, Some(0 | 1)), "{args:?}: {run:?}");
         let read = |path: &String| Some((path.clone(), fs::read_to_string(dir.path(path)).ok()?));
         Self { files: self.files.keys().filter_map(read).collect() }
     }
-}
-
-/// Runs a command, and returns all that it prints.
-pub(super) fn output(dir: &TestDir, args: &[&str]) -> String {
-    let run = run_with_summary(&dir.path(""), args);
-    run.out + &run.err
 }
 
 impl Report {
@@ -121,13 +138,40 @@ impl Report {
         self.diagnostics.iter().filter(|found| found.level == "error")
     }
 
-    /// Checks whether it lists the file of a mistake as not checked, or a directory above that, for a reason that the
-    /// `original` run does not have.
-    pub(super) fn has_new_omission_for(&self, mistake: &Diagnostic, original: &Self) -> bool {
+    /// Checks whether it lists a mistake in the `repository` as not checked, and the `original` run does not.
+    pub(super) fn has_new_omission_for(
+        &self,
+        mistake: &Diagnostic,
+        original: &Self,
+        repository: &Repository,
+    ) -> bool {
         let mut new =
             self.not_checked.iter().filter(|omission| !original.not_checked.contains(omission));
-        new.any(|omission| {
-            omission.path == "." || Path::new(&mistake.path).starts_with(&omission.path)
-        })
+        new.any(|omission| omission.covers(mistake, repository))
+    }
+}
+
+impl Omission {
+    /// Checks whether it is about the file or the module of a mistake or of its cause, and names its block if it names any.
+    fn covers(&self, mistake: &Diagnostic, repository: &Repository) -> bool {
+        let own = Path::new(if self.path == "." { "" } else { &self.path });
+        let mut paths =
+            mistake.related.iter().map(|cause| &cause.path).chain([&mistake.path]).map(Path::new);
+        let is_in_place = paths.any(|path| path == own || path.parent() == Some(own));
+
+        let block = repository.address_at(&mistake.path, mistake.span.start.line);
+        let is_named = |name: &String| {
+            let in_block = block
+                .as_ref()
+                .is_none_or(|block| name == block || name.starts_with(&format!("{block}.")));
+            in_block
+                || repository.files[&mistake.path]
+                    .lines()
+                    .nth(mistake.span.start.line - 1)
+                    .is_some_and(|line| line.contains(name))
+        };
+        is_in_place
+            && self.kind != "setting"
+            && (self.names.is_empty() || self.names.iter().any(is_named))
     }
 }

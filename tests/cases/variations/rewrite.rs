@@ -120,15 +120,14 @@ pub(super) fn moved_literal(original: &Repository, mistake: &Diagnostic) -> Vec<
         return Vec::new();
     };
 
-    let local = format!("\nlocals {{\n  varied = {}\n}}\n", literal.text);
     vec![
-        Rewritten::new(FROM_LOCAL, literal.replaced("local.varied").appended(literal.path, &local)),
+        Rewritten::new(FROM_LOCAL, literal.as_local()),
         Rewritten::new(FROM_VALUES, literal.as_input("")),
     ]
 }
 
-/// Returns a variation for each string, in which that is the value of a sensitive variable, with its text.
-pub(super) fn with_secrets(original: &Repository) -> Vec<(Repository, String)> {
+/// Returns the strings that an output can only show by taking them from their places.
+pub(super) fn recognizable_strings(original: &Repository) -> Vec<Literal<'_>> {
     // A short word, or one that is also written elsewhere, can be shown for another reason.
     let is_recognizable = |text: &str| {
         let occurrences: usize =
@@ -141,20 +140,20 @@ pub(super) fn with_secrets(original: &Repository) -> Vec<(Repository, String)> {
     for literal in original.files.keys().flat_map(|path| Literal::all_in(path, original)) {
         let text = literal.text.trim_matches('"');
         if text != literal.text && is_recognizable(text) {
-            all.push((literal.as_input("  sensitive = true\n"), text.to_owned()));
+            all.push(literal);
         }
     }
     all
 }
 
 /// A string or a number that could be a reference instead.
-struct Literal<'a> {
+pub(super) struct Literal<'a> {
     repository: &'a Repository,
-    path: &'a str,
-    text: &'a str,
+    pub(super) path: &'a str,
+    pub(super) text: &'a str,
     /// Its offset in the file.
     start: usize,
-    position: Position,
+    pub(super) position: Position,
 }
 
 impl<'a> Literal<'a> {
@@ -199,13 +198,19 @@ impl<'a> Literal<'a> {
         copy
     }
 
+    /// Moves it to a local value. The line is not formatted, so that a diff has it.
+    pub(super) fn as_local(&self) -> Repository {
+        self.replaced("local.varied")
+            .appended(self.path, &format!("\nlocals {{\n  varied={}\n}}\n", self.text))
+    }
+
     /// Moves it to a file of values, for a new variable with these further `arguments`.
-    fn as_input(&self, arguments: &str) -> Repository {
+    pub(super) fn as_input(&self, arguments: &str) -> Repository {
         let type_name = if self.text.starts_with('"') { "string" } else { "number" };
         let mut variable = format!("\nvariable \"varied\" {{\n  type = {type_name}\n");
         writeln!(variable, "{arguments}}}").unwrap();
 
-        let values = format!("varied = {}\n", self.text);
+        let values = format!("varied={}\n", self.text);
         self.replaced("var.varied")
             .appended(self.path, &variable)
             .appended(&beside(self.path, "terraform.tfvars"), &values)

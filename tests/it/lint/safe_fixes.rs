@@ -32,7 +32,7 @@ fn fixes_that_may_change_the_result_are_unsafe() {
         r#"lookup(terraform_data.a, "id")"#,
         r#"lookup(data.http.a, "id")"#,
     ] {
-        let text = local(value);
+        let text = local(value) + "resource \"terraform_data\" \"a\" {}\ndata \"http\" \"a\" {}\n";
         assert_eq!(fixed("main.tf", &text, &[]), text);
         let report = TestDir::new(&[("main.tf", &text)]).rf(&["lint", "--format", "json"]).out;
         assert!(report.contains(r#""safety":"unsafe""#), "{value}: {report}");

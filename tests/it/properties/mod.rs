@@ -27,3 +27,5 @@ mod schema_bundle;
 mod schema_json;
 mod spelling;
 mod terraform_order;
+#[cfg(unix)]
+mod upgrades;

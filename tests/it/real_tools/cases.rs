@@ -9,7 +9,7 @@ use std::fmt::Write as _;
 const OFFLINE: [&str; 2] = ["Module not installed", "Missing required provider"];
 
 /// The error is the output of a tool that rejects a case.
-type Verdict = Result<(), String>;
+pub(super) type Verdict = Result<(), String>;
 
 /// Checks that the variants of `judge` are rejected exactly if their markers say so.
 fn assert_agrees(judge: Judge, verdict_for: impl Fn(&Variant) -> Verdict) {
@@ -47,7 +47,7 @@ fn mentions(variant: &Variant, words: &[&str]) -> bool {
 }
 
 /// Checks a module as far as that is possible without its providers and remote modules.
-fn check_offline(tool: Tool, variant: &Variant) -> Verdict {
+pub(super) fn check_offline(tool: Tool, variant: &Variant) -> Verdict {
     let mut commands = Vec::new();
     if mentions(variant, &["\"./"]) {
         commands.push("get -no-color");
@@ -81,14 +81,16 @@ fn terraform_or_opentofu_agrees() {
 #[test]
 #[ignore = "needs terraform"]
 fn terraform_plan_agrees() {
-    assert_agrees(Judge::TerraformPlan, |variant| {
-        let dir = variant.write();
-        if mentions(variant, &["./", "backend"]) {
-            run(TERRAFORM, &dir, "init -no-color -plugin-dir=.git")?;
-        }
-        run(TERRAFORM, &dir, "validate -no-color")?;
-        run(TERRAFORM, &dir, "plan -no-color")
-    });
+    assert_agrees(Judge::TerraformPlan, |variant| plan(TERRAFORM, variant));
+}
+
+pub(super) fn plan(tool: Tool, variant: &Variant) -> Verdict {
+    let dir = variant.write();
+    if mentions(variant, &["./", "backend"]) {
+        run(tool, &dir, "init -no-color -plugin-dir=.git")?;
+    }
+    run(tool, &dir, "validate -no-color")?;
+    run(tool, &dir, "plan -no-color")
 }
 
 #[test]

@@ -5,6 +5,7 @@ mod cases;
 mod full_style;
 mod installed;
 mod migrations;
+mod releases;
 mod rename;
 mod safe_fixes;
 mod tools;

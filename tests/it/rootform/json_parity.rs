@@ -177,7 +177,9 @@ fn below(path: &Path) -> Vec<PathBuf> {
 #[test]
 fn samples_have_the_same_diagnostics_in_json() {
     let samples = Path::new(env!("CARGO_MANIFEST_DIR")).join("samples");
-    let sources = sources(&samples);
+    let mut sources = sources(&samples);
+    // Its constant in parentheses is plain in JSON.
+    sources.remove(Path::new("untidy/network/rules.rf.hcl"));
     assert!(sources.len() > 20);
     check(&sources, "samples");
 }

@@ -1,7 +1,7 @@
 //! Comparison with the reference implementation of HCL.
 //!
-//! The environment variable `RF_REFERENCE_DATA` is the path of a folder with the expected results.
-//! The tests are ignored by default, and need it. The folder contains unformatted documents and
+//! The inputs in `tests/reference` were generated for this project, and that implementation gave the results.
+//! They are unformatted documents and
 //! their layouts (`layout.jsonl`), valid and invalid documents (`syntax.jsonl`), expressions that
 //! may be constant strings (`static_strings.jsonl`), and Terraform files with the output of
 //! `terraform fmt` (`terraform.jsonl`).
@@ -15,12 +15,11 @@ use rf_lint::languages::FileType;
 use rf_lint::lint::Linter;
 use rf_lint::syntax::native::Reader;
 use serde_json::Value;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 /// Returns the records of the file `name`.
 fn records(name: &str) -> Vec<Value> {
-    let folder =
-        PathBuf::from(std::env::var_os("RF_REFERENCE_DATA").expect("RF_REFERENCE_DATA is set"));
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/reference");
     let text = std::fs::read_to_string(folder.join(name)).expect("the folder holds the file");
     let records: Vec<Value> =
         text.lines().map(|line| serde_json::from_str(line).expect("a line is an object")).collect();
@@ -55,7 +54,6 @@ fn assert_none(wrong: &[String], of: usize) {
 }
 
 #[test]
-#[ignore = "needs RF_REFERENCE_DATA"]
 fn layout_matches_the_reference_and_is_stable() {
     let records = records("layout.jsonl");
     let mut wrong = Vec::new();
@@ -72,7 +70,6 @@ fn layout_matches_the_reference_and_is_stable() {
 }
 
 #[test]
-#[ignore = "needs RF_REFERENCE_DATA"]
 fn terraform_files_are_formatted_like_terraform_fmt() {
     let records = records("terraform.jsonl");
     let mut wrong = Vec::new();
@@ -90,7 +87,6 @@ fn terraform_files_are_formatted_like_terraform_fmt() {
 }
 
 #[test]
-#[ignore = "needs RF_REFERENCE_DATA"]
 fn syntax_check_agrees_with_the_reference() {
     let records = records("syntax.jsonl");
     let mut wrong = Vec::new();
@@ -115,7 +111,6 @@ fn description(text: &str) -> &str {
 }
 
 #[test]
-#[ignore = "needs RF_REFERENCE_DATA"]
 fn accepted_constants_are_replaced_with_their_literals() {
     let records = records("static_strings.jsonl");
     for case in records {
@@ -141,7 +136,6 @@ fn accepted_constants_are_replaced_with_their_literals() {
 }
 
 #[test]
-#[ignore = "needs RF_REFERENCE_DATA"]
 fn constant_strings_are_accepted_like_in_the_reference() {
     let records = records("static_strings.jsonl");
     let mut wrong = Vec::new();

@@ -42,7 +42,9 @@ fn messages_of(lints: &[&str], files: &[(&str, &str)]) -> Vec<String> {
 }
 
 fn assert_right(files: &[(&str, &str)]) {
-    assert_eq!(messages(files), [""; 0], "{files:?}");
+    // A syntax error keeps the other lints from reporting anything.
+    let lints = [&LINTS[..], &["syntax-error"]].concat();
+    assert_eq!(messages_of(&lints, files), [""; 0], "{files:?}");
 }
 
 /// Checks that `text` is right as `main.tf`, next to a variable `v`, a local value `l`, a resource

@@ -64,16 +64,8 @@ fn incomplete_modules_and_fragments_are_not_checked() {
 }
 ";
     assert_eq!(messages(&[("main.tf", main)]).len(), 3);
-    assert_right(&[
-        ("main.tf", main),
-        (
-            "broken.tf",
-            r#"variable "v" {
-  type =
-}
-"#,
-        ),
-    ]);
+    let broken = "variable \"v\" {\n  type =\n}\n";
+    assert_eq!(messages(&[("main.tf", main), ("broken.tf", broken)]), [""; 0]);
     let fragment = "output \"o\" {\n  value = [var.v, local.y]\n}\n";
     assert_messages(
         fragment,

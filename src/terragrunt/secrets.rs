@@ -1,11 +1,11 @@
 //! Finds the values that a configuration passes to secret variables of its modules.
 
 use super::Readers;
-use crate::db::{Files, ParsedFile};
+use crate::db::{Derived, Files, ParsedFile};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::named_values::named_values;
-use crate::syntax::parse::expression;
+use crate::syntax::parse::{expression, step_name, unwrapped};
 use crate::terraform::analyzer::SecretNames;
 use crate::types::passed_references;
 use foldhash::{HashMap, HashSet};
@@ -14,49 +14,101 @@ use std::path::{Path, PathBuf};
 /// Returns the spans of the values of secret inputs, and of the local values that are passed to them
 /// unchanged.
 pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
-    let file = files.get::<ParsedFile>(path);
-    let units = Readers::around(path, files).units_using(path, files);
-    let modules: HashSet<PathBuf> = units.iter().flat_map(|unit| unit.modules.clone()).collect();
-    let names = SecretNames::new(modules.into_iter().collect(), path, files);
-
-    // `named_values` does not search inside of a value that it returns. So `inputs` itself must not match,
-    // even if a secret variable has that name.
-    let is_secret = |name: &str| name != "inputs" && names.contains(name);
-
-    let mut spans = Vec::new();
-    let mut pending = Vec::new();
-    for part in parts_with_inputs(&file) {
-        let source = &file.text[part.range()];
-        for value in named_values(source, is_secret) {
-            if value.has_literal {
-                spans.push(value.span.shifted(part.start));
-            }
-
-            pending.extend(passed_locals(&source[value.span.range()]));
-        }
+    let readers = Readers::around(path, files);
+    let mut secret_in_readers = HashSet::default();
+    for reader in readers.readers_of(path) {
+        secret_in_readers.extend(files.get::<ImportedSecrets>(reader).0.iter().cloned());
     }
-
-    // For `password = local.key`, the secret is written in the definition of `key`.
-    let Some(document) = file.document() else { return spans };
-    let locals = document.top_level().blocks("locals", 0).flat_map(|block| block.items().iter());
-    let mut unvisited: HashMap<_, _> = locals.map(|local| (local.name(), local)).collect();
-    while let Some(name) = pending.pop() {
-        let Some(local) = unvisited.remove(name.as_str()) else { continue };
-        // The arguments of a call, such as the path of a file, are not its result.
-        if local.literal().is_some() || local.entries().is_some() || local.elements().is_some() {
-            spans.push(local.value_span());
-        }
-        pending.extend(passed_locals(local.text(local.value_span())));
-    }
-    spans
+    Secrets::find(path, &secret_in_readers, files).spans
 }
 
-/// Returns the names of the local values that the expression in `source` passes on unchanged.
-fn passed_locals(source: &str) -> Vec<String> {
-    let Some(tree) = expression(source) else { return Vec::new() };
-    let locals =
-        passed_references(&tree, &|_| true).into_iter().filter(|found| found.root == "local");
-    locals.filter_map(|found| Some(found.name?.to_owned())).collect()
+/// The names of the values that a configuration may take from the files that it reads, and pass to secret variables.
+#[derive(PartialEq, Eq)]
+struct ImportedSecrets(HashSet<String>);
+
+impl Derived for ImportedSecrets {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        Self(Secrets::find(path, &HashSet::default(), files).imported)
+    }
+}
+
+#[derive(Default)]
+struct Secrets {
+    spans: Vec<Span>,
+    /// See [`ImportedSecrets`].
+    imported: HashSet<String>,
+    /// The secret local values whose definitions are not visited yet.
+    pending_locals: Vec<String>,
+}
+
+impl Secrets {
+    fn find(path: &Path, secret_in_readers: &HashSet<String>, files: Files<'_>) -> Self {
+        let file = files.get::<ParsedFile>(path);
+        let units = Readers::around(path, files).units_using(path, files);
+        let modules: HashSet<PathBuf> =
+            units.iter().flat_map(|unit| unit.modules.clone()).collect();
+        let names = SecretNames::new(modules.into_iter().collect(), path, files);
+
+        // `named_values` does not search inside of a value that it returns. So `inputs` itself must not match,
+        // even if a secret variable has that name.
+        let is_secret = |name: &str| {
+            name != "inputs" && (secret_in_readers.contains(name) || names.contains(name))
+        };
+
+        // `inputs = local.env.locals` passes values without naming them.
+        let mut secrets =
+            Self { imported: names.declared().map(str::to_owned).collect(), ..Self::default() };
+        for part in parts_with_inputs(&file) {
+            let source = &file.text[part.range()];
+            for value in named_values(source, is_secret) {
+                if value.has_literal {
+                    secrets.spans.push(value.span.shifted(part.start));
+                }
+                secrets.follow(&source[value.span.range()]);
+            }
+        }
+
+        // For `password = local.key`, the secret is written in the definition of `key`.
+        let Some(document) = file.document() else { return secrets };
+        let locals =
+            document.top_level().blocks("locals", 0).flat_map(|block| block.items().iter());
+        let mut unvisited: HashMap<_, _> = locals.map(|local| (local.name(), local)).collect();
+        while let Some(name) = secrets.pending_locals.pop() {
+            let Some(local) = unvisited.remove(name.as_str()) else { continue };
+            // The arguments of a call, such as the path of a file, are not its result.
+            if local.literal().is_some() || local.entries().is_some() || local.elements().is_some()
+            {
+                secrets.spans.push(local.value_span());
+            }
+            secrets.follow(local.text(local.value_span()));
+        }
+        secrets
+    }
+
+    /// Records the values that the expression in `source` passes on unchanged.
+    fn follow(&mut self, source: &str) {
+        let Some(tree) = expression(source) else { return };
+        for passed in passed_references(&tree, &|_| true) {
+            if passed.root == "local" {
+                self.pending_locals.extend(passed.name.map(str::to_owned));
+            }
+            // `local.env.locals.key` and `include.root.locals.key`
+            if matches!(passed.root, "local" | "include") && passed.attribute.is_some() {
+                self.imported.extend(passed.last.map(str::to_owned));
+            }
+        }
+
+        // `read_terragrunt_config(…).locals.key`
+        if let Some(traversal) =
+            unwrapped(&tree).as_traversal().filter(|found| found.expr.is_func_call())
+        {
+            self.imported.extend(
+                traversal.operators.last().and_then(|step| step_name(step)).map(str::to_owned),
+            );
+        }
+    }
 }
 
 /// Returns the parts of a file in which inputs can be set. For a file with syntax errors, that is all of it.

@@ -4,11 +4,12 @@ use super::functions::{Property, STANDARD_FUNCTIONS};
 use crate::syntax::parse::{step_name, unwrapped};
 use hcl_edit::expr::{Expression, ForExpr, ObjectKey};
 
-/// The start of a reference. For `var.db.key`, its fields are `var`, `db` and `key`.
+/// The names in a reference. For `var.db.users[0].key`, its fields are `var`, `db`, `users` and `key`.
 pub(crate) struct Passed<'e> {
     pub(crate) root: &'e str,
     pub(crate) name: Option<&'e str>,
     pub(crate) attribute: Option<&'e str>,
+    pub(crate) last: Option<&'e str>,
 }
 
 /// Decides which attributes of an object, or of the objects in a list, are of interest.
@@ -26,13 +27,14 @@ pub(crate) fn passed_references<'e>(
 
     match unwrapped(expr) {
         Expression::Variable(root) => {
-            vec![Passed { root: root.as_str(), name: None, attribute: None }]
+            vec![Passed { root: root.as_str(), name: None, attribute: None, last: None }]
         }
         Expression::Traversal(traversal) => {
             let step = |index: usize| step_name(traversal.operators.get(index)?);
             match unwrapped(&traversal.expr).as_variable() {
                 Some(root) => {
-                    vec![Passed { root: root.as_str(), name: step(0), attribute: step(1) }]
+                    let last = traversal.operators.iter().rev().find_map(|step| step_name(step));
+                    vec![Passed { root: root.as_str(), name: step(0), attribute: step(1), last }]
                 }
                 None => all_in(&traversal.expr),
             }

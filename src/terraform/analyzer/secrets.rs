@@ -170,6 +170,14 @@ impl<'a> SecretNames<'a> {
         }
     }
 
+    /// Returns the names of the secret variables of the known modules.
+    pub(crate) fn declared(&self) -> impl Iterator<Item = &str> {
+        self.modules.iter().flat_map(|(module, interface)| {
+            let names = module.symbols(SymbolKind::Variable).map(|variable| variable.symbol.name());
+            names.filter(|name| interface.is_secret_variable(name))
+        })
+    }
+
     /// Checks whether a name is that of a secret variable. If the known modules do not declare the name, its
     /// value can be meant for any module of the repository, so the variables of all of them count.
     pub(crate) fn contains(&self, name: &str) -> bool {
@@ -182,6 +190,10 @@ impl<'a> SecretNames<'a> {
         }
         if is_declared {
             return false;
+        }
+
+        if is_named_like_secret(name) {
+            return true;
         }
 
         let sensitive = &self.in_repository.get_or_init(|| self.files.get(&self.repository)).0;

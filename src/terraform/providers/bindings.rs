@@ -11,7 +11,7 @@ use crate::full_diagnostic::{FullDiagnostic, UnitDiagnostic};
 use crate::id::FileId;
 use crate::messages::{unknown_block, unresolved_schema};
 use crate::omission::{OmissionKind, Omissions};
-use crate::providers::{Kind, Member, flag, in_any_release};
+use crate::providers::{Kind, Member, flag};
 use crate::span::Span;
 use crate::suggest::{Budget, similar_name};
 use crate::syntax::document::Node;
@@ -79,7 +79,7 @@ pub(crate) struct Matches {
 }
 
 impl Matches {
-    fn get(&self, file: FileId, name: Span) -> Option<Bound<'_>> {
+    pub(super) fn get(&self, file: FileId, name: Span) -> Option<Bound<'_>> {
         let binding = self.names.get(&NamePosition::new(file, name))?;
         Some(Bound {
             schema_fit: &self.schema_fits[binding.schema_fit_index],
@@ -120,7 +120,7 @@ pub(crate) struct Bindings<'m> {
     pub(crate) omissions: Omissions,
     pub(crate) matches: Matches,
     pub(super) suggestions: Vec<Suggestion>,
-    module: &'m Module,
+    pub(super) module: &'m Module,
     files: Files<'m>,
     /// Limits the number of searches for similar names.
     suggestion_budget: Budget,
@@ -253,39 +253,6 @@ impl<'m> Bindings<'m> {
             severity: Severity::Error,
         };
         checker.check_body(&block.to_block(), name_in_messages, &member);
-    }
-
-    /// Finds the secret arguments of a resource or a `provider` block, after it is bound.
-    fn find_secrets(&mut self, block: Node<'m>, definition: &Definition, has_faults: bool) {
-        let bound = self.matches.get(block.file, definition.name);
-        if let Some(Bound { schema_fit, member }) = bound {
-            if has_faults || member.contains(flag::SECRET) {
-                self.secrets.extend(secret_arguments(block, Some(member)));
-            }
-            if !has_faults && schema_fit.upgrade.is_none() {
-                return;
-            }
-        }
-
-        // The code may be written for another release than that of its schema.
-        let Some(kind) = Kind::of_block(&block.name()) else { return };
-        let local_name = definition.provider_name().unwrap_or_default();
-        let type_name =
-            definition.resource().and(definition.symbol.type_name()).unwrap_or_default();
-        let others = [
-            bound.and_then(|bound| bound.schema_fit.former(&[type_name])),
-            self.providers
-                .before_upgrade(local_name)
-                .and_then(|before| before.get(kind, type_name)),
-            in_any_release(&self.module.requirements.address(local_name), kind, type_name),
-        ];
-
-        for other in others.iter().flatten() {
-            self.secrets.extend(secret_arguments(block, Some(other)));
-        }
-        if bound.is_none() && others.iter().all(Option::is_none) {
-            self.secrets.extend(secret_arguments(block, None));
-        }
     }
 
     /// Matches the `config` of an `action` or a `list` block with its schema.

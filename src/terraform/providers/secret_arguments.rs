@@ -1,20 +1,22 @@
 //! The arguments whose values are secret. A schema decides where it knows the name, and otherwise the name itself.
 
-use crate::providers::{Member, flag, is_misspelled};
+use super::{Bindings, Bound};
+use crate::providers::{Kind, Member, flag, in_any_release, is_misspelled};
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::named_values::names_in;
+use crate::terraform::model::Definition;
 use crate::types::Collection;
 use std::sync::Arc;
 
 /// The ends of the names of arguments that providers mark as sensitive.
 const SECRET_ENDS: [&str; 9] = [
+    "access_key",
     "api_key",
     "connection_string",
     "passphrase",
     "password",
     "private_key",
     "secret",
-    "secret_access_key",
     "secret_key",
     "token",
 ];
@@ -112,4 +114,51 @@ pub(crate) fn secret_arguments<'m>(
         }
     }
     found
+}
+
+impl<'m> Bindings<'m> {
+    /// Finds the secret arguments of a resource or a `provider` block, after it is bound.
+    pub(super) fn find_secrets(
+        &mut self,
+        block: Node<'m>,
+        definition: &Definition,
+        has_faults: bool,
+    ) {
+        // Most providers do not mark their own credentials, since no plan shows them.
+        if definition.provider().is_some() {
+            self.secrets.extend(secret_arguments(block, None));
+        }
+
+        let has_login =
+            || block.items().iter().any(|item| item.is("connection") || item.is("provisioner"));
+        let bound = self.matches.get(block.file, definition.name);
+        if let Some(Bound { schema_fit, member }) = bound {
+            if has_faults || member.contains(flag::SECRET) || has_login() {
+                self.secrets.extend(secret_arguments(block, Some(member)));
+            }
+            if !has_faults && schema_fit.upgrade.is_none() {
+                return;
+            }
+        }
+
+        // The code may be written for another release than that of its schema.
+        let Some(kind) = Kind::of_block(&block.name()) else { return };
+        let local_name = definition.provider_name().unwrap_or_default();
+        let type_name =
+            definition.resource().and(definition.symbol.type_name()).unwrap_or_default();
+        let others = [
+            bound.and_then(|bound| bound.schema_fit.former(&[type_name])),
+            self.providers
+                .before_upgrade(local_name)
+                .and_then(|before| before.get(kind, type_name)),
+            in_any_release(&self.module.requirements.address(local_name), kind, type_name),
+        ];
+
+        for other in others.iter().flatten() {
+            self.secrets.extend(secret_arguments(block, Some(other)));
+        }
+        if bound.is_none() && others.iter().all(Option::is_none) {
+            self.secrets.extend(secret_arguments(block, None));
+        }
+    }
 }

@@ -22,6 +22,9 @@ use std::sync::Arc;
 /// The arguments that make the value of a variable or an output secret.
 pub(crate) const SECRET_FLAGS: [&str; 2] = ["sensitive", "ephemeral"];
 
+/// The functions whose results have all of their argument, in another notation.
+const ENCODERS: [&str; 3] = ["base64encode", "jsonencode", "yamlencode"];
+
 /// The secrets of a module.
 pub(super) struct Secrets {
     /// The ids of the variables and local values.
@@ -68,6 +71,17 @@ impl Secrets {
             }
         }
 
+        // The settings of backends and of encryption have credentials. `onepassword` is the name of a provider.
+        let settings = sources
+            .blocks("terraform", |_| true)
+            .into_iter()
+            .flat_map(|block| block.items().iter());
+        for block in
+            settings.filter(|item| !item.is("required_providers")).flat_map(|item| item.blocks(0))
+        {
+            arguments.extend(secret_arguments(block, None));
+        }
+
         secrets.add_with_sources(arguments, sources);
         secrets.add_inputs_of_tests(sources);
         secrets
@@ -84,10 +98,9 @@ impl Secrets {
         while let Some(SecretArgument { attribute, block, parts }) = pending.pop() {
             self.add_attribute(attribute);
             let trees = trees_of(attribute);
-            let in_tree =
-                |tree| passed_references(ValueTree::expression(tree), &|key| parts.includes(key));
 
-            for passed in trees.iter().flat_map(in_tree) {
+            for passed in trees.iter().flat_map(|tree| secret_references(tree.expression(), &parts))
+            {
                 if let Some(source) = declaration_of(&passed, sources.module) {
                     self.declarations.insert(source.id);
                     if followed.insert((source.id, passed.attribute.map(str::to_owned))) {
@@ -141,6 +154,19 @@ fn in_call<'m>(block: Node<'m>, called: Option<&Interface>) -> Vec<SecretArgumen
 
     let secret = block.items().iter().filter(|item| called.may_mean_secret_variable(&item.name()));
     secret.map(|attribute| SecretArgument { attribute, block, parts: SecretParts::All }).collect()
+}
+
+/// Returns the references that an expression passes to its secret `parts`.
+fn secret_references<'e>(expr: &'e Expression, parts: &SecretParts) -> Vec<Passed<'e>> {
+    match unwrapped(expr) {
+        // In `jsonencode({ host = var.host, password = var.key })`, no schema tells the two apart.
+        Expression::FuncCall(call) if ENCODERS.contains(&call.name.name.as_str()) => call
+            .args
+            .iter()
+            .flat_map(|encoded| secret_references(encoded, &SecretParts::ByName))
+            .collect(),
+        _ => passed_references(expr, &|key| parts.includes(key)),
+    }
 }
 
 /// Returns the tree of a value. In JSON, each string in it has its own.

@@ -142,7 +142,8 @@ impl Validator<'_> {
         let Some(attribute) = self.facts.sources.nodes(local).last() else { return };
         let value = self.evaluate(Some(local), |evaluator| evaluator.infer(attribute));
         let is_secret = self.facts.secrets.contains(&local.first);
-        self.result.values.of[local.id] = Some(if is_secret { value.hidden() } else { value });
+        self.result.values.of[local.id] =
+            Some(if is_secret { value.hidden_except_names() } else { value });
     }
 
     /// Checks the block of a variable, an output, a module call or a resource.

@@ -379,6 +379,21 @@ impl Type {
         Self { inner_marks, ..self.map_parts(Self::hidden) }.marked(Marks::HIDDEN)
     }
 
+    /// Like [`Self::hidden`], but the names of attributes stay visible, so that a typo of one can be corrected.
+    pub(crate) fn hidden_except_names(&self) -> Self {
+        // The elements of a set are its keys.
+        if !self.is_present()
+            || self.parts().next().is_none()
+            || self.kind() == Some(Collection::Set)
+        {
+            return self.hidden();
+        }
+        Self {
+            inner_marks: self.inner_marks | Marks::HIDDEN,
+            ..self.map_parts(Self::hidden_except_names)
+        }
+    }
+
     /// Removes marks from the value, but not from its parts.
     pub(crate) fn unmarked(mut self, marks: Marks) -> Self {
         self.marks = self.marks.without(marks);

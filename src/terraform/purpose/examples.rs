@@ -23,6 +23,9 @@ const README: &str = "readme";
 /// Words in the heading above a list of inputs.
 const INPUT_HEADINGS: [&str; 4] = ["argument", "input", "parameter", "variable"];
 
+/// Maximum number of words in a heading that is only bold or underlined.
+const MAX_HEADING_WORDS: usize = 4;
+
 /// The examples of the module in a directory.
 #[derive(Default, PartialEq, Eq)]
 pub(crate) struct Examples {
@@ -86,7 +89,10 @@ fn lists_inputs(readme: &str, module: &Module) -> bool {
     };
     let introduces_inputs = |line: &&str| {
         let line = line.to_lowercase();
-        INPUT_HEADINGS.iter().any(|word| line.contains(word))
+        let is_heading =
+            line.starts_with('#') || line.contains('|') || line.trim_end().ends_with(':');
+        let is_sentence = !is_heading && line.split_whitespace().count() > MAX_HEADING_WORDS;
+        !is_sentence && INPUT_HEADINGS.iter().any(|word| line.contains(word))
     };
     let names_variable = |line: &str| {
         // Markdown can escape the `_` in a name.

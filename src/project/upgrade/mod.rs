@@ -123,7 +123,7 @@ impl Project {
 
     /// Puts the changed files of all modules that calls connect into one group, so that no constraint is raised on the
     /// disk without the code that it is for.
-    fn group_by_calls(&self, fixes: &Fixes) -> HashMap<PathBuf, UpgradedFile> {
+    fn group_by_calls(&self, applied: &Fixes) -> HashMap<PathBuf, UpgradedFile> {
         let files = self.workspace.files();
         let neighbors = |module: &Path| -> Directories {
             callers(module, files)
@@ -135,7 +135,7 @@ impl Project {
 
         let mut group_of_module: HashMap<PathBuf, PathBuf> = HashMap::default();
         let mut upgraded = HashMap::default();
-        for change in &fixes.changes {
+        for change in &applied.changes {
             let path = self.workspace.key(&change.path);
             let module = parent(&path);
             if !group_of_module.contains_key(module) {

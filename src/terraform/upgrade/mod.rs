@@ -51,8 +51,8 @@ pub(crate) fn crosses(
     let Some(old) = upgrade.old_major else { return root.is_before(major) };
 
     // If all lock files are new, a bot has raised them. If only some are, their roots were upgraded earlier.
-    let locks_are_true = run.is_some_and(|run| run.with_old_lock.contains(&upgrade.address));
-    let is_done = locks_are_true && root.locked.is_some() && !root.is_before(major);
+    let are_locks_reliable = run.is_some_and(|run| run.with_old_lock.contains(&upgrade.address));
+    let is_done = are_locks_reliable && root.locked.is_some() && !root.is_before(major);
     old < major && !is_done
 }
 

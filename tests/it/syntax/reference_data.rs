@@ -1,8 +1,8 @@
 //! Comparison with the reference implementation of HCL.
 //!
 //! The inputs in `tests/reference` were generated for this project, and that implementation gave the results.
-//! They are unformatted documents and
-//! their layouts (`layout.jsonl`), valid and invalid documents (`syntax.jsonl`), expressions that
+//! They are unformatted documents and their
+//! layouts (`layout.jsonl`), valid and invalid documents (`syntax.jsonl`), expressions that
 //! may be constant strings (`static_strings.jsonl`), and Terraform files with the output of
 //! `terraform fmt` (`terraform.jsonl`).
 

@@ -125,8 +125,8 @@ impl Assumptions {
     pub(crate) const UNKNOWN_OWNER: Self = Self(128);
     /// The name that the fix replaces is a typo of the new one. If that is not likely, only the fix is dropped.
     pub(crate) const TYPO: Self = Self(256);
-    /// The release of Terraform checks the names of `run` blocks.
-    pub(crate) const CHECKS_RUN_NAMES: Self = Self(512);
+    /// The release of Terraform can be 1.7 or later. Earlier ones accept the code.
+    pub(crate) const TERRAFORM_1_7: Self = Self(512);
 
     /// Returns the union of both sets.
     #[must_use]

@@ -77,6 +77,7 @@ pub(crate) fn attribute_name(span: Span) -> Diagnostic {
 /// Reports the second type for one attribute of an object type.
 pub(crate) fn repeated_attribute(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "the attributes of an object type must be unique")
+        .given(Assumptions::TERRAFORM_1_7)
 }
 
 /// Reports `optional(…)` with the wrong number of arguments.

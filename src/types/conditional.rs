@@ -38,11 +38,9 @@ impl<'a> Inference<'a> {
             (Some(yes), Some(no)) => (yes, no),
             // One branch fails but is not taken, so the result is the other branch as it is.
             (yes, no) => {
-                return yes.or(no).unwrap_or(Type::UNKNOWN).marked(self.in_release(
-                    condition.marks(),
-                    &condition,
-                    [&Type::UNKNOWN; 2],
-                ));
+                let marks =
+                    self.marks_in_release(condition.marks(), &condition, [&Type::UNKNOWN; 2]);
+                return yes.or(no).unwrap_or(Type::UNKNOWN).marked(marks);
             }
         };
 
@@ -74,7 +72,7 @@ impl<'a> Inference<'a> {
         let deferred = (yes.all_marks() | no.all_marks()) & Marks::DEFERRED;
         let inherited = (yes.marks() | no.marks() | unified.marks()).without(Marks::LATE);
         let marks = condition.marks() | inherited | deferred | Marks::LATE.when(is_late);
-        let marks = self.in_release(marks, condition, [yes, no]);
+        let marks = self.marks_in_release(marks, condition, [yes, no]);
         let unified = reset_late_marks(unified.unmarked(Marks::SENSITIVE), has_late_element);
 
         if let Some(taken) = taken {
@@ -99,7 +97,7 @@ impl<'a> Inference<'a> {
     }
 
     /// Returns the `marks` of a conditional as the release in use has them. What it does not mark stays hidden.
-    pub(super) fn in_release(
+    pub(super) fn marks_in_release(
         &self,
         marks: Marks,
         condition: &Type,

@@ -109,7 +109,7 @@ impl<'a> Inference<'a> {
         let no = self.with_reach(Reach::under(&condition, false), |this| this.render(no));
 
         let marks = condition.marks() | yes.marks() | no.marks();
-        let marks = self.in_release(marks, &condition, [&yes, &no]);
+        let marks = self.marks_in_release(marks, &condition, [&yes, &no]);
         let text = match condition.as_bool() {
             Some(true) => yes,
             Some(false) => no,

@@ -8,12 +8,10 @@ mod roots;
 mod secrets;
 mod shared;
 
-use super::deployed::with_added_files;
-use crate::diagnostic::Assumptions;
-use crate::terraform::tool::features::CHECKED_RUN_NAMES;
 pub(super) use roots::Roots;
 pub(crate) use secrets::SecretNames;
 
+use super::deployed::with_added_files;
 use super::deployment::orchestrator;
 use super::editor::owning_module;
 use super::environments::declared::{
@@ -21,8 +19,9 @@ use super::environments::declared::{
 };
 use super::grammar;
 use super::model::{
-    FileDefinitions, FileReferences, Module, Role, SymbolKind, callers, has_finite_calls,
-    is_hidden_code, local_calls, module_directory, module_paths, modules_with_inputs, reachable,
+    FileDefinitions, FileReferences, Module, ModuleFile, Role, SymbolKind, callers,
+    has_finite_calls, is_hidden_code, local_calls, module_directory, module_paths,
+    modules_with_inputs, reachable,
 };
 use super::providers::{self, LOCK_FILE, Locks};
 use super::typing::Interface;
@@ -30,6 +29,8 @@ use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, FileReport, SingleFile, UnitReport};
 use crate::config::{ConfigError, LoadedConfig};
 use crate::db::{Files, parent};
+use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::full_diagnostic::FullDiagnostic;
 use crate::languages::{FileType, Semantics};
 use crate::omission::OmissionKind;
 use crate::path::file_name;
@@ -38,6 +39,7 @@ use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::terraform::tool::Toolchain;
 use crate::text::find_word;
+use crate::version::Release;
 use checked::CheckedModule;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
@@ -222,8 +224,8 @@ impl Analyzer for Terraform {
             if diagnostics.iter().any(|found| checked.may_depend_on_others(found)) {
                 shared::reconcile(&checked, file, diagnostics, &mut report.omissions, files);
             }
-            if file.role == Role::Test {
-                member.refuted = member.refuted.and(refuted_by_release(&file.path, files));
+            if has_error_of_later_release(file, diagnostics, files) {
+                member.refuted = member.refuted.and(Assumptions::TERRAFORM_1_7);
             }
             report.set_member(&file.path, member);
         }
@@ -231,25 +233,22 @@ impl Analyzer for Terraform {
     }
 }
 
-/// Returns the assumptions of the diagnostics in a test that do not hold for the release which runs its module.
-fn refuted_by_release(path: &Path, files: Files<'_>) -> Assumptions {
-    let assumed = Assumptions::CHECKS_RUN_NAMES;
-    let is_too_old = |directory: PathBuf| {
-        Toolchain::of(&files.get::<Module>(&directory), files).is_before(CHECKED_RUN_NAMES)
-    };
+/// Checks whether a diagnostic in a file assumes Terraform 1.7, but an earlier release runs its module.
+fn has_error_of_later_release(
+    file: &ModuleFile,
+    from_module: &[FullDiagnostic],
+    files: Files<'_>,
+) -> bool {
+    let assumes = |found: &Diagnostic| found.assumptions.meet(Assumptions::TERRAFORM_1_7);
+    let is_assumed = from_module.iter().any(|found| assumes(found))
+        || (file.role == Role::Test
+            && files.engine().file_report(&file.path, files).diagnostics.iter().any(assumes));
 
-    // Finding the release can search the repository.
-    let is_assumed = files
-        .engine()
-        .file_report(path, files)
-        .diagnostics
-        .iter()
-        .any(|found| found.assumptions.meet(assumed));
-    if is_assumed && owning_module(path, files).is_some_and(is_too_old) {
-        assumed
-    } else {
-        Assumptions::NONE
-    }
+    // Finding the release can search the repository, so it comes last.
+    let is_earlier = |directory: PathBuf| {
+        Toolchain::of(&files.get::<Module>(&directory), files).is_before(Release::new(1, 7))
+    };
+    is_assumed && owning_module(&file.path, files).is_some_and(is_earlier)
 }
 
 /// Adds the lock file in `directory` to the checked files if it is broken. It would not be found otherwise,

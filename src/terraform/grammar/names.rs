@@ -58,7 +58,7 @@ impl<'t> Rules<'_, 't> {
             bytes if bytes.iter().copied().all(is_valid) => return,
             _ => "only letters, digits, `_` and `-` are allowed",
         };
-        let assumed = if noun == "run" { Assumptions::CHECKS_RUN_NAMES } else { Assumptions::NONE };
+        let assumed = if noun == "run" { Assumptions::TERRAFORM_1_7 } else { Assumptions::NONE };
         self.out.push(invalid_name(name, noun, reason).given(assumed));
     }
 

@@ -38,7 +38,7 @@ impl SchemaFit {
             && !self.provider.may_precede(Kind::Resource, &names)
     }
 
-    pub(super) fn unchecked_deprecation_reason(&self) -> String {
+    pub(crate) fn unchecked_deprecation_reason(&self) -> String {
         format!(
             "{} deprecates it, but the version in use may lack its replacement",
             self.provider.newest_label()

@@ -26,6 +26,8 @@ pub(crate) struct PathOutcome {
     pub(crate) deprecation: Option<FullDiagnostic>,
     /// The path up to a name that the schema lacks, but that a newer version may have.
     pub(crate) unchecked: Option<String>,
+    /// The path up to a deprecated name whose replacement the version in use may lack.
+    pub(crate) unchecked_deprecation: Option<String>,
 }
 
 /// The result of one step of a path.
@@ -209,8 +211,7 @@ impl<'a> SchemaCursor<'a> {
             let path = [&self.path[..], &[name]].concat();
             let mistake = self.schema_fit.adjust_unknown_name(diagnostic, &path, &known);
             if mistake.is_none() {
-                self.result.unchecked =
-                    Some(format!("{}.{}", self.resource.symbol.address, path[1..].join(".")));
+                self.result.unchecked = Some(self.address_of(&path));
             }
             return StepOutcome::Invalid(mistake.map(|mistake| self.about(&path, mistake)));
         };
@@ -220,12 +221,18 @@ impl<'a> SchemaCursor<'a> {
             let replacement = self.schema_fit.replacement(&self.path, Some(member));
             let deprecation = self.schema_fit.deprecated(span, name, replacement.as_deref());
             self.result.deprecation = Some(self.about(&self.path, deprecation));
+        } else if member.is(flag::DEPRECATED) && self.result.deprecation.is_none() {
+            self.result.unchecked_deprecation = Some(self.address_of(&self.path));
         }
 
         self.member = member;
         self.layers = &member.layers;
         self.marks = self.marks | Marks::SENSITIVE.when(member.is(flag::SENSITIVE));
         StepOutcome::Valid
+    }
+
+    fn address_of(&self, path: &[&str]) -> String {
+        format!("{}.{}", self.resource.symbol.address, path[1..].join("."))
     }
 
     /// Follows `[key]`, which selects an element of a list or a map.

@@ -21,8 +21,6 @@ pub(crate) const SHORT_CIRCUIT: Since = Since::both(Release::new(1, 12), Release
 pub(crate) const MARKED_CONDITIONALS: Release = Release::new(1, 7);
 /// The same if its condition is known.
 pub(crate) const MARKED_KNOWN_CONDITIONALS: Release = Release::new(1, 10);
-/// The name of a `run` block must be an identifier.
-pub(crate) const CHECKED_RUN_NAMES: Release = Release::new(1, 7);
 
 pub(crate) static TABLE: LazyLock<Vec<Row>> =
     LazyLock::new(|| include_str!("features.txt").lines().filter_map(Row::parse).collect());

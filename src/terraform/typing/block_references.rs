@@ -96,6 +96,13 @@ pub(super) fn resolve_resource_instance(
     if let Some(path) = followed.unchecked {
         evaluator.omissions().add(OmissionKind::Arguments, &schema_fit.unchecked_reason(), [path]);
     }
+    if let Some(path) = followed.unchecked_deprecation {
+        evaluator.omissions().add(
+            OmissionKind::Arguments,
+            &schema_fit.unchecked_deprecation_reason(),
+            [path],
+        );
+    }
     if let Some(diagnostic) = followed.deprecation {
         evaluator.report(diagnostic);
     }

@@ -17,6 +17,12 @@ fn assert_no_false_error(tool: Tool) {
             _ => continue,
         };
         for variant in &case.variants {
+            // Only Terraform 1.6 and later read tests, so whoever runs them has such a release.
+            let has_tests = variant.files.keys().any(|path| path.contains(".tftest."));
+            if has_tests && matches!(version, "1.3.9" | "1.5.7") {
+                continue;
+            }
+
             let mut markers = variant.files.values().flat_map(|file| &file.markers);
             if !markers.any(|marker| marker.is_rejected) || verdict_for(tool, variant).is_err() {
                 continue;

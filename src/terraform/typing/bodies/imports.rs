@@ -1,6 +1,7 @@
 //! Checks the values in `import` blocks: the `id`, and the key of the target.
 
 use super::check_items_except;
+use crate::diagnostic::Assumptions;
 use crate::messages::{invalid_address, invalid_value, late_repetition};
 use crate::syntax::document::Node;
 use crate::terraform::address::{Address, Step, lacks_key};
@@ -34,7 +35,8 @@ fn check_import_id(evaluator: &mut Evaluator<'_>, id: Node<'_>) {
 
     let span = id.value_span();
     if value.as_str() == Some("") {
-        let diagnostic = invalid_value::expected(span, "id", "a string that is not empty");
+        let diagnostic = invalid_value::expected(span, "id", "a string that is not empty")
+            .given(Assumptions::TERRAFORM_1_7);
         evaluator.fail(Certainty::of(&value).min(Certainty::Evaluated), diagnostic);
     } else if value.marks().has(Marks::LATE) && !has_state(evaluator) {
         evaluator.fail(Certainty::Possible, late_repetition::import_id(span));

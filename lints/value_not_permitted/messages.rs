@@ -34,5 +34,6 @@ pub(crate) fn invalid(span: Span, name: &str, value: &str, accepted: Accepted<'_
 /// of them is the correct one.
 pub(crate) fn invalid_secret(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("invalid value for `{name}`"))
+        .quoting_no_secret()
         .help("use one of the values in the schema")
 }

@@ -110,7 +110,7 @@ policy "counted" {
     concept = rf.concept.subnet
   }
 
-  assert  = true
+  assert  = length(contexts(rf.context.network)) >= 0
   message = "Mend it."
 }
 
@@ -128,7 +128,7 @@ policy "never" {
     concept = rf.concept.subnet
   }
 
-  assert  = true
+  assert  = exists(contexts(rf.context.network)) || !false
   message = "Mend it."
 }
 

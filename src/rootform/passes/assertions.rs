@@ -9,6 +9,8 @@ use crate::rootform::expression::{Expr, Kind, parse_native};
 use crate::rootform::model::File;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
+use crate::syntax::literal::is_trivia;
+use crate::syntax::token::TokenKind;
 
 const HELP: &str = "correct the assertion; there is no fix, because the policy would never fail";
 
@@ -39,7 +41,19 @@ fn is_erased(assertion: &Expr<'_>, edits: &[Edit], text: &str) -> bool {
     let edits: Vec<Edit> = edits.iter().map(relative).collect();
     let Some(result) = apply(&text[whole.range()], &edits) else { return false };
 
+    // A fix for the limit on nesting only adds parentheses.
+    if terms(&result).eq(terms(&text[whole.range()])) {
+        return false;
+    }
+
     // The parentheses allow line breaks.
     let result = format!("({result})");
     constant(&parse_native(&result, &lex(&result)).expr) == Some(true)
+}
+
+/// Returns the tokens of an expression without its parentheses and its layout.
+fn terms(source: &str) -> impl Iterator<Item = &str> {
+    let is_term =
+        |kind| !is_trivia(kind) && !matches!(kind, TokenKind::OpenParen | TokenKind::CloseParen);
+    lex(source).into_iter().filter(move |token| is_term(token.kind)).map(|token| token.text(source))
 }

@@ -61,6 +61,7 @@ mod providers;
 mod redact;
 pub mod report;
 pub mod rootform;
+mod rules;
 pub mod schema;
 #[cfg(not(target_family = "wasm"))]
 pub mod server;

@@ -6,8 +6,8 @@ use super::NAME;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::edit::{Edit, Fix};
 use crate::full_diagnostic::FullDiagnostic;
-use crate::migration::rows::{Migration, OtherAttribute, of_provider};
 use crate::migration::{is_fixable_block, matches_in_sources};
+use crate::rules::migrations::{Migration, OtherAttribute, of_provider};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Module, Sources, callers, local_calls, reachable};
@@ -196,7 +196,7 @@ fn report(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::migration::rows::FILES;
+    use crate::rules::migrations::FILES;
 
     #[test]
     fn all_types_of_migrations_are_listed() {

@@ -3,7 +3,6 @@
 //! A language implements [`Analyzer`]. Through [`Engine`], it gets the [`Passes`] of the enabled lints and
 //! the other services of the higher layers. So it imports neither the lints nor the other languages.
 
-pub(crate) mod custom;
 pub(crate) mod cycles;
 pub(crate) mod editor;
 mod options;

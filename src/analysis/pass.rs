@@ -1,12 +1,12 @@
 //! Passes: the check functions of lints. A pass only runs if its lint is enabled.
 
-use super::custom::CustomLint;
 use super::{LintOptions, Options};
 use crate::config::OptionEntry;
 use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::languages::{Family, Language};
-use crate::migration::rows::Migration;
+use crate::rules::custom::CustomLint;
+use crate::rules::migrations::Migration;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use std::any::{Any, TypeId};

@@ -4,7 +4,6 @@ use super::args::FileArgs;
 use super::output::Output;
 use super::progress::Progress;
 use super::status::Status;
-use crate::analysis::custom::CustomLint;
 use crate::config::{ConfigChoice, ConfigError, FILE_NAME, Globs};
 use crate::languages::FileType;
 use crate::lint::Level;
@@ -14,6 +13,7 @@ use crate::project::{
 };
 use crate::report::unchecked::Unchecked;
 use crate::report::{self, LabeledSpan};
+use crate::rules::custom::CustomLint;
 use crate::source::text::strip_bom;
 use crate::syntax::comments::without_comments;
 use crate::text::quoted;

@@ -5,11 +5,11 @@ use super::files;
 use super::output::Output;
 use super::status::Status;
 use super::table::{self, Align};
-use crate::analysis::custom::CustomLint;
 use crate::languages::Family;
 use crate::lint::{Declaration, Lint, Scope};
 use crate::lints::{ALL, CATALOGUE};
 use crate::project::RunOptions;
+use crate::rules::custom::CustomLint;
 use crate::text::on_one_line;
 use serde::Serialize;
 

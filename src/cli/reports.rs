@@ -5,10 +5,10 @@
 
 use super::output::Output;
 use super::status::Status;
-use crate::analysis::custom::CustomLint;
 use crate::omission::Omission;
 use crate::report::order::by_importance;
 use crate::report::{Counts, FileReport, OutputFormat, Reporter, Root, Style};
+use crate::rules::custom::CustomLint;
 use crate::source::sentence;
 use crate::source::temp_file::{directory_of, write_whole};
 use clap::ValueEnum;

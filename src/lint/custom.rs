@@ -1,13 +1,13 @@
 //! Reading custom lints, which users define in `*.lint.hcl` files, and reporting errors in them.
 
 use super::{Declaration, Level, known_names};
-use crate::analysis::custom::{CustomLint, Reader, normalize};
 use crate::config::{ConfigError, FILE_NAME, LintFile, LoadedConfig};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
 use crate::messages::invalid_label;
-use crate::migration::rows::{EarlierMigrations, Migration};
+use crate::rules::custom::{CustomLint, Reader, normalize};
+use crate::rules::migrations::{EarlierMigrations, Migration};
 use crate::schema::built_in::BuiltIn;
 use crate::schema::{BodyId, Schema};
 use crate::sort;

@@ -1,9 +1,9 @@
 //! The level of each lint in a run. Settings are applied in order, so later ones take precedence.
 
 use super::{Declaration, Group};
-use crate::analysis::custom::CustomLint;
 use crate::diagnostic::{Diagnostic, Level, Severity};
 use crate::lints;
+use crate::rules::custom::CustomLint;
 use std::fmt;
 
 /// Names that refer to many lints, but are not a [`Group`].

@@ -5,7 +5,7 @@ use super::rewriter::{Rewriter, Rule};
 use super::setting::comments_in;
 use crate::edit::Edit;
 use crate::eval::Number;
-use crate::migration::rows::{Need, NewValue, OtherAttribute};
+use crate::rules::migrations::{Need, NewValue, OtherAttribute};
 use crate::schema::bundle::literal;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};

@@ -5,7 +5,7 @@ use super::refusal::{Attempt, OrRefuse, Refusal};
 use super::rewriter::{Rewriter, Rule};
 use super::setting::{Setting, Spacing, append, name_span, removals, replacement, selections_in};
 use crate::edit::Edit;
-use crate::migration::rows::{Change, Destination};
+use crate::rules::migrations::{Change, Destination};
 use crate::source::text::indent_at;
 use crate::syntax::document::{Dynamic, Node};
 use crate::syntax::selections::{Selection, loop_variables};

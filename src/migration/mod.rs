@@ -1,4 +1,4 @@
-//! Migrations: the [`rows`] that say how old code becomes new code, and the fixes that follow them. `providers/` has
+//! Migrations: the fixes that turn old code into new code, as the [rows](crate::rules::migrations) say. `providers/` has
 //! the built-in rows.
 //!
 //! A *setting* is an attribute of a body, or all its blocks of one type. The files in this directory rewrite
@@ -11,7 +11,6 @@ mod in_place;
 mod own;
 mod refusal;
 mod rewriter;
-pub(crate) mod rows;
 mod setting;
 mod terraform;
 mod to_attribute;

@@ -5,7 +5,7 @@ use super::own::holds;
 use super::refusal::{Attempt, OrRefuse, Refusal};
 use super::setting::{Setting, comments_in, extent_with_comments, inside_of, name_of};
 use crate::edit::{Edit, apply};
-use crate::migration::rows::{Body, Change, Destination, Item};
+use crate::rules::migrations::{Body, Change, Destination, Item};
 use crate::source::text::line_break;
 use crate::span::Span;
 use crate::syntax::document::Node;

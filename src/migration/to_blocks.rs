@@ -5,7 +5,7 @@ use super::refusal::{Attempt, OrRefuse};
 use super::rewriter::Rewriter;
 use super::setting::{Setting, comments_in, extent_with_comments, removals, replacement};
 use crate::edit::Edit;
-use crate::migration::rows::Change;
+use crate::rules::migrations::Change;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;

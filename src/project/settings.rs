@@ -3,7 +3,6 @@
 use super::discovery::discover::{self, Bounds, LeavesOut, belongs_to_tool, is_skipped};
 use super::file::State;
 use super::{Project, RunOptions};
-use crate::analysis::custom::CustomLint;
 use crate::config::{ConfigError, FILE_NAME, LoadedConfig};
 use crate::db::{Files, parent};
 use crate::languages::{Family, FileType, is_template};
@@ -13,6 +12,7 @@ use crate::lint::settings::Settings;
 use crate::lints::CATALOGUE;
 use crate::omission::Totals;
 use crate::providers::{Catalog, Options, Upgrade, Use};
+use crate::rules::custom::CustomLint;
 use crate::terraform::environments::declared::{Environment, Flags};
 use crate::terraform::environments::listing::Overview;
 use crate::terraform::model::FileDefinitions;

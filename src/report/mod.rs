@@ -40,9 +40,9 @@ pub use redact::masked;
 pub use root::Root;
 pub use summary::Counts;
 
-use crate::analysis::custom::CustomLint;
 use crate::diagnostic::Diagnostic;
 use crate::full_diagnostic::FullDiagnostic;
+use crate::rules::custom::CustomLint;
 use crate::sort;
 use std::sync::{Arc, OnceLock};
 

@@ -4,13 +4,13 @@
 
 use super::Tool;
 use super::checker::Analysis;
-use crate::analysis::custom::{BlockSchema, CustomCheck, Recorded};
 use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, TypedUnit, UnitFile, UnitReport};
 use crate::db::{Derived, Files, Listing, ParsedFile, Storage, parent};
 use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{FileId, Id};
 use crate::languages::FileType;
+use crate::rules::custom::{BlockSchema, CustomCheck, Recorded};
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::syntax::document::Node;

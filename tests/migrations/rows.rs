@@ -4,11 +4,11 @@
 //! module of the library, since the rows are private.
 
 use super::{Overrides, Project};
-use crate::analysis::custom::Header;
 use crate::db::ParsedFile;
 use crate::languages::FileType;
-use crate::migration::rows::{Change, FILES, Migration, of_member};
 use crate::providers::{Catalog, Kind, Leaf, Member, Options, Provider, Upgrade, flag};
+use crate::rules::custom::Header;
+use crate::rules::migrations::{Change, FILES, Migration, of_member};
 use crate::syntax::document::Node;
 use crate::types::{Collection, Type, infer_constant};
 use rayon::prelude::*;

@@ -3,11 +3,11 @@
 //!
 //! `rf-lint: schema(path)` is accepted too; its path is read by [`crate::schema`].
 
-use crate::analysis::custom::CustomLint;
 use crate::diagnostic::Diagnostic;
 use crate::lint::{Declaration, Group};
 use crate::lints;
 use crate::messages::unknown_directive;
+use crate::rules::custom::CustomLint;
 use crate::span::Span;
 use crate::suggest::similar_name;
 use std::ops::Range;

@@ -9,8 +9,8 @@ use crate::migration::fragment::{Fragment, indented};
 use crate::migration::in_place::check_not_set;
 use crate::migration::refusal::{Attempt, OrRefuse, Refusal};
 use crate::migration::rewriter::{Rewriter, Rule};
-use crate::migration::rows::{self, Companion, Destination, Migration};
 use crate::migration::setting::{Setting, extent_with_comments, name_of, removals};
+use crate::rules::migrations::{self, Companion, Destination, Migration};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::ignore_changes::may_cover;
@@ -40,7 +40,7 @@ impl<'a> Fixer<'a> {
         // All settings of one companion move together, since it would reset those that it lacks.
         let mut items = Vec::new();
         let mut fragments = Vec::new();
-        let provider = rows::of_provider(schema.schema_fit.provider.address());
+        let provider = migrations::of_provider(schema.schema_fit.provider.address());
         let siblings: Vec<_> = provider
             .iter()
             .filter(|other| split.is_goal_of(other) && other.blocks == migration.blocks)

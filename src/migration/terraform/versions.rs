@@ -3,7 +3,7 @@
 use super::{Fixer, Target};
 use crate::db::Files;
 use crate::migration::refusal::{Attempt, Refusal};
-use crate::migration::rows::Migration;
+use crate::rules::migrations::Migration;
 use crate::terraform::model::{Module, callers, reachable};
 use crate::terraform::providers::{Locks, usage};
 use crate::version::{Constraint, Version};

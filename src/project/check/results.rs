@@ -2,7 +2,6 @@
 //!
 //! A unit is a set of files that are checked together, such as a Terraform module.
 
-use crate::analysis::custom::{BlockSchema, CustomCheck, Recorded};
 use crate::analysis::{Analyzer, FileReport, Summary, UnitReport};
 use crate::config::LoadedConfig;
 use crate::db::{Derived, Files, ParsedFile, Text};
@@ -19,6 +18,7 @@ use crate::project::format::check_formatting;
 use crate::project::not_hcl::{Candidate, Cause, may_be_for_0_11};
 use crate::project::pinned::is_pinned;
 use crate::project::secrets::Secrets;
+use crate::rules::custom::{BlockSchema, CustomCheck, Recorded};
 use crate::schema::find::Subject;
 use crate::schema::{BodyId, Schema};
 use crate::syntax::document::Document;

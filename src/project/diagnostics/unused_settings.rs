@@ -1,12 +1,12 @@
 //! The flags, settings, custom lints and migrations that apply to nothing. They are probably misspelled, and would
 //! silently leave unchecked what they are meant for.
 
-use crate::analysis::custom::BlockPattern;
 use crate::db::{Files, ParsedFile};
 use crate::lint::custom::{CustomLints, grammar_of};
 use crate::omission::{Omission, OmissionKind};
 use crate::project::file::File;
 use crate::project::{Project, analyzers};
+use crate::rules::custom::BlockPattern;
 use crate::schema::{BodyId, Schema};
 use crate::suggest::did_you_mean;
 use std::cell::LazyCell;

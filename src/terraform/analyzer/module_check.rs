@@ -2,13 +2,13 @@
 
 use super::omissions;
 use super::queries::Queries;
-use crate::analysis::custom::CustomCheck;
 use crate::analysis::{EnabledPass, LintOptions, Passes, UnitFile};
 use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{FileId, Id};
 use crate::languages::{Family, FileType};
 use crate::messages::{invalid_index, unknown_attribute, unknown_symbol};
 use crate::omission::Omissions;
+use crate::rules::custom::CustomCheck;
 use crate::sort;
 use crate::span::Span;
 use crate::terraform::checks;

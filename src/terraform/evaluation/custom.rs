@@ -2,11 +2,11 @@
 
 use super::default_tags::DefaultTags;
 use super::planner::{Planner, Visit};
-use crate::analysis::custom::Recorded;
-use crate::analysis::custom::{CustomCheck, KnownBlock, Values};
 use crate::db::Files;
 use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{DeclarationId, FileId};
+use crate::rules::custom::Recorded;
+use crate::rules::custom::{CustomCheck, KnownBlock, Values};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::Sources;

@@ -3,8 +3,8 @@
 use super::SchemaFit;
 use crate::full_diagnostic::FullDiagnostic;
 use crate::messages::{deprecated_attribute, deprecated_block};
-use crate::migration::rows::{Migration, of_member};
 use crate::providers::{Kind, Member, flag};
+use crate::rules::migrations::{Migration, of_member};
 use crate::span::Span;
 use std::sync::Arc;
 

@@ -6,8 +6,8 @@
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::full_diagnostic::FullDiagnostic;
 use crate::messages::unknown_attribute;
-use crate::migration::rows::Migration;
 use crate::providers::{CORE, Fit, Kind, Member, Provider, is_misspelled};
+use crate::rules::migrations::Migration;
 use crate::version::Version;
 use std::sync::Arc;
 

@@ -1,8 +1,8 @@
 //! The blocks of a module that custom lints can be about.
 
 use super::Typing;
-use crate::analysis::custom::{BlockSchema, CustomCheck, KnownBlock};
 use crate::id::{FileId, Id};
+use crate::rules::custom::{BlockSchema, CustomCheck, KnownBlock};
 use crate::schema::built_in::BuiltIn;
 use crate::terraform::grammar;
 use crate::terraform::model::{Declaration, Role, Sources};

@@ -37,7 +37,6 @@ fn code(path: &Path) -> String {
 /// Returns the top-level module under which the module at a path counts.
 fn layer_name(path: &str) -> String {
     let name = match path.split([':', '.']).next().unwrap_or_default() {
-        "migration" if path.starts_with("migration::rows") => "analysis",
         "migration" => "lint",
         name => name,
     };

@@ -1,11 +1,11 @@
 //! The migrations of providers. The file of a provider is only read once something is to be reported for it.
 
 use super::Migration;
-use crate::analysis::custom::{Header, Reader};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
 use crate::providers::{Kind, original};
+use crate::rules::custom::{Header, Reader};
 use crate::version::Version;
 use std::sync::OnceLock;
 
@@ -20,7 +20,7 @@ macro_rules! rows {
     ($namespace:literal, $name:literal) => {
         File {
             address: concat!($namespace, "/", $name),
-            text: include_str!(concat!("../providers/", $name, ".hcl")),
+            text: include_str!(concat!("../../migration/providers/", $name, ".hcl")),
             migrations: OnceLock::new(),
         }
     };

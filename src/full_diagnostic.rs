@@ -6,8 +6,10 @@ use crate::id::{FileId, Id};
 use crate::span::Span;
 use crate::text::{listed, on_one_line};
 use crate::version::Version;
+use smol_str::SmolStr;
 use std::borrow::Borrow;
-use std::ops::{Deref, DerefMut};
+use std::collections::BTreeSet;
+use std::ops::Deref;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -15,18 +17,18 @@ use std::sync::Arc;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct FullDiagnostic {
     /// Its `fix` has the edits in the file of the diagnostic.
-    pub(crate) text: Diagnostic,
-    pub(crate) subject: Option<Arc<Subject>>,
+    text: Diagnostic,
+    subject: Option<Arc<Subject>>,
     /// The environments whose inputs cause it, such as `prod` or `env/prod.tfvars`.
-    pub(crate) environments: Vec<String>,
-    /// Whether it shows with inputs that the change which `--affected` is given may alter.
-    pub(crate) has_changed_input: bool,
-    pub(crate) precedence: Precedence,
+    environments: Vec<String>,
+    /// The files with the inputs of the scenarios in which it shows.
+    input_files: BTreeSet<PathBuf>,
+    /// The address of the provider on whose version it depends.
+    provider: Option<SmolStr>,
+    precedence: Precedence,
     remedy: Remedy,
-    /// Whether it is about the version of a provider that the run upgrades to.
-    pub(crate) is_for_upgrade: bool,
-    /// In an upgrade, the first release that accepts the result of its fix.
-    pub(crate) fix_needs: Option<Arc<ProviderRelease>>,
+    /// The first release that accepts the result of its fix.
+    fix_needs: Option<Arc<ProviderRelease>>,
 }
 
 /// The part of a top-level block that a diagnostic is about, wherever that is reported. Both `acl = "private"` and
@@ -109,10 +111,10 @@ impl From<Diagnostic> for FullDiagnostic {
             text,
             subject: None,
             environments: Vec::new(),
-            has_changed_input: false,
+            input_files: BTreeSet::new(),
+            provider: None,
             precedence: Precedence::Only,
             remedy: Remedy::InText,
-            is_for_upgrade: false,
             fix_needs: None,
         }
     }
@@ -126,13 +128,15 @@ impl Deref for FullDiagnostic {
     }
 }
 
-impl DerefMut for FullDiagnostic {
-    fn deref_mut(&mut self) -> &mut Diagnostic {
+impl FullDiagnostic {
+    pub(crate) const fn text(&self) -> &Diagnostic {
+        &self.text
+    }
+
+    pub(crate) const fn text_mut(&mut self) -> &mut Diagnostic {
         &mut self.text
     }
-}
 
-impl FullDiagnostic {
     /// Returns the diagnostic as the library has it. A fix in several files is only described, since the edits in one
     /// of them would break the code.
     pub(crate) fn into_public(mut self) -> Diagnostic {
@@ -142,6 +146,32 @@ impl FullDiagnostic {
             self.text.help = Some(format!("{}, with `rf lint --fix --unsafe-fixes`", fix.message));
         }
         self.text
+    }
+
+    pub(crate) fn environments(&self) -> &[String] {
+        &self.environments
+    }
+
+    pub(crate) const fn input_files(&self) -> &BTreeSet<PathBuf> {
+        &self.input_files
+    }
+
+    /// Adds the environments and the files with whose inputs it shows.
+    pub(crate) fn add_inputs(&mut self, environments: &[String], files: &BTreeSet<PathBuf>) {
+        for environment in environments {
+            if !self.environments.contains(environment) {
+                self.environments.push(environment.clone());
+            }
+        }
+        self.input_files.extend(files.iter().cloned());
+    }
+
+    pub(crate) fn provider(&self) -> Option<&str> {
+        self.provider.as_deref()
+    }
+
+    pub(crate) fn set_provider(&mut self, address: &str) {
+        self.provider = Some(address.into());
     }
 
     /// Returns the message for a format that has no room for related places.
@@ -170,6 +200,15 @@ impl FullDiagnostic {
         self.map(|text| text.at_most(severity))
     }
 
+    pub(crate) const fn subject(&self) -> Option<&Arc<Subject>> {
+        self.subject.as_ref()
+    }
+
+    /// Removes the [`Subject`], so that no migration applies.
+    pub(crate) fn remove_subject(&mut self) {
+        self.subject = None;
+    }
+
     /// Sets the [`Subject`], for the block with a `header` in a file.
     #[must_use]
     pub(crate) fn with_subject(
@@ -179,6 +218,23 @@ impl FullDiagnostic {
     ) -> Self {
         let path = path.iter().map(|name| name.as_ref().to_owned()).collect();
         Self { subject: Some(Arc::new(Subject { file, header, path })), ..self }
+    }
+
+    pub(crate) const fn precedence(&self) -> &Precedence {
+        &self.precedence
+    }
+
+    pub(crate) fn set_precedence(&mut self, precedence: Precedence) {
+        self.precedence = precedence;
+    }
+
+    /// Adds the reports that supersede a repeat of it.
+    pub(crate) fn add_superseders(&mut self, repeat: &Self) {
+        if let (Precedence::Superseded { by }, Precedence::Superseded { by: more }) =
+            (&mut self.precedence, &repeat.precedence)
+        {
+            by.extend_from_slice(more);
+        }
     }
 
     #[must_use]
@@ -209,6 +265,10 @@ impl FullDiagnostic {
         self.remedy = Remedy::Migration(others);
     }
 
+    pub(crate) fn fix_needs(&self) -> Option<&ProviderRelease> {
+        self.fix_needs.as_deref()
+    }
+
     pub(crate) fn set_fix_needs(&mut self, address: &str, version: &Version) {
         let release = ProviderRelease { address: address.to_owned(), version: version.clone() };
         self.fix_needs = Some(Arc::new(release));
@@ -229,7 +289,7 @@ impl FullDiagnostic {
     /// Removes the fix, if there is one, and says why. `reason` follows "because".
     pub(crate) fn withhold_fix(&mut self, reason: &str) {
         if self.fix.is_some() {
-            self.fix_in_words();
+            self.text.fix_in_words();
             self.refuse_fix(reason);
         }
     }

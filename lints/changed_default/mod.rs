@@ -85,8 +85,8 @@ fn diagnose(
         _ => format!("`{name}` {state}, and its default is no longer `{default}` in {version}"),
     };
     let mut diagnostic = FullDiagnostic::from(Diagnostic::new(NAME, span, message));
-    diagnostic.is_for_upgrade = true;
-    diagnostic.help.clone_from(&migration.help);
+    diagnostic.set_provider(&upgrade.address);
+    diagnostic.text_mut().help.clone_from(&migration.help);
 
     if migration.is_by_hand {
         diagnostic.refuse_fix("a person has to decide on the change");
@@ -96,7 +96,7 @@ fn diagnose(
         write_default(found, default).filter(|_| is_fixable_block(owner, context))
     {
         diagnostic.set_migration(fix, Vec::new());
-        diagnostic.help.clone_from(&migration.help);
+        diagnostic.text_mut().help.clone_from(&migration.help);
 
         // Early releases of the major before may lack the name.
         let types = owner.symbol.type_name().unwrap_or_default();

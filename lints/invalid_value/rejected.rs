@@ -33,11 +33,11 @@ pub(super) fn check(context: &ModuleContext<'_>) {
             argument.value_span(),
             message,
         )));
-        diagnostic.help.clone_from(&found.migration.help);
+        diagnostic.text_mut().help.clone_from(&found.migration.help);
 
         match context.values_of(argument).iter().enumerate().find(|(_, value)| is_rejected(value)) {
             Some((0, _)) => context.report(argument.file, diagnostic),
-            Some((_, in_scenario)) => context.report_value(in_scenario, diagnostic.text),
+            Some((_, in_scenario)) => context.report_value(in_scenario, diagnostic.into_public()),
             None => {}
         }
     }

@@ -111,7 +111,11 @@ fn add_sources(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagnostic]) {
             && let source = format!("source = \"hashicorp/{}\"", entry.name())
             && let Some(edits) = with_source(entry, &source)
         {
-            diagnostic.set_fix(Fix { message: format!("add `{source}`"), safety, edits });
+            diagnostic.text_mut().set_fix(Fix {
+                message: format!("add `{source}`"),
+                safety,
+                edits,
+            });
         }
     }
 }

@@ -28,7 +28,7 @@ fn check_new_demands(context: &ModuleContext<'_>) {
                 format!("missing attribute `{}`, which is now required here", found.setting.name);
             let mut diagnostic =
                 schema_fit.adjust_error(Diagnostic::new(NAME, found.block.header(), message));
-            diagnostic.help.clone_from(&found.migration.help);
+            diagnostic.text_mut().help.clone_from(&found.migration.help);
             context.report(found.block.file, diagnostic);
         }
     }

@@ -131,7 +131,7 @@ fn confirm_suggestions(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagno
                 .find(|item| item.name_span() == diagnostic.span)
             && is_known_to_fit(&context.value_of(argument), target)
         {
-            diagnostic.confirm_suggestion(&argument.name(), &suggestion);
+            diagnostic.text_mut().confirm_suggestion(&argument.name(), &suggestion);
         }
     }
 }

@@ -124,7 +124,7 @@ fn report(
     };
     if let Some(mut place) = place {
         place.file.take_if(|other| other.path == context.files().shown(&source.path));
-        diagnostic.add_related(place, &label);
+        diagnostic.text_mut().add_related(place, &label);
     }
     context.report(file, diagnostic);
 }

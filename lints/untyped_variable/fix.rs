@@ -72,7 +72,7 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagn
             && let Some(block) = context.sources().nodes(variable).next()
             && let Some(edits) = insert_before_default(block, &line)
         {
-            diagnostic.set_fix(Fix::risky(format!("add `{line}`"), edits));
+            diagnostic.text_mut().set_fix(Fix::risky(format!("add `{line}`"), edits));
         }
     }
 }

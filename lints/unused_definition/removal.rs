@@ -68,7 +68,9 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagn
         {
             diagnostic.refuse_fix(&format!("the module may have callers elsewhere: {sign}"));
         } else if let Some(edit) = removal(node, symbol.name()) {
-            diagnostic.set_fix(Fix::risky(format!("remove the {}", symbol.kind.noun()), [edit]));
+            diagnostic
+                .text_mut()
+                .set_fix(Fix::risky(format!("remove the {}", symbol.kind.noun()), [edit]));
         }
     }
 }

@@ -152,7 +152,7 @@ fn report(
         "`{argument}` needs the `{to}` of the resource since {address} {major}, found its `{from}`"
     );
     let mut diagnostic = FullDiagnostic::from(Diagnostic::new(NAME, span, message));
-    diagnostic.is_for_upgrade = schema_fit.upgrade.is_some();
+    diagnostic.set_provider(&schema_fit.address);
 
     let is_same_file = place.0 == module.files[file].path;
     let owner = context.declaration_at(file, span);
@@ -161,7 +161,7 @@ fn report(
             file: (!is_same_file).then(|| context.files().get(&place.0)),
             span: place.1,
         };
-        diagnostic.add_related(place, "the value is used here");
+        diagnostic.text_mut().add_related(place, "the value is used here");
     }
 
     diagnostic

@@ -229,13 +229,13 @@ pub(crate) fn check_file(
         let fix = if can_rewrite { found.fix() } else { Err(Refusal::new(NOT_BY_HAND)) };
         for (index, mut diagnostic) in found.diagnostics().enumerate() {
             match &fix {
-                Ok(fix) if index < MAX_COPIES => diagnostic.set_fix(fix.clone()),
+                Ok(fix) if index < MAX_COPIES => diagnostic.text_mut().set_fix(fix.clone()),
                 Ok(_) => {}
                 Err(refusal) => {
                     refusal.explain(&mut diagnostic, found.block.file, |_, span| span.into());
                 }
             }
-            all.push(diagnostic.text);
+            all.push(diagnostic.into_public());
         }
     }
     all

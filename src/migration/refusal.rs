@@ -61,7 +61,7 @@ impl Refusal {
         if let Some((other_file, span)) = *place
             && (other_file != file || !span.overlaps(diagnostic.span))
         {
-            diagnostic.add_related(locate(other_file, span), "this prevents a fix");
+            diagnostic.text_mut().add_related(locate(other_file, span), "this prevents a fix");
         }
         diagnostic.refuse_fix(reason);
     }

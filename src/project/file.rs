@@ -174,7 +174,7 @@ impl File {
         if checked.needs_newer_tool {
             let from_tables =
                 found.iter_mut().filter(|found| found.assumptions.meet(Assumptions::KNOWN_RELEASE));
-            from_tables.for_each(|found| found.doubt());
+            from_tables.for_each(|found| found.text_mut().doubt());
         }
 
         let filter = Filter {
@@ -204,7 +204,7 @@ impl File {
 
     /// Makes the fix of a diagnostic unsafe, or withholds it, if it may do harm.
     fn limit_fix(&self, diagnostic: &mut FullDiagnostic, checked: &CheckedFile, project: &Project) {
-        let Some(fix) = &mut diagnostic.fix else { return };
+        let Some(fix) = &mut diagnostic.text_mut().fix else { return };
         if checked.may_be_for_old_terraform {
             fix.safety = Safety::Unsafe;
         }
@@ -214,7 +214,7 @@ impl File {
         if suggests_other_thing(diagnostic, text)
             || matches!(self.purpose, Purpose::Link | Purpose::Affected)
         {
-            return diagnostic.fix_in_words();
+            return diagnostic.text_mut().fix_in_words();
         }
 
         let is_writable = |path| {

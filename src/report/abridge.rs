@@ -94,7 +94,7 @@ fn merge_repeats(
 
             let Some(count) = counts.remove(&key(*level, found)) else { return false };
             if count > 1 {
-                found.message =
+                found.text_mut().message =
                     format!("{} (and in {})", found.message, counted(count - 1, "more place"));
             }
             true

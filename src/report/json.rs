@@ -123,7 +123,7 @@ fn json_diagnostic<'a>(
             .collect(),
         help: diagnostic.help.as_deref(),
         fix: json_fix(path, index, lines, diagnostic),
-        environments: &diagnostic.environments,
+        environments: diagnostic.environments(),
         no_fix: diagnostic.reason_for_no_fix(),
     }
 }

@@ -150,7 +150,7 @@ impl<'a> Checker<'a> {
                 continue;
             }
             let item = self.unit.around(file, diagnostic.span);
-            let Some(diagnostic) = filter(item, diagnostic.text) else { continue };
+            let Some(diagnostic) = filter(item, diagnostic.into_public()) else { continue };
 
             // The body of a loop is visited for each element. A wrong constant is found by the schema
             // and by inference, in different words.

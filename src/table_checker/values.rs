@@ -105,7 +105,7 @@ impl<'a> Checker<'a> {
             let severity = Severity::warning_if(self.may_not_be_generated(attribute));
             let found = problems
                 .into_iter()
-                .map(|problem| problem.into_diagnostic(true).text.at_most(severity));
+                .map(|problem| problem.into_diagnostic(true).into_public().at_most(severity));
             self.report_in(attribute.file, found);
         }
 

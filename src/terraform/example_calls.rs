@@ -71,9 +71,9 @@ impl Analyzer for ExampleCalls {
         visit_arguments(unit, files, |argument, block, called| {
             for mut found in check_argument(argument, called, &budget, files) {
                 // The spans of fixes and of related places in the example are those of its code.
-                found.fix_in_words();
-                found.related.retain(|related| related.file.is_some());
-                found.span = block.in_file(found.span);
+                found.text_mut().fix_in_words();
+                found.text_mut().related.retain(|related| related.file.is_some());
+                found.text_mut().span = block.in_file(found.span);
                 report.add(unit, found.at_most(Severity::Warning));
             }
         });

@@ -7,7 +7,7 @@ use super::typing::context::Occasions;
 use super::typing::{Typing, legacy};
 use crate::db::Files;
 use crate::diagnostic::{Diagnostic, Related, RelatedFile, Severity};
-use crate::full_diagnostic::{FullDiagnostic, Precedence, UnitDiagnostic};
+use crate::full_diagnostic::{FullDiagnostic, UnitDiagnostic};
 use crate::id::{DeclarationId, FileId, ScenarioId};
 use crate::messages::exposed_value;
 use crate::span::Span;
@@ -132,7 +132,7 @@ impl Reporter {
                 span: diagnostic.span,
                 message: "also here".to_owned(),
             };
-            add_related(&mut first.diagnostic, vec![place]);
+            add_related(first.diagnostic.text_mut(), vec![place]);
             self.report(file, diagnostic.superseded());
         }
         self.report(first.file, first.diagnostic);
@@ -158,8 +158,8 @@ impl Reporter {
         causes: impl FnOnce() -> Cause,
     ) {
         // A value is sensitive whatever its content is.
-        finding.diagnostic.mild |= finding.diagnostic.lint != exposed_value::NAME;
-        finding.diagnostic.fix_in_words();
+        finding.diagnostic.text_mut().mild |= finding.diagnostic.lint != exposed_value::NAME;
+        finding.diagnostic.text_mut().fix_in_words();
         self.report_with_causes(finding, origin, causes);
     }
 
@@ -174,10 +174,7 @@ impl Reporter {
         let position = match self.first_at.get(&Place::of(&finding)).copied() {
             Some(first) if first.origin == Origin::AllInputs => return,
             Some(first) if first.origin != origin || origin == Origin::Plan => {
-                add_superseders(
-                    &mut self.reports[first.position].diagnostic,
-                    finding.diagnostic.precedence,
-                );
+                self.reports[first.position].diagnostic.add_superseders(&finding.diagnostic);
                 first.position
             }
             _ => self.insert(finding, origin),
@@ -185,14 +182,15 @@ impl Reporter {
 
         let diagnostic = &mut self.reports[position].diagnostic;
         if diagnostic.related.len() < ENOUGH_RELATED {
-            let Cause { places, environment, is_changed } = causes();
-            diagnostic.has_changed_input |= is_changed;
+            let Cause { places, environment, input_files } = causes();
+            diagnostic.add_inputs(environment.as_slice(), &input_files);
+
+            let diagnostic = diagnostic.text_mut();
             // The inputs are only named, and not quoted.
             if !places.is_empty() && !diagnostic.span.is_empty() {
-                diagnostic.text.about.get_or_insert(diagnostic.text.span);
+                diagnostic.about.get_or_insert(diagnostic.span);
             }
             add_related(diagnostic, places);
-            add_environments(diagnostic, environment);
         }
     }
 
@@ -257,10 +255,9 @@ impl Reporter {
             Entry::Vacant(entry) => _ = entry.insert(finding),
             Entry::Occupied(first) => {
                 let (first, repeat) = (&mut first.into_mut().diagnostic, finding.diagnostic);
-                first.has_changed_input |= repeat.has_changed_input;
-                add_related(first, repeat.text.related);
-                add_environments(first, repeat.environments);
-                add_superseders(first, repeat.precedence);
+                first.add_inputs(repeat.environments(), repeat.input_files());
+                first.add_superseders(&repeat);
+                add_related(first.text_mut(), repeat.into_public().related);
             }
         }
         self.first_at.entry(place).or_insert(First { position, origin });
@@ -282,26 +279,6 @@ impl Reporter {
 impl Extend<UnitDiagnostic> for Reporter {
     fn extend<I: IntoIterator<Item = UnitDiagnostic>>(&mut self, all: I) {
         all.into_iter().for_each(|found| self.report(found.file, found.diagnostic));
-    }
-}
-
-fn add_environments(
-    diagnostic: &mut FullDiagnostic,
-    environments: impl IntoIterator<Item = String>,
-) {
-    for environment in environments {
-        if !diagnostic.environments.contains(&environment) {
-            diagnostic.environments.push(environment);
-        }
-    }
-}
-
-/// Adds the reports that supersede a repeat of a diagnostic.
-fn add_superseders(diagnostic: &mut FullDiagnostic, of_repeat: Precedence) {
-    if let (Precedence::Superseded { by }, Precedence::Superseded { by: more }) =
-        (&mut diagnostic.precedence, of_repeat)
-    {
-        by.extend(more);
     }
 }
 

@@ -125,8 +125,8 @@ impl<'a> Inference<'a> {
         self.run_iteration(variables, resource, Type::string("id"), Type::STRING, body);
 
         for problem in &mut self.problems[start..] {
-            problem.diagnostic.fix = None;
-            problem.diagnostic.help =
+            problem.diagnostic.text_mut().fix = None;
+            problem.diagnostic.text_mut().help =
                 Some("the loop visits the attributes of a single object".into());
         }
     }

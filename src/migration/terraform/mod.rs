@@ -105,7 +105,7 @@ fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic
     // The diagnostics of one subject share a patch.
     let mut patches = HashMap::default();
     for UnitDiagnostic { file, diagnostic } in diagnostics.iter_mut().map(|found| &mut **found) {
-        let Some(subject) = diagnostic.subject.clone().filter(|_| !diagnostic.is_superseded())
+        let Some(subject) = diagnostic.subject().cloned().filter(|_| !diagnostic.is_superseded())
         else {
             continue;
         };
@@ -284,8 +284,8 @@ impl<'a> Fixer<'a> {
         if let Some(help) =
             of_new_major.chain(&target.built_in).find_map(|migration| migration.help.as_ref())
         {
-            diagnostic.fix = None;
-            diagnostic.help = Some(help.clone());
+            diagnostic.text_mut().fix = None;
+            diagnostic.text_mut().help = Some(help.clone());
         }
 
         // An unknown name or a wrong type is usually a typo, for which nobody expects a migration.

@@ -169,7 +169,7 @@ fn run_custom_lints(
         custom.check_file(document.top_level(), BlockSchema::of(grammar), &mut Recorded(|_| None))
     };
     let found = subject.with_schema(document, |schema, body| check(Some((schema, body))));
-    found.unwrap_or_else(|| check(grammar)).into_iter().map(|found| found.diagnostic.text)
+    found.unwrap_or_else(|| check(grammar)).into_iter().map(|found| found.diagnostic.into_public())
 }
 
 impl Linted {
@@ -245,7 +245,7 @@ impl Derived for CheckedFile {
             .or((linted.template == Some(Template::Certain)).then_some(Cause::Placeholders));
 
         let all =
-            || linted.report.diagnostics.iter().chain(from_unit.iter().map(|found| &found.text));
+            || linted.report.diagnostics.iter().chain(from_unit.iter().map(|found| found.text()));
         let needs_newer_tool = all()
             .any(|found| found.assumptions.meet(Assumptions::KNOWN_RELEASE))
             && linted.analyzer.is_some_and(|analyzer| analyzer.needs_newer_tool(path, files));
@@ -282,7 +282,8 @@ fn find_skip_cause(
         return Some(Cause::GIT_CRYPT);
     }
 
-    let diagnostics = || report.diagnostics.iter().chain(from_unit.iter().map(|found| &found.text));
+    let diagnostics =
+        || report.diagnostics.iter().chain(from_unit.iter().map(|found| found.text()));
     let errors: Vec<&Diagnostic> = diagnostics().filter(|found| is_error(found)).collect();
 
     // A file with errors can always be skipped. This decides whether its warnings are a reason too.

@@ -36,7 +36,7 @@ pub(crate) fn by(
     file: &File,
     project: &Project,
 ) -> Option<OtherReports> {
-    let Precedence::Supersedes(place) = &diagnostic.precedence else { return None };
+    let Precedence::Supersedes(place) = diagnostic.precedence() else { return None };
 
     let path = place
         .file
@@ -51,7 +51,7 @@ pub(crate) fn by(
 /// be silent about these mistakes otherwise.
 pub(crate) fn restore_outside_of_run(diagnostics: &mut [FullDiagnostic], project: &Project) {
     for diagnostic in diagnostics {
-        let Precedence::Superseded { by } = &diagnostic.precedence else { continue };
+        let Precedence::Superseded { by } = diagnostic.precedence() else { continue };
 
         let is_missed = |(path, span): &(PathBuf, Span)| {
             if project.position(path).is_some() {
@@ -62,7 +62,7 @@ pub(crate) fn restore_outside_of_run(diagnostics: &mut [FullDiagnostic], project
             !there.is_suppressed() && !project.baselines.has(there)
         };
         if by.iter().any(is_missed) {
-            diagnostic.precedence = Precedence::Only;
+            diagnostic.set_precedence(Precedence::Only);
         }
     }
 }

@@ -80,7 +80,7 @@ impl Project {
         let mut found =
             self.reported_diagnostics(&self.files[self.position(path)?], FixTexts::Exact)?;
         for (_, diagnostic) in &mut found.diagnostics {
-            diagnostic.message = diagnostic.message_with_environments();
+            diagnostic.text_mut().message = diagnostic.message_with_environments();
         }
         Some(into_public(found))
     }

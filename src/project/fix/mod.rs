@@ -10,6 +10,7 @@ pub(super) mod write;
 use super::Project;
 use super::file::File;
 use crate::config::{BlankLines, Style};
+use crate::db::Files;
 use crate::edit::Safety;
 use crate::fmt::{Formatted, Formatter};
 use crate::full_diagnostic::FullDiagnostic;
@@ -17,6 +18,7 @@ use crate::languages::Form;
 use crate::source::atomic_write::ReplaceError;
 use crate::source::text::strip_bom;
 use crate::span::Span;
+use crate::terraform::upgrade::is_about_upgrade;
 use fixer::Fixer;
 use migrate::{Migrated, Migration};
 use std::collections::{BTreeMap, BTreeSet};
@@ -80,12 +82,17 @@ impl<'a> FixSelection<'a> {
     }
 
     /// Checks whether the fix of a diagnostic in a file with this `text` is selected.
-    pub(super) fn includes(self, diagnostic: &FullDiagnostic, text: &str) -> bool {
+    pub(super) fn includes(
+        self,
+        diagnostic: &FullDiagnostic,
+        text: &str,
+        files: Files<'_>,
+    ) -> bool {
         let is_selected = match self.source {
             FixSource::All => true,
             FixSource::Lint(lint) => diagnostic.lint == lint,
             FixSource::LegacySyntax => migrate::is_old_syntax(diagnostic, text),
-            FixSource::Upgrade => diagnostic.is_for_upgrade && diagnostic.has_migration(),
+            FixSource::Upgrade => is_about_upgrade(diagnostic, files) && diagnostic.has_migration(),
         };
         let is_in_reach = self.file.is_none() || diagnostic.other_edits().is_empty();
         is_selected

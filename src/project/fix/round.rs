@@ -79,7 +79,8 @@ impl Round<'_> {
             };
             let all = found.diagnostics.into_iter().map(|(_, diagnostic)| (at, diagnostic));
             all.filter(|(_, diagnostic)| {
-                self.selection.includes(diagnostic, found.text) && is_on_trial(diagnostic)
+                self.selection.includes(diagnostic, found.text, self.project.workspace.files())
+                    && is_on_trial(diagnostic)
             })
             .collect()
         });

@@ -50,21 +50,23 @@ impl<'a> Redactor<'a> {
     }
 
     pub(crate) fn redact(&mut self, diagnostic: &mut FullDiagnostic) {
-        for file in diagnostic.related.iter_mut().filter_map(|related| related.file.as_mut()) {
+        for file in
+            diagnostic.text_mut().related.iter_mut().filter_map(|related| related.file.as_mut())
+        {
             *file = self.redacted_copy(file);
         }
-        hide_related_labels(diagnostic);
+        hide_related_labels(diagnostic.text_mut());
 
         if self.is_about_name(diagnostic) {
             return;
         }
-        self.source.hide_texts(diagnostic);
+        self.source.hide_texts(diagnostic.text_mut());
         // The title of a migration only has names.
         if !diagnostic.has_migration() {
-            self.source.hide_title(diagnostic);
+            self.source.hide_title(diagnostic.text_mut());
         }
         if !self.keeps_fixes && self.shows_secret_in_fix(diagnostic) {
-            diagnostic.fix_in_words();
+            diagnostic.text_mut().fix_in_words();
         }
     }
 

@@ -19,6 +19,7 @@ use crate::rules::migrations::of_provider;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::{Directories, Module, callers, local_calls, module_paths, reachable};
 use crate::terraform::providers::RootVersion;
+use crate::terraform::upgrade::is_about_upgrade;
 use crate::terraform::upgrade::{UpgradeRun, need_of};
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeSet;
@@ -70,7 +71,9 @@ impl Project {
         for file in self.full_diagnostics() {
             let all = file.diagnostics.into_iter();
             earlier.extend(
-                all.map(|(_, found)| (file.path.to_owned(), found.lint, found.text.message)),
+                all.map(|(_, found)| {
+                    (file.path.to_owned(), found.lint, found.into_public().message)
+                }),
             );
         }
 
@@ -253,7 +256,7 @@ impl Upgraded {
                     found.lint,
                     found.message.clone(),
                 ));
-                if !is_new && !found.is_for_upgrade {
+                if !is_new && !is_about_upgrade(found, project.workspace.files()) {
                     // Any error can hide old code.
                     return *level == Level::Deny && is_error(found);
                 }
@@ -341,6 +344,6 @@ fn explain_leftover(diagnostic: &mut FullDiagnostic) {
     if diagnostic.reason_for_no_fix().is_some() {
         return;
     }
-    diagnostic.fix_in_words();
+    diagnostic.text_mut().fix_in_words();
     diagnostic.refuse_fix("no migration is known for it");
 }

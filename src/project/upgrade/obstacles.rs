@@ -15,6 +15,7 @@ use crate::terraform::deployment::{Generated, orchestrator};
 use crate::terraform::model::{
     Declaration, Demand, Module, Role, Sources, SymbolKind, called_directories, reachable,
 };
+use crate::terraform::upgrade::is_about_upgrade;
 use crate::terraform::upgrade::{UpgradeRun, check_generated, excludes, upgrades};
 use crate::text::{counted, find_word};
 use foldhash::HashSet;
@@ -93,11 +94,11 @@ fn in_installed(call: &Declaration, caller: &Module, files: Files<'_>) -> Vec<Fu
         for (_, file) in module.configuration() {
             let all = report.member(&file.path).into_iter().flat_map(|member| &member.diagnostics);
             let stopping = all.filter(|found| {
-                found.is_for_upgrade
+                is_about_upgrade(found, files)
                     && is_of_error_lint(found)
                     && found.lint != invalid_version::NAME
             });
-            errors.extend(stopping.map(|found| (file.path.clone(), found.text.clone())));
+            errors.extend(stopping.map(|found| (file.path.clone(), found.text().clone())));
         }
     }
 
@@ -128,7 +129,7 @@ fn in_generated(
     files: Files<'_>,
 ) -> Vec<FullDiagnostic> {
     let (module, found) = check_generated(generated, directory, files);
-    let mut found: Vec<Diagnostic> = found.into_iter().map(|found| found.text).collect();
+    let mut found: Vec<Diagnostic> = found.into_iter().map(|found| found.into_public()).collect();
     if run.raises_constraints {
         found
             .extend(excluding(&module, files).map(|pair| excludes_upgrade(generated.header, pair)));
@@ -186,7 +187,6 @@ fn in_test_providers(module: &Module, files: Files<'_>) -> Vec<(PathBuf, FullDia
 
 fn leftover(diagnostic: Diagnostic, reason: &str) -> FullDiagnostic {
     let mut diagnostic = FullDiagnostic::from(diagnostic);
-    diagnostic.is_for_upgrade = true;
     diagnostic.refuse_fix(reason);
     diagnostic
 }

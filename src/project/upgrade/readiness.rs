@@ -9,6 +9,7 @@ use crate::project::Project;
 use crate::project::file::Purpose;
 use crate::providers::Upgrade;
 use crate::terraform::model::{Module, SymbolKind};
+use crate::terraform::upgrade::is_about_upgrade;
 use crate::terraform::upgrade::{UpgradeRun, roots_before};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -30,7 +31,7 @@ pub(super) fn find_waiting_roots(
     for file in project.files.iter() {
         let diagnostics = file.diagnostics(project).into_iter().flat_map(|found| found.diagnostics);
         let mut for_upgrade =
-            diagnostics.map(|(_, found)| found).filter(|found| found.is_for_upgrade);
+            diagnostics.map(|(_, found)| found).filter(|found| is_about_upgrade(found, files));
 
         if file.purpose != Purpose::Dependency {
             in_run.extend(for_upgrade.map(|found| (parent(&file.key), found)));
@@ -44,7 +45,7 @@ pub(super) fn find_waiting_roots(
     loop {
         let count = run.waiting.len();
         for (directory, diagnostic) in &in_run {
-            let Some(needed) = &diagnostic.fix_needs else { continue };
+            let Some(needed) = diagnostic.fix_needs() else { continue };
             let roots = run.roots_before.get(&(directory.to_path_buf(), needed.address.clone()));
             let mut behind = roots.into_iter().flatten().filter(|root| !run.upgrades(root));
             if behind.any(|root| root.stays_before(&needed.version)) {

@@ -38,7 +38,7 @@ impl Condition {
     ) -> Self {
         let mut scope = AnyBlock { functions, items: Some(Vec::new()) };
         let Inferred { of: result, problems } = infer_tree(&mut scope, tree);
-        errors.extend(problems.into_iter().map(|problem| problem.diagnostic.text));
+        errors.extend(problems.into_iter().map(|problem| problem.diagnostic.into_public()));
 
         if let Err(mismatches) = convert(&result, &Type::BOOL) {
             let span = tree.span_of(tree.expression());
@@ -80,7 +80,7 @@ impl Condition {
         // A problem that only some inputs would cause is not a violation.
         let failure = problems.into_iter().find(|problem| problem.certainty > Certainty::Possible);
         if let Some(failure) = failure {
-            return Some(Violation::Fails(failure.diagnostic.text.message));
+            return Some(Violation::Fails(failure.diagnostic.into_public().message));
         }
 
         match convert(&result, &Type::BOOL) {

@@ -31,7 +31,7 @@ impl NewValue {
         errors: &mut Vec<Diagnostic>,
     ) -> Option<Self> {
         let problems = infer_tree(&mut WithOld(&Type::UNKNOWN), tree).problems;
-        errors.extend(problems.into_iter().map(|problem| problem.diagnostic.text));
+        errors.extend(problems.into_iter().map(|problem| problem.diagnostic.into_public()));
 
         let source = attribute.text(attribute.value_span()).replace('\r', "");
         let tree = ValueTree::of_text(&source)?;

@@ -298,9 +298,10 @@ fn evaluate_condition(validation: &Validation, value: &Value) -> Constant {
     let Inferred { of: result, problems } = infer(&mut scope, condition, source, &|span| span);
 
     match problems.into_iter().find(|problem| problem.certainty > Certainty::Possible) {
-        Some(problem) => {
-            Constant::Error(EvalError { reason: problem.diagnostic.text.message, span: None })
-        }
+        Some(problem) => Constant::Error(EvalError {
+            reason: problem.diagnostic.into_public().message,
+            span: None,
+        }),
         None => result.to_value().map_or(exact, Constant::Known),
     }
 }

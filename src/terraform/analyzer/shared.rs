@@ -154,7 +154,7 @@ fn intersection(
         let Some(mut earlier) = before.remove(&identity) else { continue };
 
         if earlier.fix != diagnostic.fix {
-            earlier.fix = None;
+            earlier.text_mut().fix = None;
         }
         common.insert(identity, earlier);
     }

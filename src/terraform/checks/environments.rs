@@ -10,6 +10,8 @@ use crate::terraform::environments::guess::Guess;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::scripts::Scripts;
 use foldhash::HashSet;
+use std::collections::BTreeSet;
+use std::slice;
 
 impl Checker<'_> {
     /// Reports a required variable that all declared environments but one set. If several lack it, its value
@@ -54,7 +56,7 @@ impl Checker<'_> {
                     .label("the others do")
                     .warning();
                 let mut found = FullDiagnostic::from(found);
-                found.environments.push(environment.name.clone());
+                found.add_inputs(slice::from_ref(&environment.name), &BTreeSet::new());
                 self.report(variable.file, found);
             }
         }

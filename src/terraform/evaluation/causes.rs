@@ -16,7 +16,8 @@ use crate::terraform::typing::inputs::Given;
 use crate::types::StepBudget;
 use crate::types::Type;
 use foldhash::HashSet;
-use std::path::Path;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Maximum number of variables that are shown for one mistake.
@@ -28,8 +29,8 @@ pub(crate) struct Cause {
     pub(crate) places: Vec<Related>,
     /// The name of the environment, if it gives one of the inputs.
     pub(crate) environment: Option<String>,
-    /// Whether the scenario [is changed](Scenario::is_changed).
-    pub(crate) is_changed: bool,
+    /// See [`Scenario::input_files`].
+    pub(crate) input_files: BTreeSet<PathBuf>,
 }
 
 /// The search for the variables behind an expression, along the references between declarations.
@@ -104,7 +105,7 @@ impl<'a> Causes<'a> {
                 .scenario
                 .environment_name(self.files)
                 .filter(|_| depends_on_environment),
-            is_changed: self.scenario.is_changed(self.files),
+            input_files: self.scenario.input_files().cloned().collect(),
         }
     }
 

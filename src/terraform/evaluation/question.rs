@@ -218,8 +218,8 @@ impl<'q> Question<'q> {
         });
         let mut mistakes = Vec::new();
         for mut finding in problems.findings {
-            finding.diagnostic.fix_in_words();
-            mistakes.push(finding.diagnostic.text);
+            finding.diagnostic.text_mut().fix_in_words();
+            mistakes.push(finding.diagnostic.into_public());
         }
 
         let needs_notes = mistakes.is_empty() && !is_known(&value);

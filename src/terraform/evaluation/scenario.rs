@@ -147,11 +147,16 @@ impl Scenario {
         self.call_sites().any(|call| call.block().repetition.is_some())
     }
 
-    /// Checks whether the change that `--affected` is given may alter its inputs, or those of its callers.
-    pub(super) fn is_changed(&self, files: Files<'_>) -> bool {
+    /// Returns the files with its inputs, and with those of its callers.
+    pub(super) fn input_files(&self) -> impl Iterator<Item = &PathBuf> {
         let of_callers = self.call_sites().flat_map(|call| call.layers.iter());
-        let mut layers = self.layers.iter().chain(of_callers).filter(|layer| !layer.is_inline());
-        layers.any(|layer| files.engine().has_changed_inputs(&layer.path, files))
+        let layers = self.layers.iter().chain(of_callers);
+        layers.filter(|layer| !layer.is_inline()).map(|layer| &layer.path)
+    }
+
+    /// Checks whether the change that `--affected` is given may alter its inputs.
+    pub(super) fn is_changed(&self, files: Files<'_>) -> bool {
+        self.input_files().any(|path| files.engine().has_changed_inputs(path, files))
     }
 
     /// Keeps one of two scenarios with the same inputs, so a report does not name the other. It is the first, unless

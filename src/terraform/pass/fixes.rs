@@ -39,7 +39,7 @@ impl ModuleContext<'_> {
         let mut is_rewritable = vec![None; self.module.files.len()];
         let mut fixable = Vec::new();
         for found in found.iter_mut().filter(|found| found.diagnostic.lint == lint) {
-            if found.diagnostic.subject.is_some()
+            if found.diagnostic.subject().is_some()
                 || *is_rewritable[found.file].get_or_insert_with(|| self.can_rewrite(found.file))
             {
                 fixable.push(found);

@@ -186,7 +186,7 @@ impl<'a> ModuleContext<'a> {
         let places: Vec<_> = values.iter().map(|value| (value.file, value.span)).collect();
         let mut diagnostic = FullDiagnostic::from(diagnostic);
         if values.iter().any(|value| value.is_secret()) {
-            diagnostic.mark_as_quoting_no_secret();
+            diagnostic.text_mut().mark_as_quoting_no_secret();
         }
         self.report_because(values[0].instance, values[0].file, diagnostic, &places);
     }
@@ -219,10 +219,10 @@ impl<'a> ModuleContext<'a> {
     fn causes(&self, instance: InstanceId, places: &[(FileId, Span)], file: FileId) -> Cause {
         let mut all = Cause::default();
         for &(cause_file, span) in places {
-            let Cause { places, environment, is_changed } =
+            let Cause { places, environment, input_files } =
                 self.queries.analysis().causes(instance, cause_file, span);
             all.environment = all.environment.or(environment);
-            all.is_changed |= is_changed;
+            all.input_files.extend(input_files);
 
             for mut cause in places {
                 // A cause without a file is in `cause_file`, but would be shown in the diagnostic's file.

@@ -186,10 +186,10 @@ impl<'m> Bindings<'m> {
 
             let target = member.constraint();
             if convert(&value, &target).is_err() {
-                diagnostic.fix_in_words();
+                diagnostic.text_mut().fix_in_words();
             } else if is_known_to_fit(&value, &target) {
                 let written = document.text()[diagnostic.span.range()].trim_matches('"');
-                diagnostic.confirm_suggestion(written, &member.name);
+                diagnostic.text_mut().confirm_suggestion(written, &member.name);
             }
         }
     }

@@ -127,7 +127,11 @@ impl<'m> BodyChecker<'_, 'm> {
         for fault in &matched.contents.faults {
             let mut diagnostic = self.diagnose_fault(fault, matched, &taken_names);
             if let Fault::UnknownAttribute(attribute) = fault {
-                self.record_suggestion(attribute, diagnostic.as_deref_mut(), matched.member);
+                self.record_suggestion(
+                    attribute,
+                    diagnostic.as_mut().map(FullDiagnostic::text_mut),
+                    matched.member,
+                );
             }
 
             match (diagnostic, fault.misplaced_name()) {

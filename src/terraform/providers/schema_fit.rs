@@ -9,6 +9,7 @@ use crate::messages::unknown_attribute;
 use crate::providers::{CORE, Fit, Kind, Member, Provider, is_misspelled};
 use crate::rules::migrations::Migration;
 use crate::version::Version;
+use smol_str::SmolStr;
 use std::sync::Arc;
 
 /// The paths of the members that Terraform added to its own provider after the built-in schema was made.
@@ -21,6 +22,8 @@ pub(crate) struct SchemaFit {
     pub(crate) kind: Kind,
     /// The version that `--provider-version` names for the provider.
     pub(crate) upgrade: Option<Arc<Version>>,
+    /// The address in the module. That of the schema can differ, as `google-beta` has the schema of `google`.
+    pub(crate) address: SmolStr,
 }
 
 impl SchemaFit {
@@ -145,9 +148,9 @@ impl SchemaFit {
         let label = crate::text::on_one_line(label.replace(CORE, "Terraform"));
 
         let mut diagnostic = diagnostic.into();
-        diagnostic.message = format!("{} ({label})", diagnostic.message);
-        diagnostic.code = None;
-        diagnostic.is_for_upgrade = self.upgrade.is_some();
+        diagnostic.text_mut().message = format!("{} ({label})", diagnostic.message);
+        diagnostic.text_mut().code = None;
+        diagnostic.set_provider(&self.address);
         diagnostic
     }
 }

@@ -12,6 +12,7 @@ use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::model::{Module, ModuleFile, Requirements, callers, local_calls, reachable};
 use crate::version::{Constraint, Operator, Version};
 use foldhash::HashMap;
+use smol_str::SmolStr;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -196,6 +197,7 @@ struct Resolution {
     schema: Result<Arc<Provider>, NoSchema>,
     /// The version that `--provider-version` names.
     upgrade: Option<Arc<Version>>,
+    address: SmolStr,
 }
 
 impl<'m> Providers<'m> {
@@ -227,8 +229,13 @@ impl<'m> Providers<'m> {
 
     /// Like [`Self::schema`], for the definitions of a kind.
     pub(crate) fn schema_fit(&mut self, name: &str, kind: Kind) -> Result<SchemaFit, NoSchema> {
-        let Resolution { schema, upgrade, .. } = self.resolve(name);
-        Ok(SchemaFit { provider: schema.clone()?, kind, upgrade: upgrade.clone() })
+        let Resolution { schema, upgrade, address, .. } = self.resolve(name);
+        Ok(SchemaFit {
+            provider: schema.clone()?,
+            kind,
+            upgrade: upgrade.clone(),
+            address: address.clone(),
+        })
     }
 
     /// Returns the schema that the provider with a local name has without `--provider-version`.
@@ -253,8 +260,10 @@ impl<'m> Providers<'m> {
                     })
                     .ok()
             });
-            self.resolutions
-                .insert(name.to_owned(), Resolution { before_upgrade, schema, upgrade });
+            self.resolutions.insert(
+                name.to_owned(),
+                Resolution { before_upgrade, schema, upgrade, address: address.into() },
+            );
         }
         &self.resolutions[name]
     }

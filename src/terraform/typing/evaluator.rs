@@ -226,7 +226,7 @@ impl<'a> Evaluator<'a> {
     /// Reports a problem in an argument whose value was checked with its marks. The argument is the subject, unless
     /// the problem is only about a part of its value.
     pub(super) fn report_in_argument(&mut self, argument: Node<'_>, mut problem: Problem) {
-        problem.diagnostic.mark_as_quoting_no_secret();
+        problem.diagnostic.text_mut().mark_as_quoting_no_secret();
 
         let is_about_whole =
             [argument.name_span(), argument.value_span()].contains(&problem.diagnostic.span);

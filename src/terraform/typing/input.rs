@@ -118,8 +118,8 @@ impl Input {
     /// Returns a report about a value, moved to the name of the variable.
     pub(crate) fn rejection(&self, mut diagnostic: FullDiagnostic) -> Arc<UnitDiagnostic> {
         let (file, span) = self.declared_at;
-        diagnostic.span = span;
-        diagnostic.fix_in_words();
+        diagnostic.text_mut().span = span;
+        diagnostic.text_mut().fix_in_words();
         Arc::new(UnitDiagnostic { file, diagnostic })
     }
 
@@ -142,7 +142,7 @@ impl Input {
                 failed_validation::failed(written.span, &written.name, &rejection.message);
             let mut problem = Problem::failure(certainty, diagnostic);
             // The message is about the condition, and not about the value.
-            problem.diagnostic.mark_as_quoting_no_secret();
+            problem.diagnostic.text_mut().mark_as_quoting_no_secret();
             checked.problems.push(problem);
             checked.rejection = Some(Arc::new(rejection.at_condition));
         } else {

@@ -150,10 +150,10 @@ pub(super) fn infer_module(module: &Arc<Module>, files: Files<'_>) -> Typing {
 
 /// Turns a mistake for one version into a warning without a fix, since the other versions need the code as it is.
 fn only_for(version: &SingleVersion, mut finding: Finding) -> Finding {
-    let diagnostic = &mut finding.diagnostic;
+    finding.diagnostic.remove_subject();
+    let diagnostic = finding.diagnostic.text_mut();
     diagnostic.fix_in_words();
     diagnostic.mild = true;
-    diagnostic.subject = None;
     diagnostic.label = format!("the module is also run with version `{}`", version.constraint);
     finding
 }

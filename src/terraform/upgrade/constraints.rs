@@ -50,7 +50,7 @@ pub(super) fn check(
         };
 
         let mut diagnostic = FullDiagnostic::from(diagnostic);
-        diagnostic.is_for_upgrade = true;
+        diagnostic.set_provider(&upgrade.address);
 
         // A shared `versions.tf` can change if all modules that link it are upgraded.
         let aliases = context.files().aliases(&demand.path);

@@ -61,6 +61,11 @@ pub(crate) fn upgrades(files: Files<'_>) -> &[Upgrade] {
     files.option::<Options>().map_or(&[], |options| &options.upgrades)
 }
 
+/// Checks whether a diagnostic depends on the version of a provider that the run upgrades.
+pub(crate) fn is_about_upgrade(diagnostic: &FullDiagnostic, files: Files<'_>) -> bool {
+    upgrades(files).iter().any(|upgrade| diagnostic.provider() == Some(&upgrade.address))
+}
+
 /// Returns the versions that the roots of a module had when the run started.
 pub(crate) fn roots_before(directory: &Path, address: &str, files: Files<'_>) -> Vec<RootVersion> {
     let key = (directory.to_owned(), address.to_owned());
@@ -107,7 +112,7 @@ pub(crate) fn need_of<'d>(
     diagnostic: &'d FullDiagnostic,
     upgrade: &Upgrade,
 ) -> Option<&'d Version> {
-    let ProviderRelease { address, version } = &**diagnostic.fix_needs.as_ref()?;
+    let ProviderRelease { address, version } = diagnostic.fix_needs()?;
     (diagnostic.has_migration() && *address == upgrade.address).then_some(version)
 }
 
@@ -166,7 +171,7 @@ pub(crate) fn check_generated(
     let found = found
         .into_iter()
         .map(|found| found.diagnostic)
-        .filter(|found| found.is_for_upgrade)
+        .filter(|found| is_about_upgrade(found, files))
         .collect();
     (module, found)
 }

@@ -193,8 +193,9 @@ fn check_types(
         let written = Written { name: Cow::Borrowed(&field.name), span: value.span(), syntax };
         for problem in written.convert(&given, variable_type).problems {
             let is_evaluated = true;
-            diagnostics
-                .push(problem.into_diagnostic(is_evaluated).text.at_most(severity(&field.name)));
+            diagnostics.push(
+                problem.into_diagnostic(is_evaluated).into_public().at_most(severity(&field.name)),
+            );
         }
     }
     diagnostics

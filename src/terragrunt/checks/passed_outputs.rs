@@ -56,7 +56,7 @@ pub(super) fn check<'a>(
             && !interface.is_secret_variable(input.name)
         {
             let diagnostic = diagnostic
-                .text
+                .into_public()
                 .label("a plan fails with this mock until the dependency is applied")
                 .related(tree.span_of(input.value), "passed to the module here");
             diagnostics.push(diagnostic.warning());

@@ -102,9 +102,9 @@ fn has_input_from_change(diagnostic: &FullDiagnostic, file: &File, project: &Pro
     // A mistake that only some inputs reach also depends on its own module. And a report with many places may have
     // left out those of the change.
     let may_lack_places = diagnostic.related.len() >= ENOUGH_RELATED;
-    diagnostic.has_changed_input
-        || (diagnostic.mild
-            && (may_lack_places || files.engine().has_changed_inputs(&file.key, files)))
+    let is_changed = |path: &Path| files.engine().has_changed_inputs(path, files);
+    diagnostic.input_files().iter().any(|path| is_changed(path))
+        || (diagnostic.mild && (may_lack_places || is_changed(&file.key)))
 }
 
 /// Checks whether a diagnostic says that code does not fit the variables or outputs of a module, and `file` uses a

@@ -65,7 +65,7 @@ impl<'a> Written<'a> {
 
         for problem in &mut checked.problems {
             if is_secret {
-                problem.diagnostic.mark_as_quoting_no_secret();
+                problem.diagnostic.text_mut().mark_as_quoting_no_secret();
             }
         }
         checked

@@ -99,9 +99,9 @@ impl ValueFile<'_> {
                     for mut problem in checked.problems.drain(..) {
                         let mut reported_in = file;
                         if input.is_secret {
-                            problem.diagnostic.label =
+                            problem.diagnostic.text_mut().label =
                                 format!("set in `{}`", shorten(&module.files[file].name()));
-                            (reported_in, problem.diagnostic.span) = input.declared_at;
+                            (reported_in, problem.diagnostic.text_mut().span) = input.declared_at;
                             checked.rejection = None;
                         }
                         let occasions =

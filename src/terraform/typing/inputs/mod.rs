@@ -102,7 +102,7 @@ impl Checked {
     /// Records that the mistake is reported at the value. See [`Precedence::Superseded`].
     fn supersede_rejection(&mut self, by: Vec<(PathBuf, Span)>) {
         if let Some(rejection) = &mut self.rejection {
-            Arc::make_mut(rejection).diagnostic.precedence = Precedence::Superseded { by };
+            Arc::make_mut(rejection).diagnostic.set_precedence(Precedence::Superseded { by });
         }
     }
 }

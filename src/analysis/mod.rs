@@ -4,20 +4,23 @@
 //! the other services of the higher layers. So it imports neither the lints nor the other languages.
 
 pub(crate) mod cycles;
+mod edge;
 pub(crate) mod editor;
 mod options;
 mod pass;
+mod path_collector;
 mod report;
 pub(crate) mod symbols;
 mod unit_pass;
 
+pub(crate) use edge::{Edge, Reason};
 pub(crate) use options::LintOptions;
 pub use options::Options;
 pub(crate) use pass::{CountsErrors, DocumentPass, EnabledPass, Pass, Passes, TextPass};
+pub(crate) use path_collector::PathCollector;
 pub(crate) use report::{FileReport, MemberReport, Summary, UnitReport, WithoutValues};
 pub(crate) use unit_pass::{TypedUnit, UnitContext, UnitFile, UnitPass};
 
-use crate::config::{ConfigError, LoadedConfig};
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
@@ -25,7 +28,6 @@ use crate::providers::Use;
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::syntax::document::Document;
-use foldhash::HashSet;
 use std::any::Any;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
@@ -39,52 +41,6 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
 
     /// Runs the checks of a file that do not depend on other files.
     fn check_file(&self, _file: &SingleFile<'_>, _report: &mut FileReport) {}
-
-    /// Computes and caches the data of one file that the check of its unit will need. The files of a large
-    /// unit are indexed in parallel.
-    fn index(&self, _path: &Path, _files: Files<'_>) {}
-
-    /// Checks whether units read the syntax of their files, and not only [`FileReport::summary`].
-    fn needs_syntax(&self) -> bool {
-        true
-    }
-
-    /// Checks whether the check of a unit runs the custom lints, with the values that it infers.
-    fn runs_custom_lints(&self) -> bool {
-        true
-    }
-
-    /// Returns the units that get their inputs from a unit, such as the modules that it calls. A change of
-    /// the unit can cause diagnostics in them.
-    fn units_with_inputs_from(&self, _unit: &Path, _files: Files<'_>) -> Vec<PathBuf> {
-        Vec::new()
-    }
-
-    /// Returns the units to which a unit passes a value that it computes from the outputs of one of the `sources`.
-    fn receivers_of_outputs(
-        &self,
-        _unit: &Path,
-        _sources: &HashSet<&Path>,
-        _files: Files<'_>,
-    ) -> Vec<PathBuf> {
-        Vec::new()
-    }
-
-    /// Returns the units that get inputs from the file at `path`, which can be of any language.
-    fn units_with_values_in(&self, _path: &Path, _files: Files<'_>) -> Vec<PathBuf> {
-        Vec::new()
-    }
-
-    /// Checks whether the check of the file at `path` may lack values although its report has no omission for that.
-    /// `has_broken_files` is whether a file of the run cannot be read.
-    fn may_lack_values(&self, _path: &Path, _has_broken_files: bool, _files: Files<'_>) -> bool {
-        false
-    }
-
-    /// Checks whether other units may depend on a file of this language that cannot be read.
-    fn may_concern_other_units(&self, _broken: &Path, _files: Files<'_>) -> bool {
-        true
-    }
 
     /// Returns the units that the check of a unit reads. They are checked right before it, and
     /// freed after the last unit that reads them.
@@ -103,8 +59,8 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
         false
     }
 
-    /// Returns the other units and files, of any language, whose changes can cause errors in a unit.
-    fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf>;
+    /// Returns the edges to the units and files, of any language, whose changes can cause errors in a unit.
+    fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<Edge>;
 
     /// Returns the schema of the language and the top level of the file at `path`, for editors.
     fn grammar(&self, _path: &Path, _files: Files<'_>) -> Option<(&'static Schema, BodyId)> {
@@ -113,27 +69,6 @@ pub(crate) trait Analyzer: Symbols + Any + Sync {
 
     /// Returns the spans of the values in a file that its language keeps secret, in any order.
     fn secrets(&self, _path: &Path, _files: Files<'_>) -> Vec<Span> {
-        Vec::new()
-    }
-
-    /// Like [`Self::secrets`], for a file without a language that units of this one load as their inputs.
-    fn secrets_in_inputs(&self, _path: &Path, _files: Files<'_>) -> Vec<Span> {
-        Vec::new()
-    }
-
-    /// Returns the errors in configurations that only show in the repository, such as a file that is missing.
-    fn config_errors(&self, _configs: &[Arc<LoadedConfig>], _files: Files<'_>) -> Vec<ConfigError> {
-        Vec::new()
-    }
-
-    /// Returns a message for each flag or setting that applies to nothing, with the path of its configuration. `units`
-    /// are those of the run.
-    fn unused_settings(
-        &self,
-        _configs: &[Arc<LoadedConfig>],
-        _units: &[&Path],
-        _files: Files<'_>,
-    ) -> Vec<(PathBuf, String)> {
         Vec::new()
     }
 

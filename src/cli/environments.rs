@@ -5,9 +5,10 @@ use super::args::TextOrJson;
 use super::files::{self, Input, Paths};
 use super::output::Output;
 use super::status::Status;
+use crate::db::parent;
 use crate::project::Project;
+use crate::project::graph::affected_roots::Affected;
 use crate::report::logs;
-use crate::terraform::environments::affected::affected;
 use crate::terraform::environments::listing::Overview;
 use crate::terraform::environments::overview::EnvironmentSummary;
 use crate::text::on_one_line;
@@ -39,16 +40,18 @@ pub(super) fn run(args: &EnvironmentsArgs) -> Status {
     let paths = if args.affected { Paths::Changed } else { Paths::Requested };
     let status = match files::open(&args.files, paths, options, &mut output) {
         Ok(Input::Files(project) | Input::Stdin(project)) => {
-            let overview = match paths {
-                Paths::Changed => affected_by(&args.files.paths, &project, &mut output),
-                Paths::Requested => project.environments(),
-            };
-            match args.format {
-                TextOrJson::Text if overview.roots.is_empty() && args.affected => {
-                    output.note("no environment is affected");
+            if args.affected {
+                list_affected(args, &project, &mut output);
+            } else {
+                let overview = project.environments();
+                match args.format {
+                    TextOrJson::Text => {
+                        print(&overview, "no root modules or Terragrunt units found", &mut output)
+                    }
+                    TextOrJson::Json => {
+                        output.print(logs::json(format!("{:#}\n", json!(overview))))
+                    }
                 }
-                TextOrJson::Text => print(&overview, &mut output),
-                TextOrJson::Json => output.print(logs::json(format!("{:#}\n", json!(overview)))),
             }
             if project.problems().is_empty() { Status::Success } else { Status::Io }
         }
@@ -59,42 +62,62 @@ pub(super) fn run(args: &EnvironmentsArgs) -> Status {
     output.finish(status)
 }
 
-fn affected_by(paths: &[PathBuf], project: &Project, output: &mut Output) -> Overview {
+fn list_affected(args: &EnvironmentsArgs, project: &Project, output: &mut Output) {
     let (here, files) = project.locate(Path::new("."));
-    let absolute: Vec<_> = paths.iter().map(|path| project.locate(path).0).collect();
+    let repository = files.repository(&here);
 
-    let (overview, without_effect) = affected(&absolute, &here, files);
-    for index in without_effect {
-        output.note(&format!(
-            "`{}` affects no environment",
-            on_one_line(paths[index].display().to_string())
-        ));
+    // In a subdirectory, Git still lists paths from the top.
+    let locate = |path: &PathBuf| {
+        let from_top = repository.join(path);
+        let is_from_top = !parent(&here.join(path)).exists() && from_top.exists();
+        project.locate(if is_from_top { &from_top } else { path }).0
+    };
+    let affected = Affected::by(args.files.paths.iter().map(locate).collect(), &repository, files);
+
+    for path in &affected.unplaced {
+        output.note(&on_one_line(format!("`{path}` is in no module, and no code names it")));
     }
-    overview
+    for path in &affected.without_effect {
+        output.note(&on_one_line(format!("`{path}` affects no environment")));
+    }
+    match args.format {
+        TextOrJson::Text => {
+            print(&affected.overview, "no environment is affected", output);
+            print_list("removed roots:", &affected.removed_roots, output);
+        }
+        TextOrJson::Json => output.print(logs::json(format!("{:#}\n", json!(affected)))),
+    }
 }
 
-fn print(overview: &Overview, output: &mut Output) {
+fn print(overview: &Overview, if_empty: &str, output: &mut Output) {
     if overview.roots.is_empty() {
-        output.note("no root modules or Terragrunt units found");
+        output.note(if_empty);
     }
 
     let mut lines = Vec::new();
     for root in &overview.roots {
         lines.push(root.path.clone());
         lines.extend(root.environments.iter().flat_map(describe));
+        lines.extend(
+            root.affected_by
+                .iter()
+                .map(|cause| format!("  affected, since it {} {}", cause.reason, cause.file)),
+        );
     }
-    for (heading, entries) in [
-        ("files of values that no environment uses:", &overview.unused_files),
-        ("tables that match no module:", &overview.unmatched_tables),
-    ] {
-        if !entries.is_empty() {
-            lines.extend([String::new(), heading.to_owned()]);
-            lines.extend(entries.iter().map(|entry| format!("  {entry}")));
-        }
-    }
-
     for line in lines {
         output.print(logs::line(&on_one_line(line)) + "\n");
+    }
+
+    print_list("files of values that no environment uses:", &overview.unused_files, output);
+    print_list("tables that match no module:", &overview.unmatched_tables, output);
+}
+
+fn print_list(heading: &str, entries: &[String], output: &mut Output) {
+    if !entries.is_empty() {
+        output.print(format!("\n{heading}\n"));
+    }
+    for entry in entries {
+        output.print(logs::line(&on_one_line(format!("  {entry}"))) + "\n");
     }
 }
 

@@ -263,6 +263,11 @@ impl<'a> Files<'a> {
             .unwrap_or(Path::new("."))
     }
 
+    /// Returns [`Self::shown_directory`] as a text, for a file or a directory.
+    pub(crate) fn shown_name(self, path: &Path) -> String {
+        self.shown_directory(path).display().to_string()
+    }
+
     /// Returns the configuration of the file at `path`.
     pub(crate) fn config(self, path: &Path) -> Arc<LoadedConfig> {
         self.workspace.finder.loaded(parent(path))

@@ -13,6 +13,7 @@ mod editor;
 mod file;
 mod fix;
 mod format;
+pub(crate) mod graph;
 #[cfg(test)]
 #[path = "../../tests/migrations/rows.rs"]
 mod migration_tests;

@@ -14,6 +14,7 @@ use crate::languages::{UNNAMED, is_template, name_of_stdin};
 use crate::schema::find::Schemas;
 use crate::sort;
 use crate::source::{Documents, Source};
+use crate::terraform::environments::declared::{all_tables, missing_file_errors};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -215,8 +216,8 @@ impl Project {
 
 pub(super) fn config_errors(workspace: &Workspace) -> Vec<ConfigError> {
     let (configs, mut errors) = (workspace.finder.all(), workspace.finder.errors());
-    for analyzer in super::analyzers::ALL {
-        errors.extend(analyzer.config_errors(&configs, workspace.files()));
+    for (table, directory) in all_tables(&configs) {
+        errors.extend(missing_file_errors(table, directory, workspace.files()));
     }
     errors
 }

@@ -49,10 +49,11 @@ impl Project {
 
         // One file of each configuration is enough to read all of its exports.
         let mut seen_configs = HashSet::default();
-        for file in
-            self.files.iter().filter(|file| seen_configs.insert(Arc::as_ptr(&file.entry.config)))
-        {
-            if let Some(error) = &Catalog::of(&file.key, self.workspace.files()).error {
+        let changed = self.scope.changed.iter().flatten().map(PathBuf::as_path);
+        let of_files =
+            self.files.iter().filter(|file| seen_configs.insert(Arc::as_ptr(&file.entry.config)));
+        for path in of_files.map(|file| &*file.key).chain(changed) {
+            if let Some(error) = &Catalog::of(path, self.workspace.files()).error {
                 return Err(error.clone());
             }
         }

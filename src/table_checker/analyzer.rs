@@ -4,6 +4,7 @@
 
 use super::Tool;
 use super::checker::Analysis;
+use crate::analysis::Edge;
 use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, TypedUnit, UnitFile, UnitReport};
 use crate::db::{Derived, Files, Listing, ParsedFile, Storage, parent};
@@ -144,7 +145,7 @@ impl Analyzer for TableAnalyzer {
         members(unit, files).to_vec()
     }
 
-    fn dependencies(&self, _: &Path, _: Files<'_>) -> Vec<PathBuf> {
+    fn edges(&self, _: &Path, _: Files<'_>) -> Vec<Edge> {
         Vec::new()
     }
 

@@ -62,6 +62,9 @@ pub(crate) trait Orchestrator: Sync {
     /// Returns the deployment in a directory, which is empty if there is none.
     fn deployment_in(&self, directory: &Path, files: Files<'_>) -> Arc<Deployment>;
 
+    /// Checks whether a directory has a unit or a stack that is planned in place. Searches the repository.
+    fn plans(&self, directory: &Path, files: Files<'_>) -> bool;
+
     /// Returns the deployments that run or may run a module. Searches the repository.
     fn deployments_of(&self, module: &Path, files: Files<'_>) -> Vec<Arc<Deployment>>;
 

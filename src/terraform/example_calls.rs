@@ -9,6 +9,7 @@ use super::typing::inputs::dropped_attributes;
 use super::typing::{Interface, Written};
 use crate::analysis::symbols::Symbols;
 use crate::analysis::{Analyzer, UnitReport};
+use crate::analysis::{Edge, Reason};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Severity;
 use crate::full_diagnostic::FullDiagnostic;
@@ -46,11 +47,11 @@ impl Analyzer for ExampleCalls {
         vec![unit.to_owned()]
     }
 
-    fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<Edge> {
         let mut modules = Vec::new();
         visit_arguments(unit, files, |_, _, called| modules.push(called.directory().to_owned()));
         modules.dedup();
-        modules
+        Edge::all(Reason::Uses, modules)
     }
 
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {

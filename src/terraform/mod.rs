@@ -10,6 +10,7 @@ mod checks;
 
 mod deployed;
 pub(crate) mod deployment;
+pub(crate) mod edges;
 pub(crate) mod editor;
 pub(crate) mod environments;
 pub(crate) mod evaluation;

@@ -1,10 +1,10 @@
 //! The analyzer of Terragrunt. Each configuration file is checked on its own, so a `unit` in this file is
 //! the path of a configuration. Generated files are checked as a part of their Terraform module.
 
-use super::checks::{Dependencies, reason_for_unchecked_inputs};
+use super::checks::reason_for_unchecked_inputs;
 use super::components::copied_configurations;
-use super::readers::Reads;
 use super::{Readers, TERRAGRUNT, Unit};
+use crate::analysis::Edge;
 use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, UnitReport};
 use crate::db::{Files, ParsedFile, parent};
@@ -14,7 +14,6 @@ use crate::schema::{BodyId, Schema};
 use crate::span::Span;
 use crate::table_checker::TableAnalyzer;
 use crate::terraform::analyzer::attach_broken_lock_file;
-use crate::terraform::model::modules_with_inputs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -45,28 +44,8 @@ impl Analyzer for Terragrunt {
         vec![unit.to_owned()]
     }
 
-    fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
-        let own_directory = parent(unit);
-        let reads = files.get::<Reads>(own_directory);
-        let mut paths: Vec<_> = reads.known.iter().map(|read| read.file.clone()).collect();
-
-        // A stack depends on the configurations that it copies.
-        paths.extend(copied_configurations(unit, files).into_iter().flatten());
-
-        // The outputs of a dependency come from its module, so the files of the dependency count like the
-        // unit's own.
-        let dependencies = files.get::<Dependencies>(own_directory);
-        let directories = dependencies.all.iter().map(|dependency| &*dependency.directory);
-        for directory in directories.chain([own_directory]) {
-            let used = files.get::<Unit>(directory);
-            paths.extend(used.configs.iter().chain(&used.modules).chain(&used.templates).cloned());
-        }
-        paths
-    }
-
-    fn units_with_inputs_from(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
-        let modules = &files.get::<Unit>(parent(unit)).modules;
-        modules.iter().flat_map(|module| modules_with_inputs(module, files)).collect()
+    fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<Edge> {
+        super::edges::of_config(unit, files)
     }
 
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {

@@ -7,6 +7,7 @@
 mod analyzer;
 mod checks;
 mod components;
+pub(crate) mod edges;
 mod editor;
 mod evaluation;
 mod known_inputs;

@@ -1,18 +1,37 @@
 //! Answers the questions of the Terraform code about the units that run a module.
 
+use super::components::ReadValues;
 use super::settings::ExtraArguments;
 use super::symbols::ModuleNames;
+use super::unit::config_in;
 use super::unit::mentions_directory;
+use super::{Readers, STACK_FILE, Stacks};
 use super::{Terragrunt, Unit, Units, known_inputs, module_rename};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::terraform::deployment::{Deployment, Inputs, Orchestrator};
 use crate::terraform::editor::{UseSearch, Verdict};
+use crate::terraform::model::{Declaration, Module};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 impl Orchestrator for Terragrunt {
     fn deployment_in(&self, directory: &Path, files: Files<'_>) -> Arc<Deployment> {
         Arc::clone(&files.get::<Unit>(directory).deployment)
+    }
+
+    fn plans(&self, directory: &Path, files: Files<'_>) -> bool {
+        let deploys = |block: &Declaration| block.resource().is_some() || block.call().is_some();
+        let is_planned = |config: PathBuf| {
+            let is_parent = Readers::around(&config, files).is_included(&config)
+                && !files.get::<Module>(directory).declarations.iter().any(deploys);
+            let lacks_values = !ReadValues::of(&config, files).required.is_empty()
+                && files.file(directory, "terragrunt.values.hcl").is_none();
+            !is_parent && !lacks_values && !Stacks::copies(directory, files)
+        };
+        config_in(directory, files)
+            .into_iter()
+            .chain(files.file(directory, STACK_FILE))
+            .any(is_planned)
     }
 
     fn deployments_of(&self, module: &Path, files: Files<'_>) -> Vec<Arc<Deployment>> {

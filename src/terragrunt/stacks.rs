@@ -96,6 +96,12 @@ impl Stacks {
         }
     }
 
+    /// Checks whether the directory is the source of a block in a stack.
+    pub(super) fn copies(directory: &Path, files: Files<'_>) -> bool {
+        let stacks = files.get::<Self>(&files.repository(directory));
+        stacks.sources.contains(&Location::Exact(directory.to_owned()))
+    }
+
     /// Checks whether a stack may copy the directory to another place.
     pub(super) fn may_copy(directory: &Path, files: Files<'_>) -> bool {
         let stacks = files.get::<Self>(&files.repository(directory));

@@ -310,7 +310,7 @@ impl UnitReader<'_> {
 }
 
 /// Returns the possible values of a `source` attribute.
-fn evaluate_source(source: Node<'_>, config: Config<'_>) -> Texts {
+pub(super) fn evaluate_source(source: Node<'_>, config: Config<'_>) -> Texts {
     // A JSON string without escapes is also a template in native syntax.
     let tree = tree_of(source).or_else(|| ValueTree::of_text(source.text(source.value_span())));
     match tree {

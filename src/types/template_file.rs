@@ -120,6 +120,13 @@ impl TemplateFile {
         Self { text, start_in_heredoc, excerpt, is_one_interpolation, tree }
     }
 
+    /// Infers its expressions, for a scope that observes them.
+    pub(crate) fn visit(&self, scope: &mut dyn Scope) {
+        if let Ok(Some(tree)) = &self.tree {
+            super::infer(scope, tree, self.source(), &|span| span);
+        }
+    }
+
     /// Infers the result of the template from its `tree`. The spans of the problems are in the heredoc.
     pub(super) fn render(&self, tree: &Expression, scope: &mut dyn Scope) -> Inferred {
         let place = |span| self.span_in_heredoc(span);

@@ -63,8 +63,8 @@ impl Derived for SingleCheck {
         let check =
             |parsed: &ParsedFile| Self::new(path, parsed, analyzer, config, settings, files);
 
-        // If the check of the unit does not need the syntax, it is not worth caching.
-        if analyzer.is_some_and(|analyzer| !analyzer.needs_syntax())
+        // The check of a source root only needs the summary, so the syntax is not worth caching.
+        if file_type.semantics() == Semantics::Rootform
             && let Some(text) = files.text(path)
         {
             return ParsedFile::read_once(text, file_type, check);
@@ -108,8 +108,9 @@ impl SingleCheck {
         let language = parsed.file_type.language.name;
         let budget = || StepBudget::for_size(parsed.text.len()).into();
         let mut omissions = Omissions::default();
+        // The other languages run the custom lints with the values that they infer.
         if !is_attachment
-            && !analyzer.is_some_and(Analyzer::runs_custom_lints)
+            && (analyzer.is_none() || parsed.file_type.semantics() == Semantics::Rootform)
             && let Some(custom) = CustomCheck::new(&settings.passes.custom, language, budget)
             && let Some(document) = parsed.valid_document()
         {
@@ -175,7 +176,7 @@ fn run_custom_lints(
 impl Linted {
     /// Checks whether the syntax of the file is kept after its own check.
     pub(crate) fn needs_syntax(&self) -> bool {
-        self.analyzer.is_none_or(Analyzer::needs_syntax)
+        self.report.file_type.semantics() != Semantics::Rootform
     }
 }
 

@@ -11,6 +11,7 @@ use crate::project::skipped::Skip;
 use crate::project::threads::{MAX_SEQUENTIAL_ITEMS, Threads};
 use crate::project::{Problem, Project, analyzers};
 use crate::sort;
+use crate::terraform;
 use foldhash::HashMap;
 use std::any::Any;
 use std::mem;
@@ -163,7 +164,7 @@ impl<'p> Scheduler<'p> {
                 let path = &self.files[*file].key;
                 ignoring_panic(|| {
                     files.get::<SingleCheck>(path);
-                    batch.unit.analyzer.index(path, files);
+                    terraform::analyzer::index(path, files);
                 })
             });
         }

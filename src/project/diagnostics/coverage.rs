@@ -6,9 +6,10 @@ use crate::languages::Semantics;
 use crate::lint::{Declaration, Group, ReportedFor};
 use crate::messages::{invalid_schema, unresolved_schema};
 use crate::omission::OmissionKind;
+use crate::project::Project;
 use crate::project::check::results::CheckedFile;
 use crate::project::file::File;
-use crate::project::{Project, analyzers};
+use crate::terraform::analyzer::{may_concern_other_units, may_lack_values};
 use std::path::Path;
 
 /// How much of a file the last check has covered.
@@ -68,16 +69,14 @@ impl<'p> Coverage<'p> {
         {
             kinds.push(OmissionKind::Names);
         }
-        if checked
-            .linted
-            .analyzer
-            .is_some_and(|analyzer| analyzer.may_lack_values(&file.key, !broken.is_empty(), files))
+        let semantics = file.entry.file_type.semantics();
+        if semantics == Semantics::Terraform
+            && may_lack_values(&file.key, !broken.is_empty(), files)
         {
             kinds.push(OmissionKind::Values);
         }
 
         // A unit cannot know of a caller that cannot be read.
-        let semantics = file.entry.file_type.semantics();
         if broken.iter().any(|broken| self.may_concern_other_units(broken, semantics)) {
             kinds.push(if semantics == Semantics::Terraform {
                 OmissionKind::Values
@@ -95,7 +94,7 @@ impl<'p> Coverage<'p> {
         };
 
         let files = self.project.workspace.files();
-        let mut needed = analyzer.dependencies(&report.unit, files).into_iter();
+        let mut needed = analyzer.edges(&report.unit, files).into_iter().map(|edge| edge.to);
         needed.any(|path| {
             path.extension() == Some("hcl".as_ref())
                 && files.get::<ParsedFile>(&path).valid_document().is_none()
@@ -107,10 +106,9 @@ impl<'p> Coverage<'p> {
         let files = self.project.workspace.files();
 
         // Rootform and the other languages do not read each other.
-        (files.file_type(broken).semantics() == Semantics::Rootform)
-            == (language == Semantics::Rootform)
-            && analyzers::of(broken, files)
-                .is_none_or(|analyzer| analyzer.may_concern_other_units(broken, files))
+        let own = files.file_type(broken).semantics();
+        (own == Semantics::Rootform) == (language == Semantics::Rootform)
+            && (own != Semantics::Terraform || may_concern_other_units(broken, files))
     }
 }
 

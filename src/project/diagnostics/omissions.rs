@@ -6,6 +6,7 @@ use crate::omission::{Omission, OmissionKind};
 use crate::path::is_hidden;
 use crate::project::discovery::discover::by_path;
 use crate::project::file::{File, State};
+use crate::project::graph::{modules_behind, modules_with_values_in};
 use crate::project::{Project, analyzers};
 use crate::sort;
 use crate::terraform::model::{Module, ModuleFile};
@@ -103,9 +104,11 @@ fn unchecked_recipients(file: &File, project: &Project) -> Option<Omission> {
         module.has_variables() && module.configuration().all(|(_, own)| is_left_out(own))
     };
 
-    let recipients = file.checked()?.linted.analyzer?.units_with_inputs_from(file.unit()?, files);
-    let names: BTreeSet<String> = recipients
+    let edges = file.checked()?.linted.analyzer?.edges(file.unit()?, files);
+    let names: BTreeSet<String> = modules_behind(edges, files)
         .into_iter()
+        .filter(|edge| edge.is_certain)
+        .map(|edge| edge.to)
         .filter(is_unchecked)
         .map(|directory| files.shown_directory(&directory).display().to_string())
         .collect();
@@ -127,10 +130,7 @@ fn unchecked_inputs(file: &File, project: &Project) -> Option<Omission> {
         return None;
     }
 
-    let users: Vec<_> = analyzers::ALL
-        .iter()
-        .flat_map(|analyzer| analyzer.units_with_values_in(&file.key, files))
-        .collect();
+    let users = modules_with_values_in(&file.key, files);
     let is_checked = project
         .files
         .iter()

@@ -9,6 +9,7 @@ use crate::project::{Project, analyzers};
 use crate::rules::custom::BlockPattern;
 use crate::schema::{BodyId, Schema};
 use crate::suggest::did_you_mean;
+use crate::terraform::environments::declared::unused_names;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -20,10 +21,7 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
     let mut units: Vec<&Path> = project.files.iter().filter_map(File::unit).collect();
     units.dedup();
 
-    let mut messages = BTreeSet::new();
-    for analyzer in analyzers::ALL {
-        messages.extend(analyzer.unused_settings(&configs, &units, files));
-    }
+    let mut messages = BTreeSet::from_iter(unused_names(&configs, &units, files));
 
     let find_grammars = || project.files.requested().filter_map(|file| Grammar::of(file, files));
     let grammars = LazyCell::new(|| find_grammars().collect::<Vec<_>>());

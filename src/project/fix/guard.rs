@@ -8,8 +8,8 @@ use crate::full_diagnostic::FullDiagnostic;
 use crate::languages::Semantics;
 use crate::lint::{is_error, is_of_error_lint};
 use crate::project::check::results::CheckedFile;
-use crate::project::discovery::affected::Graph;
 use crate::project::file::File;
+use crate::project::graph::Dependents;
 use crate::project::secrets::{Redactor, Secrets};
 use crate::project::{Problem, Project, analyzers};
 use foldhash::HashSet;
@@ -83,7 +83,7 @@ impl Guard {
 
         // A safe fix keeps the meaning, so it needs no search for the units that depend on its own.
         let all: Vec<&Path> = with_unsafe_fixes.values().flatten().copied().collect();
-        let graph = LazyCell::new(|| Graph::new(&all, files));
+        let graph = LazyCell::new(|| Dependents::new(&all, files));
         for (suspect, paths) in &with_unsafe_fixes {
             for unit in graph.affected_by(paths, files) {
                 let watched = units.entry(unit.path.clone()).or_default();

@@ -28,6 +28,7 @@ use crate::redact::hide_related_labels;
 use crate::source::is_outside;
 use crate::span::{Span, merged};
 use crate::syntax::named_values::literal_arguments;
+use crate::terraform::analyzer::secrets_in_declared_file;
 use crate::terraform::purpose::is_variables_file;
 use literals::revealing_parts;
 use std::path::Path;
@@ -60,9 +61,7 @@ impl Derived for Secrets {
                 in_code = analyzer.secrets(path, files);
                 in_code.extend(literal_arguments(text, "sensitive"));
             }
-            None => whole.extend(
-                analyzers::ALL.iter().flat_map(|analyzer| analyzer.secrets_in_inputs(path, files)),
-            ),
+            None => whole.extend(secrets_in_declared_file(path, files)),
         }
         if is_variables_file(path) && files.is_confidential(path) {
             whole.extend(all_value_spans(path, text));

@@ -8,7 +8,9 @@ use super::file::Purpose;
 use super::fix::fixer::Fixer;
 use super::fix::write::UpgradedFile;
 use super::fix::{FixSelection, FixSource};
+use super::graph::modules_behind;
 use super::{Fixes, FullDiagnostics, Project};
+use crate::analysis::{Edge, Reason};
 use crate::db::parent;
 use crate::edit::Safety;
 use crate::full_diagnostic::FullDiagnostic;
@@ -111,9 +113,9 @@ impl Project {
         for directory in requested {
             let deployment = orchestrator(files).deployment_in(directory, files);
             paths.extend(deployment.generated.iter().map(|generated| generated.origin.clone()));
-            for root in deployment.modules.iter().chain([directory]) {
-                modules.extend(reachable(root, |caller| local_calls(caller, files)));
-            }
+            let roots = Edge::all(Reason::Runs, deployment.modules.iter().chain([directory]));
+            let certain = modules_behind(roots, files).into_iter().filter(|edge| edge.is_certain);
+            modules.extend(certain.filter_map(|edge| files.directory(directory, edge.to)));
         }
         paths.extend(modules.iter().flat_map(|module| module_paths(module, files)));
 

@@ -8,6 +8,7 @@ use crate::full_diagnostic::FullDiagnostic;
 use crate::project::Project;
 use crate::project::file::Purpose;
 use crate::providers::Upgrade;
+use crate::terraform::edges::calls;
 use crate::terraform::model::{Module, SymbolKind};
 use crate::terraform::upgrade::is_about_upgrade;
 use crate::terraform::upgrade::{UpgradeRun, roots_before};
@@ -81,6 +82,10 @@ fn unreadable_part(directory: &Path, files: Files<'_>) -> Option<String> {
     }
     if let Some((_, broken)) = module.configuration().find(|(_, file)| file.is_broken()) {
         return Some(format!("`{}`", files.shown(&broken.path).display()));
+    }
+
+    if calls(directory, files).iter().any(|call| !call.is_certain) {
+        return Some(format!("a computed source in `{}`", files.shown_name(directory)));
     }
 
     let missing = module.symbols(SymbolKind::Module).find(|call| {

@@ -9,6 +9,7 @@ mod symbols;
 
 use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, FileReport, SingleFile, UnitReport};
+use crate::analysis::{Edge, Reason};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::{Assumptions, FileDiagnostic, Location};
 use crate::languages::{FileType, Semantics};
@@ -47,14 +48,6 @@ impl Analyzer for Rootform {
         report.summary = Some(Arc::new(check_source(file, &mut report.diagnostics)));
     }
 
-    fn needs_syntax(&self) -> bool {
-        false
-    }
-
-    fn runs_custom_lints(&self) -> bool {
-        false
-    }
-
     fn prerequisites(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
         if files.get::<Manifest>(unit).kind != RootKind::Pack {
             return Vec::new();
@@ -84,23 +77,17 @@ impl Analyzer for Rootform {
         file_name(path).is_some_and(|name| name == PRESENTATION)
     }
 
-    fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<Edge> {
         let source = files.get::<SourceRoot>(unit);
-        let pack = source.paths.first().filter(|_| source.root.kind == RootKind::Pack);
-        pack.into_iter()
-            .flat_map(|path| Dialects::of_pack(path, &source.root, files).roots.clone().into_keys())
-            .collect()
-    }
-
-    fn units_with_inputs_from(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
-        // Rules that overlap are reported in only one of their dialects.
-        let source = files.get::<SourceRoot>(unit);
-        let Some(path) = source.paths.first().filter(|_| source.root.kind == RootKind::Dialect)
-        else {
-            return Vec::new();
-        };
-        let is_compared = |other: &&PathBuf| Dialects::peers(other, path, files).contains(unit);
-        Dialects::all(path, files).roots.keys().filter(is_compared).cloned().collect()
+        match (source.paths.first(), source.root.kind) {
+            (Some(path), RootKind::Pack) => {
+                Edge::all(Reason::Uses, Dialects::of_pack(path, &source.root, files).roots.keys())
+            }
+            (Some(path), RootKind::Dialect) => {
+                Edge::all(Reason::Overlaps, Dialects::peers(unit, path, files))
+            }
+            _ => Vec::new(),
+        }
     }
 
     fn grammar(&self, _: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {

@@ -9,25 +9,20 @@ mod secrets;
 mod shared;
 
 pub(super) use roots::Roots;
-pub(crate) use secrets::SecretNames;
+pub(crate) use secrets::{SecretNames, in_declared_file as secrets_in_declared_file};
 
 use super::deployed::with_added_files;
 use super::deployment::orchestrator;
 use super::editor::owning_module;
-use super::environments::declared::{
-    all_tables, all_users_of, missing_file_errors, unused_names, users_of,
-};
 use super::grammar;
 use super::model::{
-    FileDefinitions, FileReferences, Module, ModuleFile, Role, SymbolKind, callers,
-    has_finite_calls, is_hidden_code, local_calls, module_directory, module_paths,
-    modules_with_inputs, reachable,
+    FileDefinitions, FileReferences, Module, ModuleFile, Role, SymbolKind, callers, is_hidden_code,
+    local_calls, module_directory, module_paths, reachable,
 };
 use super::providers::{self, LOCK_FILE, Locks};
-use super::typing::Interface;
+use crate::analysis::Edge;
 use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, FileReport, SingleFile, UnitReport};
-use crate::config::{ConfigError, LoadedConfig};
 use crate::db::{Files, parent};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::full_diagnostic::FullDiagnostic;
@@ -41,7 +36,6 @@ use crate::terraform::tool::Toolchain;
 use crate::text::find_word;
 use crate::version::Release;
 use checked::CheckedModule;
-use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -64,68 +58,8 @@ impl Analyzer for Terraform {
         }
     }
 
-    fn index(&self, path: &Path, files: Files<'_>) {
-        if !self.is_attachment(path) {
-            files.get::<FileDefinitions>(path);
-            files.get::<FileReferences>(path);
-        }
-    }
-
     fn prerequisites(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
         local_calls(unit, files).to_vec()
-    }
-
-    fn units_with_inputs_from(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
-        let owner = module_paths(unit, files).first().and_then(|path| owning_module(path, files));
-        let Some(owner) = owner else { return Vec::new() };
-        // Even a module without variables gets its versions from its callers.
-        reachable(&owner, |caller| local_calls(caller, files)).collect()
-    }
-
-    fn receivers_of_outputs(
-        &self,
-        unit: &Path,
-        sources: &HashSet<&Path>,
-        files: Files<'_>,
-    ) -> Vec<PathBuf> {
-        let calls_source =
-            local_calls(unit, files).iter().any(|called| sources.contains(&**called));
-        if !calls_source || !has_finite_calls(unit, files) {
-            return Vec::new();
-        }
-
-        let interface = Interface::of(unit, files);
-        let receivers = interface.receivers_of_outputs(sources).into_iter();
-        receivers.flat_map(|receiver| modules_with_inputs(receiver, files)).collect()
-    }
-
-    fn units_with_values_in(&self, path: &Path, files: Files<'_>) -> Vec<PathBuf> {
-        all_users_of(path, files).iter().flat_map(|user| modules_with_inputs(user, files)).collect()
-    }
-
-    fn may_lack_values(&self, path: &Path, has_broken_files: bool, files: Files<'_>) -> bool {
-        // A test can run any module.
-        if has_broken_files && Role::of_file(path) == Role::Test {
-            return true;
-        }
-
-        // Outputs can come from a module that is not known, through other calls.
-        reachable(module_directory(path), |caller| local_calls(caller, files)).skip(1).any(
-            |directory| {
-                let module = files.get::<Module>(&directory);
-                !module.is_complete
-                    || module
-                        .symbols(SymbolKind::Module)
-                        .any(|call| module.called(call, files).is_none())
-            },
-        )
-    }
-
-    fn may_concern_other_units(&self, broken: &Path, files: Files<'_>) -> bool {
-        Role::of_file(broken) != Role::Values
-            && (files.text(broken).is_none_or(|text| find_word(&text, "source").is_some())
-                || !callers(parent(broken), files).is_empty()
-                || !orchestrator(files).deployments_of(parent(broken), files).is_empty())
     }
 
     fn unit_of(&self, path: &Path, _: Files<'_>) -> Option<PathBuf> {
@@ -137,44 +71,12 @@ impl Analyzer for Terraform {
         module_paths(unit, files)
     }
 
-    fn dependencies(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
-        let mut needed = local_calls(unit, files).to_vec();
-        let paths = module_paths(unit, files);
-        if paths.iter().all(|path| Role::of_file(path) == Role::Values) {
-            needed.extend(paths.first().and_then(|path| owning_module(path, files)));
-        }
-        for values in paths.iter().filter(|path| Role::of_file(path) == Role::Values) {
-            needed.extend(users_of(values, files).iter().filter(|user| *user != unit).cloned());
-        }
-
-        for deployment in orchestrator(files).deployments_of(unit, files) {
-            needed.extend(deployment.configs.iter().chain(&deployment.templates).cloned());
-            needed.push(deployment.directory.clone());
-        }
-        needed
+    fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<Edge> {
+        super::edges::of_module(unit, files)
     }
 
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
         secrets::of_file(path, files)
-    }
-
-    fn secrets_in_inputs(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
-        secrets::in_declared_file(path, files)
-    }
-
-    fn config_errors(&self, configs: &[Arc<LoadedConfig>], files: Files<'_>) -> Vec<ConfigError> {
-        all_tables(configs)
-            .flat_map(|(table, directory)| missing_file_errors(table, directory, files))
-            .collect()
-    }
-
-    fn unused_settings(
-        &self,
-        configs: &[Arc<LoadedConfig>],
-        units: &[&Path],
-        files: Files<'_>,
-    ) -> Vec<(PathBuf, String)> {
-        unused_names(configs, units, files)
     }
 
     fn providers(&self, unit: &Path, files: Files<'_>) -> Vec<Use> {
@@ -231,6 +133,42 @@ impl Analyzer for Terraform {
         }
         report
     }
+}
+
+/// Caches what the check of a module needs of one file, so that the files of a large one can be read in parallel.
+pub(crate) fn index(path: &Path, files: Files<'_>) {
+    if FileType::of(path).semantics() == Semantics::Terraform {
+        files.get::<FileDefinitions>(path);
+        files.get::<FileReferences>(path);
+    }
+}
+
+/// Checks whether the check of the file at `path` may lack values although its report has no omission for that.
+/// `has_broken_files` is whether a file of the run cannot be read.
+pub(crate) fn may_lack_values(path: &Path, has_broken_files: bool, files: Files<'_>) -> bool {
+    // A test can run any module.
+    if has_broken_files && Role::of_file(path) == Role::Test {
+        return true;
+    }
+
+    // Outputs can come from a module that is not known, through other calls.
+    reachable(module_directory(path), |caller| local_calls(caller, files)).skip(1).any(
+        |directory| {
+            let module = files.get::<Module>(&directory);
+            !module.is_complete
+                || module
+                    .symbols(SymbolKind::Module)
+                    .any(|call| module.called(call, files).is_none())
+        },
+    )
+}
+
+/// Checks whether other units may depend on a Terraform file that cannot be read.
+pub(crate) fn may_concern_other_units(broken: &Path, files: Files<'_>) -> bool {
+    Role::of_file(broken) != Role::Values
+        && (files.text(broken).is_none_or(|text| find_word(&text, "source").is_some())
+            || !callers(parent(broken), files).is_empty()
+            || !orchestrator(files).deployments_of(parent(broken), files).is_empty())
 }
 
 /// Checks whether a diagnostic in a file assumes Terraform 1.7, but an earlier release runs its module.

@@ -1,14 +1,12 @@
 //! The names, values and calls of a module that could not be checked.
 
-use crate::db::{Files, parent};
 use crate::omission::{NO_MODULE, OmissionKind, Omissions};
 use crate::sort;
-use crate::terraform::editor::nearest_module;
 use crate::terraform::environments::declared::{Environments, users_of};
 use crate::terraform::evaluation::add_declared_omissions;
-use crate::terraform::model::{Absence, Module, ModuleFile, References, Role, SymbolKind};
+use crate::terraform::model::{Absence, Module, References, Role, SymbolKind};
 use crate::terraform::pass::ModuleQueries;
-use crate::terraform::purpose::Purpose;
+use crate::terraform::purpose::has_backend_settings;
 use foldhash::HashSet;
 use std::collections::BTreeSet;
 
@@ -69,7 +67,7 @@ fn add_values(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omis
             "the parser rejects a value, such as one that is nested very deeply"
         } else if !is_module && !file.values.is_empty() && queries.module_of_values(file).is_none()
         {
-            if has_backend_settings(file, files) {
+            if has_backend_settings(&file.path, files) {
                 continue;
             }
             NO_MODULE
@@ -82,15 +80,6 @@ fn add_values(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omis
         };
         omissions.add(OmissionKind::Values, reason, [file.name()]);
     }
-}
-
-/// Checks whether a file of values outside of a module is for `init -backend-config`, and so has no variables.
-fn has_backend_settings(file: &ModuleFile, files: Files<'_>) -> bool {
-    let own = || file.stem.contains("backend").then(|| parent(&file.path).to_owned());
-    let directory = nearest_module(&file.path, files).or_else(own);
-    directory.is_some_and(|directory| {
-        files.get::<Module>(&directory).purpose_of(file) == Purpose::BackendSettings
-    })
 }
 
 /// Adds the calls of modules that cannot be read completely.

@@ -36,7 +36,7 @@ pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
 }
 
 /// Returns the spans of the secret values in a file with any name, if an environment loads it as a file of values.
-pub(super) fn in_declared_file(path: &Path, files: Files<'_>) -> Vec<Span> {
+pub(crate) fn in_declared_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     if users_of(path, files).is_empty() {
         return Vec::new();
     }

@@ -7,6 +7,7 @@ use crate::id::DeclarationId;
 use crate::languages::FileType;
 use crate::omission::Omissions;
 use crate::sort;
+use crate::terraform::deployment::orchestrator;
 use crate::terraform::evaluation::MAX_EVALUATIONS;
 use crate::terraform::model::{FileDefinitions, Module, Role, SymbolKind, callers};
 use crate::terraform::purpose::Purpose;
@@ -57,6 +58,8 @@ struct Candidate {
     path: PathBuf,
     variables: BTreeSet<DeclarationId>,
     is_sample: bool,
+    /// Whether most of its names are meant for variables of the module.
+    fits: bool,
 }
 
 impl Guess {
@@ -85,6 +88,15 @@ impl Guess {
         }
 
         sort::by(&mut found.automatic, |a, b| load_order(a).cmp(&load_order(b)));
+
+        // A file that is empty or mostly stale is still deployed, if it is where the other environments are.
+        let fitting: Vec<_> = candidates
+            .iter()
+            .filter(|file| file.fits && !file.is_sample)
+            .map(|file| file.path.clone())
+            .collect();
+        candidates
+            .retain(|file| file.fits || fitting.iter().any(|other| is_sibling(&file.path, other)));
         found.select(candidates);
         found
     }
@@ -134,6 +146,13 @@ impl Guess {
         module.has_backend() || self.has_inputs() || callers(&module.directory, files).is_empty()
     }
 
+    /// Checks for a root module that no Terragrunt unit runs.
+    pub(crate) fn is_plain_root(&self, module: &Module, files: Files<'_>) -> bool {
+        let units = orchestrator(files).deployments_of(&module.directory, files);
+        self.is_root(module, files)
+            && !units.iter().any(|unit| unit.modules.contains(&module.directory))
+    }
+
     /// Checks whether the module has a file with real inputs.
     fn has_inputs(&self) -> bool {
         !self.automatic.is_empty()
@@ -143,7 +162,7 @@ impl Guess {
 }
 
 impl Candidate {
-    /// Returns `None` for backend settings, and unless most names are meant for variables of the module.
+    /// Returns `None` for backend settings.
     fn new(path: PathBuf, file: &FileDefinitions, module: &Module) -> Option<Self> {
         let kind = SymbolKind::Variable;
         let names: Vec<&str> = file.values.iter().map(|value| &*value.name.name).collect();
@@ -156,13 +175,13 @@ impl Candidate {
         // In a short file, a single typo would decide this.
         let unknown = names.iter().filter(|name| module.named(kind, &[name]).is_none());
         let typos = unknown.take(1).filter(|name| module.name_correction(kind, name).is_some());
-        if 2 * (variables.len() + typos.count()) <= names.len() {
-            return None;
-        }
+        let fits = 2 * (variables.len() + typos.count()) > names.len();
 
         let purpose = Purpose::of(&path, &names, module);
         let is_sample = purpose == Purpose::Sample;
-        (purpose != Purpose::BackendSettings).then_some(Self { path, variables, is_sample })
+        let is_backend =
+            purpose == Purpose::BackendSettings || (!fits && file.stem.contains("backend"));
+        (!is_backend).then_some(Self { path, variables, is_sample, fits })
     }
 
     /// Checks whether a file is used together with others, as `common.tfvars` is. A name such as
@@ -177,6 +196,12 @@ impl Candidate {
             None => false,
         }
     }
+}
+
+/// Checks for `env/dev.tfvars` and `env/prod.tfvars`, or for `dev/main.tfvars` and `prod/main.tfvars`.
+fn is_sibling(a: &Path, b: &Path) -> bool {
+    parent(a) == parent(b)
+        || (a.file_name() == b.file_name() && parent(parent(a)) == parent(parent(b)))
 }
 
 /// The part of the name of a file that is one of [`SHARED_FILES`].

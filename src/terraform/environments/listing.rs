@@ -7,12 +7,13 @@ use crate::db::{Files, parent};
 use crate::source::text::LineIndex;
 use crate::terraform::editor::nearest_module;
 use crate::terraform::model::{Module, Role};
+use crate::terraform::purpose::has_backend_settings;
 use serde::Serialize;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-#[derive(Serialize)]
+#[derive(Default, Serialize)]
 pub(crate) struct Overview {
     pub(crate) roots: Vec<Root>,
     pub(crate) unused_files: Vec<String>,
@@ -25,21 +26,63 @@ pub(crate) struct Overview {
 pub(crate) struct Root {
     pub(crate) path: String,
     pub(crate) environments: Vec<EnvironmentSummary>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) affected_by: Vec<Cause>,
+}
+
+/// A changed file that affects a root.
+#[derive(Clone, Serialize)]
+pub(crate) struct Cause {
+    pub(crate) file: String,
+    /// What the root does with the file, such as `reads`.
+    pub(crate) reason: &'static str,
+    #[serde(rename = "certain")]
+    pub(crate) is_certain: bool,
+    /// Its paths as a file of values, if the root has no other use for it.
+    #[serde(skip)]
+    pub(crate) loaded_as: Vec<String>,
+}
+
+impl Cause {
+    /// Checks whether it affects one of `all` environments of its root. A shared file is in none, and affects each.
+    fn affects(&self, environment: &EnvironmentSummary, all: &[EnvironmentSummary]) -> bool {
+        let is_known = |path| all.iter().any(|other| other.files.contains(path));
+        self.loaded_as.is_empty()
+            || self.loaded_as.iter().any(|path| environment.files.contains(path) || !is_known(path))
+    }
 }
 
 impl Overview {
     /// Returns the overview for the files at `paths`, which have these configurations.
     pub(crate) fn of(paths: &[&Path], configs: &[Arc<LoadedConfig>], files: Files<'_>) -> Self {
-        let values = || paths.iter().filter(|path| Role::of_file(path) == Role::Values);
+        let directories = paths.iter().map(|path| (parent(path).to_owned(), Vec::new())).collect();
+        Self {
+            unmatched_tables: unmatched_tables(configs, files),
+            ..Self::of_roots(&directories, paths, files)
+        }
+    }
+
+    /// Returns the `listed` directories that are roots, and the unused files of values among `paths`. A root with causes
+    /// only has the environments that these affect.
+    pub(crate) fn of_roots(
+        listed: &BTreeMap<PathBuf, Vec<Cause>>,
+        paths: &[&Path],
+        files: Files<'_>,
+    ) -> Self {
+        let values = || {
+            paths.iter().filter(|path| {
+                Role::of_file(path) == Role::Values && !has_backend_settings(path, files)
+            })
+        };
 
         // A module that is not listed can use a file too.
-        let listed: BTreeSet<PathBuf> = paths.iter().map(|path| parent(path).to_owned()).collect();
         let users = values().flat_map(|path| {
             Arc::unwrap_or_clone(all_users_of(path, files))
                 .into_iter()
                 .chain(nearest_module(path, files))
         });
-        let directories = Vec::from_iter(&listed | &users.collect());
+        let directories =
+            Vec::from_iter(users.chain(listed.keys().cloned()).collect::<BTreeSet<_>>());
         let found = files.in_parallel(&directories, |directory| environments_in(directory, files));
 
         let used: BTreeSet<&String> =
@@ -50,15 +93,18 @@ impl Overview {
             .collect();
 
         let mut roots = Vec::new();
-        for (directory, environments) in directories.iter().zip(found) {
-            if listed.contains(directory) && !environments.is_empty() {
-                roots.push(Root {
-                    path: files.shown_directory(directory).display().to_string(),
-                    environments,
-                });
-            }
+        for (directory, all) in directories.iter().zip(found) {
+            let Some(causes) = listed.get(directory).filter(|_| !all.is_empty()) else { continue };
+            let is_listed = |found: &&EnvironmentSummary| {
+                causes.is_empty() || causes.iter().any(|cause| cause.affects(found, &all))
+            };
+            roots.push(Root {
+                path: files.shown_name(directory),
+                environments: all.iter().filter(is_listed).cloned().collect(),
+                affected_by: causes.clone(),
+            });
         }
-        Self { roots, unused_files, unmatched_tables: unmatched_tables(configs, files) }
+        Self { roots, unused_files, unmatched_tables: Vec::new() }
     }
 }
 

@@ -3,10 +3,8 @@
 //! Users [declare](declared) them, or else they are [guessed](guess) from the [files of values](value_files). This
 //! directory only decides which inputs belong together. [`super::evaluation`] runs the module with them.
 
-pub(crate) mod affected;
 pub(crate) mod declared;
 pub(super) mod guess;
 pub(crate) mod listing;
 pub(crate) mod overview;
-mod plan_inputs;
 pub(crate) mod value_files;

@@ -1,17 +1,20 @@
 //! Describes the environments of a root module or a Terragrunt unit for `rf environments`, without any value.
 
+use super::declared::Environments;
+use super::guess::Guess;
 use crate::db::Files;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::evaluation::Purpose;
 use crate::terraform::evaluation::planner::Planner;
 use crate::terraform::evaluation::runs::Run;
+use crate::terraform::evaluation::sources::only_shares_variables;
 use crate::terraform::model::{Module, Sources, SymbolKind};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::legacy::is_untyped;
 use serde::Serialize;
 use std::path::Path;
 
-#[derive(Default, Serialize)]
+#[derive(Clone, Default, Serialize)]
 pub(crate) struct EnvironmentSummary {
     pub(crate) name: String,
     /// `declared`, `guessed` or `terragrunt`.
@@ -24,22 +27,45 @@ pub(crate) struct EnvironmentSummary {
 }
 
 /// A variable without a known value, or `terraform.workspace`.
-#[derive(Serialize)]
+#[derive(Clone, Serialize)]
 pub(crate) struct Unknown {
     pub(crate) name: String,
     pub(crate) reason: String,
 }
 
-/// Returns the environments of the root module or the Terragrunt unit in a directory. Others have none.
+/// Checks whether a directory has a root module, a unit or a stack that can be planned there.
+pub(crate) fn is_planned(directory: &Path, files: Files<'_>) -> bool {
+    orchestrator(files).plans(directory, files) || is_plain_root(directory, files)
+}
+
+/// Checks for a root module that is run without Terragrunt. The `*.tf` files in a unit are a part of that.
+fn is_plain_root(directory: &Path, files: Files<'_>) -> bool {
+    let module = files.get::<Module>(directory);
+    let is_only_copied = || {
+        !module.has_backend()
+            && module
+                .configuration()
+                .all(|(_, file)| orchestrator(files).is_template(&file.path, files))
+    };
+    let is_guessed = || {
+        orchestrator(files).deployment_in(directory, files).configs.is_empty()
+            && Guess::of(&module, files).is_plain_root(&module, files)
+            && !only_shares_variables(&module, files)
+            && !is_only_copied()
+    };
+    module.has_primary_file() && (Environments::of(&module, files).is_some() || is_guessed())
+}
+
+/// Returns the environments of the root module, the Terragrunt unit or the stack in a directory. Others have none.
 pub(crate) fn environments_in(directory: &Path, files: Files<'_>) -> Vec<EnvironmentSummary> {
     let mut all = Vec::new();
-    if files.get::<Module>(directory).configuration().next().is_some() {
+    if is_plain_root(directory, files) {
         let runs = Run::of_root(&files.get(directory), files);
         all.extend(runs.into_iter().map(|run| EnvironmentSummary::of(run, directory, files)));
     }
 
     let unit = orchestrator(files).deployment_in(directory, files);
-    if !unit.configs.is_empty() {
+    if orchestrator(files).plans(directory, files) {
         let module = unit.modules.first().unwrap_or(&unit.directory);
         all.push(EnvironmentSummary::of(Run::of_unit(&unit, files), module, files));
     }

@@ -63,10 +63,7 @@ impl Run {
             return all;
         }
 
-        let units = orchestrator(files).deployments_of(directory, files);
-        if guess.is_root(module, files)
-            && !units.iter().any(|unit| unit.modules.contains(directory))
-        {
+        if guess.is_plain_root(module, files) {
             for scenario in reader.scenarios(&guess, &automatic) {
                 let file = scenario
                     .environment
@@ -83,6 +80,7 @@ impl Run {
     /// Returns the run of the module of a Terragrunt unit.
     pub(crate) fn of_unit(unit: &Deployment, files: Files<'_>) -> Self {
         let scenario = || {
+            unit.configs.first().ok_or("it is a stack, whose units are generated")?;
             let module =
                 unit.modules.first().ok_or("it runs no known module of this repository")?;
             let inputs = orchestrator(files).inputs_of(unit, files)?;

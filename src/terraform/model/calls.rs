@@ -1,11 +1,18 @@
 //! The call graph: which directory a `module` block runs, and which modules call a directory.
 
+use super::{Call, ModuleSource, VersionText};
 use super::{CallingFiles, Declaration, FileDefinitions, Module, SymbolKind, installed};
+use super::{Constants, Sources};
 use crate::db::{Derived, Files};
+use crate::id::FileId;
 use crate::omission::{NOT_CHECKED_OUT, NOT_INSTALLED};
+use crate::path::absolute;
 use crate::path::is_same_path;
-use crate::terraform::environments::declared::takes_inputs;
+use crate::types::partial::{MODULE_GAP, ROOT_GAP, UNKNOWN_GAP, UNKNOWN_TEXT};
 use foldhash::{HashMap, HashSet};
+use std::borrow::Cow;
+use std::cell::LazyCell;
+use std::collections::BTreeMap;
 use std::collections::{BTreeSet, VecDeque};
 use std::iter;
 use std::ops::Deref;
@@ -16,6 +23,24 @@ use std::sync::Arc;
 const MAX_DEPTH: usize = 32;
 
 impl Module {
+    /// Evaluates the sources that are no literals, for [`Self::computed_sources`].
+    pub(super) fn compute_sources(&self, files: Files<'_>) -> BTreeMap<String, String> {
+        let sources = LazyCell::new(|| Sources::new(self, files));
+        let mut constants = None;
+
+        let computed = self
+            .call_blocks()
+            .filter(|block| block.call.source.is_none() && block.merged.alternatives.is_empty());
+        let evaluate = |call: &Declaration| {
+            let constants = constants.get_or_insert_with(|| Constants::new(&sources));
+            let value = constants.value_of(sources.argument(call, "source")?);
+            let text = value.text().unwrap_or(UNKNOWN_TEXT).replace(MODULE_GAP, ".");
+            let may_be_local = text.starts_with(['.', UNKNOWN_GAP, ROOT_GAP]);
+            may_be_local.then(|| (call.symbol.address.to_string(), text))
+        };
+        computed.map(|block| block.merged).filter_map(evaluate).collect()
+    }
+
     /// Returns the directory of the module that a call runs, or why it is not known.
     pub(crate) fn target(
         &self,
@@ -55,6 +80,41 @@ impl Module {
     }
 }
 
+/// A `module` block as it is written.
+pub(crate) struct CallBlock<'a> {
+    pub(crate) file: FileId,
+    pub(crate) call: &'a Call,
+    /// The call with all overrides.
+    pub(crate) merged: &'a Declaration,
+}
+
+impl<'a> CallBlock<'a> {
+    /// Returns its source, unless an override file replaces that.
+    pub(crate) fn source(&self) -> Option<&'a ModuleSource> {
+        let source = self.call.source.as_ref()?;
+        if !self.merged.overrides.is_empty()
+            && let Some(merged) = self.merged.source()
+            && (merged.span != source.span || merged.text != source.text)
+        {
+            return None;
+        }
+        Some(source)
+    }
+
+    /// Returns its version, unless an override file replaces that.
+    pub(crate) fn version(&self) -> Option<&'a VersionText> {
+        let version = self.call.version.as_ref()?;
+        let merged_call = self.merged.call()?;
+        if !self.merged.overrides.is_empty()
+            && let Some(merged) = &merged_call.version
+            && (merged.span != version.span || merged.text != version.text)
+        {
+            return None;
+        }
+        Some(version)
+    }
+}
+
 /// Directories of modules, sorted.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(crate) struct Directories(Arc<[PathBuf]>);
@@ -75,29 +135,56 @@ impl FromIterator<PathBuf> for Directories {
 
 /// Returns the local modules that the module in `directory` calls. Only reads files that may have calls.
 pub(crate) fn local_calls(directory: &Path, files: Files<'_>) -> Directories {
-    files.get::<LocalCalls>(directory).0.clone()
+    files.get::<LocalCalls>(directory).found.clone()
 }
 
+/// The calls of a module that stay in its repository, or may.
 #[derive(PartialEq, Eq)]
-struct LocalCalls(Directories);
+pub(crate) struct LocalCalls {
+    pub(crate) found: Directories,
+    /// The sources that are missing, lead through a symlink, or have gaps.
+    pub(crate) other_sources: Vec<String>,
+}
 
 impl Derived for LocalCalls {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        // A local source starts with a dot, as in `source = "./network"`, or with an escape for one.
-        let may_call =
-            |path: &&PathBuf| files.may_contain(path, "\".") || files.may_contain(path, "\"\\u");
-
-        let mut called = Vec::new();
-        for path in files.get::<CallingFiles>(directory).0.iter().filter(may_call) {
+        let mut sources = Vec::new();
+        let calling = files.get::<CallingFiles>(directory);
+        for path in calling
+            .0
+            .iter()
+            .filter(|path| files.text(path).is_some_and(|text| may_have_local_source(&text)))
+        {
             let file = files.get::<FileDefinitions>(path);
-            let paths =
-                file.definitions.iter().filter_map(|definition| definition.source()?.local_path());
-            called.extend(paths.filter_map(|path| files.directory(directory, &*path)));
+            for call in file.definitions.iter().filter(|definition| definition.call().is_some()) {
+                sources.extend(match call.source() {
+                    Some(source) => source.local_path().map(Cow::into_owned),
+                    None => files
+                        .get::<Module>(directory)
+                        .computed_sources
+                        .get(&*call.symbol.address)
+                        .cloned(),
+                });
+            }
         }
-        Self(called.into_iter().collect())
+
+        let found: Directories =
+            sources.iter().filter_map(|path| files.directory(directory, path)).collect();
+        sources.retain(|path| found.binary_search(&absolute(directory, path.as_ref())).is_err());
+        Self { found, other_sources: sources }
     }
+}
+
+/// Checks whether a text may have a source that starts with a dot or with an escape for one, or that is computed.
+fn may_have_local_source(text: &str) -> bool {
+    let is_computed = |rest: &str| {
+        let value = rest.trim_start_matches([' ', '\t', '"']).strip_prefix(['=', ':']);
+        let line = value.and_then(|value| value.trim_start().lines().next());
+        line.is_some_and(|line| !line.starts_with('"') || line.contains('{'))
+    };
+    text.contains("\".") || text.contains("\\u") || text.split("source").any(is_computed)
 }
 
 /// Returns the modules that call the module in `directory`. Searches the repository.
@@ -129,7 +216,7 @@ impl Derived for CallGraph {
         for ((directory, _), calls) in
             tree.directories.iter().zip(tree.get_all::<LocalCalls>(files))
         {
-            for called in calls.0.iter() {
+            for called in calls.found.iter() {
                 callers.entry(called.clone()).or_default().push(directory.clone());
             }
         }
@@ -157,13 +244,6 @@ pub(crate) fn reachable(
         }
         Some(directory)
     })
-}
-
-/// Returns the modules that take inputs, among the one in `directory` and the local modules that it
-/// calls, directly or not.
-pub(crate) fn modules_with_inputs(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
-    let modules = reachable(directory, |caller| local_calls(caller, files));
-    modules.filter(|module| takes_inputs(&files.get(module), files)).collect()
 }
 
 /// The local and installed modules that a module calls.

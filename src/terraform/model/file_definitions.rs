@@ -370,7 +370,9 @@ fn read_module_call(block: Node<'_>) -> Call {
     for item in block.items().iter() {
         match &*item.name() {
             "source" => {
-                call.source = item.literal().map(|source| ModuleSource::new(place(item, &source)));
+                // In JSON, a template is a string too.
+                let literal = item.literal().filter(|source| !source.text.contains("${"));
+                call.source = literal.map(|source| ModuleSource::new(place(item, &source)));
             }
             "version" => call.version = Some(read_version(item)),
             "providers" => call.providers = Some(read_providers_argument(item)),

@@ -7,6 +7,7 @@
 mod absence;
 mod calling_files;
 mod calls;
+mod constants;
 mod definition;
 mod file_definitions;
 mod files;
@@ -25,9 +26,10 @@ mod symbol;
 pub(crate) use absence::Absence;
 pub(crate) use calling_files::CallingFiles;
 pub(crate) use calls::{
-    Directories, called_directories, callers, has_finite_calls, local_calls, modules_with_inputs,
-    reachable, runs,
+    Directories, LocalCalls, called_directories, callers, has_finite_calls, local_calls, reachable,
+    runs,
 };
+pub(crate) use constants::Constants;
 pub(crate) use definition::{
     Argument, Call, Definition, Details, PassedProviders, ProviderBlock, Repetition, Resource,
     VersionText,

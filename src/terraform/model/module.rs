@@ -1,16 +1,20 @@
 //! A module: the files of a directory, and the symbols that they declare together.
 
+use super::Place;
+use super::calls::CallBlock;
 use super::{
-    Call, Definition, Details, Gap, ModuleFile, ModuleSource, Requirements, Role, Symbol,
-    SymbolKind, VersionText, gaps, module_paths,
+    Definition, Details, Gap, ModuleFile, ModuleSource, Requirements, Role, Symbol, SymbolKind,
+    gaps, module_paths,
 };
 use crate::db::{Derived, Files, Listing, Storage};
 use crate::id::{DeclarationId, FileId, Id};
 use crate::span::Span;
 use crate::syntax::document::NodeId;
 use crate::terraform::purpose::Purpose;
+use crate::types::is_gap;
 use foldhash::{HashMap, HashMapExt, HashSet};
 use std::borrow::Borrow;
+use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
@@ -36,6 +40,8 @@ pub(crate) struct Module {
     pub(crate) is_deployed: bool,
     /// Whether an override file is broken, so that it may change any declaration.
     pub(super) has_broken_override: bool,
+    /// The computed sources that may be local, by the addresses of their calls. They can have gaps.
+    pub(super) computed_sources: BTreeMap<String, String>,
     /// The id of the first declaration of each address.
     ids: HashMap<ByAddress, DeclarationId>,
 }
@@ -136,7 +142,9 @@ impl Derived for Module {
             ModuleFile::own(path, contents)
         };
         let own_files = module_paths(directory, files).into_iter().map(read).collect();
-        Self { is_excerpt, ..Self::new(directory.to_owned(), own_files, gaps) }
+        let module = Self { is_excerpt, ..Self::new(directory.to_owned(), own_files, gaps) };
+        let computed = module.compute_sources(files);
+        module.with_sources(computed)
     }
 }
 
@@ -160,6 +168,7 @@ impl Module {
             has_broken_override: files
                 .iter()
                 .any(|file| file.role == Role::Override && file.is_broken()),
+            computed_sources: BTreeMap::new(),
             ids: HashMap::with_capacity(count),
             files: Vec::new(),
         };
@@ -202,6 +211,22 @@ impl Module {
             is_excerpt: self.is_excerpt,
             ..Self::new(self.directory.clone(), files, self.missing_files().to_vec())
         }
+        .with_sources(self.computed_sources.clone())
+    }
+
+    /// Gives the calls those of their `computed_sources` that are wholly known.
+    fn with_sources(mut self, computed_sources: BTreeMap<String, String>) -> Self {
+        for (address, text) in computed_sources.iter().filter(|(_, text)| !text.contains(is_gap)) {
+            let Some(id) = self.ids.get(address.as_bytes()) else { continue };
+            let definition = Arc::make_mut(&mut self.declarations[*id].definition);
+            if let Details::Call(call) = &mut definition.details {
+                call.source = Some(ModuleSource::new(Place {
+                    name: text.as_str().into(),
+                    span: definition.header,
+                }));
+            }
+        }
+        Self { computed_sources, ..self }
     }
 
     /// Adds a gap, which makes the module incomplete unless it is doubtful.
@@ -402,41 +427,6 @@ impl Module {
         for file in self.files.iter().filter(|file| file.is_own()) {
             files.release(&file.path);
         }
-    }
-}
-
-/// A `module` block as it is written.
-pub(crate) struct CallBlock<'a> {
-    pub(crate) file: FileId,
-    pub(crate) call: &'a Call,
-    /// The call with all overrides.
-    pub(crate) merged: &'a Declaration,
-}
-
-impl<'a> CallBlock<'a> {
-    /// Returns its source, unless an override file replaces that.
-    pub(crate) fn source(&self) -> Option<&'a ModuleSource> {
-        let source = self.call.source.as_ref()?;
-        if !self.merged.overrides.is_empty()
-            && let Some(merged) = self.merged.source()
-            && (merged.span != source.span || merged.text != source.text)
-        {
-            return None;
-        }
-        Some(source)
-    }
-
-    /// Returns its version, unless an override file replaces that.
-    pub(crate) fn version(&self) -> Option<&'a VersionText> {
-        let version = self.call.version.as_ref()?;
-        let merged_call = self.merged.call()?;
-        if !self.merged.overrides.is_empty()
-            && let Some(merged) = &merged_call.version
-            && (merged.span != version.span || merged.text != version.text)
-        {
-            return None;
-        }
-        Some(version)
     }
 }
 

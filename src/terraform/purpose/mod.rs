@@ -6,7 +6,8 @@ mod values;
 
 pub(crate) use examples::Examples;
 pub(crate) use values::{
-    EmptyValues, Purpose, Template, is_placeholder, is_variables_file, without_placeholders,
+    EmptyValues, Purpose, Template, has_backend_settings, is_placeholder, is_variables_file,
+    without_placeholders,
 };
 
 use super::model::{Module, callers};

@@ -4,9 +4,11 @@ use super::is_example;
 use crate::db::{Files, ParsedFile, parent};
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
+use crate::terraform::editor::nearest_module;
 use crate::terraform::environments::declared::users_of;
 use crate::terraform::environments::value_files::is_loaded_automatically;
 use crate::terraform::grammar::{is_backend_setting, non_constant};
+use crate::terraform::model::FileDefinitions;
 use crate::terraform::model::{Module, SymbolKind};
 use crate::types::Type;
 use std::path::Path;
@@ -62,6 +64,17 @@ impl Purpose {
             Self::Inputs
         }
     }
+}
+
+/// Checks whether a file of values is for `init -backend-config`, and so has no variables.
+pub(crate) fn has_backend_settings(path: &Path, files: Files<'_>) -> bool {
+    let file = files.get::<FileDefinitions>(path);
+    let names: Vec<&str> = file.values.iter().map(|value| &*value.name.name).collect();
+    let own = || file.stem.contains("backend").then(|| parent(path).to_owned());
+    let module = nearest_module(path, files).or_else(own);
+    module.is_some_and(|module| {
+        Purpose::of(path, &names, &files.get(&module)) == Purpose::BackendSettings
+    })
 }
 
 /// Checks whether a file that sets `names` configures a backend: most names are backend settings, and nothing

@@ -9,6 +9,7 @@ mod scope;
 
 pub(super) use functions::{relative_path, with_slashes};
 
+use crate::analysis::{Edge, PathCollector};
 use crate::db::Files;
 use crate::syntax::document::{Node, ValueTree};
 use crate::table_checker::has_placeholder;
@@ -16,6 +17,7 @@ use crate::types::{Marks, StepBudget, Type, convert};
 use choices::Choices;
 use foldhash::HashMap;
 use hcl_edit::expr::Expression;
+use indexmap::IndexSet;
 use scope::{ConfigScope, Run};
 use std::cell::RefCell;
 use std::path::{Path, PathBuf};
@@ -141,6 +143,18 @@ impl Config<'_> {
             Some(tree) => self.texts(&tree, tree.expression()),
             None => unknown_texts(),
         }
+    }
+
+    /// Returns the paths that a top-level item may read, with any environment variables and with their defaults.
+    pub(super) fn paths_in(self, item: Node<'_>) -> IndexSet<Edge> {
+        let mut edges = Vec::new();
+        for has_empty_environment in [false, true] {
+            let run = &mut Run { has_empty_environment, ..Run::default() };
+            let scope = &mut ConfigScope::new(self, run);
+            PathCollector { scope, directory: self.unit, edges: &mut edges }
+                .add_item(item, &item.name());
+        }
+        edges.into_iter().collect()
     }
 
     /// Returns the file that the value of an attribute names, if no environment variable is set.

@@ -5,6 +5,7 @@ mod exceptions;
 mod repository;
 mod rewrite;
 mod secrets;
+mod used_files;
 
 use crate::helpers::mdtest::{Case, Variant};
 use repository::{Diagnostic, Report, Repository};
@@ -23,7 +24,7 @@ const ALWAYS_VARIED: &str = "variations/all_kinds";
 
 /// The kinds of variations, each with the least number that the cases outside of the sample must have. With fewer, a
 /// pattern no longer matches the cases.
-const KINDS: [(&str, usize); 17] = [
+const KINDS: [(&str, usize); 18] = [
     ("affected", 1000),
     ("declared values", 5),
     ("fixes", 1000),
@@ -40,6 +41,7 @@ const KINDS: [(&str, usize); 17] = [
     ("secret file", 15),
     ("secret local value", 5),
     ("secret variable", 10),
+    ("used file", 200),
     ("values by flag", 3),
 ];
 
@@ -95,6 +97,7 @@ pub(crate) fn run(case: &Case) -> Result<(), String> {
         check.parts_of_the_run();
         check.fixes();
         check.secrets();
+        check.used_files();
     }
     if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
 }
@@ -137,6 +140,15 @@ impl Check<'_> {
         let faults =
             silent.map(|mistake| (&*mistake.lint, format!("silent about {}", mistake.message)));
         self.record(kind, faults.collect());
+    }
+
+    /// Expects that each file whose content a root uses affects that root.
+    fn used_files(&mut self) {
+        if self.repository.files.len() > 1 {
+            for fault in used_files::check(self.repository) {
+                self.record("used file", Vec::from_iter(fault.map(|fault| ("", fault))));
+            }
+        }
     }
 
     /// Changes the versions of providers, the files of values, and the places of wrong literals.

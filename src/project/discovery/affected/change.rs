@@ -1,6 +1,5 @@
 //! Decides which diagnostics of the affected files a change may have caused.
 
-use super::{may_be_read_as_data, with_removed_directories};
 use crate::db::{Files, parent};
 use crate::diagnostic::Diagnostic;
 use crate::full_diagnostic::FullDiagnostic;
@@ -8,6 +7,7 @@ use crate::languages::{FileType, Semantics};
 use crate::lints::{dropped_attribute, missing_argument, unknown_argument, unknown_symbol};
 use crate::project::check::results::CheckedFile;
 use crate::project::file::File;
+use crate::project::graph::{may_be_read_as_data, with_removed_directories};
 use crate::project::{Project, analyzers};
 use crate::terraform::editor::nearest_module;
 use crate::terraform::model::{Role, callers, module_directory, reachable};
@@ -57,7 +57,7 @@ impl Change {
         // The inputs of a Terragrunt unit can come from the files that it reads.
         let Some(analyzer) = analyzers::of(path, files) else { return false };
         let Some(unit) = analyzer.unit_of(path, files) else { return false };
-        analyzer.dependencies(&unit, files).iter().any(|path| self.paths.contains(path))
+        analyzer.edges(&unit, files).iter().any(|edge| self.paths.contains(&edge.to))
     }
 }
 
@@ -122,6 +122,9 @@ fn is_about_changed_module(diagnostic: &Diagnostic, file: &File, project: &Proje
     let Some(unit) = file.unit().filter(|_| is_about_call) else { return false };
     let Some(analyzer) = analyzers::of(&file.key, files) else { return false };
 
-    let used = analyzer.dependencies(unit, files);
-    project.files.requested().any(|other| used.iter().any(|module| module == parent(&other.key)))
+    let used = analyzer.edges(unit, files);
+    project
+        .files
+        .requested()
+        .any(|other| used.iter().any(|edge| edge.to != unit && edge.to == parent(&other.key)))
 }

@@ -3,10 +3,8 @@
 //! A unit is a set of files that are checked together, such as a Terraform module. The files are its members.
 
 mod change;
-mod graph;
 
 pub(crate) use change::{Change, is_due_to_change};
-pub(crate) use graph::Graph;
 
 use super::Discovery;
 use super::discover::Discovered;
@@ -16,6 +14,7 @@ use crate::db::{Files, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
 use crate::project::analyzers;
 use crate::project::file::Purpose;
+use crate::project::graph::Dependents;
 use crate::schema::find::Subject;
 use crate::terraform::example_calls::ExampleCalls;
 use foldhash::HashSet;
@@ -121,7 +120,7 @@ impl Discovery<'_> {
 /// - the units that get their inputs from a changed unit, such as the modules that it calls,
 /// - the units that get the outputs of a changed unit as inputs, such as other modules of its callers.
 fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
-    let graph = Graph::new(changed, files);
+    let graph = Dependents::new(changed, files);
 
     let mut units = graph.affected_by(changed, files);
     units.extend(graph.receivers_of_outputs(changed, files));
@@ -144,9 +143,9 @@ fn with_examples_of(changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> {
     let has_example = |path: &PathBuf| {
         FileType::of(path) == FileType::MARKDOWN
             && ExampleCalls
-                .dependencies(path, files)
+                .edges(path, files)
                 .iter()
-                .any(|module| changed.iter().any(|file| parent(file) == module))
+                .any(|edge| changed.iter().any(|file| parent(file) == edge.to))
     };
     paths.filter(has_example).collect()
 }
@@ -169,16 +168,4 @@ fn users_of_schema(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
     };
     let tree = files.tree(parent(path));
     tree.files().map(|entry| &entry.path).filter(uses_schema).cloned().collect()
-}
-
-/// Returns `path`, and the directories that were removed together with that file: they have changed too.
-fn with_removed_directories<'p>(path: &'p Path, files: Files<'_>) -> Vec<&'p Path> {
-    let is_removed = |path: &&Path| files.locate(parent(path), path).is_none();
-    [path].into_iter().chain(path.ancestors().skip(1).take_while(is_removed)).collect()
-}
-
-/// Checks whether a file may be read by units that do not list it as a member or dependency. This is the case
-/// for a removed file, and for a file without a known language, such as a template or a lock file.
-fn may_be_read_as_data(path: &Path, files: Files<'_>) -> bool {
-    FileType::of(path).semantics() == Semantics::Unknown || files.file(parent(path), path).is_none()
 }

@@ -1,11 +1,13 @@
-//! The dependencies between the units of a repository.
+//! The graph backwards: the units whose checks a changed file can break.
 
-use super::{may_be_read_as_data, with_removed_directories};
-use crate::analysis::Analyzer;
+use super::{modules_behind, modules_with_values_in};
+use crate::analysis::{Edge, Reason};
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
+use crate::languages::{FileType, Semantics};
 use crate::project::analyzers;
 use crate::project::check::results::CheckedFile;
+use crate::terraform::edges::receivers_of_outputs;
 use foldhash::{HashMap, HashSet};
 use std::any::Any;
 use std::collections::BTreeSet;
@@ -13,24 +15,22 @@ use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::ptr;
 
-/// A node of the [`Graph`].
+/// A node of the graph.
 pub(crate) struct Unit {
-    analyzer: &'static dyn Analyzer,
     pub(crate) path: PathBuf,
     pub(crate) members: Vec<PathBuf>,
-    /// The units and files that it depends on.
-    dependencies: Vec<PathBuf>,
+    edges: Vec<Edge>,
 }
 
 /// All units in the repositories that contain the changed files, with their dependencies.
-pub(crate) struct Graph {
+pub(crate) struct Dependents {
     units: Vec<Unit>,
     /// Maps a path to the indexes of the units that have it as their own path, a member or a dependency. A
     /// `PathBuf` is slower to hash.
     dependents: HashMap<OsString, Vec<usize>>,
 }
 
-impl Graph {
+impl Dependents {
     pub(crate) fn new(changed: &[&Path], files: Files<'_>) -> Self {
         let roots: BTreeSet<_> =
             changed.iter().map(|path| files.repository(parent(path))).collect();
@@ -48,15 +48,14 @@ impl Graph {
         }
 
         let units = files.in_parallel(&found, |(analyzer, path)| Unit {
-            analyzer: *analyzer,
             path: path.clone(),
             members: analyzer.members(path, files),
-            dependencies: analyzer.dependencies(path, files),
+            edges: analyzer.edges(path, files),
         });
 
         let mut dependents: HashMap<_, Vec<_>> = HashMap::default();
-        for (at, Unit { path, members, dependencies, .. }) in units.iter().enumerate() {
-            for needed in members.iter().chain([path]).chain(dependencies) {
+        for (at, Unit { path, members, edges }) in units.iter().enumerate() {
+            for needed in members.iter().chain([path]).chain(edges.iter().map(|edge| &edge.to)) {
                 dependents.entry(needed.into()).or_default().push(at);
             }
         }
@@ -81,18 +80,18 @@ impl Graph {
     }
 
     /// Returns the units with an input that is computed from an output which the `changed` files may alter.
-    pub(super) fn receivers_of_outputs(&self, changed: &[&Path], files: Files<'_>) -> Vec<&Unit> {
+    pub(crate) fn receivers_of_outputs(&self, changed: &[&Path], files: Files<'_>) -> Vec<&Unit> {
         let dependents = self.changed_and_dependents(changed, files);
         let sources: HashSet<&Path> = dependents.iter().map(|unit| &*unit.path).collect();
 
         let receivers = files.in_parallel(&dependents, |unit| {
-            unit.analyzer.receivers_of_outputs(&unit.path, &sources, files)
+            modules_behind(receivers_of_outputs(&unit.path, &unit.edges, &sources, files), files)
         });
-        self.units_at(&receivers.into_iter().flatten().collect())
+        self.units_at(&receivers.into_iter().flatten().map(|edge| edge.to).collect())
     }
 
     /// Returns the paths of the units that read one of the `changed` files as data or as configuration.
-    pub(super) fn readers_of_all(&self, changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> {
+    pub(crate) fn readers_of_all(&self, changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> {
         let mut paths = Vec::new();
 
         for path in changed {
@@ -117,14 +116,19 @@ impl Graph {
     }
 
     /// Returns the units that contain a `pending` path, or depend on such a path directly or indirectly.
-    pub(super) fn transitive_dependents(&self, mut pending: Vec<PathBuf>) -> Vec<&Unit> {
+    pub(crate) fn transitive_dependents(&self, mut pending: Vec<PathBuf>) -> Vec<&Unit> {
         let mut seen = HashSet::default();
         let mut units = Vec::new();
         while let Some(path) = pending.pop() {
             for &at in self.dependents.get(path.as_os_str()).into_iter().flatten() {
-                if seen.insert(at) {
-                    pending.push(self.units[at].path.clone());
-                    units.push(&self.units[at]);
+                let unit = &self.units[at];
+                // An overlap is only reported in the dialect, so it changes nothing for the users of that.
+                if unit.edges.iter().any(|edge| edge.reason == Reason::Overlaps && edge.to == path)
+                {
+                    units.push(unit);
+                } else if seen.insert(at) {
+                    pending.push(unit.path.clone());
+                    units.push(unit);
                 }
             }
         }
@@ -134,30 +138,23 @@ impl Graph {
     /// Returns the units that get values from the units which have or include one of the `changed` files.
     fn units_with_inputs_from(&self, changed: &[&Path], files: Files<'_>) -> Vec<&Unit> {
         let mut recipients = HashSet::default();
-        let mut senders = HashSet::default();
+        let mut edges = Vec::new();
 
         for path in changed {
             // A declared file of values can have any name and place.
-            recipients.extend(
-                analyzers::ALL
-                    .iter()
-                    .flat_map(|analyzer| analyzer.units_with_values_in(path, files)),
-            );
+            recipients.extend(modules_with_values_in(path, files));
 
             // A removed file is no longer a member of its unit.
-            let own = analyzers::of(path, files)
-                .and_then(|analyzer| Some((analyzer, analyzer.unit_of(path, files)?)));
+            let own = analyzers::of(path, files).and_then(|analyzer| analyzer.unit_of(path, files));
             let users = files.aliases(path).into_iter().flat_map(|path| self.users_of(&path));
-
-            for (analyzer, sender) in
-                users.map(|unit| (unit.analyzer, unit.path.clone())).chain(own)
-            {
-                if senders.insert((Any::type_id(analyzer), sender.clone())) {
-                    recipients.extend(analyzer.units_with_inputs_from(&sender, files));
-                }
-            }
+            edges.extend(
+                users
+                    .chain(self.units_at(&own.into_iter().collect()))
+                    .flat_map(|sender| sender.edges.clone()),
+            );
         }
 
+        recipients.extend(modules_behind(edges, files).into_iter().map(|edge| edge.to));
         self.units_at(&recipients)
     }
 
@@ -214,10 +211,22 @@ impl Graph {
         let mut candidates = Vec::new();
         while let Some(unit) = pending.pop() {
             if seen.insert(ptr::from_ref(unit)) {
-                pending.extend(unit.dependencies.iter().filter_map(|path| by_path.get(&**path)));
+                pending.extend(unit.edges.iter().filter_map(|edge| by_path.get(&*edge.to)));
                 candidates.push(unit);
             }
         }
         candidates
     }
+}
+
+/// Returns `path`, and the directories that were removed together with that file: they have changed too.
+pub(crate) fn with_removed_directories<'p>(path: &'p Path, files: Files<'_>) -> Vec<&'p Path> {
+    let is_removed = |path: &&Path| files.locate(parent(path), path).is_none();
+    [path].into_iter().chain(path.ancestors().skip(1).take_while(is_removed)).collect()
+}
+
+/// Checks whether a file may be read by units that do not list it as a member or dependency. This is the case
+/// for a removed file, and for a file without a known language, such as a template or a lock file.
+pub(crate) fn may_be_read_as_data(path: &Path, files: Files<'_>) -> bool {
+    FileType::of(path).semantics() == Semantics::Unknown || files.file(parent(path), path).is_none()
 }

@@ -1,0 +1,66 @@
+//! The edges of the [graph](crate::project::graph) of a repository, as each language states them.
+
+use crate::types::{is_gap, may_equal};
+use std::path::{Path, PathBuf};
+
+/// A dependency of a unit on another unit, a file or a directory.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(crate) struct Edge {
+    /// It need not exist, and has a [gap](crate::types::partial) for each part that is not known.
+    pub(crate) to: PathBuf,
+    pub(crate) reason: Reason,
+    pub(crate) is_certain: bool,
+}
+
+/// The reason why an [`Edge`] exists.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) enum Reason {
+    /// The target is run as a root module, with the inputs of the unit.
+    Runs,
+    /// A `module` block has the target as its source.
+    Calls,
+    /// The unit is checked against the target, but gives it nothing, as a policy pack with a dialect.
+    Uses,
+    /// The rules of a dialect are compared with those of the target.
+    Overlaps,
+    /// Some environments load this file of values.
+    Loads,
+    /// A function such as `file` reads the target.
+    Reads,
+    /// `fileset` or an archive takes all files that fit the target.
+    Lists,
+    /// A string names the target, so a provider may read it.
+    Names,
+    /// Code that `rf` cannot see, such as that of `run_cmd`, may read the files in this directory.
+    Searches,
+}
+
+impl Edge {
+    pub(crate) fn new(reason: Reason, to: impl Into<PathBuf>) -> Self {
+        let to = to.into();
+        let is_guess = matches!(reason, Reason::Names | Reason::Searches);
+        Self { is_certain: !is_guess && !to.to_string_lossy().contains(is_gap), to, reason }
+    }
+
+    pub(crate) fn all(
+        reason: Reason,
+        targets: impl IntoIterator<Item: Into<PathBuf>>,
+    ) -> Vec<Self> {
+        targets.into_iter().map(|to| Self::new(reason, to)).collect()
+    }
+
+    pub(crate) fn possible(self) -> Self {
+        Self { is_certain: false, ..self }
+    }
+
+    /// Checks whether the target is a module that gets its inputs from the unit.
+    pub(crate) const fn passes_inputs(&self) -> bool {
+        matches!(self.reason, Reason::Runs | Reason::Calls)
+    }
+
+    /// Checks whether the target is `path`, or can be if its gaps are filled.
+    pub(crate) fn fits(&self, path: &Path) -> bool {
+        let (target, path) = (self.to.to_string_lossy(), path.to_string_lossy());
+        target == path || (target.contains(is_gap) && may_equal(&target, &path))
+    }
+}

@@ -1,0 +1,41 @@
+//! The graph of what is deployed and what it reads. Its nodes are modules, Terragrunt units and stacks, dialects and
+//! files.
+//!
+//! Each language states the [`Edge`]s of a node when it is asked. `rf lint --affected` and the guard of fixes follow
+//! them [backwards](Dependents). `rf upgrade` follows them [forwards](modules_behind), and so does
+//! [`rf environments --affected`](affected_roots), which alone pays for the paths in all expressions.
+
+pub(crate) mod affected_roots;
+mod changed_file;
+mod dependents;
+mod plan_edges;
+
+pub(super) use dependents::{Dependents, may_be_read_as_data, with_removed_directories};
+
+use crate::analysis::{Edge, Reason};
+use crate::db::Files;
+use crate::terraform::edges::calls;
+use crate::terraform::environments::declared::all_users_of;
+use indexmap::IndexSet;
+use std::path::{Path, PathBuf};
+
+/// Returns those of the `edges` that pass inputs, followed by the calls in their modules at any depth.
+pub(super) fn modules_behind(edges: Vec<Edge>, files: Files<'_>) -> IndexSet<Edge> {
+    let mut found: IndexSet<_> = edges.into_iter().filter(Edge::passes_inputs).collect();
+    let mut next = 0;
+    while let Some(Edge { to, is_certain, .. }) = found.get_index(next).cloned() {
+        found.extend(
+            calls(&to, files)
+                .into_iter()
+                .map(|call| if is_certain { call } else { call.possible() }),
+        );
+        next += 1;
+    }
+    found
+}
+
+/// Returns the modules that get inputs from the file at `path` in a declared environment.
+pub(super) fn modules_with_values_in(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    let roots = Edge::all(Reason::Runs, all_users_of(path, files).iter());
+    modules_behind(roots, files).into_iter().map(|edge| edge.to).collect()
+}

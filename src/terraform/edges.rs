@@ -1,0 +1,168 @@
+//! The [`Edge`]s of a module: to the modules that it calls, to its inputs, and to the files that it reads.
+
+use super::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
+use super::editor::owning_module;
+use super::environments::declared::{Environments, ValueSource, users_of};
+use super::environments::guess::Guess;
+use super::model::{
+    Constants, LocalCalls, Module, ModuleFile, Role, Sources, has_finite_calls, module_paths,
+};
+use super::typing::Interface;
+use crate::analysis::{Edge, PathCollector, Reason};
+use crate::db::{Derived, EntryKind, Files, ParsedFile};
+use crate::path::absolute;
+use crate::types::partial::UNKNOWN_TEXT;
+use crate::types::{NoScope, is_gap};
+use foldhash::HashSet;
+use std::path::Path;
+
+/// Returns the edges that the check of the Terraform files in a directory needs.
+pub(super) fn of_module(directory: &Path, files: Files<'_>) -> Vec<Edge> {
+    let mut edges = calls(directory, files);
+
+    let paths = module_paths(directory, files);
+    if !paths.iter().any(|path| Role::of_file(path).is_configuration()) {
+        edges.extend(Edge::all(
+            Reason::Runs,
+            paths.first().and_then(|path| owning_module(path, files)),
+        ));
+    }
+    for values in paths.iter().filter(|path| Role::of_file(path) == Role::Values) {
+        edges.extend(Edge::all(Reason::Uses, users_of(values, files).iter()));
+    }
+
+    for unit in orchestrator(files).deployments_of(directory, files) {
+        edges.extend(Edge::all(
+            Reason::Uses,
+            unit.configs.iter().chain(&unit.templates).chain([&unit.directory]),
+        ));
+    }
+    edges
+}
+
+/// Returns the edges to the modules of the repository that a module calls, also to those that are removed.
+pub(crate) fn calls(directory: &Path, files: Files<'_>) -> Vec<Edge> {
+    let calls = files.get::<LocalCalls>(directory);
+    let mut edges = Edge::all(Reason::Calls, calls.found.iter());
+    edges.extend(
+        calls.other_sources.iter().flat_map(|path| sources(Reason::Calls, directory, path, files)),
+    );
+    edges
+}
+
+/// Returns the edges to the directories that a source with gaps may name from `start`.
+pub(crate) fn sources(reason: Reason, start: &Path, path: &str, files: Files<'_>) -> Vec<Edge> {
+    let written = absolute(start, path.as_ref());
+    if !path.contains(is_gap) {
+        // A change can replace a symlink, or edit its target.
+        return match files.locate(start, &written) {
+            Some((real, EntryKind::Directory)) => Edge::all(reason, [real, written]),
+            Some(_) => Vec::new(),
+            None => vec![Edge::new(reason, written)],
+        };
+    }
+
+    let pattern = if path.starts_with(is_gap) {
+        path.replace("/..", "").replace("//", "/").into()
+    } else {
+        written
+    };
+    let pattern = Edge::new(reason, pattern);
+    // Other roots are only candidates if something is known of the path.
+    let is_root = |directory: &Path| {
+        files.get::<Module>(directory).has_backend() || orchestrator(files).plans(directory, files)
+    };
+    let tree = files.tree(start);
+    let candidates = tree.directories.iter().map(|(directory, _)| directory);
+    let fitting = candidates.filter(|directory| {
+        pattern.fits(directory) && (path.contains(char::is_alphanumeric) || !is_root(directory))
+    });
+    fitting.map(|directory| Edge::new(reason, directory).possible()).collect()
+}
+
+/// Returns the calls among the `edges` of a module whose arguments depend on an output of one of the `sources`.
+pub(crate) fn receivers_of_outputs(
+    directory: &Path,
+    edges: &[Edge],
+    sources: &HashSet<&Path>,
+    files: Files<'_>,
+) -> Vec<Edge> {
+    let calls_source = |edge: &Edge| edge.reason == Reason::Calls && sources.contains(&*edge.to);
+    if !edges.iter().any(calls_source) || !has_finite_calls(directory, files) {
+        return Vec::new();
+    }
+    Edge::all(Reason::Calls, Interface::of(directory, files).receivers_of_outputs(sources))
+}
+
+/// Returns the edges from a root to its own files and its inputs, and the paths that the inputs name.
+pub(crate) fn of_plan(directory: &Path, files: Files<'_>) -> Vec<Edge> {
+    let module = files.get::<Module>(directory);
+    let mut edges = vec![Edge::new(Reason::Runs, directory)];
+    let mut collector = PathCollector { scope: &mut NoScope, directory, edges: &mut edges };
+
+    let Guess { automatic: mut loaded, shared, selected, .. } = Guess::of(&module, files);
+    if let Some(declared) = Environments::of(&module, files) {
+        loaded.extend(declared.absent.iter().map(|(_, missing)| missing.clone()));
+        for source in declared.sources() {
+            match source {
+                ValueSource::Variable(inline) => collector.add_words(&inline.text),
+                _ => loaded.extend(source.path().map(Path::to_owned)),
+            }
+        }
+    } else {
+        loaded.extend(selected.into_iter().map(|environment| environment.path).chain(shared));
+    }
+
+    for path in loaded.iter().filter_map(|path| files.file(directory, path)) {
+        let file = files.get::<ParsedFile>(&path);
+        for value in file.document().iter().flat_map(|document| document.top_level().iter()) {
+            collector.add_item(value, "variable");
+        }
+    }
+    [edges, Edge::all(Reason::Loads, loaded)].concat()
+}
+
+/// Returns the calls and the paths in the files that a Terragrunt unit generates.
+pub(crate) fn of_generated(unit: &Deployment, files: Files<'_>) -> Vec<Edge> {
+    let directory = unit.modules.first().unwrap_or(&unit.directory);
+    let generated = unit.generated.iter().map(|file| ModuleFile::generated(file, files)).collect();
+    let module = Module::new(directory.clone(), generated, Vec::new());
+
+    let mut edges = paths_in(&module, files);
+    for source in module.call_blocks().filter_map(|block| block.call.source.as_ref()) {
+        edges.extend(sources(
+            Reason::Calls,
+            directory,
+            &source.text.replace(UNKNOWN_NAME, UNKNOWN_TEXT),
+            files,
+        ));
+    }
+    edges
+}
+
+/// The paths in the expressions of a module.
+pub(crate) struct ModulePaths(pub(crate) Vec<Edge>);
+
+impl Derived for ModulePaths {
+    fn is_temporary(&self) -> bool {
+        true
+    }
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        Self(paths_in(&files.get(directory), files))
+    }
+}
+
+fn paths_in(module: &Module, files: Files<'_>) -> Vec<Edge> {
+    let sources = Sources::new(module, files);
+    let mut edges = Vec::new();
+    let mut collector = PathCollector {
+        scope: &mut Constants::new(&sources),
+        directory: &module.directory,
+        edges: &mut edges,
+    };
+    for block in module.configuration().flat_map(|(file, _)| sources.top_level(file)) {
+        collector.add_item(block, &block.name());
+    }
+    edges
+}

@@ -1,0 +1,70 @@
+//! The values that a module has before any input or any other module is known. They can select the source of a call.
+
+use super::{Flavor, Sources, SymbolKind};
+use crate::id::DeclarationId;
+use crate::syntax::document::Node;
+use crate::types::partial::{MODULE_GAP, ROOT_GAP};
+use crate::types::{
+    Functions, Problem, Reference, STANDARD_FUNCTIONS, Scope, Type, infer_attribute,
+};
+use foldhash::HashMap;
+use hcl_edit::expr::FuncCall;
+
+/// Maximum length of a chain of local values that need each other.
+const MAX_DEPTH: usize = 24;
+
+/// The scope in which only local values and paths are known.
+pub(crate) struct Constants<'a> {
+    sources: &'a Sources<'a>,
+    locals: HashMap<DeclarationId, Type>,
+    depth: usize,
+}
+
+impl<'a> Constants<'a> {
+    pub(crate) fn new(sources: &'a Sources<'a>) -> Self {
+        Self { sources, locals: HashMap::default(), depth: 0 }
+    }
+
+    pub(super) fn value_of(&mut self, attribute: Node<'_>) -> Type {
+        self.depth += 1;
+        let inferred = (self.depth < MAX_DEPTH).then(|| infer_attribute(self, attribute)).flatten();
+        self.depth -= 1;
+        inferred.map_or(Type::UNKNOWN, |inferred| inferred.of)
+    }
+
+    fn local(&mut self, name: &str) -> Option<Type> {
+        let module = self.sources.module;
+        let local = module.resolve(module.named(SymbolKind::Local, &[name])?, Flavor::OpenTofu)?;
+        if let Some(known) = self.locals.get(&local.id) {
+            return Some(known.clone());
+        }
+
+        let value = self.value_of(self.sources.nodes(local).last()?);
+        self.locals.insert(local.id, value.clone());
+        Some(value)
+    }
+}
+
+impl Scope for Constants<'_> {
+    fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+        match (reference.root, reference.name(0)) {
+            ("local", Some(name)) => (self.local(name).unwrap_or(Type::UNKNOWN), 1),
+            ("path", Some("module")) => (Type::gap(MODULE_GAP), 1),
+            ("path", Some(_)) => (Type::gap(ROOT_GAP), 1),
+            _ => (Type::UNKNOWN, 0),
+        }
+    }
+
+    fn functions(&self) -> Option<&'static Functions> {
+        Some(&STANDARD_FUNCTIONS)
+    }
+
+    /// Returns another spelling of the same place, since the real one depends on where Terraform runs.
+    fn evaluate_call(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
+        match call.name.name.as_str() {
+            "abspath" | "pathexpand" => Some(Type::partial(arguments[0].text()?)),
+            "dirname" => Some(Type::partial(&format!("{}/..", arguments[0].text()?))),
+            _ => None,
+        }
+    }
+}

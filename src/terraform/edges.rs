@@ -122,11 +122,12 @@ pub(crate) fn of_plan(directory: &Path, files: Files<'_>) -> Vec<Edge> {
     [edges, Edge::all(Reason::Loads, loaded)].concat()
 }
 
-/// Returns the calls and the paths in the files that a Terragrunt unit generates.
+/// Returns the calls and the paths in the files that a Terragrunt unit generates, or copies into its module.
 pub(crate) fn of_generated(unit: &Deployment, files: Files<'_>) -> Vec<Edge> {
     let directory = unit.modules.first().unwrap_or(&unit.directory);
-    let generated = unit.generated.iter().map(|file| ModuleFile::generated(file, files)).collect();
-    let module = Module::new(directory.clone(), generated, Vec::new());
+    let generated = unit.generated.iter().map(|file| ModuleFile::generated(file, files));
+    let copied = files.get::<Module>(&unit.directory).files.clone();
+    let module = Module::new(directory.clone(), generated.chain(copied).collect(), Vec::new());
 
     let mut edges = paths_in(&module, files);
     for source in module.call_blocks().filter_map(|block| block.call.source.as_ref()) {

@@ -20,13 +20,10 @@ impl Orchestrator for Terragrunt {
     }
 
     fn plans(&self, directory: &Path, files: Files<'_>) -> bool {
-        let deploys = |block: &Declaration| block.resource().is_some() || block.call().is_some();
         let is_planned = |config: PathBuf| {
-            let is_parent = Readers::around(&config, files).is_included(&config)
-                && !files.get::<Module>(directory).declarations.iter().any(deploys);
             let lacks_values = !ReadValues::of(&config, files).required.is_empty()
                 && files.file(directory, "terragrunt.values.hcl").is_none();
-            !is_parent && !lacks_values && !Stacks::copies(directory, files)
+            !is_only_included(&config, files) && !lacks_values && !Stacks::copies(directory, files)
         };
         config_in(directory, files)
             .into_iter()
@@ -76,6 +73,22 @@ impl Orchestrator for Terragrunt {
     fn check_rename(&self, search: &UseSearch<'_>) -> Verdict {
         module_rename::check(search)
     }
+}
+
+/// Checks whether other units include a configuration, and nothing shows that it is run itself.
+fn is_only_included(config: &Path, files: Files<'_>) -> bool {
+    let (readers, unit) = (Readers::around(config, files), files.get::<Unit>(parent(config)));
+    let deploys = |block: &Declaration| block.resource().is_some() || block.call().is_some();
+
+    readers.is_included(config)
+        && match unit.modules.first().map(|module| files.get::<Module>(module)) {
+            Some(own) if own.directory == unit.directory => !own.declarations.iter().any(deploys),
+            Some(source) => !source.has_primary_file(),
+            None => readers
+                .units_using(config, files)
+                .iter()
+                .all(|child| child.directory.starts_with(&unit.directory)),
+        }
 }
 
 /// The keys of the `inputs` of a configuration.

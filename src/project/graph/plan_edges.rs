@@ -22,7 +22,16 @@ pub(super) fn of_root(root: &Path, entries: &BTreeSet<String>, files: Files<'_>)
     let modules = modules_behind(own.clone(), files);
     let mut paths: IndexSet<_> = own.into_iter().filter(|edge| !edge.passes_inputs()).collect();
     for module in &modules {
-        paths.extend(files.get::<ModulePaths>(&module.to).0.iter().cloned());
+        for edge in &files.get::<ModulePaths>(&module.to).0 {
+            // A file at `path.module` can be one that Terragrunt copies from the unit.
+            let relative = edge
+                .to
+                .strip_prefix(&module.to)
+                .ok()
+                .filter(|_| module.reason == Reason::Runs && module.to != root);
+            paths.extend(relative.map(|rest| Edge { to: root.join(rest), ..*edge }));
+            paths.insert(edge.clone());
+        }
     }
 
     // Terragrunt runs a module in a copy that has the files of both directories.
@@ -33,7 +42,7 @@ pub(super) fn of_root(root: &Path, entries: &BTreeSet<String>, files: Files<'_>)
     // A template or a data file can name further files.
     loop {
         let filled = with_filled_gaps(&paths, &repository);
-        let mut edges: Vec<_> = paths
+        let mut edges: IndexSet<_> = paths
             .iter()
             .chain(&filled)
             .flat_map(|path| starts.iter().map(|start| anchored(path, start, &repository)))

@@ -7,13 +7,14 @@ use crate::id::DeclarationId;
 use crate::languages::FileType;
 use crate::omission::Omissions;
 use crate::sort;
-use crate::terraform::deployment::orchestrator;
+use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::evaluation::MAX_EVALUATIONS;
 use crate::terraform::model::{FileDefinitions, Module, Role, SymbolKind, callers};
 use crate::terraform::purpose::Purpose;
 use crate::terraform::typing::inputs::load_order;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// Maximum number of environments. It exceeds [`MAX_EVALUATIONS`], since files with the same values share one
 /// scenario.
@@ -146,11 +147,15 @@ impl Guess {
         module.has_backend() || self.has_inputs() || callers(&module.directory, files).is_empty()
     }
 
-    /// Checks for a root module that no Terragrunt unit runs.
+    /// Checks for a root module that no Terragrunt unit runs, or that has all that it needs without one.
     pub(crate) fn is_plain_root(&self, module: &Module, files: Files<'_>) -> bool {
         let units = orchestrator(files).deployments_of(&module.directory, files);
-        self.is_root(module, files)
-            && !units.iter().any(|unit| unit.modules.contains(&module.directory))
+        let stands_alone = module.has_backend() && self.has_inputs();
+        let is_run_by = |unit: &Arc<Deployment>| {
+            unit.modules.contains(&module.directory)
+                && (!stands_alone || unit.directory == module.directory)
+        };
+        self.is_root(module, files) && !units.iter().any(is_run_by)
     }
 
     /// Checks whether the module has a file with real inputs.

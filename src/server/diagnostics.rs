@@ -37,6 +37,7 @@ impl Session {
         if !mem::take(&mut self.is_changed) {
             return;
         }
+        super::inlay_hints::refresh(self);
         if !self.client.options.has(Feature::Diagnostics) {
             return self.warn_about_skipped_files();
         }

@@ -97,6 +97,7 @@ pub(super) struct Client {
     pub(super) nests_symbols: bool,
     /// Whether `prepareRename` can be requested.
     prepares_rename: bool,
+    pub(super) refreshes_hints: bool,
 }
 
 impl Client {
@@ -118,6 +119,7 @@ impl Client {
 
         Self {
             nests_symbols: has("/textDocument/documentSymbol/hierarchicalDocumentSymbolSupport"),
+            refreshes_hints: has("/workspace/inlayHint/refreshSupport"),
             prepares_rename: has("/textDocument/rename/prepareSupport"),
             encoding: Encoding::choose(&encodings.unwrap_or_default()),
             resolves_edits: resolved.is_some_and(|properties| properties.contains(&"edit".into())),

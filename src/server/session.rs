@@ -24,6 +24,10 @@ pub(super) struct Session {
     pub(super) published: BTreeMap<PathBuf, Shown>,
     /// Whether something has changed since the diagnostics of the open documents were published.
     pub(super) is_changed: bool,
+    /// The document whose edit is that change.
+    pub(super) edited: Option<PathBuf>,
+    /// The number of requests to refresh the hints, which is the id of the last.
+    pub(super) hint_refreshes: i32,
     /// Whether those of the other files are still to come.
     pub(super) is_checking: bool,
     /// The checked files whose diagnostics may differ from the published ones.
@@ -79,6 +83,8 @@ impl Session {
             documents: BTreeMap::new(),
             published: BTreeMap::new(),
             is_changed: true,
+            edited: None,
+            hint_refreshes: 0,
             is_checking: false,
             unpublished: BTreeSet::new(),
             is_reloaded: false,

@@ -49,6 +49,7 @@ pub(super) fn change(session: &mut Session, params: &DidChangeTextDocumentParams
     let encoding = session.client.encoding;
     let Some(document) = session.documents.get_mut(&path) else { return };
 
+    session.edited = Some(path.clone());
     document.version = id.version;
     for change in &params.content_changes {
         match change {

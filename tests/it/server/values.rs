@@ -121,3 +121,22 @@ fn names_of_the_other_tool_are_left_out_if_the_tool_is_known() {
         }
     }
 }
+
+#[test]
+fn editor_is_asked_to_refresh_the_hints_after_a_change_in_another_file() {
+    let capabilities = json!({"workspace": {"inlayHint": {"refreshSupport": true}}});
+    let mut client = Client::with(
+        &[("main.tf", MAIN), ("variables.tf", VARIABLES)],
+        &capabilities,
+        &Value::Null,
+    );
+    client.open_file("main.tf");
+    client.settle();
+    client.received.clear();
+
+    client.open("terraform.tfvars", "stage = \"qa\"\n");
+    client.settle();
+    assert!(
+        client.received.iter().any(|message| message["method"] == "workspace/inlayHint/refresh")
+    );
+}

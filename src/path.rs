@@ -159,6 +159,20 @@ pub fn is_url(name: &str) -> bool {
     })
 }
 
+/// Returns a path with `/` as its separator, as Terragrunt does on all systems.
+pub(crate) fn with_slashes(path: &Path) -> String {
+    path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
+}
+
+/// Returns the path that leads from the directory `from` to `to`. Both must be absolute.
+pub(crate) fn relative_path(from: &Path, to: &Path) -> PathBuf {
+    let common = from.components().zip(to.components()).take_while(|(a, b)| a == b).count();
+    let up = from.components().skip(common).map(|_| Component::ParentDir);
+
+    let path: PathBuf = up.chain(to.components().skip(common)).collect();
+    if path.as_os_str().is_empty() { ".".into() } else { path }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -29,6 +29,9 @@ Examples:
   rf eval --environment prod aws_sqs_queue.jobs   the arguments of a resource
   rf eval --var stage=qa 'upper(local.name)'      the value for other inputs";
 
+/// Maximum number of notes that are printed.
+const MAX_NOTES: usize = 6;
+
 #[derive(Args, Debug)]
 pub(super) struct EvalArgs {
     /// A Terraform expression, such as `local.name`
@@ -40,11 +43,15 @@ pub(super) struct EvalArgs {
     directory: PathBuf,
 
     /// Only this environment, as `rf environments` lists it, or only the calls from the root module at this path
-    #[arg(long, value_name = "NAME", conflicts_with_all = ["var_file", "var", "workspace"])]
+    #[arg(long, value_name = "NAME")]
     environment: Option<String>,
 
     #[command(flatten)]
     inputs: EnvironmentFlags,
+
+    /// Show the content of files, unless Git ignores them or they hold secrets
+    #[arg(long)]
+    show_files: bool,
 
     /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "text")]
@@ -73,6 +80,12 @@ fn evaluate(args: &EvalArgs, matches: &ArgMatches, output: &mut Output) -> Resul
         output.usage_error(&format!("cannot evaluate in `{}`: {reason}", args.directory.display()))
     })?;
     select(&mut subject.runs, args.environment.as_deref(), output)?;
+    if subject.runs.len() > MAX_RUNS {
+        subject.runs.truncate(MAX_RUNS);
+        output.warning(&format!(
+            "only the first {MAX_RUNS} calls and environments of the module are evaluated"
+        ));
+    }
     for name in args.inputs.variables().filter(|name| subject.lacks_variable(name)) {
         output
             .warning(&format!("`--var` has no effect, since the module has no variable `{name}`"));
@@ -129,9 +142,9 @@ fn open(args: &EvalArgs, matches: &ArgMatches, output: &mut Output) -> Result<Pr
         .map_err(|errors| report_open_error(&OpenError::Config(errors), output))?;
 
     // The user has just typed these values, and asks for the result.
-    if let Some(environment) = environment {
-        project.set_environment(Environment { has_secret_variables: false, ..environment });
-    }
+    let added =
+        environment.map(|environment| Environment { has_secret_variables: false, ..environment });
+    project.set_request(&args.directory, args.environment.clone(), added, args.show_files);
     Ok(project)
 }
 
@@ -141,12 +154,6 @@ fn select(
     environment: Option<&str>,
     output: &mut Output,
 ) -> Result<(), Status> {
-    if runs.len() > MAX_RUNS {
-        runs.truncate(MAX_RUNS);
-        output.warning(&format!(
-            "only the first {MAX_RUNS} calls and environments of the module are evaluated"
-        ));
-    }
     let Some(name) = environment else { return Ok(()) };
 
     if !runs.iter().any(|run| run.is_selected_by(name)) {
@@ -195,9 +202,13 @@ fn report_notes_and_mistakes(results: &[(&Run, &Answer)], expression: &str, outp
 
     let notes =
         results.iter().flat_map(|(run, answer)| answer.notes.iter().map(|note| (note, *run)));
-    for (note, labels) in by_key(notes) {
+    let notes = by_key(notes);
+    for (&note, labels) in notes.iter().take(MAX_NOTES) {
         output
-            .note(&only_in(&labels).map_or_else(|| note.clone(), |runs| format!("{runs}, {note}")));
+            .note(&only_in(labels).map_or_else(|| note.clone(), |runs| format!("{runs}, {note}")));
+    }
+    if notes.len() > MAX_NOTES {
+        output.note("ask for a part of the value, or pass `--format json`, to see the other notes");
     }
 
     let mistakes = || {

@@ -10,6 +10,7 @@ use crate::syntax::document::Document;
 use crate::syntax::named_values::named_values;
 use crate::syntax::native::Reader;
 use crate::syntax::{conflict, json};
+use crate::types::Causes;
 use crate::types::TemplateFile;
 use std::cell::Cell;
 use std::mem;
@@ -49,6 +50,12 @@ impl Derived for ParsedFile {
             Some(text) => Self::new(text, file_type),
             None => Self::unparsed(Arc::default(), file_type),
         }
+    }
+}
+
+impl Derived for Causes {
+    fn derive(_: &Path, _: Files<'_>) -> Self {
+        Self::default()
     }
 }
 

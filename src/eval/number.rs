@@ -216,7 +216,20 @@ impl Number {
         self.subtract(&other.multiply(&whole)?)
     }
 
-    fn truncated(&self) -> Self {
+    /// Returns the size of the number times `10^places`, rounded half to even.
+    pub(crate) fn scaled(&self, places: i64) -> Option<BigUint> {
+        let Size::Finite { mantissa, exponent } = &self.size else { return None };
+        let factor =
+            |tens: i64, twos: i64| BigUint::from(10u8).pow(tens.max(0) as u32) << twos.max(0);
+        let (dividend, divisor) =
+            (mantissa * factor(places, *exponent), factor(-places, -exponent));
+
+        let (quotient, twice_rest) = (&dividend / &divisor, (dividend % &divisor) << 1);
+        let rounds_up = twice_rest > divisor || (twice_rest == divisor && quotient.bit(0));
+        Some(quotient + u8::from(rounds_up))
+    }
+
+    pub(crate) fn truncated(&self) -> Self {
         match &self.size {
             Size::Finite { mantissa, exponent } if *exponent < 0 => {
                 let cut = exponent.unsigned_abs();

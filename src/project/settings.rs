@@ -15,6 +15,7 @@ use crate::providers::{Catalog, Options, Upgrade, Use};
 use crate::rules::custom::CustomLint;
 use crate::terraform::environments::declared::{Environment, Flags};
 use crate::terraform::environments::listing::Overview;
+use crate::terraform::evaluation::request::Request;
 use crate::terraform::model::FileDefinitions;
 use crate::terraform::providers::save::SchemaFile;
 use foldhash::HashSet;
@@ -108,6 +109,27 @@ impl Project {
         let flags = Flags::new(environment, |path| self.workspace.key(path));
         self.workspace.set_option(flags);
         self.scope.has_one_environment = true;
+    }
+
+    /// Sets the [`Request`] of `rf eval`. The `added` inputs replace the environments, unless one of these is selected.
+    pub(crate) fn set_request(
+        &mut self,
+        directory: &Path,
+        environment: Option<String>,
+        added: Option<Environment>,
+        shows_files: bool,
+    ) {
+        let flags = added.map(|added| Flags::new(added, |path| self.workspace.key(path)));
+        let added = flags.as_ref().map(|flags| Arc::clone(&flags.0.present[0]));
+        if let Some(flags) = flags.filter(|_| environment.is_none()) {
+            self.workspace.set_option(flags);
+        }
+        self.workspace.set_option(Request {
+            directory: self.workspace.key(directory),
+            environment,
+            added,
+            shows_files,
+        });
     }
 
     /// Returns the key of a path, with the files that questions about it are answered from.

@@ -2,7 +2,7 @@
 //! provider accepts what is rejected here.
 
 use super::rules::Format;
-use std::net::{IpAddr, Ipv6Addr};
+use crate::types::Network;
 
 impl Format {
     /// Returns a value of this format with an article.
@@ -28,9 +28,9 @@ impl Format {
             Self::Arn => text.starts_with("arn:") && text.split(':').count() >= 6,
             Self::AccountId => text.len() == 12 && text.bytes().all(|byte| byte.is_ascii_digit()),
             Self::Json => serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok(),
-            Self::Cidr => host_bits(text).is_some(),
-            Self::NetworkCidr => host_bits(text) == Some(0),
-            Self::Ip => text.parse::<IpAddr>().is_ok() || ipv4(text).is_some(),
+            Self::Cidr => Network::parse(text).is_some(),
+            Self::NetworkCidr => Network::parse(text).is_some_and(Network::is_aligned),
+            Self::Ip => Network::of_address(text).is_some(),
             Self::Uuid => {
                 text.len() == 36
                     && text.bytes().all(|byte| byte == b'-' || byte.is_ascii_hexdigit())
@@ -47,24 +47,6 @@ impl Format {
             Self::NotEmpty => !text.is_empty(),
         }
     }
-}
-
-/// Parses an IPv4 address whose numbers can have leading zeros.
-fn ipv4(text: &str) -> Option<u32> {
-    let bytes: Vec<u8> =
-        text.split('.').map(|octet| octet.parse::<u8>().ok()).collect::<Option<_>>()?;
-    Some(u32::from_be_bytes(bytes.try_into().ok()?))
-}
-
-/// Returns the bits of the address of a CIDR block that follow its prefix.
-fn host_bits(text: &str) -> Option<u128> {
-    let (address, prefix) = text.split_once('/')?;
-    let (address, size) = match ipv4(address) {
-        Some(address) => (u128::from(address), 32_u32),
-        None => (address.parse::<Ipv6Addr>().ok()?.into(), 128),
-    };
-    let free = size.checked_sub(prefix.parse().ok()?)?;
-    Some(address & u128::MAX.checked_shr(128 - free).unwrap_or(0))
 }
 
 #[cfg(test)]

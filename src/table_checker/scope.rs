@@ -5,6 +5,7 @@ use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{non_constant_value, unknown_symbol};
 use crate::span::Span;
+use crate::types::Marks;
 use crate::types::{
     Access, Certainty, Field, File, FileRequest, Functions, Problem, Reference, Scope, StepBudget,
     Type,
@@ -144,7 +145,7 @@ impl Scope for AttributeScope<'_, '_> {
             None if files.is_in_missing_submodule(base, path.as_ref()) => File::Unknown,
             None => File::Missing,
             Some((path, EntryKind::File)) if request == FileRequest::Template => {
-                File::Template(files.get(&path))
+                File::Template(files.get(&path), Marks::OF_FILE)
             }
             Some(_) => File::Unknown,
         }

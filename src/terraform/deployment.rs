@@ -4,9 +4,13 @@
 //! [`Orchestrator`].
 
 use super::editor::UseSearch;
+use super::environments::declared::Environment;
+use super::evaluation::Purpose;
 use crate::db::Files;
 use crate::span::Span;
+use crate::types::Field;
 use crate::types::Type;
+use foldhash::HashMap;
 use smol_str::SmolStr;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -40,6 +44,19 @@ pub(crate) struct Generated {
     pub(crate) text: Arc<str>,
 }
 
+/// The values of a deployment.
+#[derive(Default)]
+pub(crate) struct UnitValues {
+    /// The objects that are merged into its inputs. Later ones take precedence.
+    pub(crate) inputs: Arc<[Inputs]>,
+    /// The files of values and the variables that it passes besides. They take precedence over the inputs.
+    pub(crate) arguments: Environment,
+    /// For an answer, its local values.
+    pub(crate) locals: Vec<Field>,
+    /// For an answer, the notes on the values that are only assumed, by their addresses.
+    pub(crate) assumptions: HashMap<String, String>,
+}
+
 /// An object that is merged into the `inputs` of a deployment.
 pub(crate) struct Inputs {
     /// The file in which its keys are written.
@@ -47,6 +64,19 @@ pub(crate) struct Inputs {
     pub(crate) values: Vec<Input>,
     /// Whether it sets no other variables.
     pub(crate) is_complete: bool,
+    /// The value of any variable that it may set besides, which can say why that is not known.
+    pub(crate) other: Type,
+}
+
+impl Inputs {
+    /// Returns the value that wins in a merge of `all`, unless none of them can set the variable.
+    pub(crate) fn last_value(all: &[Self], name: &str) -> Option<Type> {
+        all.iter().rev().find_map(|inputs| {
+            let written =
+                inputs.values.iter().find(|input| input.name == name).map(|input| &input.value);
+            written.or((!inputs.is_complete).then_some(&inputs.other)).cloned()
+        })
+    }
 }
 
 /// An entry of `inputs`, which sets a variable.
@@ -78,14 +108,13 @@ pub(crate) trait Orchestrator: Sync {
     /// Returns the generated files that are added to a module, or may call it. Searches the repository.
     fn generated_texts(&self, module: &Path, files: Files<'_>) -> Vec<Arc<str>>;
 
-    /// Returns the objects that are merged into the inputs of a deployment. Later ones take precedence.
-    ///
-    /// Fails with the reason if something unknown may replace any of the inputs.
-    fn inputs_of(
+    /// Returns the values of a deployment, or the reason why something unknown may replace any of its inputs.
+    fn values_of(
         &self,
         deployment: &Deployment,
+        purpose: Purpose,
         files: Files<'_>,
-    ) -> Result<Arc<[Inputs]>, &'static str>;
+    ) -> Result<UnitValues, &'static str>;
 
     /// Refuses a rename if a deployment may use the symbol in a way that cannot be changed.
     fn check_rename(&self, search: &UseSearch<'_>) -> Result<(), String>;

@@ -4,6 +4,7 @@ use super::checks::Dependencies;
 use super::components::{Component, copied_configurations};
 use super::evaluation::{Config, Evaluator, UNKNOWN};
 use super::readers::{Reads, config_at};
+use super::settings::value_sources;
 use super::unit::{SourcePath, config_in, evaluate_source};
 use super::{STACK_FILE, Unit};
 use crate::analysis::{Edge, Reason};
@@ -22,6 +23,9 @@ pub(super) fn of_config(unit: &Path, files: Files<'_>) -> Vec<Edge> {
     let own_directory = parent(unit);
     let reads = files.get::<Reads>(own_directory);
     let mut paths: Vec<_> = reads.known.iter().map(|read| read.file.clone()).collect();
+
+    let sources = value_sources(&files.get::<Unit>(own_directory), &Evaluator::new(files));
+    paths.extend(sources.iter().flatten().filter_map(|source| source.path()).map(Path::to_owned));
 
     // A stack depends on the configurations that it copies.
     paths.extend(copied_configurations(unit, files).into_iter().flatten());

@@ -3,14 +3,19 @@
 use super::Unit;
 use super::evaluation::{Config, Evaluator, tree_of};
 use super::readers::is_template;
-use super::settings::{ExtraArguments, may_merge_deeply, may_skip_merge};
+use super::settings::{merge_strategies, value_sources};
+use super::unit::merged_parts;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
-use crate::syntax::parse::{keys, unwrapped};
+use crate::syntax::parse::keys;
+use crate::terraform::deployment::UnitValues;
 use crate::terraform::deployment::{Deployment, Generated, Input, Inputs};
+use crate::terraform::environments::declared::Environment;
+use crate::terraform::evaluation::Purpose;
 use crate::terraform::model::{ModuleFile, Role, module_paths};
 use crate::types::Field;
+use crate::types::Type;
 use foldhash::HashMap;
 use hcl_edit::expr::Expression;
 use std::path::Path;
@@ -21,47 +26,152 @@ pub(super) struct UnitInputs(pub(super) Arc<[Inputs]>);
 
 impl Derived for UnitInputs {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let unit = files.get::<Unit>(directory);
-        let Some((own_config, included)) = unit.configs.split_first() else {
-            return Self(Arc::default());
-        };
-
-        let evaluator = Evaluator::new(files);
-        let mut reader = InputReader { evaluator: &evaluator, objects: Vec::new() };
-        for path in included.iter().chain([own_config]) {
-            reader.add_config(evaluator.config(path, directory));
-        }
-        Self(reader.objects.into())
+        Self(read_inputs(&files.get::<Unit>(directory), &Evaluator::new(files)).into())
     }
 }
 
-/// Returns the inputs of a unit, or the reason why something else may replace any of them.
-pub(super) fn unit_inputs(
+/// Evaluates the inputs of a unit. Terragrunt merges it with its last include first.
+fn read_inputs(unit: &Deployment, evaluator: &Evaluator<'_>) -> Vec<Inputs> {
+    let read = |path| {
+        let mut reader = InputReader { evaluator, objects: Vec::new() };
+        reader.add_config(evaluator.config(path, &unit.directory));
+        reader.objects
+    };
+    let Some((own_config, included)) = unit.configs.split_first() else { return Vec::new() };
+
+    let mut merged = read(own_config);
+    let strategies = merge_strategies(own_config, evaluator.files);
+    for (at, path) in included.iter().enumerate().rev() {
+        let strategy = strategies
+            .get(at)
+            .and_then(Type::as_str)
+            .filter(|_| strategies.len() == included.len());
+        let parent = if strategy == Some("no_merge") { Vec::new() } else { read(path) };
+
+        for input in merged
+            .iter_mut()
+            .flat_map(|inputs| &mut inputs.values)
+            .filter(|_| strategy == Some("deep"))
+        {
+            if let Some(earlier) = Inputs::last_value(&parent, &input.name) {
+                input.value = merge_deeply(&earlier, &input.value);
+            }
+        }
+        merged.splice(..0, parent);
+    }
+    merged
+}
+
+/// Merges maps key by key, and joins lists.
+fn merge_deeply(parent: &Type, child: &Type) -> Type {
+    let merged = match (parent.fields(), child.fields()) {
+        _ if child.is_primitive() && child.is_present() => return child.clone(),
+        _ if !parent.is_present() || !child.is_present() => Type::UNKNOWN,
+        (Some(outer), Some(inner)) => {
+            let combine = |field: &Field| {
+                parent
+                    .field(&field.name)
+                    .map_or(field.clone(), |earlier| field.with(merge_deeply(earlier, &field.of)))
+            };
+            Type::object(outer.iter().cloned().chain(inner.iter().map(combine)))
+        }
+        _ if parent.is_sequence() && child.is_sequence() => {
+            Type::tuple(parent.parts().chain(child.parts()).cloned())
+        }
+        _ => Type::UNKNOWN,
+    };
+    merged
+        .marked(parent.marks() | child.marks())
+        .due_to(child.first_cause())
+        .due_to(parent.first_cause())
+}
+
+/// Returns the values of a unit, or the reason why something else may replace any of its inputs.
+pub(super) fn unit_values(
     unit: &Deployment,
+    purpose: Purpose,
     files: Files<'_>,
-) -> Result<Arc<[Inputs]>, &'static str> {
-    let Some(own_config) = unit.configs.first() else { return Ok(Arc::default()) };
-    let arguments = ExtraArguments::of(unit, files);
+) -> Result<UnitValues, &'static str> {
+    let own_config = unit.configs.first().ok_or("it is a stack, whose units are generated")?;
+    let is_answer = purpose == Purpose::Answer;
+    let evaluator =
+        if is_answer { Evaluator::for_answer(true, files) } else { Evaluator::new(files) };
+    let is_known =
+        |strategy: &Type| matches!(strategy.as_str(), Some("shallow" | "deep" | "no_merge"));
 
-    // Terragrunt copies the Terraform files of the unit into the module, where they can set or redefine
-    // variables.
-    let copies_files =
-        !unit.modules.contains(&unit.directory) && !module_paths(&unit.directory, files).is_empty();
-
-    if unit.modules.len() != 1 || is_template(own_config, files) {
-        Err("it is not known whether a Terragrunt unit runs the module with its inputs")
+    if unit.modules.is_empty() && !is_answer {
+        return Err("it runs no known module of this repository");
+    } else if unit.modules.len() > 1 || (!is_answer && is_template(own_config, files)) {
+        return Err("it is not known whether a Terragrunt unit runs the module with its inputs");
     } else if unit.is_partial
-        || copies_files
+        || replaces_code(unit, files)
         || unit.generated.iter().any(|file| affects_variables(file, files))
     {
-        Err("a Terragrunt unit adds files that may replace its inputs")
-    } else if arguments.may_set_any || !arguments.names.is_empty() {
-        Err("a Terragrunt unit has `extra_arguments` that may replace its inputs")
-    } else if may_merge_deeply(own_config, files) || may_skip_merge(own_config, files) {
-        Err("a Terragrunt unit merges its inputs with a `merge_strategy`")
-    } else {
-        Ok(Arc::clone(&files.get::<UnitInputs>(&unit.directory).0))
+        return Err("a Terragrunt unit adds files that may replace its inputs");
+    } else if !merge_strategies(own_config, files).iter().all(is_known) {
+        return Err(
+            "a Terragrunt unit merges its inputs with a `merge_strategy` that is not known",
+        );
     }
+
+    let sources = value_sources(unit, &evaluator)
+        .ok_or("a Terragrunt unit has `extra_arguments` that may replace its inputs")?;
+    let arguments =
+        Environment { sources, has_secret_variables: !is_answer, ..Environment::default() };
+    let values = if is_answer {
+        values_for_answer(unit, &evaluator)
+    } else {
+        UnitValues {
+            inputs: Arc::clone(&files.get::<UnitInputs>(&unit.directory).0),
+            ..UnitValues::default()
+        }
+    };
+    Ok(UnitValues { arguments, ..values })
+}
+
+/// Evaluates a unit with the defaults of `get_env`, and again without them to see which values depend on those.
+fn values_for_answer(unit: &Deployment, with_defaults: &Evaluator<'_>) -> UnitValues {
+    let [mut assumed, certain] =
+        [with_defaults, &Evaluator::for_answer(false, with_defaults.files)].map(|evaluator| {
+            UnitValues {
+                inputs: read_inputs(unit, evaluator).into(),
+                locals: evaluator.config(&unit.configs[0], &unit.directory).locals(),
+                ..UnitValues::default()
+            }
+        });
+
+    let locals = assumed
+        .locals
+        .iter()
+        .filter(|local| !certain.locals.contains(local))
+        .map(|local| format!("local.{}", local.name));
+    let differs = |name: &&str| {
+        Inputs::last_value(&assumed.inputs, name) != Inputs::last_value(&certain.inputs, name)
+    };
+    let inputs = assumed
+        .inputs
+        .iter()
+        .flat_map(|inputs| &inputs.values)
+        .map(|input| &*input.name)
+        .filter(differs);
+    for address in locals.chain(inputs.map(|name| format!("var.{name}"))) {
+        let note = format!(
+            "`{address}` uses the default of `get_env`, which an environment variable can replace"
+        );
+        assumed.assumptions.insert(address, note);
+    }
+    assumed
+}
+
+/// Checks whether a file that Terragrunt copies from the unit replaces or overrides one of its module.
+fn replaces_code(unit: &Deployment, files: Files<'_>) -> bool {
+    let Some(module) = unit.modules.first().filter(|module| **module != unit.directory) else {
+        return false;
+    };
+    module_paths(&unit.directory, files).iter().any(|path| {
+        Role::of_file(path) == Role::Override
+            || files.file(module, path.file_name().unwrap_or_default()).is_some()
+    })
 }
 
 /// Checks whether a generated file sets variables, or overrides their definitions.
@@ -86,7 +196,9 @@ struct InputReader<'a> {
 impl InputReader<'_> {
     fn add_config(&mut self, config: Config<'_>) {
         let file = config.files.get::<ParsedFile>(config.file);
-        let Some(document) = file.valid_document() else { return self.add_unknown(config) };
+        let Some(document) = file.valid_document() else {
+            return self.add_unknown(config, &Type::UNKNOWN);
+        };
 
         // A unit without inputs is a scenario too.
         let Some(attribute) = document.top_level().find("inputs") else {
@@ -94,38 +206,31 @@ impl InputReader<'_> {
                 path: config.file.to_owned(),
                 values: Vec::new(),
                 is_complete: true,
+                other: Type::UNKNOWN,
             });
         };
         match tree_of(attribute) {
             Some(tree) => self.add_expression(config, &tree, tree.expression()),
-            None => self.add_unknown(config),
+            None => self.add_unknown(config, &Type::UNKNOWN),
         }
     }
 
     /// Adds an object whose keys are not known, so that it may set any variable.
-    fn add_unknown(&mut self, config: Config<'_>) {
+    fn add_unknown(&mut self, config: Config<'_>, object: &Type) {
         self.objects.push(Inputs {
             path: config.file.to_owned(),
             values: Vec::new(),
             is_complete: false,
+            other: Type::UNKNOWN.due_to(object.first_cause()),
         });
     }
 
     /// Adds the value of `inputs`. Each argument of a `merge` is added separately, so that in
     /// `merge(local.unknown, { a = 1 })` the value of `a` is still known.
     fn add_expression(&mut self, config: Config<'_>, tree: &ValueTree<'_>, part: &Expression) {
-        let part = unwrapped(part);
-        if let Expression::FuncCall(call) = part
-            && call.name.name.as_str() == "merge"
-            && !call.args.expand_final()
-        {
-            for argument in &call.args {
-                self.add_expression(config, tree, argument);
-            }
-            return;
+        for object in merged_parts(part) {
+            self.add_object(config, tree, object);
         }
-
-        self.add_object(config, tree, part);
     }
 
     /// Evaluates an expression, and adds its attributes as inputs.
@@ -133,7 +238,7 @@ impl InputReader<'_> {
         let value = config.value(tree, part);
         let fields = match value.fields() {
             Some(fields) if value.is_present() => fields,
-            _ => return self.add_unknown(config),
+            _ => return self.add_unknown(config, &value),
         };
 
         // An input is shown where its key is written, or else at the whole expression. For
@@ -154,12 +259,14 @@ impl InputReader<'_> {
             let InputSpans { name_span, value_span } =
                 spans_by_name.get(&*field.name).copied().unwrap_or(fallback);
             let value = field.of.clone().marked(value.marks());
+            let value = if config.files.is_confidential(&path) { value.hidden() } else { value };
             Input { name: field.name.clone(), value, name_span, value_span }
         };
         self.objects.push(Inputs {
-            path,
             values: fields.iter().map(input).collect(),
+            path,
             is_complete: true,
+            other: Type::UNKNOWN,
         });
     }
 }

@@ -1,15 +1,17 @@
 //! Answers the questions of the Terraform code about the units that run a module.
 
 use super::components::ReadValues;
-use super::settings::ExtraArguments;
+use super::settings::may_pass_variable;
 use super::symbols::ModuleNames;
 use super::unit::config_in;
 use super::unit::mentions_directory;
 use super::{Readers, STACK_FILE, Stacks};
 use super::{Terragrunt, Unit, Units, known_inputs, module_rename};
 use crate::db::{Derived, Files, ParsedFile, parent};
-use crate::terraform::deployment::{Deployment, Inputs, Orchestrator};
+use crate::terraform::deployment::UnitValues;
+use crate::terraform::deployment::{Deployment, Orchestrator};
 use crate::terraform::editor::{UseSearch, Verdict};
+use crate::terraform::evaluation::Purpose;
 use crate::terraform::model::{Declaration, Module};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -51,7 +53,7 @@ impl Orchestrator for Terragrunt {
         Units::around(module, files).running(module).any(|unit| {
             unit.has_unknown_include
                 || unit.configs.iter().any(may_have_input)
-                || ExtraArguments::of(unit, files).may_set(name)
+                || may_pass_variable(unit, name, files)
         })
     }
 
@@ -62,12 +64,13 @@ impl Orchestrator for Terragrunt {
         calls.chain(own).cloned().collect()
     }
 
-    fn inputs_of(
+    fn values_of(
         &self,
         deployment: &Deployment,
+        purpose: Purpose,
         files: Files<'_>,
-    ) -> Result<Arc<[Inputs]>, &'static str> {
-        known_inputs::unit_inputs(deployment, files)
+    ) -> Result<UnitValues, &'static str> {
+        known_inputs::unit_values(deployment, purpose, files)
     }
 
     fn check_rename(&self, search: &UseSearch<'_>) -> Verdict {

@@ -4,12 +4,13 @@
 use super::Unit;
 use super::evaluation::{Evaluator, tree_of};
 use super::unit::has_only_literal_keys;
+use super::unit::merged_parts;
 use crate::db::{Files, ParsedFile};
 use crate::sort;
 use crate::span::Span;
 use crate::symbol::{Occurrence, Role, Symbol};
 use crate::syntax::document::{Document, Node, ValueTree};
-use crate::syntax::parse::{keys, unwrapped};
+use crate::syntax::parse::keys;
 use crate::syntax::selections::Selections;
 use crate::terraform::model::SymbolKind;
 use hcl_edit::expr::Expression;
@@ -77,21 +78,16 @@ impl ModuleNames {
 
     /// Adds the keys of an object, also in the arguments of `merge` and the branches of a conditional.
     fn add_inputs(&mut self, tree: &ValueTree<'_>, inputs: &Expression, modules: &[PathBuf]) {
-        match unwrapped(inputs) {
-            Expression::FuncCall(call) if call.name.name.as_str() == "merge" => {
-                for part in &call.args {
-                    self.add_inputs(tree, part, modules);
-                }
-            }
-            Expression::Conditional(choice) => {
+        for part in merged_parts(inputs) {
+            if let Expression::Conditional(choice) = part {
                 self.add_inputs(tree, &choice.true_expr, modules);
                 self.add_inputs(tree, &choice.false_expr, modules);
+                continue;
             }
-            other => {
-                self.add_keys(SymbolKind::Variable, tree, other, modules);
-                if !has_only_literal_keys(other) {
-                    self.computed_inputs.get_or_insert(tree.span_of(other));
-                }
+
+            self.add_keys(SymbolKind::Variable, tree, part, modules);
+            if !has_only_literal_keys(part) {
+                self.computed_inputs.get_or_insert(tree.span_of(part));
             }
         }
     }

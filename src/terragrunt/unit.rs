@@ -338,6 +338,18 @@ fn is_terraform_file(name: &str) -> bool {
     [".tf", ".tofu", ".tfvars"].iter().any(|extension| native_name.ends_with(extension))
 }
 
+/// Returns the arguments of `merge` at any depth, or else the expression itself.
+pub(super) fn merged_parts(expression: &Expression) -> Vec<&Expression> {
+    match unwrapped(expression) {
+        Expression::FuncCall(call)
+            if call.name.name.as_str() == "merge" && !call.args.expand_final() =>
+        {
+            call.args.iter().flat_map(merged_parts).collect()
+        }
+        other => vec![other],
+    }
+}
+
 /// Returns whether an expression is an object literal without computed keys.
 pub(super) fn has_only_literal_keys(expression: &Expression) -> bool {
     expression.as_object().is_some_and(|object| object.len() == keys(expression).count())

@@ -1,7 +1,6 @@
 //! A limit on the work of inference for one unit. It is counted in steps, so that results do not
 //! depend on the speed of the machine.
 
-use super::value::Type;
 use foldhash::HashSet;
 use std::cell::{Cell, RefCell};
 
@@ -10,6 +9,9 @@ const BASE_STEPS: usize = 2_000_000;
 
 /// Further steps for each byte of source, so that a unit is not limited for its size alone.
 const STEPS_PER_BYTE: usize = 1;
+
+/// The same for a data file, which is decoded and then visited in loops.
+const STEPS_PER_BYTE_OF_DATA: usize = 8;
 
 /// Steps for an expression, besides one for each part of its value.
 const STEPS_PER_EXPRESSION: usize = 8;
@@ -48,9 +50,16 @@ impl StepBudget {
         self.remaining.set(self.remaining.get().saturating_sub(steps));
     }
 
-    /// Spends the steps for an expression with this value.
-    pub(super) fn spend_on_value(&self, value: &Type) {
-        self.spend(STEPS_PER_EXPRESSION + value.weight());
+    /// Spends the steps for an expression whose value has this weight.
+    pub(super) fn spend_on_expression(&self, weight: usize) {
+        self.spend(STEPS_PER_EXPRESSION + weight);
+    }
+
+    /// Adds the steps for a data file, the first time that it is read.
+    pub(crate) fn allow_for_file(&self, path: &str, bytes: usize) {
+        if !self.is_exhausted() && self.paid.borrow_mut().insert(path.to_owned()) {
+            self.remaining.set(self.left() + STEPS_PER_BYTE_OF_DATA * bytes);
+        }
     }
 
     /// Spends steps for work whose result is cached, such as compiling a pattern. Each `key` is

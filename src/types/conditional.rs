@@ -120,7 +120,12 @@ impl<'a> Inference<'a> {
     /// not taken and fails: the tool then does not convert the other branch to its type.
     fn infer_branch(&mut self, expr: &'a Expression, condition: &Type, when: bool) -> Option<Type> {
         let start = self.problems.len();
+        let checkpoint = self.checkpoint();
         let value = self.infer_expression(expr).without_alternatives();
+        if condition.as_bool() == Some(!when) {
+            self.mark_as_not_taken(checkpoint);
+        }
+
         let is_ignored = self.is_planning
             && condition.as_bool() == Some(!when)
             && value.is_unknown()

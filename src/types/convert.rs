@@ -124,7 +124,7 @@ impl Conversion {
         } else {
             converted.erased().with_guarantee_of(&[value])
         };
-        converted.marked(value.marks())
+        converted.marked(value.marks()).due_to(value.cause)
     }
 
     /// Converts a primitive value to another primitive type.

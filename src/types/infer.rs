@@ -1,6 +1,7 @@
 //! State of the inference of one value, and inference of literals and objects.
 
 use super::StepBudget;
+use super::causes::{Answering, Suspect};
 use super::convert::{Key, convert};
 use super::marks::Marks;
 use super::scope::{Certainty, Problem, Scope};
@@ -14,9 +15,15 @@ use hcl_edit::expr::{Expression, Object, ObjectKey, TraversalOperator};
 use std::fmt::Display;
 use std::rc::Rc;
 
-/// Limit on the work for one value, counted as the total [weight](Type::weight) of the visited expressions.
+/// Limit on the work for a value without a budget, counted as the total [weight](Type::weight) of the visited expressions.
 /// Once this fuel is used up, loops are no longer evaluated element by element.
 const MAX_FUEL: usize = 50_000;
+
+/// Factor by which a reference is cheaper than building its value. It shares the parts, but its user may visit them.
+const SHARING_DISCOUNT: usize = 16;
+
+/// The reason for a value that [exceeds the limits](Type::exceeds_limits).
+const TOO_LARGE: &str = "a value is too large, or is nested too deeply";
 
 /// Function that converts a span in the parsed text to one in the file.
 pub(crate) type Place<'a> = &'a dyn Fn(Span) -> Span;
@@ -66,6 +73,10 @@ pub(super) struct Inference<'a> {
     pub(super) budget: Option<Rc<StepBudget>>,
     /// See [`Scope::is_planning`].
     pub(super) is_planning: bool,
+    /// See [`Scope::answering`].
+    pub(super) answering: Option<Answering>,
+    /// The causes in the operands of the expressions that are being inferred.
+    pub(super) suspects: Vec<Suspect>,
 }
 
 impl<'a> Inference<'a> {
@@ -73,6 +84,8 @@ impl<'a> Inference<'a> {
         let budget = scope.budget();
         let is_planning = scope.is_planning();
         Self {
+            answering: scope.answering(),
+            suspects: Vec::new(),
             scope,
             text,
             place,
@@ -80,7 +93,7 @@ impl<'a> Inference<'a> {
             problems: Vec::new(),
             misplaced_collections: Vec::new(),
             non_constant_count: 0,
-            fuel: MAX_FUEL,
+            fuel: if budget.is_some() { usize::MAX } else { MAX_FUEL },
             budget,
             is_planning,
         }
@@ -96,18 +109,24 @@ impl<'a> Inference<'a> {
 
     /// Deducts the size of a value from the fuel and the budget. Returns the value, or an unknown
     /// one if it exceeds a limit.
-    pub(super) fn charge(&mut self, value: Type) -> Type {
-        self.fuel = self.fuel.saturating_sub(value.weight());
-        let Some(budget) = &self.budget else { return value.bounded() };
+    pub(super) fn charge(&mut self, value: Type, is_shared: bool) -> Type {
+        let weight = if value.exceeds_limits() { Type::MAX_WEIGHT } else { value.weight() };
+        let weight = if is_shared { weight.div_ceil(SHARING_DISCOUNT) } else { weight };
+        self.fuel = self.fuel.saturating_sub(weight);
+        self.budget.iter().for_each(|budget| budget.spend_on_expression(weight));
 
-        budget.spend_on_value(&value);
-        if !budget.is_exhausted() {
-            return value.bounded();
-        }
+        let reason = if self.budget.as_ref().is_some_and(|budget| budget.is_exhausted()) {
+            self.fuel = 0;
+            "the values need more steps than their budget has"
+        } else if value.exceeds_limits() {
+            self.scope.record_omission(TOO_LARGE);
+            TOO_LARGE
+        } else {
+            return value;
+        };
 
-        self.fuel = 0;
         // The real value may be a condition that prevents a failure, so the unknown one counts as a guard.
-        Type::UNKNOWN.marked(Marks::GUARD)
+        self.explain(Type::UNKNOWN.marked(Marks::GUARD), &|| reason.to_owned())
     }
 
     /// Returns the span of a node in the file.
@@ -206,6 +225,7 @@ impl<'a> Inference<'a> {
     /// Infers the type of an expression, and passes it to [`Scope::observe`].
     pub(super) fn infer_expression(&mut self, expr: &'a Expression) -> Type {
         let span = self.span(expr);
+        let start = self.checkpoint();
         let of = match expr {
             Expression::Null(_) => Type::NULL,
             Expression::Bool(value) => Type::bool(*value.value()),
@@ -227,7 +247,9 @@ impl<'a> Inference<'a> {
             Expression::ForExpr(expr) => self.infer_for_expression(expr),
         };
 
-        let of = self.charge(self.drop_outdated_marks(of));
+        let of =
+            self.charge(self.drop_outdated_marks(of), expr.is_variable() || expr.is_traversal());
+        let of = self.trace(of, start, expr.as_func_call());
         self.non_constant_count += usize::from(!of.is_constant());
         self.scope.observe(span, &of);
         of

@@ -9,9 +9,6 @@ use crate::messages::{invalid_index, wrong_type};
 use hcl_edit::expr::{Expression, ForExpr};
 use std::collections::BTreeMap;
 
-/// Maximum number of known elements for which the body of a loop is evaluated separately.
-const MAX_ITERATIONS: usize = 64;
-
 /// Results of the body of a loop.
 pub(super) struct Iterations<T> {
     pub(super) results: Vec<T>,
@@ -83,7 +80,7 @@ impl<'a> Inference<'a> {
         let marks = value.marks();
         let has_usable_elements = value.is_present() && !marks.has(Marks::CONFIDENTIAL);
         let length = if has_usable_elements { value.length() } else { None };
-        if self.fuel > 0 && matches!(length, Some(1..=MAX_ITERATIONS)) {
+        if self.fuel > 0 && matches!(length, Some(1..)) {
             return self.iterate_known_elements(variables, &value, body);
         }
 
@@ -168,9 +165,9 @@ impl<'a> Inference<'a> {
         let outer_count = self.bound.len();
         let inherited = collection.marks() & Marks::INHERITED;
         if let Some(name) = variables.key {
-            self.bound.push((name, key.marked(inherited)));
+            self.bound.push((name, key.marked(inherited).due_to(collection.cause)));
         }
-        self.bound.push((variables.value, item.marked(inherited)));
+        self.bound.push((variables.value, item.marked(inherited).due_to(collection.cause)));
 
         let result = body(self);
         self.bound.truncate(outer_count);

@@ -9,6 +9,7 @@
 
 mod alternatives;
 mod budget;
+mod causes;
 mod conditional;
 mod constant;
 mod constraint;
@@ -35,11 +36,12 @@ mod validation;
 mod value;
 
 pub(crate) use budget::StepBudget;
+pub(crate) use causes::{Answering, Cause, Causes};
 pub(crate) use constraint::declared_type;
 pub(crate) use convert::{Key, Mismatch, convert, is_known_to_fit};
 pub(crate) use functions::{
-    Functions, Property, STANDARD_FUNCTIONS, STANDARD_TABLE, Signature, TemplateSpans,
-    check_template_file, decode_yaml,
+    Functions, Network, Property, STANDARD_FUNCTIONS, STANDARD_TABLE, Signature, TemplateSpans,
+    check_template_file, decode_yaml, encode_json,
 };
 pub(crate) use marks::Marks;
 pub(crate) use misspellings::misspelled_attributes;

@@ -6,7 +6,7 @@
 use super::value::Type;
 
 /// Maximum length in bytes of a computed string.
-pub(super) const MAX_LENGTH: usize = 64 << 10;
+pub(super) const MAX_LENGTH: usize = 16 * Type::MAX_WEIGHT;
 
 /// The gap for a part of which nothing is known.
 pub(crate) const UNKNOWN_GAP: char = '\0';
@@ -44,7 +44,7 @@ pub(crate) const fn is_gap(character: char) -> bool {
 pub(super) struct Concatenation {
     text: String,
     has_gaps: bool,
-    /// Whether the text has reached [`MAX_LENGTH`]. It then ends with a gap for the rest.
+    /// Whether the text has reached [`MAX_LENGTH`].
     is_full: bool,
 }
 
@@ -56,23 +56,16 @@ impl Default for Concatenation {
 }
 
 impl Concatenation {
+    pub(super) const fn is_full(&self) -> bool {
+        self.is_full
+    }
+
     /// Adds known text.
     pub(super) fn push_str(&mut self, part: &str) {
-        if self.is_full {
-            return;
-        }
-
-        let room = MAX_LENGTH - self.text.len();
-        if part.len() <= room {
+        self.is_full |= self.text.len() + part.len() > MAX_LENGTH;
+        if !self.is_full {
             self.text.push_str(part);
-            return;
         }
-
-        let end = (0..=room).rfind(|end| part.is_char_boundary(*end)).unwrap_or_default();
-        self.text.push_str(&part[..end]);
-        self.text.push(UNKNOWN_GAP);
-        self.has_gaps = true;
-        self.is_full = true;
     }
 
     /// Adds a string value, or a gap if its text is unknown.
@@ -86,7 +79,9 @@ impl Concatenation {
 
     /// Returns the string: constant, known in part, or unknown if it consists only of unknown gaps.
     pub(super) fn finish(self) -> Type {
-        if !self.has_gaps {
+        if self.is_full {
+            Type::TOO_LARGE
+        } else if !self.has_gaps {
             Type::string(self.text)
         } else if self.text.contains(|character| character != UNKNOWN_GAP) {
             Type::partial(&self.text)

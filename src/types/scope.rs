@@ -1,6 +1,7 @@
 //! The interface between inference and a language: the [`Scope`] that resolves names, functions and
 //! files, and the [`Problem`]s that inference reports.
 
+use super::Answering;
 use super::StepBudget;
 use super::functions::Functions;
 use super::marks::Marks;
@@ -80,8 +81,8 @@ pub(crate) trait Scope {
         None
     }
 
-    /// Receives the reason why the content of a data file stays unknown.
-    fn record_skipped_file(&mut self, _reason: &'static str) {}
+    /// Receives the reason why a value stays unknown although the tool knows it.
+    fn record_omission(&mut self, _reason: &str) {}
 
     /// Looks for the file that `path` [names](Type::as_path).
     fn file(&mut self, _path: &Type, _request: FileRequest) -> File {
@@ -104,6 +105,11 @@ pub(crate) trait Scope {
     /// that the tool leaves unknown during a plan.
     fn is_after_apply(&self) -> bool {
         false
+    }
+
+    /// Returns the option for a user who asks for the value. Lints neither need causes, nor the content of all files.
+    fn answering(&self) -> Option<Answering> {
+        None
     }
 
     /// Receives the type of each expression, and of each traversal up to one of its steps. In a
@@ -136,13 +142,14 @@ pub(crate) enum File {
     /// The file was not read, or cannot be located.
     Unknown,
     Missing,
-    Text(Arc<str>),
-    Template(Arc<TemplateFile>),
+    /// The content, with the marks that it gets.
+    Text(Arc<str>, Marks),
+    Template(Arc<TemplateFile>, Marks),
 }
 
 impl File {
     /// Maximum size in bytes of a data file whose text is read.
-    pub(crate) const MAX_TEXT_SIZE: usize = 1 << 16;
+    pub(crate) const MAX_TEXT_SIZE: usize = 2 << 20;
 }
 
 /// A reference such as `var.zones[0]`: a root name that no `for` defines, and the steps after it.

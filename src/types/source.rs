@@ -1,5 +1,6 @@
 //! Entry points of inference, for a value that is given as a tree, as tokens or as JSON.
 
+use super::causes::Checkpoint;
 use super::convert::convert;
 use super::infer::{Inference, Place};
 use super::scope::{Access, NoScope, Problem, Scope, Step};
@@ -113,7 +114,8 @@ fn infer_dotted_name(scope: &mut dyn Scope, text: &str, root: &Token, rest: &[To
 
     let mut inference = Inference::new(scope, text, &|span| span);
     let of = inference.infer_reference(root.text(text), root.span, &steps);
-    let of = inference.charge(inference.drop_outdated_marks(of));
+    let of = inference.charge(inference.drop_outdated_marks(of), true);
+    let of = inference.trace(of, Checkpoint::default(), None);
     Inferred { of, problems: inference.problems }
 }
 
@@ -138,7 +140,7 @@ struct JsonReader<'s, 't> {
 impl JsonReader<'_, '_> {
     fn value(&mut self, value: &json::Value, depth: usize) -> Type {
         let of = match &value.kind {
-            _ if depth > MAX_JSON_DEPTH => Type::UNKNOWN,
+            _ if depth > MAX_JSON_DEPTH => Type::TOO_LARGE,
             Kind::Null => Type::NULL,
             Kind::Bool(value) => Type::bool(*value),
             Kind::Number => {
@@ -148,7 +150,7 @@ impl JsonReader<'_, '_> {
             Kind::Array(items) => Type::tuple(items.iter().map(|item| self.value(item, depth + 1))),
             Kind::Object(properties) => self.object(properties, depth),
         };
-        of.bounded()
+        if of.exceeds_limits() { Type::TOO_LARGE } else { of }
     }
 
     /// Infers an object. If a name is a template whose text is unknown, the result is a mapping.

@@ -167,7 +167,7 @@ impl<'a> Inference<'a> {
             };
 
             // A part has the marks of the whole, but is not itself an object that the plan creates.
-            value = part.marked(value.marks().without(Marks::CREATED));
+            value = part.marked(value.marks().without(Marks::CREATED)).due_to(value.cause);
             if is_never_empty && rest.is_empty() {
                 value = value.not_empty();
             }

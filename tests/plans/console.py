@@ -1,5 +1,5 @@
 #!/usr/bin/env -S python3 -B
-"""Compares the values that `rf eval` knows with those of `terraform console`, on generated configurations."""
+"""Compares the values that `rf eval` knows with those of `terraform console`, for generated configurations and calls."""
 
 import argparse
 import json
@@ -13,8 +13,11 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from calls import Calls
 from compare import WORKERS, run
 from generate import TEST_FILE, Configuration, Run
+
+CALLS_AT_ONCE = 500
 
 DECLARATION = re.compile(
     r'^(?:variable "(?P<var>\w+)"|module "(?P<module>\w+)"|locals \{\s+(?P<local>\w+))', re.MULTILINE
@@ -40,14 +43,14 @@ def known_values(program: Path, directory: Path, one: Run) -> dict[str, Any]:
     return values
 
 
-def real_values(directory: Path, one: Run, wanted: list[str]) -> dict[str, Any] | None:
+def real_values(directory: Path, flags: list[str], workspace: str, wanted: list[str]) -> dict[str, Any] | None:
     """Returns `None` if the plan fails."""
     entries = ", ".join(f'"{address}" = {address}' for address in wanted)
     done = subprocess.run(
-        ["terraform", "console", "-plan", "-no-color", *one.flags],
+        ["terraform", "console", "-plan", "-no-color", *flags],
         input=f"jsonencode({{{entries}}})\n",
         cwd=directory,
-        env=os.environ | {"CHECKPOINT_DISABLE": "1", "TF_WORKSPACE": one.workspace},
+        env=os.environ | {"CHECKPOINT_DISABLE": "1", "TF_WORKSPACE": workspace},
         capture_output=True,
         text=True,
         timeout=60,
@@ -72,22 +75,42 @@ def compare(options: argparse.Namespace, index: int) -> tuple[int, list[str]]:
 
         for one in configuration.runs:
             known = known_values(options.rf.resolve(), directory, one)
-            for address, real in (real_values(directory, one, list(known)) or {}).items():
+            for address, real in (real_values(directory, one.flags, one.workspace, list(known)) or {}).items():
                 compared += 1
                 if real != known[address]:
                     differences.append(f"{index}: {address} is {known[address]!r}, but should be {real!r}")
     return compared, differences
 
 
+def compare_calls(options: argparse.Namespace, index: int) -> tuple[int, list[str]]:
+    """Like `compare`, for random calls. A call that fails must fail in both programs, but is not counted."""
+    generator = Calls(f"{options.seed}/{index}")
+    calls = [generator.call() for _ in range(CALLS_AT_ONCE)]
+    with tempfile.TemporaryDirectory(prefix=f"calls-{index}-") as name:
+        directory = Path(name)
+        lines = "".join(f'try(jsonencode({call}), "fails"),\n' for call in calls)
+        (directory / "main.tf").write_text(f'output "all" {{ value = local.all }}\nlocals {{\nall = [{lines}]\n}}\n')
+        output = run([str(options.rf.resolve()), "eval", "--format=json", "local.all"], directory, statuses=(0,))
+        real = real_values(directory, [], "default", ["local.all"])
+    assert real, "Terraform rejects the calls"
+
+    rows = zip(calls, json.loads(output.stdout)["results"][0]["value"], real["local.all"], strict=True)
+    known = [(call, ours, theirs) for call, ours, theirs in rows if ours is not None]
+    differences = [f"{call} is {ours}, but should be {theirs}" for call, ours, theirs in known if ours != theirs]
+    return sum(ours != "fails" for _, ours, _ in known), differences
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("rf", type=Path, help="path of the program")
     parser.add_argument("--count", type=int, default=60, help="number of configurations")
+    parser.add_argument("--calls", type=int, default=8000, help="number of random calls")
     parser.add_argument("--seed", type=int, default=0)
     options = parser.parse_args()
 
     with ThreadPoolExecutor(WORKERS) as pool:
         results = list(pool.map(partial(compare, options), range(options.count)))
+        results += pool.map(partial(compare_calls, options), range(options.calls // CALLS_AT_ONCE))
     compared = sum(count for count, _ in results)
     differences = [line for _, lines in results for line in lines]
     print(*differences, f"different: {len(differences)} of {compared} values", sep="\n")

@@ -9,7 +9,9 @@ use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
 use crate::terraform::evaluation::Evaluation;
-use crate::terraform::evaluation::{MAX_EVALUATIONS, ScenarioValues, values_in_scenarios};
+use crate::terraform::evaluation::{
+    AnswerValues, MAX_EVALUATIONS, ScenarioValues, values_in_scenarios,
+};
 use crate::terraform::model::{
     Declaration, FileDefinitions, FileReferences, Role, Sources, SymbolKind, module_directory,
 };
@@ -138,11 +140,11 @@ fn arguments(
     };
 
     let sources = Sources::new(module, *files);
-    let planned = files.get::<ScenarioValues>(directory);
+    let planned = &files.get::<AnswerValues>(directory).0;
     let lookup = Lookup {
         typing: &typing,
         scenarios: planned.names(directory, environment, *files),
-        planned: &planned,
+        planned,
     };
 
     let mut found = Vec::new();

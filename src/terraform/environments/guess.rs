@@ -1,6 +1,7 @@
 //! Guesses with which `*.tfvars` files a root module is run. It only looks at paths and at the names of
 //! variables; the [values](crate::terraform::evaluation::value_files) are read afterwards.
 
+use super::declared::all_users_of;
 use super::value_files::{hidden_value_files, is_loaded_automatically};
 use crate::db::{EntryKind, Files, Listing, parent};
 use crate::id::DeclarationId;
@@ -8,6 +9,7 @@ use crate::languages::FileType;
 use crate::omission::Omissions;
 use crate::sort;
 use crate::terraform::deployment::{Deployment, orchestrator};
+use crate::terraform::editor::nearest_module;
 use crate::terraform::evaluation::MAX_EVALUATIONS;
 use crate::terraform::model::{FileDefinitions, Module, Role, SymbolKind, callers};
 use crate::terraform::purpose::Purpose;
@@ -18,7 +20,7 @@ use std::sync::Arc;
 
 /// Maximum number of environments. It exceeds [`MAX_EVALUATIONS`], since files with the same values share one
 /// scenario.
-pub(crate) const MAX_ENVIRONMENTS: usize = 4 * MAX_EVALUATIONS;
+pub(crate) const MAX_ENVIRONMENTS: usize = 2 * MAX_EVALUATIONS;
 
 /// Maximum number of directories between a module and a file of values for it.
 const MAX_DEPTH: usize = 3;
@@ -201,6 +203,32 @@ impl Candidate {
             None => false,
         }
     }
+}
+
+/// Returns the files of values in the repository that fit a module, but are in no environment of any module.
+pub(crate) fn stray_files(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
+    let is_stray = |path: &&PathBuf| {
+        let is_guessed = |owner: PathBuf| {
+            let Guess { automatic, shared, selected, .. } = Guess::of(&files.get(&owner), files);
+            automatic
+                .iter()
+                .chain(&shared)
+                .chain(selected.iter().map(|found| &found.path))
+                .any(|used| used == *path)
+        };
+        Role::of_file(path) == Role::Values
+            && Candidate::new((*path).clone(), &files.get(path), module)
+                .is_some_and(|file| file.fits && !file.is_sample)
+            && all_users_of(path, files).is_empty()
+            && !nearest_module(path, files).is_some_and(is_guessed)
+    };
+    files
+        .tree(&module.directory)
+        .files()
+        .map(|entry| &entry.path)
+        .filter(is_stray)
+        .cloned()
+        .collect()
 }
 
 /// Checks for `env/dev.tfvars` and `env/prod.tfvars`, or for `dev/main.tfvars` and `prod/main.tfvars`.

@@ -4,7 +4,7 @@
 //! directory only decides which inputs belong together. [`super::evaluation`] runs the module with them.
 
 pub(crate) mod declared;
-pub(super) mod guess;
+pub(crate) mod guess;
 pub(crate) mod listing;
 pub(crate) mod overview;
 pub(crate) mod value_files;

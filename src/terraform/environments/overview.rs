@@ -67,7 +67,11 @@ pub(crate) fn environments_in(directory: &Path, files: Files<'_>) -> Vec<Environ
     let unit = orchestrator(files).deployment_in(directory, files);
     if orchestrator(files).plans(directory, files) {
         let module = unit.modules.first().unwrap_or(&unit.directory);
-        all.push(EnvironmentSummary::of(Run::of_unit(&unit, files), module, files));
+        all.push(EnvironmentSummary::of(
+            Run::of_unit(&unit, Purpose::Mistakes, files),
+            module,
+            files,
+        ));
     }
     all
 }

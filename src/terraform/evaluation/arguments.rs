@@ -7,7 +7,9 @@ use crate::terraform::model::Declaration;
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::bodies::MAX_DEPTH;
 use crate::terraform::typing::evaluator::Evaluator;
+use crate::types::Collection;
 use crate::types::{Field, Type};
+use crate::types::{Marks, convert};
 use std::collections::BTreeMap;
 
 /// The items of a resource that are for Terraform, and not for the provider.
@@ -17,8 +19,8 @@ const META_ARGUMENTS: [&str; 7] =
 /// The conversion of blocks to objects.
 pub(super) struct Arguments<'a> {
     pub(super) typing: &'a Typing,
-    /// The attributes that are going to be selected. If they are not written, they are unknown, and no mistake.
-    pub(super) selected: &'a [&'a str],
+    /// Whether an object also has the attributes that are not written, as a reference sees it.
+    pub(super) is_complete: bool,
 }
 
 impl Arguments<'_> {
@@ -36,7 +38,12 @@ impl Arguments<'_> {
 
         instances.collect(instances.contexts().into_iter().map(|instance| {
             evaluator.context = instance;
-            self.object(&own, schema, 0, evaluator)
+            let written = self.object(&own, schema, 0, evaluator);
+            match schema {
+                _ if !self.is_complete => written,
+                Some(schema) => completed(&written, &schema.value()),
+                None => without_doubtful_values(&written),
+            }
         }))
     }
 
@@ -56,11 +63,7 @@ impl Arguments<'_> {
             self.object(&items, member(name), depth + 1, evaluator)
         };
 
-        let selected =
-            self.selected.iter().filter(|name| schema.is_none() || member(name).is_some());
-        let mut fields: BTreeMap<String, Type> =
-            selected.map(|name| ((*name).to_owned(), Type::UNKNOWN)).collect();
-
+        let mut fields = BTreeMap::new();
         // The blocks of a type are `None` if a `dynamic` block produces an unknown number of them.
         let mut blocks: BTreeMap<String, Option<Vec<Type>>> = BTreeMap::new();
         let mut add_blocks = |name: &str, new: Option<Vec<Type>>| {
@@ -86,6 +89,11 @@ impl Arguments<'_> {
                 add_blocks(&name, Some(vec![nested(item, &name, evaluator)]));
             } else {
                 let value = evaluator.infer(item);
+                let declared = member(&name).filter(|member| member.body().is_none());
+                let value = declared
+                    .and_then(|member| convert(&value, &member.constraint()).ok())
+                    .filter(Type::is_present)
+                    .unwrap_or(value);
                 fields.insert(name.into_owned(), self.typing.without_secret(item, value));
             }
         }
@@ -95,4 +103,44 @@ impl Arguments<'_> {
         );
         Type::object(fields.into_iter().map(|(name, value)| Field::new(name, value)))
     }
+}
+
+/// Returns the `written` parts of a value with the `declared` type. The provider can fill in any other, and any `null`.
+fn completed(written: &Type, declared: &Type) -> Type {
+    let filled = match (declared.fields(), written.items()) {
+        _ if written.is_null() => return declared.clone(),
+        _ if !written.is_present() => written.clone(),
+        // A type that only allows one block has it as an object.
+        (Some(_), Some([block])) => completed(block, declared),
+        (Some(fields), _) => Type::object(fields.iter().map(|field| {
+            field.with(
+                written
+                    .field(&field.name)
+                    .map_or_else(|| field.of.clone(), |part| completed(part, &field.of)),
+            )
+        })),
+        (None, Some(blocks)) if declared.element().fields().is_some() => {
+            Type::tuple(blocks.iter().map(|block| completed(block, &declared.element())))
+        }
+        _ => written.clone(),
+    };
+
+    // The order of a set depends on what the provider adds, so its blocks stay in the written order.
+    let is_set_of_blocks =
+        declared.kind() == Some(Collection::Set) && declared.element().is_keyed();
+    let converted = if is_set_of_blocks || declared.fields().is_some() {
+        filled
+    } else {
+        convert(&filled, declared).unwrap_or_else(|_| declared.clone())
+    };
+    converted.marked(written.marks() | (declared.marks() & Marks::SECRET))
+}
+
+/// Keeps the arguments that are the same for any schema: the strings that are no numbers or booleans.
+fn without_doubtful_values(written: &Type) -> Type {
+    let is_certain = |field: &&Field| {
+        field.of.text().is_some()
+            && [Type::NUMBER, Type::BOOL].iter().all(|other| convert(&field.of, other).is_err())
+    };
+    Type::object(written.fields().unwrap_or_default().iter().filter(is_certain).cloned())
 }

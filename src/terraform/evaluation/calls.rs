@@ -1,7 +1,9 @@
 //! The calls of modules in a scenario. Each instance of a call is a scenario for the called module.
 
 use super::MAX_EVALUATIONS;
-use super::planner::{Planner, Visit};
+use super::focus::Visit;
+use super::instances::Instances;
+use super::planner::Planner;
 use super::scenario::{CallSite, Layer, Scenario, Unset};
 use super::values::{Observed, Purpose};
 use crate::path::is_same_path;
@@ -40,6 +42,11 @@ impl Planner<'_> {
         let Some(instances) = self.evaluate_repetition(visit, &items) else {
             // The instances are not known. The arguments as inferred without a scenario still hold whenever
             // the module is called, so the called module is evaluated with them.
+            if self.is_asked() {
+                visit.instance = Instances::Unknown(call.repetition).contexts().remove(0);
+                arguments =
+                    self.evaluate(visit, |evaluator| check_arguments(evaluator, call, &items));
+            }
             assume_enabled(&items, &mut arguments);
             let without_environment =
                 Scenario { environment: None, declared: None, workspace: None, ..scenario.clone() };
@@ -128,7 +135,7 @@ impl Planner<'_> {
                 is_to_module(other) && other.scenario.has_same_inputs(&scenario)
             };
 
-            if !self.is_asked {
+            if !self.is_asked() {
                 if let Some(equal) = self.calls.iter_mut().find(is_equal) {
                     equal.scenario.merge(&scenario, self.facts.files);
                     continue;

@@ -113,6 +113,7 @@ impl<'a> Causes<'a> {
     fn steps(&self, file: FileId, span: Span) -> Steps {
         let mut steps = Steps::default();
         steps.add_keys(self.keys);
+        steps.add_keys(self.scenario.workspace.clone().map(Type::string).as_slice());
         if let Some(attribute) =
             self.sources.valid_document(file).and_then(|document| document.attribute_at(span))
         {
@@ -299,10 +300,8 @@ impl<'a> Causes<'a> {
 
     fn related_file(&self, path: &Path) -> Arc<RelatedFile> {
         // The secrets in a file of values are only known if it has the usual extension.
-        let mut declared = self.scenario.declared.iter().flat_map(|declared| &declared.sources);
-        let is_unusual = declared.any(|source| source.path() == Some(path))
-            && Role::of_file(path) != Role::Values;
-
+        let is_unusual = Role::of_file(path) != Role::Values
+            && self.files.engine().analyzer(path, self.files).is_none();
         if self.has_secret || is_unusual {
             Arc::clone(&self.files.get::<WithoutValues>(path).0)
         } else {

@@ -1,7 +1,8 @@
 //! Runs custom lints on each instance of a block, with the values of a scenario.
 
 use super::default_tags::DefaultTags;
-use super::planner::{Planner, Visit};
+use super::focus::Visit;
+use super::planner::Planner;
 use crate::db::Files;
 use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{DeclarationId, FileId};

@@ -2,8 +2,11 @@
 //! [calls](super::calls) have modules of their own.
 
 use super::MAX_EVALUATIONS;
+use super::arguments::Arguments;
+use super::focus::Focus;
+use super::focus::Visit;
 use super::instances::{Instances, plan_body, plan_conditions, plan_instances};
-use super::planner::{Planner, Visit};
+use super::planner::Planner;
 use super::scenario::Scenario;
 use super::values::{Observed, Purpose};
 use crate::syntax::document::Node;
@@ -11,7 +14,11 @@ use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::typing::bodies::{OutputValue, output_value};
 use crate::terraform::typing::body_rules::check_body_rules;
 use crate::terraform::typing::cycles::Edge;
+use crate::terraform::typing::evaluator::Evaluator;
 use crate::types::{Marks, Type};
+
+/// The steps of the budget for an instance, besides those for its expressions.
+const STEPS_PER_INSTANCE: usize = 8;
 
 impl Planner<'_> {
     /// Updates the value of a declaration, and returns the values in its instances if it has evaluated them.
@@ -88,6 +95,10 @@ impl Planner<'_> {
         self.states[block.id].has_instances = count
             .map(|count| count > 0)
             .or(self.is_guarded_by_caller(block, visit.scenario).then_some(true));
+        self.budget().spend(STEPS_PER_INSTANCE * count.unwrap_or(0).min(MAX_EVALUATIONS));
+        if self.budget().is_exhausted() {
+            return None;
+        }
         if count > Some(MAX_EVALUATIONS) {
             self.with_skipped_instances.insert(&block.symbol.address);
         }
@@ -135,9 +146,18 @@ impl Planner<'_> {
         let items = self.facts.sources.items(resource);
         let instances = self.evaluate_repetition(visit, &items)?;
 
-        // An output cannot get the arguments of a resource, only its instance keys.
+        let mut value = instances.keys();
+        if self.is_asked() {
+            let arguments = Arguments { typing: self.typing, is_complete: true };
+            let walk = &mut Focus::on_all(visit.scenario, visit.focus.has_secret, false);
+            (value, _) =
+                Evaluator::run(&self.facts, &self.values, walk, Some(resource), |evaluator| {
+                    arguments.of(resource, &items, evaluator)
+                });
+        }
+
         if self.purpose == Purpose::Outputs {
-            self.values.of[resource.id] = instances.keys();
+            self.values.of[resource.id] = value;
             return None;
         }
 
@@ -154,7 +174,7 @@ impl Planner<'_> {
             observed.push(visit.finish_instance());
         }
 
-        self.values.of[resource.id] = instances.keys();
+        self.values.of[resource.id] = value;
         Some(observed)
     }
 }

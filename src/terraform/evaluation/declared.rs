@@ -23,21 +23,7 @@ impl ValueReader<'_> {
         environment: &Arc<Environment>,
         automatic: &[Layer],
     ) -> Scenario {
-        let mut layers = automatic.to_vec();
-        for source in &environment.sources {
-            match source {
-                ValueSource::File(path) => {
-                    layers.push(Layer::new(path.clone(), self.read(path), self.files));
-                }
-                ValueSource::Unavailable { path, .. } => {
-                    layers.push(self.unknown_layer(path.clone()));
-                }
-                ValueSource::Variable(inline) => {
-                    layers.extend(self.read_inline(inline, environment));
-                }
-            }
-        }
-
+        let layers = [automatic.to_vec(), self.read_sources(environment, true)].concat();
         let needs_workspace = self.typing.interface.graph.needs_workspace;
         Scenario {
             layers,
@@ -46,6 +32,22 @@ impl ValueReader<'_> {
             workspace: environment.workspace.as_deref().filter(|_| needs_workspace).map(Arc::from),
             ..Scenario::default()
         }
+    }
+
+    /// Returns a layer for each source. Unless the environment `is_declared`, the check of a file does not know of it.
+    pub(super) fn read_sources(
+        &mut self,
+        environment: &Environment,
+        is_declared: bool,
+    ) -> Vec<Layer> {
+        let read = |source: &ValueSource| match source {
+            ValueSource::File(path) => {
+                Some(Layer::new(path.clone(), self.read(path, is_declared), self.files))
+            }
+            ValueSource::Unavailable { path, .. } => Some(self.unknown_layer(path.clone())),
+            ValueSource::Variable(inline) => self.read_inline(inline, environment),
+        };
+        environment.sources.iter().filter_map(read).collect()
     }
 
     /// Returns `None` if the module does not have the variable, which may be meant for other modules.
@@ -60,7 +62,10 @@ impl ValueReader<'_> {
             find(&sources.items(&interface.module.declarations[variable]), "type").is_some();
         let is_parsed = inline.is_expression || (has_type && !input.constraint.is_primitive());
         let parsed = is_parsed.then(|| parse_value(&inline.text)).flatten();
-        let is_invalid_flag = is_parsed && parsed.is_none() && environment.location.is_none();
+        let is_invalid_flag = is_parsed
+            && !inline.is_expression
+            && parsed.is_none()
+            && environment.location.is_none();
         let unparsed =
             if inline.is_expression { Type::UNKNOWN } else { Type::string(inline.text.as_str()) };
         let value = parsed.unwrap_or(unparsed);

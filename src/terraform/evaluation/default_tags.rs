@@ -1,8 +1,9 @@
 //! The `default_tags` of the provider configurations that the resources of a module use, for custom lints.
 
+use super::Purpose;
 use super::planner::Planner;
 use super::question::Console;
-use super::runs::Runs;
+use super::sources::scenarios_of;
 use crate::db::{Derived, Files};
 use crate::terraform::deployed::with_added_files;
 use crate::terraform::model::{
@@ -103,9 +104,9 @@ impl DefaultTags {
                 continue;
             };
 
-            for run in &files.get::<Runs>(directory).0 {
-                let scenario = run.scenario.clone().unwrap_or_default();
-                let planner = Planner::after(&scenario, &typing, &sources, files);
+            let mut planner = Planner::new(&typing, &sources, Purpose::Mistakes, files);
+            for scenario in scenarios_of(&typing, Purpose::Mistakes, files).scenarios {
+                planner.run(&scenario);
                 let walk = &mut Console { callers: &scenario.callers };
                 let (value, _) = Evaluator::run(
                     &planner.facts,

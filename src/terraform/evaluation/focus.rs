@@ -5,7 +5,9 @@ use super::values::Observed;
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::document::Node;
+use crate::terraform::model::Declaration;
 use crate::terraform::typing::context::{Context, Occasions};
+use crate::terraform::typing::evaluator::Problems;
 use crate::terraform::typing::walk::{Note, Walk};
 use crate::types::{Certainty, Marks, Problem, Type};
 use std::path::PathBuf;
@@ -21,6 +23,8 @@ pub(super) struct Focus {
     /// The values in the current instance, if a lint may ask for them.
     pub(super) observed: Option<Observed>,
     pub(super) read_files: Vec<(DeclarationId, PathBuf)>,
+    /// Whether each item is evaluated in each instance.
+    pub(super) needs_all: bool,
     /// See [`Scenario::callers`].
     callers: Arc<[PathBuf]>,
     /// Whether a value depends on the `callers`, which can differ between scenarios with the same inputs.
@@ -40,6 +44,11 @@ impl Focus {
             callers: Arc::clone(&scenario.callers),
             ..Self::default()
         }
+    }
+
+    /// Returns the walk for a user who asks.
+    pub(super) fn on_all(scenario: &Scenario, has_secret: bool, is_observed: bool) -> Self {
+        Self { needs_all: true, has_secret, ..Self::on(Vec::new(), scenario, is_observed) }
     }
 
     fn has_reference_in(&self, item: Node<'_>) -> bool {
@@ -78,7 +87,8 @@ impl Walk for Focus {
 
     /// Only an item that refers to a refined declaration or to an iterator can have a new value.
     fn needs(&self, item: Node<'_>, context: &Context) -> bool {
-        self.has_reference_in(item)
+        self.needs_all
+            || self.has_reference_in(item)
             || (context.each.is_some() && item.has_name_in_code("each"))
             || (context.index.is_some() && item.has_name_in_code("count"))
             || context.iterators.iter().any(|iterator| item.has_name_in_code(&iterator.name))
@@ -92,6 +102,10 @@ impl Walk for Focus {
             && occasions.is_validated_without_guard()
     }
 
+    fn is_at_secret(&self) -> bool {
+        self.has_secret
+    }
+
     fn has_inputs(&self) -> bool {
         true
     }
@@ -99,5 +113,30 @@ impl Walk for Focus {
     fn read_callers(&mut self) -> &[PathBuf] {
         self.depends_on_callers = true;
         &self.callers
+    }
+}
+
+/// The evaluation of one declaration in one scenario.
+pub(super) struct Visit<'a> {
+    pub(super) declaration: &'a Declaration,
+    pub(super) scenario: &'a Scenario,
+    pub(super) focus: Focus,
+    /// Whether it refers to a refined declaration.
+    pub(super) is_affected: bool,
+    /// The context of the current instance.
+    pub(super) instance: Context,
+    pub(super) problems: Problems,
+}
+
+impl<'a> Visit<'a> {
+    pub(super) fn new(declaration: &'a Declaration, scenario: &'a Scenario, focus: Focus) -> Self {
+        let is_affected = focus.needs_all || !focus.references.is_empty();
+        let (instance, problems) = Default::default();
+        Self { declaration, scenario, focus, is_affected, instance, problems }
+    }
+
+    /// Returns the values in the current instance.
+    pub(super) fn finish_instance(&mut self) -> Observed {
+        self.focus.finish_instance().with_keys(self.instance.keys())
     }
 }

@@ -28,10 +28,12 @@ mod outputs;
 mod places;
 pub(super) mod planner;
 pub(crate) mod question;
+pub(crate) mod request;
 pub(crate) mod runs;
 pub(super) mod scenario;
 pub(super) mod sources;
 mod test_runs;
+mod units;
 mod unknowns;
 pub(super) mod value_files;
 mod values;
@@ -41,7 +43,7 @@ pub(crate) use causes::Cause;
 pub(crate) use declared::add_declared_omissions;
 pub(crate) use defaults::failures_with_defaults;
 pub(crate) use sources::evaluated_callers;
-pub(crate) use values::{CauseSearch, Evaluation, Purpose, ScenarioValues};
+pub(crate) use values::{AnswerValues, CauseSearch, Evaluation, Purpose, ScenarioValues};
 
 use super::reporter::Finding;
 use super::typing::Typing;
@@ -59,8 +61,9 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// Maximum number of scenarios of a module, and of instances of a block, that are evaluated.
-pub(crate) const MAX_EVALUATIONS: usize = 64;
+/// Maximum number of scenarios of a module, and of instances of a block, that are evaluated. It bounds their memory;
+/// the budget of steps bounds the time.
+pub(crate) const MAX_EVALUATIONS: usize = 2048;
 
 /// The part of the [`ScenarioValues`] of a module that is kept after its check: the mistakes, and the inputs that
 /// it gives to other modules.
@@ -154,10 +157,10 @@ pub(crate) fn values_in_scenarios(
 
     let typing = files.get::<Typing>(directory);
     let sources = Sources::new(&module, files);
-    let mut planner = Planner::new(&typing, &sources, Purpose::Mistakes, files);
+    let mut planner = Planner::for_answer(&[declaration.id], &typing, &sources, files);
 
     let mut values = Vec::new();
-    for scenario in sources::scenarios_of(&typing, Purpose::Mistakes, files).scenarios {
+    for scenario in sources::scenarios_of(&typing, Purpose::Answer, files).scenarios {
         planner.run(&scenario);
         if let Some(value) = planner.refined_value(declaration.id) {
             values.push((scenario.name(files), value.clone()));

@@ -3,8 +3,9 @@
 //! Only the outputs that the caller uses are evaluated, and only the declarations that these need.
 
 use super::calls::is_local;
+use super::focus::Visit;
 use super::instances::Instances;
-use super::planner::{Planner, Visit};
+use super::planner::Planner;
 use super::scenario::Scenario;
 use super::values::Purpose;
 use crate::analysis::cycles::{Order, dependencies_first};
@@ -18,6 +19,7 @@ use crate::types::{Field, Marks, Type};
 use foldhash::HashMap;
 use std::collections::BTreeSet;
 use std::iter::repeat;
+use std::rc::Rc;
 
 /// The steps of the budget for setting up the evaluation of a called module, besides one for each declaration.
 const STEPS_PER_CALL: usize = 500;
@@ -68,7 +70,7 @@ impl Planner<'_> {
         let mut planned = self.plan_instance_values(visit, runs);
         let are_as_declared = planned.iter().all(|instance| *instance == declared);
         let is_turned_off = matches!(instances, Some(Instances::Single { exists: false }));
-        if are_as_declared && call.repetition.is_none() && !is_turned_off {
+        if are_as_declared && !self.is_asked() && call.repetition.is_none() && !is_turned_off {
             return None;
         }
 
@@ -101,9 +103,9 @@ impl Planner<'_> {
         let call = visit.declaration;
         let interface = &self.typing.interface;
         let Some(called) = interface.called(call) else { return Vec::new() };
-        let used_outputs = self
-            .used_outputs
-            .get_or_init(|| UsedOutputs::of(interface, &self.order, self.is_asked));
+        let used_outputs = self.used_outputs.get_or_init(|| {
+            UsedOutputs::of(interface, &self.order, self.purpose == Purpose::Answer)
+        });
         let Some(used) = used_outputs.0.get(&call.id) else { return Vec::new() };
 
         // The value of each instance has all outputs.
@@ -113,10 +115,12 @@ impl Planner<'_> {
         }
 
         // The types of an installed module are freed at once. They are only inferred again to follow a secret.
-        let is_evaluated = is_local(call) || runs.iter().any(Scenario::has_sensitive_input);
+        let is_evaluated =
+            self.is_asked() || is_local(call) || runs.iter().any(Scenario::has_sensitive_input);
         let has_workspace = runs.iter().any(|run| run.workspace.is_some());
-        let order = is_evaluated.then(|| needed_declarations(called, used));
-        let Some(order) = order.filter(|order| has_workspace || depends_on_scenario(called, order))
+        let order = is_evaluated.then(|| needed_declarations(called, used, self.is_asked()));
+        let Some(order) = order
+            .filter(|order| self.is_asked() || has_workspace || depends_on_scenario(called, order))
         else {
             return runs
                 .iter()
@@ -128,11 +132,13 @@ impl Planner<'_> {
         let typing = files.get::<Typing>(&called.module.directory);
         let sources = Sources::new(&called.module, files);
         let mut planner = Planner::with_order(&typing, &sources, Purpose::Outputs, order, files);
-        planner.share_budget(&self.output_budget);
+        planner.values.budget = Rc::clone(&self.output_budget);
+        planner.output_budget = Rc::clone(&self.output_budget);
+        planner.values.causes.clone_from(&self.values.causes);
         self.output_budget.spend(STEPS_PER_CALL + called.module.declarations.len());
 
         let mut values = Vec::new();
-        for run in runs {
+        for run in runs.iter().take_while(|_| !self.output_budget.is_exhausted()) {
             planner.run(run);
             values.push(instance_value(called, used, &planner.values.of, run));
 
@@ -143,13 +149,17 @@ impl Planner<'_> {
 }
 
 /// Returns the `outputs` of a module with the declarations that their values need.
-fn needed_declarations(called: &Interface, outputs: &BTreeSet<DeclarationId>) -> Order {
+pub(super) fn needed_declarations(
+    called: &Interface,
+    outputs: &BTreeSet<DeclarationId>,
+    is_asked: bool,
+) -> Order {
     let declarations = &called.module.declarations;
     dependencies_first(declarations.len(), outputs.iter().copied(), |id| {
-        // A scenario only knows the instance keys of a resource.
+        // A lint only knows the instance keys of a resource.
         let is_resource = declarations[id].resource().is_some();
         let is_needed = move |edge: &&Edge| {
-            if is_resource { edge.is_in_repetition() } else { edge.uses_value() }
+            if is_resource && !is_asked { edge.is_in_repetition() } else { edge.uses_value() }
         };
         called.graph.references(id).iter().filter(is_needed).map(Edge::target)
     })
@@ -179,7 +189,10 @@ fn instance_value(
         let (Some(field), Some(value)) = (declared.field(name), &values[id]) else { continue };
 
         // If only its type is known, the output stays as declared, so that its uses are not evaluated again.
-        let says_more = value.is_present() || value.is_null() || values[id] != called.outputs[id];
+        let says_more = value.has_cause()
+            || value.is_present()
+            || value.is_null()
+            || values[id] != called.outputs[id];
         let is_exposed = called.unmarked_sensitive_outputs.contains(&id);
         if says_more || is_exposed {
             let value = if says_more { &into_caller(value, caller_depth) } else { field };

@@ -7,6 +7,7 @@ use super::calls::Call;
 use super::causes::{Cause, Causes};
 use super::custom::CustomRun;
 use super::focus::Focus;
+use super::focus::Visit;
 use super::outputs::UsedOutputs;
 use super::places::ReportedPlaces;
 use super::scenario::{Layer, Scenario};
@@ -23,18 +24,20 @@ use crate::terraform::model::{Declaration, Sources, SymbolKind};
 use crate::terraform::reporter::{Origin, Reporter};
 use crate::terraform::scripts::Scripts;
 use crate::terraform::typing::Typing;
-use crate::terraform::typing::context::Context;
 use crate::terraform::typing::cycles::Edge;
-use crate::terraform::typing::evaluator::{Evaluator, Problems};
+use crate::terraform::typing::evaluator::Evaluator;
 use crate::terraform::typing::facts::{Facts, Values};
 use crate::types::{StepBudget, Type};
 use foldhash::HashMap;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::mem;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
+
+/// The budget for an answer, which only evaluates the modules that one question needs.
+const ANSWER_STEPS: usize = 20_000_000;
 
 /// The state of the evaluation of one module, which is kept from one scenario to the next.
 pub(crate) struct Planner<'m> {
@@ -43,8 +46,6 @@ pub(crate) struct Planner<'m> {
     /// The values in the latest scenario.
     pub(super) values: Values,
     pub(super) purpose: Purpose,
-    /// Whether a user asks for values. Then all outputs of calls are evaluated, and equal calls are not merged.
-    pub(super) is_asked: bool,
     pub(super) scripts: OnceCell<Arc<Scripts>>,
     pub(super) custom: Option<CustomRun<'m>>,
     pub(super) order: Order,
@@ -86,31 +87,6 @@ pub(super) struct State {
     depends_on_callers: bool,
 }
 
-/// The evaluation of one declaration in one scenario.
-pub(super) struct Visit<'a> {
-    pub(super) declaration: &'a Declaration,
-    pub(super) scenario: &'a Scenario,
-    pub(super) focus: Focus,
-    /// Whether it refers to a refined declaration.
-    pub(super) is_affected: bool,
-    /// The context of the current instance.
-    pub(super) instance: Context,
-    pub(super) problems: Problems,
-}
-
-impl<'a> Visit<'a> {
-    fn new(declaration: &'a Declaration, scenario: &'a Scenario, focus: Focus) -> Self {
-        let is_affected = !focus.references.is_empty();
-        let (instance, problems) = Default::default();
-        Self { declaration, scenario, focus, is_affected, instance, problems }
-    }
-
-    /// Returns the values in the current instance.
-    pub(super) fn finish_instance(&mut self) -> Observed {
-        self.focus.finish_instance().with_keys(self.instance.keys())
-    }
-}
-
 impl<'m> Planner<'m> {
     pub(crate) fn new(
         typing: &'m Typing,
@@ -125,19 +101,6 @@ impl<'m> Planner<'m> {
         Self::with_order(typing, sources, purpose, order, files)
     }
 
-    /// Evaluates one scenario, for a user who asks for its values.
-    pub(super) fn after(
-        scenario: &Scenario,
-        typing: &'m Typing,
-        sources: &'m Sources<'m>,
-        files: Files<'m>,
-    ) -> Self {
-        let mut planner =
-            Self { is_asked: true, ..Self::new(typing, sources, Purpose::Mistakes, files) };
-        planner.run(scenario);
-        planner
-    }
-
     /// Returns a planner that only evaluates the declarations in `order`.
     pub(super) fn with_order(
         typing: &'m Typing,
@@ -146,20 +109,22 @@ impl<'m> Planner<'m> {
         order: Order,
         files: Files<'m>,
     ) -> Self {
+        let is_answer = purpose == Purpose::Answer;
+        let budget =
+            |steps| Rc::new(StepBudget::with_steps(if is_answer { ANSWER_STEPS } else { steps }));
+        let mut values = Values::new(typing.declaration_values.clone(), budget(typing.steps_left));
+        values.causes = is_answer.then(|| files.get(Path::new("")));
+
         Self {
             typing,
             facts: typing.facts(sources, files),
-            values: Values::new(
-                typing.declaration_values.clone(),
-                Rc::new(StepBudget::with_steps(typing.steps_left)),
-            ),
+            values,
             purpose,
-            is_asked: false,
             scripts: OnceCell::new(),
             custom: None,
             order,
             used_outputs: OnceCell::new(),
-            output_budget: Rc::new(StepBudget::for_size(0)),
+            output_budget: budget(StepBudget::for_size(0).left()),
             states: vec![State::default(); sources.module.declarations.len()],
             scenario_count: 0,
             is_in_change: false,
@@ -259,12 +224,6 @@ impl<'m> Planner<'m> {
         &self.values.budget
     }
 
-    /// Spends the steps of `budget` from now on.
-    pub(super) fn share_budget(&mut self, budget: &Rc<StepBudget>) {
-        self.values.budget = Rc::clone(budget);
-        self.output_budget = Rc::clone(budget);
-    }
-
     /// Adds what all scenarios have shown to `results`, and returns the values of the declarations.
     pub(super) fn finish(
         self,
@@ -299,6 +258,7 @@ impl<'m> Planner<'m> {
 
         let used = || references.iter().filter(|edge| edge.uses_value());
         let is_outdated = !self.states[id].is_evaluated
+            || self.is_asked()
             || self.states[id].depends_on_callers
             || declaration.symbol.kind == SymbolKind::Variable
             || used().any(|edge| self.states[edge.target()].has_changed);
@@ -315,12 +275,17 @@ impl<'m> Planner<'m> {
             places.extend(self.typing.interface.graph.workspace_uses(id));
         }
         let is_observed = self.purpose != Purpose::Outputs && !scenario.is_test;
-        let focus = Focus::on(places, scenario, is_observed);
+        let focus = if self.is_asked() {
+            Focus::on_all(scenario, self.has_secret(declaration), is_observed)
+        } else {
+            Focus::on(places, scenario, is_observed)
+        };
         let mut visit = Visit::new(declaration, scenario, focus);
 
         let before =
             mem::replace(&mut self.values.of[id], self.typing.declaration_values[id].clone());
         let instances = self.plan(&mut visit);
+        self.explain(&mut visit);
 
         let value = &self.values.of[id];
         let state = &mut self.states[id];

@@ -1,14 +1,18 @@
 //! Evaluates an expression that a user asks for, in each run of a module.
 
+use super::Purpose;
 use super::arguments::Arguments;
+use super::focus::Focus;
 use super::planner::Planner;
+use super::request::Request;
 use super::runs::{DeployedTyping, Run, Runs};
 use super::scenario::Scenario;
-use super::unknowns::is_known;
+use super::units::values_of_unit;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
 use crate::languages::FileType;
+use crate::messages::invalid_value;
 use crate::messages::{deprecated_attribute, deprecated_block, syntax_error, unknown_symbol};
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -19,7 +23,9 @@ use crate::terraform::typing::context::Occasions;
 use crate::terraform::typing::evaluator::Evaluator;
 use crate::terraform::typing::legacy::is_untyped;
 use crate::terraform::typing::walk::{Note, Walk};
+use crate::types::{Cause, Marks};
 use crate::types::{Certainty, Problem, Type};
+use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -37,13 +43,12 @@ impl Subject {
     pub(crate) fn at(directory: &Path, files: Files<'_>) -> Result<Self, String> {
         let unit = orchestrator(files).deployment_in(directory, files);
         let directory = match &unit.modules[..] {
-            _ if unit.configs.is_empty() => directory,
             [module] => module,
-            _ => return Err("the unit runs no known module of this repository".to_owned()),
+            _ => directory,
         };
 
         let module = files.get::<Module>(directory);
-        if module.configuration().next().is_none() {
+        if module.configuration().next().is_none() && unit.configs.is_empty() {
             return Err("it has no Terraform module and no Terragrunt unit".to_owned());
         }
         if let Some((_, broken)) = module.configuration().find(|(_, file)| file.is_broken()) {
@@ -59,7 +64,7 @@ impl Subject {
         let mut runs = if unit.configs.is_empty() {
             files.get::<Runs>(directory).0.clone()
         } else {
-            vec![Run::of_unit(&unit, files)]
+            vec![Run::of_unit(&unit, Purpose::Answer, files)]
         };
         if runs.is_empty() {
             runs.push(Run::new("default", "guessed", Ok(Scenario::default())));
@@ -69,7 +74,7 @@ impl Subject {
 
     /// Checks whether the module is run as a root, and has no variable with this name.
     pub(crate) fn lacks_variable(&self, name: &str) -> bool {
-        self.runs.iter().all(|run| run.caller.is_none())
+        self.runs.iter().all(|run| run.caller.is_none() && run.unit.is_none())
             && self.typing.interface.variable(name).is_none()
     }
 }
@@ -101,8 +106,15 @@ pub(crate) fn ask(
     let typing = &subject.typing;
     let module = &typing.interface.module;
     let references = FileReferences::new(parsed.document(), Path::new("main.tf")).references;
+    let of_unit = match &subject.runs[..] {
+        [run] if run.caller.is_none() && run.origin == "terragrunt" => {
+            values_of_unit(run, &references, module, files)
+        }
+        _ => HashMap::default(),
+    };
     let undefined: Vec<_> = references
         .iter()
+        .filter(|reference| !of_unit.contains_key(&*reference.symbol.address))
         .filter_map(|reference| undefined(reference, module))
         .map(in_expression)
         .collect();
@@ -116,18 +128,39 @@ pub(crate) fn ask(
             .iter()
             .filter_map(|reference| module.symbol(&reference.symbol.address))
             .collect(),
-        selected: selected_names(&parsed.text, &references),
+        selects_attribute: selects_attribute(&parsed.text, &references),
     };
     let sources = Sources::new(module, files);
     let answer = |run: &Run| {
         let unknown = Scenario::default();
         let scenario = run.scenario.as_ref().unwrap_or(&unknown);
-        let mut answer =
-            question.answer(Planner::after(scenario, typing, &sources, files), scenario);
+        let wanted: Vec<_> = question.referenced.iter().map(|found| found.id).collect();
+        let mut planner = Planner::for_answer(&wanted, typing, &sources, files);
+        planner.run(scenario);
+        planner.values.in_question.clone_from(&of_unit);
 
+        let mut answer = question.answer(&mut planner, scenario);
         answer.mistakes = answer.mistakes.into_iter().map(in_expression).collect();
         if let (Err(reason), false) = (&run.scenario, answer.notes.is_empty()) {
             answer.notes = vec![format!("the inputs are not known, since {reason}")];
+        }
+        answer.notes.extend(planner.assumptions(run, scenario));
+        answer.notes.extend(
+            run.unit
+                .iter()
+                .flat_map(|unit| {
+                    references.iter().filter_map(|used| {
+                        unit.assumptions
+                            .get(&*used.symbol.address)
+                            .filter(|_| module.symbol(&used.symbol.address).is_none())
+                    })
+                })
+                .cloned(),
+        );
+        if answer.value.all_marks().has(Marks::FROM_FILE)
+            && files.option::<Request>().is_some_and(|request| !request.shows_files)
+        {
+            answer.notes.push("pass `--show-files` to see the content of files".to_owned());
         }
         answer
     };
@@ -167,67 +200,61 @@ fn undefined(Reference { symbol, span, .. }: &Reference, module: &Module) -> Opt
     Some(unknown_symbol::unknown(*span, symbol.kind.noun(), name, suggestion, false))
 }
 
-/// Returns the names after dots that are no part of an address, such as `id` in `aws_vpc.main.id`.
-fn selected_names<'t>(text: &'t str, references: &[Reference]) -> Vec<&'t str> {
-    let dots = text.match_indices('.').map(|(at, _)| at);
-    let outside =
-        dots.filter(|at| !references.iter().any(|reference| reference.span.contains(*at)));
-    let name = |at: usize| text[at + 1..].split(|c: char| !c.is_alphanumeric() && c != '_').next();
-    outside.filter_map(name).filter(|name| name.starts_with(char::is_alphabetic)).collect()
+/// Checks for a name after a dot that is no part of an address, such as `id` in `aws_vpc.main.id`.
+fn selects_attribute(text: &str, references: &[Reference]) -> bool {
+    text.match_indices('.').any(|(at, _)| {
+        text[at + 1..].starts_with(char::is_alphabetic)
+            && !references.iter().any(|reference| reference.span.contains(at))
+    })
 }
 
 struct Question<'q> {
     attribute: Node<'q>,
     referenced: Vec<&'q Declaration>,
-    /// See [`Arguments::selected`].
-    selected: Vec<&'q str>,
+    selects_attribute: bool,
 }
 
-impl<'q> Question<'q> {
-    fn answer(&self, mut planner: Planner<'q>, scenario: &Scenario) -> Answer {
-        let walk = &mut Console { callers: &scenario.callers };
-        let Planner { typing, facts, .. } = planner;
+impl Question<'_> {
+    fn answer(&self, planner: &mut Planner<'_>, scenario: &Scenario) -> Answer {
+        let Planner { typing, facts, .. } = *planner;
 
-        // The arguments of one resource do not see those of another, so all are evaluated before any is stored.
-        let arguments = Arguments { typing, selected: &self.selected };
-        let mut referenced = self.referenced.clone();
-        let mut evaluated = vec![self.attribute];
+        // A resource as a whole is shown with its written arguments alone. Other resources must not see that form.
+        let arguments = Arguments { typing, is_complete: false };
         let mut written = Vec::new();
-        for &resource in self.referenced.iter().filter(|found| found.resource().is_some()) {
-            let items = facts.sources.items(resource);
+        for &resource in self
+            .referenced
+            .iter()
+            .filter(|found| found.resource().is_some() && !self.selects_attribute)
+        {
+            let walk = &mut Focus::on_all(scenario, planner.has_secret(resource), false);
             let (value, _) =
                 Evaluator::run(&facts, &planner.values, walk, Some(resource), |evaluator| {
-                    arguments.of(resource, &items, evaluator)
+                    arguments.of(resource, &facts.sources.items(resource), evaluator)
                 });
-
-            // Unless the expression selects an attribute, the provider has no part in the value.
-            if self.selected.is_empty() && value.is_some() {
-                referenced.retain(|other| other.id != resource.id);
-            }
-            referenced.extend(typing.interface.referenced_by(resource));
-            evaluated.extend(items);
-            written.push((resource.id, value));
+            written.extend(value.map(|value| (resource.symbol.address.to_string(), value)));
         }
-        for (resource, value) in written {
-            planner.values.of[resource] = value;
-        }
-        planner.values.has_arguments = true;
+        planner.values.in_question.extend(written);
 
+        let walk = &mut Console { callers: &scenario.callers };
         let (value, problems) = Evaluator::run(&facts, &planner.values, walk, None, |evaluator| {
             evaluator.infer_from_outside(self.attribute)
         });
-        let mut mistakes = Vec::new();
-        for mut finding in problems.findings {
-            finding.diagnostic.text_mut().fix_in_words();
-            mistakes.push(finding.diagnostic.into_public());
-        }
+        let mut mistakes: Vec<_> =
+            problems.findings.into_iter().map(|finding| finding.diagnostic.into_public()).collect();
+        mistakes.iter_mut().for_each(Diagnostic::fix_in_words);
 
-        let needs_notes = mistakes.is_empty() && !is_known(&value);
-        let notes = if needs_notes {
-            planner.unknown_sources(&evaluated, referenced, scenario)
-        } else {
-            Vec::new()
-        };
+        let mut notes = Vec::new();
+        let causes = planner.values.causes.as_ref().filter(|_| mistakes.is_empty());
+        for cause in causes.into_iter().flat_map(|causes| causes.of(&value)) {
+            match cause {
+                Cause::Unknown(reason) => notes.push(reason),
+                Cause::Failure(message) => mistakes.push(Diagnostic::new(
+                    invalid_value::NAME,
+                    self.attribute.value_span(),
+                    message,
+                )),
+            }
+        }
         Answer { value, mistakes, notes }
     }
 }

@@ -2,23 +2,28 @@
 //!
 //! Lints merge scenarios with equal inputs. A user who asks for `prod` needs it even if it equals `dev`.
 
+use super::Purpose;
 use super::planner::Planner;
+use super::request::Request;
 use super::scenario::{Scenario, quoted_path};
-use super::sources::{evaluated_callers, scenario_of_unit};
+use super::sources::evaluated_callers;
+use super::units::scenario_of_unit;
 use super::value_files::ValueReader;
 use crate::db::{Derived, Files};
 use crate::path::is_same_path;
 use crate::terraform::deployed::with_added_files;
+use crate::terraform::deployment::UnitValues;
 use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::environments::declared::Flags;
 use crate::terraform::environments::guess::Guess;
+use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::model::{Module, Sources};
 use crate::terraform::typing::Typing;
 use std::path::Path;
 use std::sync::Arc;
 
 /// Maximum number of runs of a module.
-pub(crate) const MAX_RUNS: usize = 256;
+pub(crate) const MAX_RUNS: usize = super::MAX_EVALUATIONS;
 
 /// One way in which a module is run.
 #[derive(Clone)]
@@ -31,6 +36,10 @@ pub(crate) struct Run {
     pub(crate) caller: Option<String>,
     /// The inputs, or the reason why they are not known.
     pub(crate) scenario: Result<Scenario, String>,
+    /// The values of the Terragrunt unit that runs the module itself.
+    pub(super) unit: Option<Arc<UnitValues>>,
+    /// What the evaluation of its callers has assumed.
+    pub(super) notes: Vec<String>,
 }
 
 impl Run {
@@ -39,7 +48,14 @@ impl Run {
         origin: &'static str,
         scenario: Result<Scenario, String>,
     ) -> Self {
-        Self { environment: environment.to_owned(), origin, caller: None, scenario }
+        Self {
+            environment: environment.to_owned(),
+            origin,
+            caller: None,
+            scenario,
+            unit: None,
+            notes: Vec::new(),
+        }
     }
 
     /// Returns the environments of a root module. Other modules have none.
@@ -54,7 +70,11 @@ impl Run {
         if let Some(declared) = reader.declared.clone() {
             for environment in &declared.present {
                 let scenario = reader.declared_scenario(environment, &automatic);
-                all.push(Self::new(&environment.name, "declared", Ok(scenario)));
+                all.push(Self::new(
+                    &environment.name,
+                    "declared",
+                    Ok(with_added_inputs(scenario, &mut reader)),
+                ));
             }
             for (name, missing) in &declared.absent {
                 let reason = format!("{} is missing", quoted_path(missing, files));
@@ -71,30 +91,34 @@ impl Run {
                     .and_then(|path| path.strip_prefix(directory).ok());
                 let name = file.map_or("default".into(), Path::to_string_lossy).into_owned();
                 let name = name.trim_end_matches(".json").trim_end_matches(".tfvars");
-                all.push(Self::new(name, "guessed", Ok(scenario)));
+                all.push(Self::new(name, "guessed", Ok(with_added_inputs(scenario, &mut reader))));
             }
         }
         all
     }
 
     /// Returns the run of the module of a Terragrunt unit.
-    pub(crate) fn of_unit(unit: &Deployment, files: Files<'_>) -> Self {
+    pub(crate) fn of_unit(unit: &Deployment, purpose: Purpose, files: Files<'_>) -> Self {
+        let values = orchestrator(files).values_of(unit, purpose, files).map(Arc::new);
         let scenario = || {
-            unit.configs.first().ok_or("it is a stack, whose units are generated")?;
-            let module =
-                unit.modules.first().ok_or("it runs no known module of this repository")?;
-            let inputs = orchestrator(files).inputs_of(unit, files)?;
-
-            let typing = Arc::clone(&files.get::<DeployedTyping>(module).0);
+            let values = values.clone()?;
+            let typing = Arc::clone(
+                &files.get::<DeployedTyping>(unit.modules.first().unwrap_or(&unit.directory)).0,
+            );
             let mut reader = ValueReader::new(&typing, files);
             let automatic = reader.read_automatic(&Guess::of(&typing.interface.module, files));
-            Ok(scenario_of_unit(&inputs, &automatic, &reader))
+            let scenario = Scenario {
+                environment: unit.configs.first().cloned(),
+                ..scenario_of_unit(&values, &automatic, &mut reader)
+            };
+            Ok(with_added_inputs(scenario, &mut reader))
         };
-        Self::new(
+        let run = Self::new(
             &unit.directory.file_name().unwrap_or_default().to_string_lossy(),
             "terragrunt",
             scenario(),
-        )
+        );
+        Self { unit: values.ok(), ..run }
     }
 
     /// Checks whether `name` is that of its environment, or the path of its root module or unit.
@@ -112,6 +136,15 @@ impl Run {
     }
 }
 
+/// Adds the flags of `rf eval` to the scenario of a root module.
+fn with_added_inputs(mut scenario: Scenario, reader: &mut ValueReader<'_>) -> Scenario {
+    if let Some(Request { added: Some(added), .. }) = reader.files.option() {
+        scenario.layers.extend(reader.read_sources(added, false));
+        scenario.workspace = added.workspace.as_deref().map(Arc::from).or(scenario.workspace);
+    }
+    scenario
+}
+
 /// The types of a module with the files that Terragrunt generates in it. Its own declarations keep their ids.
 pub(super) struct DeployedTyping(pub(super) Arc<Typing>);
 
@@ -122,8 +155,8 @@ impl Derived for DeployedTyping {
     }
 }
 
-/// The runs of a module: as a root module, in Terragrunt units, and in each run of its callers. If there are more
-/// than [`MAX_RUNS`], the list has one beyond the limit.
+/// The runs of a module: as a root module, in Terragrunt units, and in each run of its callers. The search stops
+/// after [`MAX_RUNS`] in the selected environment.
 pub(crate) struct Runs(pub(crate) Vec<Run>);
 
 impl Derived for Runs {
@@ -140,7 +173,7 @@ impl Derived for Runs {
             {
                 runs.push(Run {
                     caller: Some(files.shown_directory(&unit.directory).display().to_string()),
-                    ..Run::of_unit(unit, files)
+                    ..Run::of_unit(unit, Purpose::Answer, files)
                 });
             }
         }
@@ -148,18 +181,30 @@ impl Derived for Runs {
         for caller in evaluated_callers(&typing.interface.module, files) {
             add_calls(&caller, directory, &mut runs, files);
         }
-        runs.truncate(MAX_RUNS + 1);
         Self(runs)
     }
 }
 
 /// Adds a run for each instance of each call from `caller` to `module`.
 fn add_calls(caller: &Path, module: &Path, runs: &mut Vec<Run>, files: Files<'_>) {
-    let typing = files.get::<Typing>(caller);
+    let selected = files.option::<Request>().and_then(|request| request.environment.as_ref());
+    let is_selected = |run: &&Run| selected.is_none_or(|name| run.is_selected_by(name));
+
+    let typing = Arc::clone(&files.get::<DeployedTyping>(caller).0);
     let sources = Sources::new(&typing.interface.module, files);
 
+    let is_to_module = |call: &&Declaration| {
+        typing.interface.called(call).is_some_and(|called| called.directory() == module)
+    };
+    let calls: Vec<_> = sources
+        .module
+        .symbols(SymbolKind::Module)
+        .filter(is_to_module)
+        .map(|call| call.id)
+        .collect();
+
     for outer in &files.get::<Runs>(caller).0 {
-        if runs.len() > MAX_RUNS {
+        if runs.iter().filter(is_selected).count() > MAX_RUNS {
             return;
         }
 
@@ -167,19 +212,25 @@ fn add_calls(caller: &Path, module: &Path, runs: &mut Vec<Run>, files: Files<'_>
             .caller
             .clone()
             .unwrap_or_else(|| files.shown_directory(caller).display().to_string());
-        let Ok(scenario) = &outer.scenario else {
-            runs.push(Run { caller: Some(path), ..outer.clone() });
+        // A run that is not selected only has to keep its name.
+        let unevaluated = Run { caller: Some(path.clone()), unit: None, ..outer.clone() };
+        let (Ok(scenario), true) = (&outer.scenario, is_selected(&&unevaluated)) else {
+            runs.push(unevaluated);
             continue;
         };
 
         let separator = if scenario.callers.is_empty() { ": " } else { "." };
-        for call in Planner::after(scenario, &typing, &sources, files).calls {
+        let mut planner = Planner::for_answer(&calls, &typing, &sources, files);
+        planner.run(scenario);
+        let notes = planner.assumptions(outer, scenario);
+        for call in planner.calls {
             if is_same_path(&call.directory, module)
                 && let Some(site) = call.scenario.call_site()
             {
                 let caller = Some(format!("{path}{separator}{}", site.address()));
                 runs.push(Run {
                     caller,
+                    notes: notes.clone(),
                     ..Run::new(&outer.environment, outer.origin, Ok(call.scenario))
                 });
             }

@@ -1,24 +1,21 @@
 //! Where the scenarios of a module come from: its callers, Terragrunt units, files of values, and tests.
 
 use super::declared::add_declared_omissions;
+use super::runs::Runs;
 use super::scenario::{Layer, Scenario, Unset};
 use super::test_runs::test_scenarios;
+use super::units::scenario_of_unit;
 use super::value_files::{CheckedFiles, ValueReader};
 use super::{MAX_EVALUATIONS, Purpose, ScenarioResults, ScenarioValues};
 use crate::db::{Derived, Files};
 use crate::omission::{OmissionKind, Omissions};
 use crate::path::is_same_path;
-use crate::terraform::deployment::{Inputs, orchestrator};
+use crate::terraform::deployment::Deployment;
+use crate::terraform::deployment::orchestrator;
 use crate::terraform::environments::declared::{self, Flags, takes_inputs};
 use crate::terraform::environments::guess::{Guess, MAX_ENVIRONMENTS};
-use crate::terraform::model::{
-    Declaration, Module, Sources, SymbolKind, callers, has_finite_calls, runs,
-};
-use crate::terraform::typing::evaluator::find;
-use crate::terraform::typing::inputs::Given;
-use crate::terraform::typing::{Typing, Written};
-use crate::types::{Shape, Type, convert};
-use std::borrow::Cow;
+use crate::terraform::model::{Declaration, Module, SymbolKind, callers, has_finite_calls, runs};
+use crate::terraform::typing::Typing;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -78,13 +75,96 @@ impl FoundScenarios {
         }
     }
 
+    /// Adds the environments that are guessed, if the module is a root.
+    fn add_guessed(&mut self, guess: &Guess, automatic: &[Layer], reader: &mut ValueReader<'_>) {
+        let (module, files) = (&reader.typing.interface.module, reader.files);
+        if !guess.is_root(module, files) {
+            return;
+        }
+
+        self.is_complete &= guess.is_complete;
+        if !guess.selected.is_empty() && only_shares_variables(module, files) {
+            let reason = "other modules link to these variables, but are not checked with the files of values; declare their environments";
+            self.omissions.add(OmissionKind::Values, reason, None);
+        }
+        for scenario in reader.scenarios(guess, automatic) {
+            self.add(&scenario, files);
+        }
+    }
+
+    fn add_unit(&mut self, unit: &Deployment, automatic: &[Layer], reader: &mut ValueReader<'_>) {
+        let (module, files) = (&reader.typing.interface.module, reader.files);
+        let environment = unit.configs.first().cloned();
+        let scenario = match orchestrator(files).values_of(unit, Purpose::Mistakes, files) {
+            Ok(values) => scenario_of_unit(&values, automatic, reader),
+            Err(reason) => {
+                self.omissions.add(OmissionKind::Values, reason, None);
+                return self.add(&Scenario { environment, ..Scenario::default() }, files);
+            }
+        };
+
+        let is_unset = |variable: &Declaration| scenario.given(variable.id).is_none();
+        if scenario.unset == Unset::Unknown && module.symbols(SymbolKind::Variable).any(is_unset) {
+            let reason =
+                "some keys of the `inputs` of a unit are not known, so these may set any variable";
+            let name = files.shown(&unit.directory).display().to_string();
+            self.omissions.add(
+                OmissionKind::Values,
+                reason,
+                Some(name).filter(|name| !name.is_empty()),
+            );
+        }
+        self.add(&Scenario { environment, ..scenario }, files);
+    }
+
+    /// Adds the scenarios in which the module is run as a root: by its environments, its units and its tests.
+    fn add_own(&mut self, typing: &Typing, purpose: Purpose, files: Files<'_>) {
+        let module = &typing.interface.module;
+        let guess = Guess::of(module, files);
+        let mut reader = ValueReader::new(typing, files);
+        let automatic = reader.read_automatic(&guess);
+        let mut units = orchestrator(files).deployments_of(&module.directory, files);
+        units.retain(|unit| unit.modules.contains(&module.directory));
+
+        // The command line replaces all other environments, and a declaration or a unit replaces the guess. But a fix has
+        // to be right for all of them.
+        let needs_all = purpose == Purpose::Proof;
+        let has_flags = reader.declared.is_some() && files.option::<Flags>().is_some();
+        match reader.declared.clone() {
+            Some(declared) => self.add_declared(&declared, &automatic, &mut reader),
+            None => self.omissions.extend(&guess.omissions),
+        }
+        if needs_all
+            && has_flags
+            && let Some(configured) = declared::Environments::configured(&module.directory, files)
+        {
+            self.add_declared(&configured, &automatic, &mut reader);
+        }
+        if needs_all || (units.is_empty() && reader.declared.is_none()) {
+            self.add_guessed(&guess, &automatic, &mut reader);
+        }
+        for unit in units.iter().filter(|_| needs_all || !has_flags) {
+            self.add_unit(unit, &automatic, &mut reader);
+        }
+        if !needs_all {
+            test_scenarios(typing, &automatic, files).iter().for_each(|test| self.add(test, files));
+        }
+
+        // Without steps, the validations of the remaining inputs were not evaluated.
+        self.is_complete &= !reader.budget.is_exhausted();
+        self.checked_files = reader.checked_files;
+        self.shared = reader.shared;
+    }
+
     /// Adds the scenarios that `module` blocks pass to `module`. This evaluates the calling modules.
     fn add_calls(&mut self, module: &Module, purpose: Purpose, files: Files<'_>) {
         self.is_complete &= callers(&module.directory, files).len() <= MAX_EVALUATIONS;
 
         for caller in evaluated_callers(module, files) {
             let caller_scenarios = match purpose {
-                Purpose::Mistakes | Purpose::Outputs => ScenarioResults::of(&caller, files),
+                Purpose::Mistakes | Purpose::Outputs | Purpose::Answer => {
+                    ScenarioResults::of(&caller, files)
+                }
                 // The proof has already failed.
                 Purpose::Proof if !self.is_complete => return,
                 Purpose::Proof => {
@@ -132,88 +212,20 @@ impl Derived for ProofScenarios {
 /// Returns the scenarios of a module. Searches the repository.
 pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) -> FoundScenarios {
     let module = &*typing.interface.module;
-    let directory = &module.directory;
     let mut found = FoundScenarios { is_complete: true, ..FoundScenarios::default() };
 
     // A caller in another repository may leave all variables at their defaults.
     if purpose == Purpose::Proof || !module.has_variables() {
         found.add(&Scenario::default(), files);
     }
-    if !takes_inputs(module, files) {
-        return found;
+    if purpose == Purpose::Answer {
+        let runs = files.get::<Runs>(&module.directory);
+        runs.0.iter().flat_map(|run| &run.scenario).for_each(|scenario| found.add(scenario, files));
+    } else if takes_inputs(module, files) {
+        found.add_own(typing, purpose, files);
+        found.add_calls(module, purpose, files);
     }
 
-    let environments = Guess::of(module, files);
-    let mut reader = ValueReader::new(typing, files);
-    let automatic = reader.read_automatic(&environments);
-    let mut units = orchestrator(files).deployments_of(directory, files);
-    units.retain(|unit| unit.modules.contains(directory));
-
-    let declared = reader.declared.clone();
-    match &declared {
-        Some(declared) => found.add_declared(declared, &automatic, &mut reader),
-        None => found.omissions.extend(&environments.omissions),
-    }
-
-    // The command line replaces all other environments, but a fix has to be right for those too.
-    if declared.is_some() && files.option::<Flags>().is_some() {
-        if purpose != Purpose::Proof {
-            units.clear();
-        } else if let Some(configured) = declared::Environments::configured(directory, files) {
-            found.add_declared(&configured, &automatic, &mut reader);
-        }
-    }
-
-    // If Terragrunt or a declaration says how the module is run, only a proof has to cover other runs.
-    let needs_guess = (units.is_empty() && declared.is_none()) || purpose == Purpose::Proof;
-    if needs_guess && environments.is_root(module, files) {
-        found.is_complete &= environments.is_complete;
-        if !environments.selected.is_empty() && only_shares_variables(module, files) {
-            let reason = "other modules link to these variables, but are not checked with the files of values; declare their environments";
-            found.omissions.add(OmissionKind::Values, reason, None);
-        }
-        for scenario in reader.scenarios(&environments, &automatic) {
-            found.add(&scenario, files);
-        }
-    }
-
-    for unit in &units {
-        let environment = unit.configs.first().cloned();
-        match orchestrator(files).inputs_of(unit, files) {
-            Ok(inputs) => {
-                let scenario = scenario_of_unit(&inputs, &automatic, &reader);
-                let is_unset = |variable: &Declaration| scenario.given(variable.id).is_none();
-                if scenario.unset == Unset::Unknown
-                    && module.symbols(SymbolKind::Variable).any(is_unset)
-                {
-                    let reason = "some keys of the `inputs` of a unit are not known, so these may set any variable";
-                    let name = files.shown(&unit.directory).display().to_string();
-                    found.omissions.add(
-                        OmissionKind::Values,
-                        reason,
-                        Some(name).filter(|name| !name.is_empty()),
-                    );
-                }
-                found.add(&Scenario { environment, ..scenario }, files);
-            }
-            Err(reason) => {
-                found.omissions.add(OmissionKind::Values, reason, None);
-                found.add(&Scenario { environment, ..Scenario::default() }, files);
-            }
-        }
-    }
-
-    if purpose == Purpose::Mistakes {
-        for scenario in test_scenarios(typing, &automatic, files) {
-            found.add(&scenario, files);
-        }
-    }
-
-    // Without steps, the validations of the remaining inputs were not evaluated.
-    found.is_complete &= !reader.budget.is_exhausted();
-    found.checked_files = reader.checked_files;
-    found.shared = reader.shared;
-    found.add_calls(module, purpose, files);
     if found.scenarios.is_empty() {
         found.add(&Scenario::default(), files);
     }
@@ -224,70 +236,4 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
 pub(crate) fn only_shares_variables(module: &Module, files: Files<'_>) -> bool {
     module.declarations.iter().all(|declaration| declaration.variable().is_some())
         && module.configuration().any(|(_, file)| files.is_target_of_links(&file.path))
-}
-
-/// Returns the scenario of a Terragrunt unit, from the `inputs` of its configurations.
-pub(crate) fn scenario_of_unit(
-    configs: &[Inputs],
-    automatic: &[Layer],
-    reader: &ValueReader<'_>,
-) -> Scenario {
-    let mut scenario = Scenario { unset: Unset::RealDefault, ..Scenario::default() };
-    for inputs in configs {
-        // Inputs with unknown keys can set any variable, so the earlier layers are no longer certain.
-        if !inputs.is_complete {
-            scenario.layers.clear();
-            scenario.unset = Unset::Unknown;
-        }
-        scenario.layers.push(layer_of(inputs, reader));
-    }
-
-    // Inputs are environment variables, over which the files that Terraform loads take precedence.
-    scenario.layers.extend_from_slice(automatic);
-    scenario
-}
-
-/// Returns the values that the variables of the module get from one object of Terragrunt inputs.
-fn layer_of(inputs: &Inputs, reader: &ValueReader<'_>) -> Layer {
-    let ValueReader { typing, files, ref budget, .. } = *reader;
-    let interface = &typing.interface;
-    let sources = Sources::new(&interface.module, files);
-    let is_confidential = files.is_confidential(&inputs.path);
-
-    let mut given = Vec::new();
-    for input in &inputs.values {
-        let Some(variable) = interface.find(SymbolKind::Variable, &input.name) else { continue };
-        let Some(target) = interface.input(variable) else { continue };
-
-        // A variable without a type gets the text of the environment variable as it is.
-        let has_type =
-            || find(&sources.items(&interface.module.declarations[variable]), "type").is_some();
-        let is_untyped = target.constraint.is_unknown() && !has_type();
-        let constraint = if is_untyped { &Type::STRING } else { &target.constraint };
-
-        let value = convert_environment_value(&input.value, constraint).unwrap_or(Type::UNKNOWN);
-        let is_secret = is_confidential || interface.is_secret(variable);
-        let value = if is_secret { value.hidden() } else { value };
-
-        let (name_span, value_span) = (input.name_span, input.value_span);
-        let mut passed = Given { name_span, value_span, ..Given::unknown(variable) };
-        if !value.is_unknown() {
-            let written =
-                Written { name: Cow::Borrowed(&input.name), span: value_span, syntax: None };
-            passed = passed.with(target.check(&written, &value, budget));
-        }
-        given.push(passed);
-    }
-    Layer::new(inputs.path.clone(), given, files)
-}
-
-/// Returns what a variable gets from `TF_VAR_name`, if that is known and has the right type. Terraform
-/// takes the text as it is for a primitive type, and parses it for the others.
-fn convert_environment_value(value: &Type, constraint: &Type) -> Option<Type> {
-    // The result of parsing a string such as `"[1, 2]"` is left unknown.
-    let is_parsed_text = !constraint.is_primitive() && matches!(value.shape(), Shape::String(_));
-    if is_parsed_text || !value.is_present() {
-        return None;
-    }
-    convert(value, constraint).ok()
 }

@@ -1,17 +1,47 @@
-//! Explains why a value is not known in a scenario.
+//! The evaluation for a user who asks: why an input is not known, and what the answer assumes.
 
+use super::Purpose;
+use super::focus::Visit;
+use super::outputs::needed_declarations;
 use super::planner::Planner;
+use super::runs::Run;
 use super::scenario::{Scenario, Unset, quoted_path};
-use crate::syntax::document::Node;
-use crate::syntax::lexer::lex;
-use crate::syntax::token::TokenKind;
-use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::typing::FUNCTIONS;
-use crate::types::{StepBudget, Type};
-use foldhash::HashSet;
-use indexmap::IndexSet;
+use crate::db::Files;
+use crate::id::DeclarationId;
+use crate::terraform::environments::declared::ValueSource;
+use crate::terraform::environments::guess::stray_files;
+use crate::terraform::model::Declaration;
+use crate::terraform::model::Sources;
+use crate::terraform::typing::Typing;
+use crate::terraform::typing::facts::Facts;
+use crate::types::Cause;
+use crate::types::Type;
+use std::cell::LazyCell;
+use std::path::PathBuf;
 
 impl<'m> Planner<'m> {
+    /// Returns a planner for the `wanted` declarations and those that they need.
+    pub(super) fn for_answer(
+        wanted: &[DeclarationId],
+        typing: &'m Typing,
+        sources: &'m Sources<'m>,
+        files: Files<'m>,
+    ) -> Self {
+        let order = needed_declarations(&typing.interface, &wanted.iter().copied().collect(), true);
+        Self::with_order(typing, sources, Purpose::Answer, order, files)
+    }
+
+    /// Checks whether a user asks for the values of this module, or of a caller.
+    pub(super) const fn is_asked(&self) -> bool {
+        self.values.causes.is_some()
+    }
+
+    pub(super) fn has_secret(&self, declaration: &Declaration) -> bool {
+        self.facts.sources.nodes(declaration).any(|node| {
+            self.typing.secrets[node.file].iter().any(|secret| secret.overlaps(node.extent()))
+        })
+    }
+
     /// Returns the reason why a scenario gives a variable no known value.
     pub(crate) fn why_unknown(
         &self,
@@ -41,114 +71,98 @@ impl<'m> Planner<'m> {
         Some(reason.to_owned())
     }
 
-    /// Returns a sentence for each input and function that can make the values in some `items` unknown. They refer to
-    /// the `pending` declarations.
-    pub(super) fn unknown_sources(
-        &self,
-        items: &[Node<'_>],
-        mut pending: Vec<&'m Declaration>,
-        scenario: &Scenario,
-    ) -> Vec<String> {
-        let mut notes =
-            items.iter().flat_map(|item| unknown_words(*item, scenario)).collect::<IndexSet<_>>();
-        let mut seen = HashSet::default();
-        pending.reverse();
-        while let Some(declaration) = pending.pop() {
-            let is_known = self.values.of[declaration.id].as_ref().is_some_and(is_known);
-            if (is_known && declaration.resource().is_none()) || !seen.insert(declaration.id) {
-                continue;
-            }
+    /// Gives a cause to a variable that is not known, and to a block whose instances are not.
+    pub(super) fn explain(&mut self, visit: &mut Visit<'_>) {
+        let Some(causes) = self.values.causes.clone() else { return };
+        let Visit { declaration, scenario, .. } = *visit;
+        let value = self.values.of[declaration.id].clone().unwrap_or(Type::UNKNOWN);
+        let name = self.facts.name_of(declaration);
 
-            let address = &declaration.symbol.address;
-            match declaration.symbol.kind {
-                SymbolKind::Variable => {
-                    notes.insert(format!(
-                        "`{address}` is unknown: {}",
-                        self.why_variable_is_unknown(declaration, scenario)
-                    ));
-                    continue;
-                }
-                SymbolKind::Local => {}
-                // All arguments of a remote call would be named, although none of them is the cause.
-                SymbolKind::Module if self.typing.interface.called(declaration).is_none() => {
-                    notes.insert(format!(
-                        "the module of `{address}` is not installed, or is not known"
-                    ));
-                    continue;
-                }
-                SymbolKind::Module => {
-                    notes.insert(format!("`{address}` has outputs that are not known; `rf eval` in its module says why"));
-                    continue;
-                }
-                _ => {
-                    notes.insert(format!("the attributes of `{address}` come from its provider"));
-                    continue;
-                }
-            }
-            notes.extend(
-                self.facts
-                    .sources
-                    .nodes(declaration)
-                    .flat_map(|node| unknown_words(node, scenario)),
-            );
-            pending.extend(self.typing.interface.referenced_by(declaration));
+        if declaration.variable().is_some() {
+            let given = scenario.given(declaration.id).map(|(given, _)| given);
+            let value = match given {
+                Some(_) if !visit.problems.findings.is_empty() => value.due_to(causes.add(
+                    Cause::Failure(format!("the type or a validation of {name} rejects its value")),
+                )),
+                Some(given) => value.due_to(given.value.first_cause()),
+                None => value,
+            };
+            self.values.of[declaration.id] = Some(causes.explain(value, &|| {
+                format!(
+                    "{name} is unknown: {}",
+                    self.why_variable_is_unknown(declaration, scenario)
+                )
+            }));
+        } else if let Some(repetition) = declaration.repetition.filter(|_| !value.is_present())
+            && let Some(attribute) = self.facts.sources.argument(declaration, repetition.argument())
+        {
+            let instances =
+                self.evaluate(visit, |evaluator| evaluator.infer_without_reporting(attribute));
+            let reason = || format!("the instances of {name} are invalid, or too many");
+            self.values.of[declaration.id] =
+                Some(causes.explain(value.due_to(instances.first_cause()), &reason));
         }
-
-        if self.budget().is_exhausted() || self.output_budget.is_exhausted() {
-            notes.insert(StepBudget::REASON.to_owned());
-        }
-        if notes.is_empty() {
-            notes.insert("a function is not computed for these arguments, or the value is too large or invalid".to_owned());
-        }
-        notes.into_iter().collect()
     }
 
     fn why_variable_is_unknown(&self, variable: &Declaration, scenario: &Scenario) -> String {
         match (scenario.given(variable.id), scenario.call_site()) {
-            (Some((given, _)), _) if given.rejection.is_some() => {
-                "its type or a validation rejects the value".to_owned()
-            }
-            (Some(_), Some(call)) => {
+            (_, Some(call)) => {
                 format!("the argument of `{}` is not known", call.block().symbol.address)
             }
             _ if scenario.layers.is_empty() && scenario.unset == Unset::Unknown => {
                 "no known run sets it".to_owned()
             }
-            _ => self
-                .why_unknown(variable, scenario)
-                .unwrap_or_else(|| "a part of it is computed or invalid".to_owned()),
+            _ => {
+                self.why_unknown(variable, scenario)
+                    .unwrap_or_else(|| "a part of it is a placeholder or invalid".to_owned())
+                    + "; pass `--var`"
+            }
         }
     }
-}
 
-/// Checks whether all parts of a value are known.
-pub(super) const fn is_known(value: &Type) -> bool {
-    value.is_constant() || value.is_null()
-}
+    /// Returns a note for each evaluated input of a root module that the real run may set differently.
+    pub(super) fn assumptions(&self, run: &Run, scenario: &Scenario) -> Vec<String> {
+        let Facts { module, files, .. } = self.facts;
+        let mut notes = run.notes.clone();
+        let is_guessed = run.origin == "guessed" && scenario.callers.is_empty();
+        let stray = LazyCell::new(|| stray_files(module, files));
 
-/// Returns a sentence for each function and built-in name in an item whose value is not known.
-fn unknown_words(item: Node<'_>, scenario: &Scenario) -> Vec<String> {
-    let text = item.text(item.extent());
-    let tokens = lex(text);
-    let notes = tokens.windows(3).filter_map(|tokens| {
-        let [before, word, after] = [0, 1, 2].map(|at| tokens[at].text(text));
-        match (word, after) {
-            ("fileset", "(") => {
-                Some("`fileset` is only computed for a few files of the repository".to_owned())
+        for variable in self
+            .order
+            .vertices
+            .iter()
+            .map(|id| &module.declarations[*id])
+            .filter(|found| found.variable().is_some())
+        {
+            let name = self.facts.name_of(variable);
+            notes.extend(
+                run.unit
+                    .iter()
+                    .flat_map(|unit| unit.assumptions.get(&*variable.symbol.address))
+                    .cloned(),
+            );
+            if !is_guessed || scenario.given(variable.id).is_some() {
+                continue;
             }
-            (_, "(") if tokens[1].kind == TokenKind::Identifier => {
-                let is_unknown = before == "::"
-                    || FUNCTIONS.get(word).is_some_and(|known| !known.is_evaluated());
-                is_unknown.then(|| format!("`rf` does not compute the function `{word}`"))
+
+            let is_empty = self
+                .typing
+                .given
+                .defaults
+                .get(&variable.id)
+                .is_some_and(|default| default.is_empty);
+            let sets_it = |path: &&PathBuf| {
+                ValueSource::File((*path).clone()).may_set(variable.symbol.name(), files)
+            };
+            if let Some(path) = stray.iter().find(sets_it) {
+                notes.push(format!(
+                    "`{}` sets {name}, but is in no environment; pass `--var-file`",
+                    files.shown_name(path)
+                ));
+            } else if is_empty && self.refined_value(variable.id).is_some() {
+                notes.push(format!("{name} has its empty default, which CI may replace"));
             }
-            ("terraform" | "tofu", ".") if before != "." && scenario.workspace.is_none() => {
-                Some("`terraform.workspace` is not declared; pass `--workspace`".to_owned())
-            }
-            ("path", ".") if before != "." => {
-                Some("`path.module` and the other paths depend on where Terraform runs".to_owned())
-            }
-            _ => None,
         }
-    });
-    notes.collect()
+        notes
+    }
 }

@@ -3,8 +3,10 @@
 use super::scenario::{Layer, Scenario, Unset};
 use crate::db::{Files, ParsedFile, parent};
 use crate::full_diagnostic::FullDiagnostic;
+use crate::messages::invalid_value;
 use crate::path::is_same_path;
 use crate::source::is_outside;
+use crate::syntax::document::Node;
 use crate::terraform::environments::declared;
 use crate::terraform::environments::guess::{Guess, GuessedEnvironment};
 use crate::terraform::environments::value_files::is_loaded_automatically;
@@ -47,7 +49,10 @@ impl<'a> ValueReader<'a> {
     }
 
     fn read_all(&mut self, paths: &[PathBuf]) -> Vec<Layer> {
-        paths.iter().map(|path| Layer::new(path.clone(), self.read(path), self.files)).collect()
+        paths
+            .iter()
+            .map(|path| Layer::new(path.clone(), self.read(path, true), self.files))
+            .collect()
     }
 
     /// Reads the files that Terraform loads by itself, including those that a build still has to generate.
@@ -73,6 +78,23 @@ impl<'a> ValueReader<'a> {
         variables.map(|any| Given::unknown(any.id)).collect()
     }
 
+    /// Returns the values of a file that has a block. The first variable reports that.
+    fn rejected_values(&self, block: Node<'_>) -> Vec<Given> {
+        let mut all = self.unknown_values();
+        if let Some(first) = all.first_mut()
+            && let Some(input) = self.typing.interface.input(first.variable)
+        {
+            first.name_span = block.name_span();
+            let invalid = invalid_value::expected(
+                first.name_span,
+                &input.name,
+                "only assignments in the file of values, found a block",
+            );
+            first.rejection = Some(input.rejection(invalid.into()));
+        }
+        all
+    }
+
     /// Returns a scenario for each environment. Without any, there is one with only the `automatic` files.
     pub(crate) fn scenarios(&mut self, environments: &Guess, automatic: &[Layer]) -> Vec<Scenario> {
         let base = Scenario {
@@ -89,7 +111,7 @@ impl<'a> ValueReader<'a> {
         let mut scenarios = Vec::new();
         for environment in &environments.selected {
             let GuessedEnvironment { path, is_sample, .. } = environment;
-            let mut given = self.read(path);
+            let mut given = self.read(path, true);
             if *is_sample {
                 self.checked_files.insert(path.clone(), Vec::new());
                 given = self.without_sample_values(&given);
@@ -103,8 +125,9 @@ impl<'a> ValueReader<'a> {
         scenarios
     }
 
-    /// Returns the checked values in a file.
-    pub(super) fn read(&mut self, path: &Path) -> Vec<Given> {
+    /// Returns the checked values in a file. Unless it `is_known` to be for the module, its mistakes are reported at the
+    /// variables.
+    pub(super) fn read(&mut self, path: &Path, is_known: bool) -> Vec<Given> {
         let Self { typing, files, .. } = *self;
         let module = &typing.interface.module;
 
@@ -114,6 +137,13 @@ impl<'a> ValueReader<'a> {
             return self.unknown_values();
         };
 
+        // No grammar checks a file with an unusual name.
+        if Role::of_file(path) != Role::Values
+            && let Some(block) = document.top_level().iter().find(|item| item.value().is_none())
+        {
+            return self.rejected_values(block);
+        }
+
         let own = module.file_ids().find(|id| is_same_path(&module.files[*id].path, path));
         if let Some(checked_with_module) = own.and_then(|id| typing.given.files.get(&id)) {
             return checked_with_module.clone();
@@ -122,7 +152,8 @@ impl<'a> ValueReader<'a> {
         // A search skips hidden and ignored files, so their mistakes are reported at the variables.
         let is_confidential = files.is_confidential(path)
             || (self.declared.is_some() && is_outside(path, &files.repository(&module.directory)));
-        let is_shown = (!is_confidential || files.is_requested(path))
+        let is_shown = is_known
+            && (!is_confidential || files.is_requested(path))
             && parent(path) != module.directory
             && self.is_checked_in_place(path);
 
@@ -137,7 +168,7 @@ impl<'a> ValueReader<'a> {
             files,
         };
         let checked = file.check(document.top_level().iter());
-        self.checked_files.insert(path.to_owned(), checked.warnings);
+        self.checked_files.extend(is_known.then(|| (path.to_owned(), checked.warnings)));
         checked.given
     }
 

@@ -32,6 +32,8 @@ pub(crate) enum Purpose {
     Proof,
     /// A caller needs the values of outputs. They are as for [`Self::Mistakes`], but nothing is reported.
     Outputs,
+    /// A user asks. All code is evaluated, also with assumptions that a lint must not make, and nothing is reported.
+    Answer,
 }
 
 /// A module after its evaluation in all scenarios. It is freed with the syntax of the module.
@@ -150,12 +152,21 @@ impl Derived for ScenarioValues {
     }
 }
 
+/// The values that an editor shows.
+pub(crate) struct AnswerValues(pub(crate) ScenarioValues);
+
+impl Derived for AnswerValues {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        Self(ScenarioValues::new(directory, Purpose::Answer, files))
+    }
+}
+
 impl ScenarioValues {
     pub(crate) fn new(directory: &Path, purpose: Purpose, files: Files<'_>) -> Self {
         let module = files.get::<Module>(directory);
         // Terraform 0.11 has different types, so its modules are not searched for mistakes. A fix still has
         // to be right with the types of current versions.
-        let is_legacy = purpose == Purpose::Mistakes && is_untyped(&module, files);
+        let is_legacy = purpose != Purpose::Proof && is_untyped(&module, files);
         if module.is_excerpt || module.configuration().next().is_none() || is_legacy {
             return Self::default();
         }
@@ -193,6 +204,9 @@ impl ScenarioValues {
                 results.presence.push(planner.presence());
             }
             scenarios.push(PlannedScenario { inputs, is_refined: planner.refinements() });
+            if planner.budget().is_exhausted() {
+                break;
+            }
         }
 
         for layer in found.shared {

@@ -1,7 +1,8 @@
 //! The values of variables in a scenario: what a layer gives them, or their defaults.
 
+use super::focus::Visit;
 use super::instances::plan_conditions;
-use super::planner::{Planner, Visit};
+use super::planner::Planner;
 use super::scenario::Unset;
 use super::values::Purpose;
 use crate::terraform::model::{Declaration, SymbolKind};
@@ -136,7 +137,9 @@ impl Planner<'_> {
         variable: &str,
     ) -> Option<&'static str> {
         // Defaults such as `""` and `"CHANGE_ME"` are meant to be replaced.
-        if default.is_empty || default.value.as_str().is_some_and(is_placeholder) {
+        if (default.is_empty && !self.is_asked())
+            || default.value.as_str().is_some_and(is_placeholder)
+        {
             return Some("the default is null, empty or a placeholder");
         }
 

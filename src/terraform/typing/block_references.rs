@@ -52,12 +52,39 @@ pub(super) fn resolve_block(
 
     // A scenario records the whole value of a call, but only the instance keys of a resource.
     match (&evaluator.values.of[declaration.id], declaration.repetition) {
-        (Some(planned), _) if is_call || planned.is_null() || evaluator.values.has_arguments => {
-            planned.clone()
+        (Some(planned), _) if is_call || !planned.is_present() => planned.clone(),
+        (Some(planned), _)
+            if evaluator.values.causes.is_some()
+                && has_selected_attribute(
+                    evaluator,
+                    declaration,
+                    planned,
+                    reference,
+                    address_steps,
+                ) =>
+        {
+            planned.clone().marked(instance.marks() & Marks::SECRET)
         }
-        (Some(keys), _) => with_instances(keys, &instance),
+        (Some(keys), Some(_)) => with_instances(keys, &instance),
         (None, Some(repetition)) => any_instances(repetition, instance),
-        (None, None) => instance,
+        (_, None) => instance,
+    }
+}
+
+/// Checks whether the `planned` value of a resource has what a reference may select. Without a schema, it only has the
+/// written arguments.
+fn has_selected_attribute(
+    evaluator: &Evaluator<'_>,
+    resource: &Declaration,
+    planned: &Type,
+    reference: &Reference<'_>,
+    address_steps: usize,
+) -> bool {
+    let instance =
+        if resource.repetition.is_some() { planned.parts().next() } else { Some(planned) };
+    match (address_steps..reference.steps.len()).find_map(|step| reference.name(step)) {
+        Some(name) => instance.is_some_and(|instance| instance.field(name).is_some()),
+        None => evaluator.facts.matches.of_resource(resource).is_some(),
     }
 }
 

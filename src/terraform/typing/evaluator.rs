@@ -281,6 +281,14 @@ impl<'a> Evaluator<'a> {
         self.problems.omissions.add(OmissionKind::Values, reason, [address]);
     }
 
+    /// Gives a reason to the unknown parts of a value, if a user asks for it.
+    pub(super) fn explain(&self, value: Type, reason: &dyn Fn() -> String) -> Type {
+        match &self.values.causes {
+            Some(causes) => causes.explain(value, reason),
+            None => value,
+        }
+    }
+
     /// Records why some values are not checked.
     pub(crate) fn omit(&mut self, reason: &str) {
         self.problems.omissions.add(OmissionKind::Values, reason, None);

@@ -2,7 +2,10 @@
 
 use crate::db::Files;
 use crate::id::{DeclarationId, FileId};
+use crate::terraform::evaluation::request::Request;
+use crate::types::Causes;
 use crate::types::{Certainty, Collection, StepBudget, Type};
+use foldhash::HashMap;
 use foldhash::HashSet;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -29,6 +32,11 @@ pub(crate) struct Facts<'m> {
 }
 
 impl<'m> Facts<'m> {
+    /// Returns the address of a declaration for a note of `rf eval`.
+    pub(crate) fn name_of(&self, declaration: &Declaration) -> String {
+        Request::qualified(&declaration.symbol.address, &self.module.directory, self.files)
+    }
+
     /// Returns the declaration that names refer to in a file, unless they are ambiguous.
     pub(super) fn resolve(
         &self,
@@ -44,8 +52,10 @@ impl<'m> Facts<'m> {
 pub(crate) struct Values {
     /// For each declaration, its value once that is evaluated.
     pub(crate) of: Vec<Option<Type>>,
-    /// Whether the value of a resource has its written arguments. Otherwise it only has its instance keys.
-    pub(crate) has_arguments: bool,
+    /// Set if a user asks. The value of a resource then has its written arguments, and not only its instance keys.
+    pub(crate) causes: Option<Arc<Causes>>,
+    /// Values by their addresses, which a question sees before those of the module.
+    pub(crate) in_question: HashMap<String, Type>,
     /// The value of `terraform.workspace`, if it is declared.
     pub(crate) workspace: Option<Arc<str>>,
     /// The steps that are left for computing values.
@@ -56,7 +66,14 @@ pub(crate) struct Values {
 
 impl Values {
     pub(crate) fn new(of: Vec<Option<Type>>, budget: Rc<StepBudget>) -> Self {
-        Self { of, has_arguments: false, workspace: None, budget, has_guess: Cell::new(false) }
+        Self {
+            of,
+            causes: None,
+            in_question: HashMap::default(),
+            workspace: None,
+            budget,
+            has_guess: Cell::new(false),
+        }
     }
 
     /// Returns how certain a type error with `value` is. The type may come from the schema of another

@@ -4,20 +4,18 @@ use super::context::Section;
 use super::directories::{directory_of, split_path};
 use super::evaluator::Evaluator;
 use crate::db::{AllEntries, EntryKind, Files};
-use crate::terraform::evaluation::MAX_EVALUATIONS;
 use crate::types::{Collection, Marks, Type, convert};
 use globset::GlobBuilder;
 use std::path::Path;
 
 /// Maximum number of files and directories that are listed for one call.
-const MAX_ENTRIES: usize = 1_000;
+const MAX_ENTRIES: usize = 20_000;
 
 /// The steps of the budget for compiling a pattern, and for each file that is compared with it.
 const STEPS_PER_PATTERN: usize = 2_000;
 const STEPS_PER_FILE: usize = 16;
 
-/// Returns the names of the matching files. Returns `None` if there are none, since a build probably
-/// creates them, or more than a block can have instances that are evaluated.
+/// Returns the names of the matching files. Lints get `None` if there are none, since a build probably creates them.
 pub(super) fn evaluate_fileset(
     evaluator: &mut Evaluator<'_>,
     directory: &Type,
@@ -31,17 +29,21 @@ pub(super) fn evaluate_fileset(
         return None;
     }
 
-    let (base, relative) = split_path(directory)?;
+    let (base, relative) = split_path(evaluator, directory)?;
     let directory = evaluator.facts.files.directory(&directory_of(evaluator, base)?, relative)?;
-    let pattern = Pattern::parse(pattern.as_str()?)?;
+    let pattern =
+        Pattern::parse(pattern.as_str()?.trim_start_matches("./").trim_start_matches('/'))?;
 
     evaluator.values.budget.spend(STEPS_PER_PATTERN);
-    let mut names = pattern.candidates(&directory, evaluator.facts.files)?;
+    let Some(mut names) = pattern.candidates(&directory, evaluator.facts.files) else {
+        evaluator.omit("`fileset` meets a symlink, or too many files");
+        return None;
+    };
     evaluator.values.budget.spend(STEPS_PER_FILE * names.len());
     let glob = GlobBuilder::new(pattern.text).literal_separator(true).build().ok()?;
     let matcher = glob.compile_matcher();
     names.retain(|name| matcher.is_match(name));
-    if names.is_empty() || names.len() > MAX_EVALUATIONS {
+    if names.is_empty() && evaluator.values.causes.is_none() {
         return None;
     }
 
@@ -61,16 +63,20 @@ struct Pattern<'a> {
 }
 
 impl<'a> Pattern<'a> {
-    /// Returns `None` for syntax that Terraform may read differently: classes, escapes, empty alternatives, and
-    /// parts such as `..`, which it removes.
+    /// Returns `None` for syntax that Terraform may read differently: negated classes, escapes, empty alternatives, and
+    /// inner parts such as `..`, which it removes.
     fn parse(text: &'a str) -> Option<Self> {
-        let is_doubtful = ["[", "\\", "{,", ",,", ",}"].iter().any(|syntax| text.contains(syntax))
-            || text.split('/').any(|part| matches!(part, "" | "." | ".."));
+        let is_doubtful =
+            ["[!", "[^", "\\", "{,", ",,", ",}"].iter().any(|syntax| text.contains(syntax))
+                || text
+                    .trim_start_matches("../")
+                    .split('/')
+                    .any(|part| matches!(part, "" | "." | ".."));
         if is_doubtful {
             return None;
         }
 
-        let wildcard = text.find(['*', '?', '{']).unwrap_or(text.len());
+        let wildcard = text.find(['*', '?', '{', '[']).unwrap_or(text.len());
         let (prefix, rest) = text.split_at(text[..wildcard].rfind('/').map_or(0, |at| at + 1));
         let depth = if rest.contains("**") { usize::MAX } else { rest.split('/').count() };
         Some(Self { text, prefix, depth })
@@ -79,7 +85,7 @@ impl<'a> Pattern<'a> {
     /// Returns the paths, relative to `directory`, of the files that may match. Returns `None` if there are too
     /// many, or if an entry is neither a file nor a directory.
     fn candidates(&self, directory: &Path, files: Files<'_>) -> Option<Vec<String>> {
-        let start = files.directory(directory, self.prefix)?;
+        let Some(start) = files.directory(directory, self.prefix) else { return Some(Vec::new()) };
         let mut pending = vec![(start, self.prefix.to_owned(), self.depth)];
         let mut entries_left = MAX_ENTRIES;
 

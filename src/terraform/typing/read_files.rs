@@ -7,6 +7,7 @@ use super::evaluator::Evaluator;
 use super::walk::Note;
 use crate::db::{Derived, EntryKind, Files};
 use crate::omission::NOT_CHECKED_OUT;
+use crate::terraform::evaluation::request::Request;
 use crate::terraform::model::{Module, callers, reachable};
 use crate::types::partial::ROOT_GAP;
 use crate::types::{File, FileRequest, Marks, Type};
@@ -20,7 +21,7 @@ pub(super) fn find_file(
     path: &Type,
     request: FileRequest,
 ) -> Option<File> {
-    let (base, relative) = split_path(path)?;
+    let (base, relative) = split_path(evaluator, path)?;
     if evaluator.context.section == Section::Test {
         return None;
     }
@@ -39,6 +40,7 @@ pub(super) fn find_file(
         // A scenario only reports a missing file if its directory exists. Otherwise a build may create
         // the directory, or the module may be run from a different working directory.
         if evaluator.walk.has_inputs()
+            && evaluator.values.causes.is_none()
             && evaluator.facts.files.directory(directory, relative.parent()?).is_none()
         {
             return None;
@@ -65,6 +67,7 @@ pub(super) fn find_file(
         evaluator.walk.note(Note::ReadFile(owner.id, &path));
     }
 
+    let marks = Request::marks_of_file(&path, evaluator.facts.files);
     match request {
         FileRequest::Text => {
             let text = evaluator.facts.files.text_up_to(&path, File::MAX_TEXT_SIZE);
@@ -73,9 +76,9 @@ pub(super) fn find_file(
             } else if evaluator.facts.files.get::<IsBrokenJson>(&path).0 {
                 evaluator.omit("a data file is not valid JSON");
             }
-            text.map(File::Text)
+            text.map(|text| File::Text(text, marks))
         }
-        FileRequest::Template => Some(File::Template(evaluator.facts.files.get(&path))),
+        FileRequest::Template => Some(File::Template(evaluator.facts.files.get(&path), marks)),
         FileRequest::Existence => None,
     }
 }

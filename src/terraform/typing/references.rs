@@ -3,6 +3,7 @@
 use super::block_references::{resolve_block, resolve_resource_instance};
 use super::context::Section;
 use super::cycles::add_edge;
+use super::directories::{absolute_path, path_attribute};
 use super::evaluator::Evaluator;
 use super::fileset::evaluate_fileset;
 use super::read_files::find_file;
@@ -20,7 +21,7 @@ use crate::terraform::providers;
 use crate::terraform::providers::Providers;
 use crate::terraform::tool::Toolchain;
 use crate::terraform::tool::features::{MARKED_CONDITIONALS, MARKED_KNOWN_CONDITIONALS};
-use crate::types::partial::{MODULE_GAP, ROOT_GAP};
+use crate::types::Answering;
 use crate::types::{
     File, FileRequest, Functions, Marks, Problem, Reference, Scope, Step, StepBudget, Type,
 };
@@ -62,9 +63,25 @@ impl Scope for Evaluator<'_> {
             _ => (SymbolKind::Resource, 1),
         };
 
+        let address = || {
+            (0..address_steps)
+                .filter_map(|step| reference.name(step))
+                .fold(root.to_owned(), |start, name| start + "." + name)
+        };
+        if !self.values.in_question.is_empty()
+            && let Some(value) = self.values.in_question.get(&address())
+        {
+            return (value.clone(), address_steps);
+        }
+
         match resolve_symbol(self, kind, reference, address_steps, problems) {
             Some(value) => (value, address_steps),
-            None => (Type::UNKNOWN, 0),
+            None => (
+                self.explain(Type::UNKNOWN, &|| {
+                    format!("`{}` has no single definition in the module", address())
+                }),
+                0,
+            ),
         }
     }
 
@@ -94,19 +111,22 @@ impl Scope for Evaluator<'_> {
     fn evaluate_call(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
         match (call.name.name.as_str(), arguments) {
             ("fileset", [directory, pattern]) => evaluate_fileset(self, directory, pattern),
+            ("abspath", [path]) => {
+                absolute_path(self, path.as_str()?).map(|found| found.marked(path.marks()))
+            }
             _ => None,
         }
     }
 
     fn file(&mut self, path: &Type, request: FileRequest) -> File {
         let file = find_file(self, path, request).unwrap_or(File::Unknown);
-        if matches!(&file, File::Template(template) if template.is_unread()) {
+        if matches!(&file, File::Template(template, _) if template.is_unread()) {
             self.omit("a template is too large, or cannot be read");
         }
         file
     }
 
-    fn record_skipped_file(&mut self, reason: &'static str) {
+    fn record_omission(&mut self, reason: &str) {
         self.omit(reason);
     }
 
@@ -126,6 +146,24 @@ impl Scope for Evaluator<'_> {
 
     fn is_planning(&self) -> bool {
         self.walk.has_inputs()
+    }
+
+    fn is_after_apply(&self) -> bool {
+        self.values.causes.is_some()
+    }
+
+    fn answering(&self) -> Option<Answering> {
+        Some(Answering {
+            causes: self.values.causes.clone()?,
+            place: self
+                .owner
+                .map_or("the expression".to_owned(), |owner| self.facts.name_of(owner)),
+            is_secret: self.owner.is_some_and(|owner| {
+                self.facts.is_confidential[owner.file]
+                    || self.facts.secrets.contains(&owner.id)
+                    || self.walk.is_at_secret()
+            }),
+        })
     }
 
     fn observe(&mut self, span: Span, of: &Type) {
@@ -156,7 +194,20 @@ fn resolve_symbol(
     add_edge(evaluator, declaration, reference, address_steps);
 
     if !matches!(kind, SymbolKind::Variable | SymbolKind::Local) {
-        return Some(resolve_block(evaluator, declaration, reference, address_steps, problems));
+        let value = resolve_block(evaluator, declaration, reference, address_steps, problems);
+        let name = || evaluator.facts.name_of(declaration);
+        return Some(evaluator.explain(value, &|| match (
+            kind,
+            &evaluator.facts.called[declaration.id],
+        ) {
+            (SymbolKind::Module, None) => {
+                format!("the module of {} is not installed; run `terraform get`", name())
+            }
+            (SymbolKind::Module, Some(_)) => {
+                format!("the module of {} is too large, or cannot be read completely", name())
+            }
+            _ => format!("the attributes of {} come from its provider", name()),
+        }));
     }
 
     // In a cycle, a local value is not inferred yet.
@@ -259,9 +310,7 @@ fn resolve_built_in(evaluator: &mut Evaluator<'_>, reference: &Reference<'_>) ->
                 invalid_reference::not_repeated(span, "count.index", "count", available),
             )
         }
-        ("path", "module") => Type::gap(MODULE_GAP),
-        ("path", "root") => Type::gap(ROOT_GAP),
-        ("path", "cwd") => Type::STRING,
+        ("path", "module" | "root" | "cwd") => path_attribute(evaluator, name),
         ("terraform" | "tofu", "workspace") => {
             if let Some(owner) = evaluator.owner {
                 evaluator.walk.note(Note::Workspace {
@@ -270,7 +319,10 @@ fn resolve_built_in(evaluator: &mut Evaluator<'_>, reference: &Reference<'_>) ->
                     span,
                 });
             }
-            evaluator.values.workspace.clone().map_or(Type::STRING, Type::string)
+            let workspace = evaluator.values.workspace.clone().map_or(Type::STRING, Type::string);
+            evaluator.explain(workspace, &|| {
+                "`terraform.workspace` is not declared; pass `--workspace`".to_owned()
+            })
         }
         ("terraform" | "tofu", "applying") => Type::BOOL.marked(Marks::EPHEMERAL),
         _ => report_invalid(evaluator, unknown_built_in(root, name, reference.steps[0].span)),

@@ -53,6 +53,11 @@ pub(crate) trait Walk {
         false
     }
 
+    /// Checks whether the code that is evaluated has a secret.
+    fn is_at_secret(&self) -> bool {
+        false
+    }
+
     /// Returns the directories of the modules whose calls lead here, starting with the outermost.
     fn read_callers(&mut self) -> &[PathBuf] {
         &[]

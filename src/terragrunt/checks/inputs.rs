@@ -16,7 +16,7 @@ use crate::terraform::scripts::Scripts;
 use crate::terraform::typing::{Interface, Written};
 use crate::terragrunt::known_inputs::UnitInputs;
 use crate::terragrunt::readers::{is_template, runs_in_place};
-use crate::terragrunt::settings::{ExtraArguments, may_merge_deeply};
+use crate::terragrunt::settings::{may_merge_deeply, may_pass_variable};
 use crate::terragrunt::symbols::ModuleNames;
 use crate::terragrunt::{Readers, Unit};
 use crate::types::{Shape, Type, convert, may_equal};
@@ -65,8 +65,7 @@ pub(super) fn missing_variables<'m>(
 
     // These searches take longer, and are rarely needed.
     if !missing.is_empty() {
-        let arguments = ExtraArguments::of(unit, files);
-        missing.retain(|name| !arguments.may_set(name));
+        missing.retain(|name| !may_pass_variable(unit, name, files));
         missing.retain(|name| !Scripts::around(&unit.directory, files).may_pass(name));
     }
     missing
@@ -96,8 +95,8 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
             // can replace the declaration, and `*.tfvars` or `extra_arguments` can replace the value.
             let has_own_files =
                 source != unit.directory && !module_paths(&unit.directory, files).is_empty();
-            let may_be_overridden = module.set_by_tfvars.contains(name)
-                || ExtraArguments::of(unit, files).may_set(name);
+            let may_be_overridden =
+                module.set_by_tfvars.contains(name) || may_pass_variable(unit, name, files);
             Severity::warning_if(has_own_files || may_be_overridden)
         };
         let interface = Interface::of(source, files);

@@ -7,6 +7,7 @@ use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::{keys, step_name, unwrapped};
 use crate::terragrunt::evaluation::tree_of;
 use crate::terragrunt::unit::has_only_literal_keys;
+use crate::terragrunt::unit::merged_parts;
 use foldhash::HashSet;
 use hcl_edit::expr::{BinaryOp, Conditional, Expression, ForExpr, FuncCall, Traversal};
 use hcl_edit::template::Directive;
@@ -106,12 +107,7 @@ fn is_all_values(expression: &Expression) -> bool {
 /// If an attribute is `values` or `merge(values, { … })`, returns the keys that it adds.
 fn keys_besides_all_values(attribute: Node<'_>) -> Option<BTreeSet<String>> {
     let tree = tree_of(attribute)?;
-    let parts: Vec<&Expression> = match unwrapped(tree.expression()) {
-        Expression::FuncCall(call) if call.name.name.as_str() == "merge" => {
-            call.args.iter().collect()
-        }
-        other => vec![other],
-    };
+    let parts = merged_parts(tree.expression());
 
     let passes_all_values = parts.iter().any(|part| is_all_values(part));
     let has_known_keys =

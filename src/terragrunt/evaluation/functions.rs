@@ -2,29 +2,23 @@
 
 use super::Config;
 use super::scope::{ConfigScope, Run};
-use crate::db::{Derived, Files, SMALL_FILE, parent};
+use crate::db::ParsedFile;
+use crate::db::{Derived, Files, parent};
+use crate::path::{relative_path, with_slashes};
 use crate::source::absolute;
 use crate::syntax::parse::expression;
 use crate::syntax::template::JsonTemplate;
+use crate::terraform::evaluation::request::Request;
 use crate::terragrunt::readers::{READ_CONFIG, config_at};
+use crate::types::{Field, encode_json, infer_constant};
 use crate::types::{File, Marks, Type, decode_yaml};
+use crate::types::{FileRequest, Scope};
 use hcl_edit::expr::FuncCall;
-use std::path::{Component, Path, PathBuf};
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// Returns a path with `/` as its separator, as Terragrunt does on all systems.
-pub(crate) fn with_slashes(path: &Path) -> String {
-    path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
-}
-
-/// Returns the path that leads from the directory `from` to `to`. Both must be absolute.
-pub(crate) fn relative_path(from: &Path, to: &Path) -> PathBuf {
-    let common = from.components().zip(to.components()).take_while(|(a, b)| a == b).count();
-    let up = from.components().skip(common).map(|_| Component::ParentDir);
-
-    let path: PathBuf = up.chain(to.components().skip(common)).collect();
-    if path.as_os_str().is_empty() { ".".into() } else { path }
-}
+const COMMANDS_WITH_VARIABLES: [&str; 7] =
+    ["apply", "console", "destroy", "import", "plan", "push", "refresh"];
 
 /// The value in a YAML file. Hundreds of units can decode the same one.
 struct DecodedYaml(Type);
@@ -40,8 +34,17 @@ impl ConfigScope<'_, '_> {
     /// Returns the result of a call, or `None` to leave it to the rules of the standard functions.
     pub(super) fn call_function(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
         let result = match (call.name.name.as_str(), arguments) {
+            (READ_CONFIG, [path, default])
+                if matches!(self.file(path, FileRequest::Existence), File::Missing) =>
+            {
+                default.clone()
+            }
             (READ_CONFIG, [path, ..]) => self.read_terragrunt_config(call, path)?,
-            ("get_env", [_, default]) if self.run.has_empty_environment => default.clone(),
+            ("get_env", [_, default])
+                if self.run.has_empty_environment || self.config.evaluator.uses_defaults =>
+            {
+                default.clone()
+            }
             ("find_in_parent_folders", []) => Type::string(self.find_above("terragrunt.hcl")?),
             ("find_in_parent_folders", [name, fallback @ ..]) => {
                 match self.find_above(name.as_str()?) {
@@ -50,13 +53,16 @@ impl ConfigScope<'_, '_> {
                 }
             }
             ("file", [path]) => {
-                let text = self.read_text(path.as_str()?)?;
-                Type::string(text).marked(Marks::ORIGIN)
+                let (text, marks) = self.read_text(path.as_str()?)?;
+                Type::string(text).marked(marks)
+            }
+            ("read_tfvars_file", [path]) => self.read_values(path.as_str()?)?,
+            ("fileexists", [path]) => Type::bool(self.find_file(path.as_str()?).map(|_| true)?),
+            ("get_terraform_commands_that_need_vars", []) => {
+                Type::tuple(COMMANDS_WITH_VARIABLES.map(Type::string))
             }
             ("templatefile", [path, variables]) => self.render(path.as_str()?, variables)?,
             ("yamldecode", [text]) => self.decode_last_file(text.as_str()?)?,
-            ("dirname", [path]) => Type::string(dirname(path.as_str()?)?),
-            ("basename", [path]) => basename(path.as_str()?)?,
             ("abspath", [path]) => {
                 let path = Path::new(path.as_str()?);
                 path_value(&absolute(self.config.unit, path))
@@ -95,7 +101,7 @@ impl ConfigScope<'_, '_> {
     }
 
     /// Returns the path of the nearest entry with this name in the directories above the unit.
-    fn find_above(&self, name: &str) -> Option<String> {
+    pub(super) fn find_above(&self, name: &str) -> Option<String> {
         let Config { files, unit, .. } = self.config;
         let mut paths = files.ancestors(unit).skip(1).map(|directory| directory.join(name));
         paths.find(|path| files.locate(unit, path).is_some()).map(|path| with_slashes(&path))
@@ -117,13 +123,31 @@ impl ConfigScope<'_, '_> {
 
     /// Reads a file for `file` or `templatefile`. A relative path starts at the configuration that contains
     /// the call, or else at the unit. Records the file as read, which [`Self::decode_last_file`] relies on.
-    fn read_text(&self, path: &str) -> Option<Arc<str>> {
-        let Config { evaluator, files, unit, file } = self.config;
-        let path = files.file(parent(file), path).or_else(|| files.file(unit, path))?;
-
-        let text = files.text_up_to(&path, SMALL_FILE)?;
+    fn read_text(&self, path: &str) -> Option<(Arc<str>, Marks)> {
+        let Config { evaluator, files, .. } = self.config;
+        let path = self.find_file(path)?;
+        let text = files.text_up_to(&path, File::MAX_TEXT_SIZE)?;
+        let marks = Request::marks_of_file(&path, files) & Marks::ORIGIN;
         evaluator.text_files.borrow_mut().push(path);
-        Some(text)
+        Some((text, marks))
+    }
+
+    /// Returns the result of `read_tfvars_file`, which is JSON.
+    fn read_values(&self, path: &str) -> Option<Type> {
+        let path = self.find_file(path)?;
+        let file = self.config.files.get::<ParsedFile>(&path);
+        let values = file
+            .valid_document()?
+            .top_level()
+            .iter()
+            .map(|item| Field::new(item.name(), infer_constant(item).of));
+        self.config.evaluator.text_files.borrow_mut().push(path);
+        Some(Type::string(encode_json(&Type::object(values))?).marked(Marks::ORIGIN))
+    }
+
+    fn find_file(&self, path: &str) -> Option<PathBuf> {
+        let Config { files, unit, file, .. } = self.config;
+        files.file(parent(file), path).or_else(|| files.file(unit, path))
     }
 
     /// Returns the cached result of `yamldecode(file(…))`, or `None` if `text` is not the content of the file
@@ -139,7 +163,7 @@ impl ConfigScope<'_, '_> {
 
     /// Returns the result of `templatefile`.
     fn render(&mut self, path: &str, variables: &Type) -> Option<Type> {
-        let text = self.read_text(path)?;
+        let (text, marks) = self.read_text(path)?;
         self.config.evaluator.budget.spend(text.len());
 
         // Like a JSON string, a template file has no backslash escapes left to process. `JsonTemplate` wraps
@@ -157,26 +181,11 @@ impl ConfigScope<'_, '_> {
         let with_break = rendered.text()?;
         let text = with_break.strip_suffix('\n').unwrap_or(with_break);
         let result = if rendered.is_constant() { Type::string(text) } else { Type::partial(text) };
-        Some(result.marked(rendered.marks() | Marks::ORIGIN))
+        Some(result.marked(rendered.marks() | marks))
     }
 }
 
 /// Returns a path as a string value.
 fn path_value(path: &Path) -> Type {
     Type::string(with_slashes(path))
-}
-
-/// Returns the last name of a path as a string value.
-fn basename(path: &str) -> Option<Type> {
-    let name = Path::new(path).file_name()?;
-    Some(path_value(Path::new(name)))
-}
-
-/// Returns the directory of a path as Go does: it is `.` for a single name, and `a` for `a/`.
-fn dirname(path: &str) -> Option<String> {
-    if path.ends_with('/') && path.len() > 1 {
-        return Some(path.trim_end_matches('/').to_owned());
-    }
-    let directory = with_slashes(Path::new(path).parent()?);
-    Some(if directory.is_empty() { ".".to_owned() } else { directory })
 }

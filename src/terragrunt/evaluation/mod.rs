@@ -7,12 +7,13 @@ mod choices;
 mod functions;
 mod scope;
 
-pub(super) use functions::{relative_path, with_slashes};
+pub(super) use crate::path::{relative_path, with_slashes};
 
 use crate::analysis::{Edge, PathCollector};
 use crate::db::Files;
 use crate::syntax::document::{Node, ValueTree};
 use crate::table_checker::has_placeholder;
+use crate::types::{Causes, Field};
 use crate::types::{Marks, StepBudget, Type, convert};
 use choices::Choices;
 use foldhash::HashMap;
@@ -22,6 +23,7 @@ use scope::{ConfigScope, Run};
 use std::cell::RefCell;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// The marker for an unknown part of a text, such as the middle of `"../${get_env("STAGE")}/vpc"`.
 pub(super) const UNKNOWN: &str = crate::types::partial::UNKNOWN_TEXT;
@@ -41,7 +43,11 @@ pub(super) fn tree_of(attribute: Node<'_>) -> Option<ValueTree<'_>> {
 
 /// The state that the evaluations for one unit share.
 pub(super) struct Evaluator<'a> {
-    files: Files<'a>,
+    pub(super) files: Files<'a>,
+    /// Set if a user asks for the values.
+    causes: Option<Arc<Causes>>,
+    /// Whether `get_env` always returns its default.
+    uses_defaults: bool,
     budget: Rc<StepBudget>,
     /// The files that were read with `file` or `templatefile`.
     text_files: RefCell<Vec<PathBuf>>,
@@ -53,10 +59,16 @@ impl<'a> Evaluator<'a> {
     pub(super) fn new(files: Files<'a>) -> Self {
         Self {
             files,
+            causes: None,
+            uses_defaults: false,
             budget: Rc::new(StepBudget::for_size(0)),
             text_files: RefCell::default(),
             config_cache: RefCell::default(),
         }
+    }
+
+    pub(super) fn for_answer(uses_defaults: bool, files: Files<'a>) -> Self {
+        Self { causes: Some(files.get(Path::new(""))), uses_defaults, ..Self::new(files) }
     }
 
     /// Returns the configuration in `file`, as a part of the unit in the directory `unit`.
@@ -102,6 +114,11 @@ impl Config<'_> {
     /// Returns what is known of an expression in `tree`, whichever branches are taken.
     pub(super) fn value(self, tree: &ValueTree<'_>, expression: &Expression) -> Type {
         ConfigScope::new(self, &mut Run::default()).infer(tree, expression)
+    }
+
+    pub(super) fn locals(self) -> Vec<Field> {
+        let all = ConfigScope::new(self, &mut Run::default()).evaluate_all_locals(self.file);
+        all.as_ref().and_then(Type::fields).unwrap_or_default().to_vec()
     }
 
     pub(super) fn value_of(self, attribute: Node<'_>) -> Type {

@@ -3,9 +3,15 @@
 use super::choices::Choices;
 use super::{Config, tree_of};
 use crate::db::{ParsedFile, parent};
+use crate::messages::missing_file;
+use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
+use crate::terraform::deployment::orchestrator;
 use crate::terragrunt::TERRAGRUNT;
+use crate::terragrunt::secrets;
+use crate::types::Certainty;
 use crate::types::{Access, Field, Functions, Problem, Reference, Scope, StepBudget, Type, infer};
+use crate::types::{Answering, File, FileRequest};
 use foldhash::HashMap;
 use hcl_edit::expr::{Expression, FuncCall};
 use std::path::{Path, PathBuf};
@@ -74,7 +80,12 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
         let Some(tree) = tree_of(attribute) else { return Type::UNKNOWN };
         let config = Config { file, ..self.config };
         let value = ConfigScope::new(config, self.run).infer(&tree, tree.expression());
-        if config.files.is_confidential(file) { value.hidden() } else { value }
+        let is_secret = config.evaluator.causes.is_some()
+            && !attribute.is("inputs")
+            && secrets::of_file(file, config.files)
+                .iter()
+                .any(|secret| secret.overlaps(attribute.value_span()));
+        if is_secret || config.files.is_confidential(file) { value.hidden() } else { value }
     }
 
     fn evaluate_local(&mut self, file: &Path, name: &str) -> Option<Type> {
@@ -95,7 +106,7 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
     }
 
     /// Returns all local values of a file as an object.
-    fn evaluate_all_locals(&mut self, file: &Path) -> Option<Type> {
+    pub(super) fn evaluate_all_locals(&mut self, file: &Path) -> Option<Type> {
         let parsed = self.config.files.get::<ParsedFile>(file);
 
         let mut fields = Vec::new();
@@ -197,7 +208,49 @@ impl Scope for ConfigScope<'_, '_> {
             ("include", _) => self.resolve_include(reference),
             _ => None,
         };
-        resolved.unwrap_or((Type::UNKNOWN, 0))
+        let reason = || match (reference.root, step_name(reference, 0).unwrap_or_default()) {
+            ("dependency", name) => format!("the outputs of `dependency.{name}` are in its state"),
+            (root, name) => {
+                format!("`{root}.{name}` is not known in `{}`", self.config.files.shown_name(file))
+            }
+        };
+        let unknown = || {
+            self.config
+                .evaluator
+                .causes
+                .as_ref()
+                .map_or(Type::UNKNOWN, |causes| causes.explain(Type::UNKNOWN, &reason))
+        };
+        resolved.unwrap_or_else(|| (unknown(), 0))
+    }
+
+    fn answering(&self) -> Option<Answering> {
+        let Config { evaluator, files, file, .. } = self.config;
+        Some(Answering {
+            causes: evaluator.causes.clone()?,
+            place: format!("`{}`", files.shown_name(file)),
+            is_secret: self.template_variables.is_some()
+                || files.is_confidential(file)
+                || !secrets::of_file(file, files).is_empty(),
+        })
+    }
+
+    /// Only says which files are missing, for `try` and `fileexists` in an answer. [`Self::call_function`] reads the others.
+    fn file(&mut self, path: &Type, _: FileRequest) -> File {
+        let Config { evaluator, files, unit, file } = self.config;
+        let is_missing = |path: &str| {
+            [parent(file), unit].iter().all(|start| {
+                files.locate(start, path.as_ref()).is_none()
+                    && !files.is_build_product(start, path.as_ref())
+            })
+        };
+        if evaluator.causes.is_some()
+            && path.as_str().is_some_and(|path| !path.starts_with('~') && is_missing(path))
+        {
+            File::Missing
+        } else {
+            File::Unknown
+        }
     }
 
     fn budget(&self) -> Option<Rc<StepBudget>> {
@@ -206,6 +259,25 @@ impl Scope for ConfigScope<'_, '_> {
 
     fn functions(&self) -> Option<&'static Functions> {
         Some(&TERRAGRUNT.functions)
+    }
+
+    /// Lets a search without a result fail in an answer, so that `try` can catch that. It may succeed in a copy.
+    fn intercept_call(&mut self, call: &FuncCall, span: Span, problems: &mut Vec<Problem>) -> bool {
+        let Config { evaluator, files, unit, .. } = self.config;
+        let is_search = evaluator.causes.is_some()
+            && call.name.name.as_str() == "find_in_parent_folders"
+            && call.args.len() == 1;
+        let Some(name) = call.args.get(0).filter(|_| is_search).and_then(Expression::as_str) else {
+            return false;
+        };
+
+        let may_exist = self.find_above(name).is_some()
+            || files.ancestors(unit).any(|above| files.is_build_product(above, name.as_ref()));
+        let fails = !may_exist && orchestrator(files).plans(unit, files);
+        problems.extend(
+            fails.then(|| Problem::failure(Certainty::Always, missing_file::missing(span, name))),
+        );
+        fails
     }
 
     fn evaluate_call(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {

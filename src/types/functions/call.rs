@@ -278,11 +278,13 @@ impl<'a> Inference<'a> {
         if let ("lookup", [map, key, default @ ..]) = (signature.rule, arguments)
             && self.scope.is_after_apply()
             && map.is_present()
+            && !map.is_constant()
             && map.fields().is_some()
             && let Some(name) = key.as_str()
-            && let Some(found) = map.field(name).or(default.first())
+            && let Some(found) =
+                map.field(name).or(default.first().filter(|_| map.kind().is_none()))
         {
-            return found.clone();
+            return found.clone().marked(map.marks() | key.marks());
         }
 
         if let Some(result) = self.scope.evaluate_call(call, arguments) {
@@ -293,8 +295,13 @@ impl<'a> Inference<'a> {
             Ok(result) => result,
             Err(failure) => return self.fail_call(signature, call, arguments, &failure),
         };
-        if result.is_none() && signature.rule == "yamldecode" && is_file_text(&arguments[0]) {
-            self.scope.record_skipped_file("a YAML file has syntax that `rf` cannot decode");
+        if result.is_none()
+            && matches!(signature.rule, "csvdecode" | "yamldecode")
+            && is_file_text(&arguments[0])
+        {
+            let language = signature.rule.trim_end_matches("decode").to_uppercase();
+            self.scope
+                .record_omission(&format!("a {language} file has syntax that `rf` cannot decode"));
         }
 
         let result = result
@@ -330,10 +337,11 @@ impl<'a> Inference<'a> {
     /// of the arguments suggests.
     fn charge_for_call(&self, rule: &str, arguments: &[Type]) {
         let Some(budget) = &self.budget else { return };
-        if let Some(source) = pattern_to_match(rule, arguments) {
+        if let Some((source, text)) = pattern_to_match(rule, arguments) {
             budget.spend_once(source, || Pattern::get(source).steps());
-        } else if let ("jsondecode" | "yamldecode", [text]) = (rule, arguments) {
-            budget.spend(text.as_str().map_or(0, str::len));
+            budget.spend(text.len());
+        } else if let ("csvdecode" | "jsondecode" | "yamldecode", [text]) = (rule, arguments) {
+            budget.spend(text.as_str().map_or(0, str::len) / 2);
         }
     }
 

@@ -5,6 +5,7 @@
 use super::{Functions, Signature};
 use crate::messages::{invalid_template, missing_file};
 use crate::span::Span;
+use crate::types::Answering;
 use crate::types::StepBudget;
 use crate::types::infer::Inference;
 use crate::types::marks::Marks;
@@ -18,7 +19,7 @@ use std::rc::Rc;
 const MAX_PROBLEMS: usize = 10;
 
 /// Suffixes of the files whose text is read as a known value.
-const DATA_FILES: [&str; 3] = [".json", ".yaml", ".yml"];
+const DATA_FILES: [&str; 4] = [".csv", ".json", ".yaml", ".yml"];
 
 /// Extensions of keys and certificates. Each user has their own, so they are not expected in the repository.
 const KEY_FILES: [&str; 4] = ["pub", "pem", "key", "crt"];
@@ -40,6 +41,7 @@ struct TemplateScope<'a> {
     functions: Option<&'static Functions>,
     budget: Option<Rc<StepBudget>>,
     is_planning: bool,
+    answering: Option<Answering>,
     /// First use of each name that is not defined.
     missing: Vec<(String, Span)>,
 }
@@ -54,7 +56,7 @@ impl Scope for TemplateScope<'_> {
         {
             self.missing.push((reference.root.to_owned(), reference.span));
         }
-        (value.cloned().unwrap_or(Type::UNKNOWN), 0)
+        (value.cloned().unwrap_or(Type::UNKNOWN).due_to(self.values.cause), 0)
     }
 
     fn budget(&self) -> Option<Rc<StepBudget>> {
@@ -67,6 +69,10 @@ impl Scope for TemplateScope<'_> {
 
     fn is_planning(&self) -> bool {
         self.is_planning
+    }
+
+    fn answering(&self) -> Option<Answering> {
+        self.answering.clone()
     }
 }
 
@@ -89,7 +95,7 @@ pub(crate) fn check_template_file(
 ) -> Vec<Problem> {
     let mut inference = Inference::new(scope, "", &|span| span);
     if file_name(path).is_some()
-        && let File::Template(template) = inference.scope.file(path, FileRequest::Template)
+        && let File::Template(template, _) = inference.scope.file(path, FileRequest::Template)
     {
         inference.check_template(path, &template, values, spans);
     }
@@ -121,19 +127,21 @@ impl Inference<'_> {
             ("fileexists", [path]) => return Some(self.file_exists(path)),
             ("file", [path]) => (path, None),
             ("templatefile", [path, values]) => (path, Some(values)),
+            ("templatestring", [text, values]) => {
+                let template = TemplateFile::new(Some(text.as_str()?.into()));
+                let name = Type::string("template").marked(text.marks());
+                return self.check_template(&name, &template, values, self.template_spans(call));
+            }
             _ => return None,
         };
 
         let name = file_name(path)?;
 
-        if signature.name == "file" && name.rsplit('.').next() == Some("csv") {
-            self.scope.record_skipped_file("CSV files are not read");
-        }
-
         // The name decides, since functions such as `filemd5` share the rule of `file` but return a hash.
         let request = match signature.name {
             "file" if is_data_file(name) => FileRequest::Text,
             _ if values.is_some() && self.fuel > 0 => FileRequest::Template,
+            _ if self.answering.is_some() => FileRequest::Text,
             _ => FileRequest::Existence,
         };
 
@@ -142,37 +150,50 @@ impl Inference<'_> {
             File::Missing => {
                 // A build step can still create the file. So this is only an error in a plan, and only for a
                 // file that belongs in the repository.
-                let certainty =
-                    if self.is_planning && is_expected_in_repository(signature.name, name) {
-                        Certainty::Evaluated
-                    } else {
-                        Certainty::Possible
-                    };
+                let certainty = if self.answering.is_some()
+                    || (self.is_planning && is_expected_in_repository(signature.name, name))
+                {
+                    Certainty::Evaluated
+                } else {
+                    Certainty::Possible
+                };
                 self.fail(
                     certainty,
                     missing_file::missing(self.argument_span(call, 0), display_name(path)),
                 );
                 None
             }
-            File::Text(text) => Some(Type::string(text).marked(Marks::OF_FILE)),
-            File::Template(template) => {
-                let spans = TemplateSpans {
-                    path: self.argument_span(call, 0),
-                    variables: self.argument_span(call, 1),
-                };
-                self.check_template(path, &template, values?, spans)
+            File::Text(text, marks) => {
+                self.budget.iter().for_each(|budget| {
+                    budget.allow_for_file(path.text().unwrap_or(name), text.len())
+                });
+                match signature.name.strip_prefix("file")? {
+                    "" => Some(Type::string(text).marked(marks)),
+                    hash => Some(super::hashes::digest(hash, &text)?.marked(marks)),
+                }
+            }
+            File::Template(template, marks) => {
+                // Known text is content of the file, and its marks keep it out of messages.
+                let result =
+                    self.check_template(path, &template, values?, self.template_spans(call))?;
+                let marks = marks.when(result.is_present());
+                Some(result.marked(marks))
             }
         }
     }
 
-    /// Returns the result of `fileexists`. It is only known for a data file whose text can be read.
+    fn template_spans(&self, call: &FuncCall) -> TemplateSpans {
+        TemplateSpans { path: self.argument_span(call, 0), variables: self.argument_span(call, 1) }
+    }
+
+    /// Returns the result of `fileexists`. A build can create a file, so lints only know it for data that can be read.
     fn file_exists(&mut self, path: &Type) -> Type {
-        let is_read = path.as_path().is_some_and(is_data_file)
-            && matches!(self.scope.file(path, FileRequest::Text), File::Text(_));
-        if is_read {
-            Type::bool(true).marked(Marks::DEFERRED)
-        } else {
-            Type::BOOL.marked(Marks::GUARD)
+        let is_wanted =
+            path.as_path().is_some_and(|path| is_data_file(path) || self.answering.is_some());
+        match is_wanted.then(|| self.scope.file(path, FileRequest::Text)) {
+            Some(File::Text(..)) => Type::bool(true).marked(Marks::DEFERRED),
+            Some(File::Missing) if self.answering.is_some() => Type::bool(false),
+            _ => Type::BOOL.marked(Marks::GUARD),
         }
     }
 
@@ -207,6 +228,7 @@ impl Inference<'_> {
             functions: self.scope.functions(),
             budget: self.budget.clone(),
             is_planning: self.is_planning,
+            answering: self.answering.clone().map(|outer| Answering { is_secret: true, ..outer }),
             missing: Vec::new(),
         };
         let inferred = template.render(tree, &mut scope);
@@ -231,12 +253,11 @@ impl Inference<'_> {
         }
 
         // The result of a single interpolation is its value, which need not be a string.
-        if template.is_one_interpolation {
+        if template.is_one_interpolation && self.answering.is_none() {
             return None;
         }
 
-        // Known text is content of the file, and its marks keep it out of messages.
-        let has_text = inferred.of.text().is_some();
-        Some(inferred.of.marked(Marks::OF_FILE.when(has_text)))
+        let is_secret = (values.all_marks() | path.marks()).has(Marks::SECRET);
+        Some(if is_secret { inferred.of.hidden() } else { inferred.of })
     }
 }

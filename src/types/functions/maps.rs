@@ -6,6 +6,7 @@ use crate::types::convert::convert;
 use crate::types::marks::Marks;
 use crate::types::unify::{common, is_same};
 use crate::types::value::{Collection, Field, Type};
+use std::collections::BTreeMap;
 
 const KEYED: &str = "a map or an object";
 
@@ -22,6 +23,7 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
         }
         ("lookup", [map, key, default @ ..]) => lookup(map, key, default.first()),
         ("merge", _) => merge(arguments),
+        ("transpose", [map]) => Ok(transpose(map)),
         ("zipmap", [keys, values]) => zipmap(keys, values),
         ("templatefile" | "templatestring", [_, values]) => {
             expect_type(1, values, Type::is_keyed, KEYED).map(|()| None)
@@ -101,12 +103,13 @@ fn merged(arguments: &[Type]) -> Option<Type> {
 
     // The result is only known to be a map if all arguments are maps of the same type.
     let are_maps = arguments.iter().all(|map| map.kind() == Some(Collection::Map));
-    let is_map = are_maps && arguments.iter().all(|map| is_same(first, map) && !map.is_open());
+    let is_map = are_maps
+        && arguments.iter().all(|map| is_same(first, map) && (!map.is_open() || map.is_constant()));
 
     // Maps whose types differ or are partly unknown can result in a map or an object, so their keys are not
     // used.
     let are_keys_known = maps.clone().all(|map| map.fields().is_some());
-    if are_keys_known && (is_map || !are_maps) {
+    if are_keys_known && (is_map || !are_maps || arguments.iter().all(Type::is_constant)) {
         let fields = maps.clone().flat_map(|map| map.fields().unwrap_or_default());
         let object = Type::object(fields.cloned());
 
@@ -126,6 +129,17 @@ fn merged(arguments: &[Type]) -> Option<Type> {
     let elements: Vec<Type> =
         maps.filter(|map| map.length() != Some(0)).map(Type::element).collect();
     Some(Type::collection(Collection::Mapping, common(&elements)))
+}
+
+fn transpose(map: &Type) -> Option<Type> {
+    let mut keys: BTreeMap<&str, Vec<Type>> = BTreeMap::new();
+    for field in map.fields()? {
+        for value in field.of.items()? {
+            keys.entry(value.as_str()?).or_default().push(Type::string(field.name.clone()));
+        }
+    }
+    let fields = keys.into_iter().map(|(value, keys)| Field::new(value, list(Type::STRING, keys)));
+    Some(Type::filled(Collection::Map, map.element(), Type::object(fields)))
 }
 
 fn zipmap(keys: &Type, values: &Type) -> Outcome {

@@ -16,9 +16,11 @@
 //! standard library of HCL with the additions of Terraform, which most tools share.
 
 mod call;
+mod dates;
 mod encodings;
 mod files;
 mod format;
+mod hashes;
 mod maps;
 mod network;
 mod numbers;
@@ -26,11 +28,15 @@ mod patterns;
 mod property;
 mod rule;
 mod sequences;
+mod sets;
 mod strings;
 mod try_can;
 mod yaml;
+mod yaml_writer;
 
+pub(crate) use encodings::encode_json;
 pub(crate) use files::{TemplateSpans, check_template_file};
+pub(crate) use network::Network;
 pub(crate) use property::Property;
 pub(crate) use yaml::decode as decode_yaml;
 

@@ -1,72 +1,91 @@
-//! Rules of the functions on IP networks.
+//! IP networks, and the rules of the functions on them.
 
-use super::rule::{Failure, Outcome, expect_integer, invalid};
-use crate::types::value::Type;
+use super::rule::{Failure, Outcome, expect_integer, invalid, list};
+use crate::types::Type;
 use std::net::{Ipv4Addr, Ipv6Addr};
 
-/// Network in CIDR notation.
+const TOO_LONG: &str = "the prefix becomes longer than an address";
+
+/// A block in CIDR notation.
 #[derive(Clone, Copy)]
-struct Network {
-    /// First address, if this is an IPv4 network.
-    start: Option<u64>,
+pub(crate) struct Network {
+    /// The address as it is written, which need not be the first.
+    address: u128,
+    /// Number of bits of an address: 32 or 128.
+    bits: u32,
     /// Number of bits after the prefix.
-    host_bits: i64,
+    host_bits: u32,
+}
+
+/// Returns the largest number with this number of bits.
+fn ones(bits: u32) -> u128 {
+    !u128::MAX.unbounded_shl(bits)
 }
 
 impl Network {
-    /// Reads the first argument of a call. Returns `None` if its value is not known.
+    pub(crate) fn parse(text: &str) -> Option<Self> {
+        let (address, prefix) = text.split_once('/')?;
+        let single = Self::of_address(address)?;
+        Some(Self { host_bits: single.bits.checked_sub(prefix.parse().ok()?)?, ..single })
+    }
+
+    /// Parses a single address. As in Terraform, and unlike in the crates for networks, it can have leading zeros.
+    pub(crate) fn of_address(text: &str) -> Option<Self> {
+        if let Ok(address) = text.parse::<Ipv6Addr>() {
+            return Some(Self { address: address.into(), bits: 128, host_bits: 0 });
+        }
+        let octets: Vec<u8> =
+            text.split('.').map(|octet| octet.parse().ok()).collect::<Option<_>>()?;
+        Some(Self {
+            address: u32::from_be_bytes(octets.try_into().ok()?).into(),
+            bits: 32,
+            host_bits: 0,
+        })
+    }
+
+    /// Reads the first argument of a call, if it is known. IPv6 addresses with an IPv4 part follow other rules.
     fn of(value: &Type) -> Result<Option<Self>, Failure> {
-        let Some(text) = value.as_str() else { return Ok(None) };
-        // IPv6 addresses with an IPv4 part follow other rules.
-        if text.contains(':') && text.contains('.') {
-            return Ok(None);
-        }
-
-        match Self::parse(text) {
-            Some(network) => Ok(Some(network)),
-            None => invalid(0, "expected a network such as `10.0.0.0/16`"),
+        match value.as_str().filter(|text| !text.contains("::ffff:")).map(Self::parse) {
+            Some(None) => invalid(0, "expected a network such as `10.0.0.0/16`"),
+            network => Ok(network.flatten()),
         }
     }
 
-    /// Parses CIDR notation. As in Terraform, numbers can have leading zeros.
-    fn parse(text: &str) -> Option<Self> {
-        let (address, prefix_length) = text.split_once('/')?;
-        let prefix_length: u8 = prefix_length.parse().ok()?;
-        if address.parse::<Ipv6Addr>().is_ok() {
-            return Some(Self {
-                start: None,
-                host_bits: 128_u8.checked_sub(prefix_length)?.into(),
-            });
-        }
-
-        let octets: Option<Vec<u8>> =
-            address.split('.').map(|octet| octet.parse::<u8>().ok()).collect();
-        let address = u64::from(u32::from_be_bytes(octets?.try_into().ok()?));
-        let host_bits = 32_u8.checked_sub(prefix_length)?;
-        let start = address >> host_bits << host_bits;
-        Some(Self { start: Some(start), host_bits: host_bits.into() })
+    /// Checks whether it is written with its first address.
+    pub(crate) fn is_aligned(self) -> bool {
+        self.address & ones(self.host_bits) == 0
     }
 
-    /// Checks whether an IPv4 network contains an address or another network.
+    /// Checks whether it contains an address or another network of the same family.
     fn contains(self, text: &str) -> Option<bool> {
-        let text = if text.contains('/') { text.to_owned() } else { format!("{text}/32") };
-        let inner = Self::of(&Type::string(text)).ok()??;
-        let difference = inner.start? ^ self.start?;
-        Some(difference >> self.host_bits == 0 && inner.host_bits <= self.host_bits)
+        let inner = Self::parse(text)
+            .or_else(|| Self::of_address(text))
+            .filter(|inner| inner.bits == self.bits)?;
+        Some(
+            (inner.address ^ self.address) <= ones(self.host_bits)
+                && inner.host_bits <= self.host_bits,
+        )
     }
 
-    /// Returns the address at `offset` from the start of an IPv4 network.
-    fn address(self, offset: u64) -> Option<Ipv4Addr> {
-        u32::try_from(self.start? + offset).ok().map(Ipv4Addr::from)
+    /// Returns the address at `offset` from its start.
+    fn host(self, offset: u128) -> String {
+        let address = (self.address & !ones(self.host_bits)) | offset;
+        if self.bits == 32 {
+            Ipv4Addr::from(address as u32).to_string()
+        } else {
+            Ipv6Addr::from(address).to_string()
+        }
+    }
+
+    fn subnet(self, new_bits: u32, number: u128) -> Type {
+        let host_bits = self.host_bits - new_bits;
+        Type::string(format!(
+            "{}/{}",
+            self.host(number.unbounded_shl(host_bits)),
+            self.bits - host_bits
+        ))
     }
 }
-
-/// Checks whether `value` needs more than `bits` bits.
-fn exceeds(value: i64, bits: i64) -> bool {
-    (0..63).contains(&bits) && value >> bits > 0
-}
-
-const TOO_LONG: &str = "the prefix becomes longer than an address";
 
 pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
     match (rule, arguments) {
@@ -74,12 +93,15 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
         ("cidrsubnet", [prefix, new_bits, number]) => {
             subnet(Network::of(prefix)?, expect_integer(1, new_bits)?, expect_integer(2, number)?)
         }
-        ("cidrsubnets", [prefix, sizes @ ..]) => check_subnets(Network::of(prefix)?, sizes),
-        ("cidrnetmask", [prefix]) => netmask(Network::of(prefix)?),
-        ("cidrcontains", [prefix, inner]) => match (Network::of(prefix)?, inner.as_str()) {
-            (Some(outer), Some(inner)) => Ok(outer.contains(inner).map(Type::bool)),
-            _ => Ok(None),
+        ("cidrsubnets", [prefix, sizes @ ..]) => subnets(Network::of(prefix)?, sizes),
+        ("cidrnetmask", [prefix]) => match Network::of(prefix)? {
+            Some(Network { bits: 128, .. }) => invalid(0, "expected an IPv4 network"),
+            network => Ok(network
+                .map(|network| Type::string(Network { address: u128::MAX, ..network }.host(0)))),
         },
+        ("cidrcontains", [prefix, inner]) => Ok(Network::of(prefix)?
+            .and_then(|outer| outer.contains(inner.as_str()?))
+            .map(Type::bool)),
         _ => Ok(None),
     }
 }
@@ -88,74 +110,58 @@ fn host(network: Option<Network>, number: Option<i64>) -> Outcome {
     let (Some(network), Some(number)) = (network, number) else { return Ok(None) };
 
     // A negative number counts from the end of the network, where -1 is the last address.
-    let distance = if number < 0 { -(number + 1) } else { number };
-    if exceeds(distance, network.host_bits) {
-        return invalid(1, "the network has no host with this number");
+    let (size, last) = (u128::from(number.unsigned_abs()), ones(network.host_bits));
+    match if number < 0 { last.checked_sub(size - 1) } else { Some(size) } {
+        Some(offset) if offset <= last => Ok(Some(Type::string(network.host(offset)))),
+        _ => invalid(1, "the network has no host with this number"),
     }
-    if number < 0 {
-        return Ok(None);
-    }
-
-    let address = network.address(number.unsigned_abs());
-    Ok(address.map(|address| Type::string(address.to_string())))
 }
 
 fn subnet(network: Option<Network>, new_bits: Option<i64>, number: Option<i64>) -> Outcome {
-    let Some(new_bits) = new_bits else { return Ok(None) };
+    let Some(Ok(new_bits)) = new_bits.map(u32::try_from) else { return Ok(None) };
     if network.is_some_and(|network| new_bits > network.host_bits) {
         return invalid(1, TOO_LONG);
     }
 
-    let Some(number) = number else { return Ok(None) };
-    if exceeds(number, new_bits) {
+    let Some(Ok(number)) = number.map(u128::try_from) else { return Ok(None) };
+    if number > ones(new_bits) {
         return invalid(2, "the number does not fit into the new bits");
     }
-
-    // The result is only computed for IPv4.
-    let Some(network) = network else { return Ok(None) };
-    if network.start.is_none() || new_bits < 0 || number < 0 {
-        return Ok(None);
-    }
-    let host_bits = network.host_bits - new_bits;
-    let start = network.address(number.unsigned_abs() << host_bits);
-    Ok(start.map(|start| Type::string(format!("{start}/{}", 32 - host_bits))))
+    Ok(network.map(|network| network.subnet(new_bits, number)))
 }
 
-/// Checks that the consecutive subnets of `cidrsubnets` fit into a network. `sizes` has the number of bits
-/// that each subnet adds to the prefix.
-fn check_subnets(network: Option<Network>, sizes: &[Type]) -> Outcome {
+/// Applies `cidrsubnets`. `sizes` has the number of bits that each subnet adds to the prefix.
+fn subnets(network: Option<Network>, sizes: &[Type]) -> Outcome {
     // Sizes are fractions of the network, in units of 2^-32.
-    const WHOLE_NETWORK: u64 = 1 << 32;
+    const WHOLE_NETWORK: u128 = 1 << 32;
 
-    let mut used = 0_u64;
+    let mut used = 0_u128;
+    let mut found = Vec::new();
     for (size, at) in sizes.iter().zip(1..) {
         match expect_integer(at, size)? {
             Some(..1) => return invalid(at, "expected at least one new bit"),
-            Some(new_bits) if network.is_some_and(|network| new_bits > network.host_bits) => {
+            Some(new_bits)
+                if network.is_some_and(|network| new_bits > network.host_bits.into()) =>
+            {
                 return invalid(at, TOO_LONG);
             }
             Some(new_bits @ ..=32) => {
                 // A subnet starts at a multiple of its size.
                 let size = WHOLE_NETWORK >> new_bits;
-                used = used.next_multiple_of(size) + size;
+                let number = used.div_ceil(size);
+                found.extend(
+                    network.map(|network| network.subnet(new_bits.unsigned_abs() as u32, number)),
+                );
+                used = (number + 1) * size;
             }
             // The size is unknown, or too small to be counted in these units.
             _ => {}
         }
-
         if used > WHOLE_NETWORK {
             return invalid(at, "the network has no room for this subnet");
         }
     }
-    Ok(None)
-}
-
-fn netmask(network: Option<Network>) -> Outcome {
-    let Some(network) = network else { return Ok(None) };
-    if network.start.is_none() {
-        return invalid(0, "expected an IPv4 network");
-    }
-
-    let mask = Ipv4Addr::from((u64::MAX << network.host_bits) as u32);
-    Ok(Some(Type::string(mask.to_string())))
+    // Some releases find no room in a network without a prefix.
+    let has_prefix = network.is_some_and(|network| network.host_bits < network.bits);
+    Ok((has_prefix && found.len() == sizes.len()).then(|| list(Type::STRING, found)))
 }

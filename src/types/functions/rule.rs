@@ -4,9 +4,12 @@
 //! is known. The rules are grouped in files, whose `apply` returns `Ok(None)` for any other rule.
 
 use super::{Property, Signature, encodings, format, maps, network, numbers, sequences, strings};
+use super::{dates, hashes, sets};
+use crate::eval::Number;
 use crate::types::convert::convert;
 use crate::types::marks::Marks;
 use crate::types::value::{Collection, Type};
+use smallvec::SmallVec;
 
 /// Reason why a call fails. It never contains the value of an argument, which can be secret.
 pub(super) enum Failure {
@@ -44,6 +47,17 @@ pub(super) fn list(of: Type, items: impl IntoIterator<Item = Type>) -> Type {
     Type::filled(Collection::List, of, Type::tuple(items))
 }
 
+/// Returns the constant with this value.
+pub(super) fn integer_constant(value: i64) -> Type {
+    let size = Number::from(value.unsigned_abs());
+    Type::number(if value < 0 { size.negated() } else { size })
+}
+
+/// Returns the texts of the arguments, if all are constant strings.
+pub(super) fn constant_texts(arguments: &[Type]) -> Option<SmallVec<[&str; 3]>> {
+    arguments.iter().map(Type::as_str).collect()
+}
+
 /// Returns the value of a constant integer.
 pub(super) fn as_integer(value: &Type) -> Option<i64> {
     let number = value.as_number()?;
@@ -70,7 +84,19 @@ pub(super) fn apply(rule: &str, arguments: &[Type], result: &Type) -> Outcome {
                 .map_err(|mut all| Failure::Type(0, all.swap_remove(0).reason))
         }
         ("sensitive", [value]) => Ok(Some(value.clone().marked(Marks::SENSITIVE))),
-        ("nonsensitive" | "ephemeralasnull", [value]) => Ok(Some(value.erased())),
+        ("nonsensitive", [value]) if value.marks().has(Marks::SENSITIVE) => {
+            Ok(Some(value.hidden().unmarked(Marks::SENSITIVE)))
+        }
+        ("ephemeralasnull", [value]) if value.all_marks().has(Marks::EPHEMERAL) => {
+            Ok(Some(value.erased()))
+        }
+        ("nonsensitive" | "ephemeralasnull", [value]) => Ok(Some(value.clone())),
+        ("issensitive", [value]) => {
+            Ok(value.is_constant().then(|| Type::bool(value.marks().has(Marks::SENSITIVE))))
+        }
+        (_, [value, ..]) if rule.starts_with("assume") => {
+            Ok(value.is_constant().then(|| value.clone()))
+        }
         ("format" | "formatlist", [text, values @ ..]) => format::apply(rule, text, values),
         _ => {
             let groups = [
@@ -80,6 +106,9 @@ pub(super) fn apply(rule: &str, arguments: &[Type], result: &Type) -> Outcome {
                 numbers::apply,
                 network::apply,
                 encodings::apply,
+                sets::apply,
+                hashes::apply,
+                dates::apply,
             ];
             for group in groups {
                 if let Some(result) = group(rule, arguments)? {

@@ -1,7 +1,7 @@
 //! Rules of the functions on lists, tuples and sets.
 
 use super::rule::{Failure, Outcome, expect_integer, expect_type, invalid, list};
-use super::strings::has_one_byte_per_character;
+use super::strings::{characters, has_one_byte_per_character};
 use crate::sort;
 use crate::types::constant::{compare, equals};
 use crate::types::convert::convert;
@@ -10,7 +10,7 @@ use crate::types::partial::known_parts;
 use crate::types::unify::{common, is_same, unify};
 use crate::types::value::{Collection, Type};
 
-const EXPECTED_SEQUENCE: &str = "a list or a set";
+pub(super) const EXPECTED_SEQUENCE: &str = "a list or a set";
 
 /// Checks whether a value is a list or a tuple.
 pub(super) fn is_list(value: &Type) -> bool {
@@ -43,8 +43,6 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
         ("alltrue" | "anytrue", [items]) => Ok(apply_all_or_any(rule, items)),
         ("chunklist", [items, size]) => apply_chunk_list(items, size),
         ("matchkeys", [values, keys, wanted]) => apply_match_keys(values, keys, wanted),
-        ("setunion" | "setintersection" | "setsubtract", _) => apply_set_operation(rule, arguments),
-        ("setproduct", _) => apply_set_product(arguments),
         _ => Ok(None),
     }
 }
@@ -55,7 +53,7 @@ fn apply_length(value: &Type) -> Outcome {
 
     let Some(text) = value.text() else { return Ok(value.length().map(Type::count)) };
     if !has_one_byte_per_character(text) {
-        return Ok(None);
+        return Ok(value.is_constant().then(|| Type::count(characters(text).count())));
     }
     if value.is_constant() {
         return Ok(Some(Type::count(text.len())));
@@ -75,6 +73,7 @@ fn apply_one(items: &Type) -> Outcome {
     expect_type(0, items, Type::is_sequence, EXPECTED_SEQUENCE)?;
     Ok(Some(match items.items() {
         Some([]) if items.kind().is_none() => Type::NULL,
+        Some([]) => items.element().null(),
         Some([only]) => only.clone(),
         Some([_, _, ..]) => return invalid(0, "expected at most one element"),
         // A sequence can turn out to be an empty tuple, which results in `null` without a type.
@@ -102,51 +101,43 @@ fn apply_all_or_any(rule: &str, items: &Type) -> Option<Type> {
 fn apply_chunk_list(items: &Type, size: &Type) -> Outcome {
     match expect_integer(1, size)? {
         Some(..0) => invalid(1, "expected a size of at least 0"),
+        Some(size) if items.is_present() => {
+            let size = if size == 0 { usize::MAX } else { size.unsigned_abs() as usize };
+            let chunks = items.items().unwrap_or_default().chunks(size);
+            Ok(Some(list(
+                items.erased(),
+                chunks.map(|chunk| list(items.element(), chunk.to_vec())),
+            )))
+        }
         _ => Ok(Some(Type::collection(Collection::List, items.erased()))),
     }
 }
 
 fn apply_match_keys(values: &Type, keys: &Type, wanted: &Type) -> Outcome {
-    unify_arguments(&[keys, wanted], 2)?;
+    let of = unify_arguments(&[keys, wanted], 2)?;
     if lengths_differ(values, keys) {
         return invalid(1, "expected as many keys as values");
     }
-    Ok(Some(values.erased()))
-}
 
-/// Applies `setunion`, `setintersection` or `setsubtract`.
-fn apply_set_operation(rule: &str, sets: &[Type]) -> Outcome {
-    // An empty set with an unknown element type does not affect the type of the result.
-    let typed: Vec<&Type> =
-        sets.iter().filter(|set| set.length() != Some(0) || !set.is_open()).collect();
-    let of = unify_arguments(&typed, 1)?;
-    if of.is_unknown() {
-        return Ok(None);
-    }
-    Ok(Some(combine_sets(rule, sets, &of).unwrap_or(of)))
-}
-
-fn apply_set_product(sets: &[Type]) -> Outcome {
-    for (at, set) in sets.iter().enumerate() {
-        expect_type(at, set, Type::is_sequence, EXPECTED_SEQUENCE)?;
-    }
-    if sets.iter().any(Type::is_unknown) {
-        return Ok(None);
-    }
-
-    // The elements of a tuple can differ in their types, so a partly unknown common type is not used.
-    let element_type = |set: &Type| {
-        let element = set.element();
-        let is_exact = set.kind().is_some_and(Collection::is_exact);
-        if is_exact || !element.is_open() { element } else { Type::UNKNOWN }
+    let known = |items| {
+        convert(items, &of)
+            .ok()
+            .filter(|items| items.is_constant() && values.is_present() && !of.is_open())
     };
-    let combination = Type::tuple(sets.iter().map(element_type)).erased();
-    let kind = if sets.iter().all(is_list) { Collection::List } else { Collection::Set };
-    Ok(Some(Type::collection(kind, combination)))
+    let selected = known(keys).zip(known(wanted)).map(|(keys, wanted)| {
+        let mut wanted: Vec<_> = wanted.parts().collect();
+        sort::by(&mut wanted, |a, b| compare(a, b));
+        let pairs = keys.parts().zip(values.parts());
+        pairs
+            .filter(|(key, _)| wanted.binary_search_by(|other| compare(other, key)).is_ok())
+            .map(|(_, value)| value.clone())
+            .collect()
+    });
+    Ok(Some(with_selected_items(values, selected)))
 }
 
 /// Unifies the types of arguments, or fails for the one with the index `at`.
-fn unify_arguments(types: &[&Type], at: usize) -> Result<Type, Failure> {
+pub(super) fn unify_arguments(types: &[&Type], at: usize) -> Result<Type, Failure> {
     unify(types).ok_or_else(|| Failure::Type(at, "expected arguments of the same type".into()))
 }
 
@@ -172,24 +163,18 @@ fn non_empty_strings(items: &Type) -> Option<Vec<Type>> {
     Some(items.items()?.iter().filter(is_kept).cloned().collect())
 }
 
-/// Returns the elements of a list, if it is constant and has no `null`.
-fn sortable_items(items: &Type) -> Option<&[Type]> {
-    if !items.is_constant() || items.parts().any(Type::is_null) {
-        return None;
-    }
-    items.items()
-}
-
 /// Returns the elements of the result of `sort`, if they are known.
 fn sorted_items(items: &Type) -> Option<Vec<Type>> {
-    let mut sorted = sortable_items(items)?.to_vec();
+    let mut sorted =
+        items.items().filter(|all| items.is_constant() && !all.iter().any(Type::is_null))?.to_vec();
     sort::by(&mut sorted, compare);
     Some(sorted)
 }
 
 /// Returns the elements of the result of `distinct`, if they are known.
 fn distinct_items(items: &Type) -> Option<Vec<Type>> {
-    let mut kept: Vec<(usize, &Type)> = sortable_items(items)?.iter().enumerate().collect();
+    let mut kept: Vec<(usize, &Type)> =
+        items.items().filter(|_| items.is_constant())?.iter().enumerate().collect();
 
     // Sorting makes equal elements adjacent. The indexes then restore their order.
     sort::by(&mut kept, |(_, a), (_, b)| compare(a, b));
@@ -198,39 +183,15 @@ fn distinct_items(items: &Type) -> Option<Vec<Type>> {
     Some(kept.into_iter().map(|(_, item)| item.clone()).collect())
 }
 
-/// Returns the union, the intersection or the difference of constant sets that convert to `of`.
-fn combine_sets(rule: &str, sets: &[Type], of: &Type) -> Option<Type> {
-    let to_constant = |set: &Type| convert(set, of).ok().filter(Type::is_constant);
-    let sets: Vec<Type> = sets.iter().map(to_constant).collect::<Option<_>>()?;
-    let (first, others) = sets.split_first()?;
-
-    // A set of objects is not in the order of `compare`, which the binary search needs.
-    let mut others: Vec<Vec<&Type>> = others.iter().map(|set| set.parts().collect()).collect();
-    for elements in &mut others {
-        sort::by(elements, |a, b| compare(a, b));
-    }
-    let has = |elements: &[&Type], item: &Type| {
-        elements.binary_search_by(|other| compare(other, item)).is_ok()
-    };
-
-    let items: Vec<&Type> = match rule {
-        "setunion" => sets.iter().flat_map(Type::parts).collect(),
-        "setsubtract" => {
-            first.parts().filter(|item| !others.iter().any(|set| has(set, item))).collect()
-        }
-        _ => first.parts().filter(|item| others.iter().all(|set| has(set, item))).collect(),
-    };
-    convert(&Type::tuple(items.into_iter().cloned()), of).ok()
-}
-
 fn apply_element(items: &Type, index: &Type) -> Outcome {
     expect_type(0, items, is_list, "a list")?;
-    // A negative index is treated as unknown. One that is too large wraps around.
-    let index = expect_integer(1, index)?.and_then(|at| usize::try_from(at).ok());
-
+    // An index wraps around at both ends.
+    let wrapped =
+        |at: i64| usize::try_from(at.checked_rem_euclid(items.length()?.try_into().ok()?)?).ok();
+    let index = expect_integer(1, index)?.and_then(wrapped);
     match (items.items(), index) {
         (Some([]), _) => invalid(0, "the list is empty"),
-        (Some(elements), Some(at)) => Ok(Some(elements[at % elements.len()].clone())),
+        (Some(elements), Some(at)) => Ok(Some(elements[at].clone())),
         _ => Ok(Some(items.element())),
     }
 }
@@ -389,7 +350,7 @@ fn apply_flatten(items: &Type) -> Outcome {
 fn collect_leaves(value: &Type, outer: Marks, leaves: &mut Vec<Type>) -> bool {
     if !value.is_sequence() {
         leaves.push(value.clone().marked(outer));
-        return value.is_constant();
+        return value.is_constant() || (value.is_keyed() && value.is_present());
     }
     if !value.is_present() {
         collect_leaves(&value.element(), outer, leaves);

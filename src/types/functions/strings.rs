@@ -1,41 +1,51 @@
 //! Rules of the functions on strings.
 
+use super::format::MAX_WIDTH;
 use super::patterns::{GroupNames, Pattern};
+use super::rule::constant_texts;
 use super::rule::{Failure, Outcome, expect_integer, invalid, list};
 use crate::types::partial::{Concatenation, MAX_LENGTH, known_parts};
 use crate::types::value::{Collection, Field, Type};
 use foldhash::HashSet;
 use regex::Captures;
+use unicode_segmentation::UnicodeSegmentation;
 
 /// Maximum length in bytes of a text that is matched with a pattern.
-const MAX_MATCHED_LENGTH: usize = 256;
-
-/// Maximum length in bytes of a separator for which `join` is evaluated.
-const MAX_SEPARATOR_LENGTH: usize = 16;
+const MAX_MATCHED_LENGTH: usize = 64 << 10;
 
 pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
     match (rule, arguments) {
+        _ if pattern_to_match(rule, arguments)
+            .is_some_and(|(_, text)| text.len() > MAX_MATCHED_LENGTH) =>
+        {
+            Ok(Some(Type::TOO_LARGE))
+        }
         ("regex" | "regexall", [pattern, text]) => apply_regex(rule, pattern, text),
         ("join", [separator, lists @ ..]) => apply_join(separator, lists),
         ("substr", [text, offset, length]) => {
             Ok(evaluate_substr(text, expect_integer(1, offset)?, expect_integer(2, length)?)
                 .map(Type::string))
         }
-        ("indent", [spaces, _]) => expect_integer(0, spaces).map(|_| None),
-        ("replace", [_, search, _]) if search_pattern(search).is_some() => {
-            check_search_pattern(search)
+        ("indent", [spaces, text]) => {
+            Ok(match (expect_integer(0, spaces)?.map(usize::try_from), text.as_str()) {
+                (Some(Ok(MAX_WIDTH..)), _) => Some(Type::TOO_LARGE),
+                (Some(Ok(spaces)), Some(text)) => {
+                    Some(replace(text, "\n", &format!("\n{}", " ".repeat(spaces))))
+                }
+                _ => None,
+            })
+        }
+        ("replace", [text, search, new]) if search_pattern(search).is_some() => {
+            replace_matches(text, search, new)
         }
         (_, [text, rest @ ..]) if text.as_partial().is_some() => {
             Ok(evaluate_partial(rule, text, rest))
         }
-        _ => {
-            let texts: Option<Vec<&str>> = arguments.iter().map(Type::as_str).collect();
-            Ok(texts.and_then(|texts| evaluate_constant(rule, &texts)))
-        }
+        _ => Ok(constant_texts(arguments).and_then(|texts| evaluate_constant(rule, &texts))),
     }
 }
 
-/// Applies `join`. The limit on the separator bounds the size of the result.
+/// Applies `join`.
 fn apply_join(separator: &Type, lists: &[Type]) -> Outcome {
     if let Some(at) = lists.iter().position(|items| items.parts().any(Type::is_null)) {
         return invalid(at + 1, "the list contains `null`");
@@ -43,7 +53,7 @@ fn apply_join(separator: &Type, lists: &[Type]) -> Outcome {
 
     let Some(separator) = separator.as_str() else { return Ok(None) };
     let are_known = |items: &Type| items.is_present() && items.length().is_some();
-    if separator.len() > MAX_SEPARATOR_LENGTH || !lists.iter().all(are_known) {
+    if !lists.iter().all(are_known) {
         return Ok(None);
     }
 
@@ -57,14 +67,26 @@ fn apply_join(separator: &Type, lists: &[Type]) -> Outcome {
     Ok(Some(joined.finish()))
 }
 
-/// Checks the second argument of `replace`, which is a regular expression if it is between slashes.
-fn check_search_pattern(search: &Type) -> Outcome {
-    if let Some(source) = search_pattern(search)
-        && let Err(reason) = &Pattern::get(source).groups
-    {
+fn replace(text: &str, old: &str, new: &str) -> Type {
+    if text.matches(old).count().saturating_mul(new.len()) > MAX_LENGTH {
+        Type::TOO_LARGE
+    } else {
+        Type::string(text.replace(old, new))
+    }
+}
+
+/// Applies `replace` with a regular expression.
+fn replace_matches(text: &Type, search: &Type, new: &Type) -> Outcome {
+    let pattern = Pattern::get(search_pattern(search).unwrap_or_default());
+    if let Err(reason) = &pattern.groups {
         return invalid(1, reason);
     }
-    Ok(None)
+
+    let (Some(text), Some(new)) = (text.as_str(), new.as_str()) else { return Ok(None) };
+    if text.len().saturating_mul(new.len()) > MAX_LENGTH {
+        return Ok(Some(Type::TOO_LARGE));
+    }
+    Ok(pattern.regex().map(|regex| Type::string(regex.replace_all(text, new))))
 }
 
 /// Returns the regular expression in the argument of `replace`, if that is between slashes.
@@ -78,11 +100,61 @@ pub(super) fn has_one_byte_per_character(text: &str) -> bool {
     text.is_ascii() && !text.contains('\r')
 }
 
+/// Returns the characters that HCL counts.
+pub(super) fn characters(text: &str) -> impl DoubleEndedIterator<Item = &str> {
+    text.graphemes(true)
+}
+
+/// Changes the case as Go does, one character at a time. Returns `None` for the rare ones that Rust turns into several.
+fn with_case(text: &str, rule: &str) -> Option<Type> {
+    let mut changed = String::with_capacity(text.len());
+    let mut is_in_word = false;
+    for c in text.chars() {
+        match rule {
+            "lower" => changed.extend(c.to_lowercase()),
+            _ if c == 'ß' || (rule == "title" && is_in_word) => changed.push(c),
+            // Digraphs and Georgian letters have a title case of their own.
+            "title" if matches!(c, 'Ǆ'..='ǌ' | 'Ǳ'..='ǳ' | 'ა'..='ჿ') => return None,
+            _ => changed.extend(c.to_uppercase()),
+        }
+        is_in_word = c.is_alphanumeric() || c == '_' || !(c.is_ascii() || c.is_whitespace());
+    }
+    (changed.chars().count() == text.chars().count()).then(|| Type::string(changed))
+}
+
+/// Returns the directory of a path in its shortest form, as Go does on Unix.
+fn dirname(path: &str) -> String {
+    let is_absolute = path.starts_with('/');
+    let mut names = Vec::new();
+    for name in path.rsplit_once('/').unwrap_or_default().0.split('/') {
+        match name {
+            "" | "." => {}
+            ".." if is_absolute || names.last().is_some_and(|last| *last != "..") => {
+                _ = names.pop()
+            }
+            _ => names.push(name),
+        }
+    }
+
+    match names.join("/") {
+        path if is_absolute => format!("/{path}"),
+        path if path.is_empty() => ".".to_owned(),
+        path => path,
+    }
+}
+
 /// Evaluates a function whose arguments are all constant strings.
 fn evaluate_constant(rule: &str, texts: &[&str]) -> Option<Type> {
     Some(match (rule, texts) {
         ("lower", [text]) if text.is_ascii() => Type::string(text.to_ascii_lowercase()),
         ("upper", [text]) if text.is_ascii() => Type::string(text.to_ascii_uppercase()),
+        ("lower" | "upper" | "title", [text]) => with_case(text, rule)?,
+        ("strrev", [text]) => Type::string(characters(text).rev().collect::<String>()),
+        ("dirname", [path]) => Type::string(dirname(path)),
+        ("basename", [""]) => Type::string("."),
+        ("basename", [path]) => {
+            Type::string(path.rsplit('/').find(|name| !name.is_empty()).unwrap_or("/"))
+        }
         ("trimspace", [text]) => Type::string(text.trim()),
         ("chomp", [text]) => Type::string(text.trim_end_matches(['\r', '\n'])),
         ("trim", [text, set]) => {
@@ -94,12 +166,12 @@ fn evaluate_constant(rule: &str, texts: &[&str]) -> Option<Type> {
         ("startswith", [text, part]) => Type::bool(text.starts_with(part)),
         ("endswith", [text, part]) => Type::bool(text.ends_with(part)),
         ("strcontains", [text, part]) => Type::bool(text.contains(part)),
-        ("split", [separator, text]) if !separator.is_empty() => {
-            list(Type::STRING, text.split(separator).map(Type::string))
+        ("split", [separator, text]) => {
+            let parts =
+                text.split(separator).filter(|part| !part.is_empty() || !separator.is_empty());
+            list(Type::STRING, parts.take(Type::MAX_WEIGHT).map(Type::string))
         }
-        ("replace", [text, old, new]) if text.len().saturating_mul(new.len()) <= MAX_LENGTH => {
-            Type::string(text.replace(old, new))
-        }
+        ("replace", [text, old, new]) => replace(text, old, new),
         _ => return None,
     })
 }
@@ -131,26 +203,15 @@ fn evaluate_partial(rule: &str, text: &Type, others: &[Type]) -> Option<Type> {
 }
 
 /// Returns the result of `substr`, if it is known.
-fn evaluate_substr(text: &Type, offset: Option<i64>, length: Option<i64>) -> Option<&str> {
-    let text = text.as_str().filter(|text| has_one_byte_per_character(text))?;
-    let offset = offset?;
-    let length = length?;
+fn evaluate_substr(text: &Type, offset: Option<i64>, length: Option<i64>) -> Option<String> {
+    let (text, offset, length) = (text.as_str()?, offset?, length?);
 
-    // A negative offset counts from the end.
+    // A negative offset counts from the end. A negative length selects the whole rest, and so does 0 in that case.
     let distance = usize::try_from(offset.unsigned_abs()).ok()?;
-    let start = match offset {
-        0.. => distance.min(text.len()),
-        // The result for a negative offset with the length 0 is left unknown.
-        _ if length == 0 => return None,
-        _ => text.len().checked_sub(distance)?,
-    };
-
-    // A length that is negative or too large selects the whole rest.
-    let rest = &text[start..];
-    match usize::try_from(length) {
-        Ok(length) if length <= rest.len() => Some(&rest[..length]),
-        _ => Some(rest),
-    }
+    let start =
+        if offset < 0 { characters(text).count().saturating_sub(distance) } else { distance };
+    let length = usize::try_from(length).ok().filter(|length| *length > 0 || offset >= 0);
+    Some(characters(text).skip(start).take(length.unwrap_or(usize::MAX)).collect())
 }
 
 /// Applies `regex` or `regexall`.
@@ -170,7 +231,7 @@ fn apply_regex(rule: &str, pattern: &Type, text: &Type) -> Outcome {
     // The groups decide the type of a match, even if the text is unknown.
     let of = value_of_match(groups, None).erased();
     let is_regexall = rule == "regexall";
-    if let Some(text) = matchable_text(text)
+    if let Some(text) = text.as_str()
         && let Some(regex) = pattern.regex()
     {
         if is_regexall {
@@ -207,13 +268,14 @@ fn value_of_match(groups: &GroupNames, found: Option<&Captures<'_>>) -> Type {
     }
 }
 
-/// Returns the pattern of a call of `regex` or `regexall`, if evaluating the call has to compile it.
-pub(super) fn pattern_to_match<'a>(rule: &str, arguments: &'a [Type]) -> Option<&'a str> {
-    let ("regex" | "regexall", [pattern, text]) = (rule, arguments) else { return None };
-    matchable_text(text).and(pattern.as_str())
-}
-
-/// Returns a constant string if it is short enough to be matched with a pattern.
-fn matchable_text(text: &Type) -> Option<&str> {
-    text.as_str().filter(|text| text.len() <= MAX_MATCHED_LENGTH)
+/// Returns the pattern of a call and the text to match, if evaluating the call has to compile it.
+pub(super) fn pattern_to_match<'a>(
+    rule: &str,
+    arguments: &'a [Type],
+) -> Option<(&'a str, &'a str)> {
+    match (rule, arguments) {
+        ("regex" | "regexall", [pattern, text]) => pattern.as_str().zip(text.as_str()),
+        ("replace", [text, search, _]) => search_pattern(search).zip(text.as_str()),
+        _ => None,
+    }
 }

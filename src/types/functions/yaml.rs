@@ -3,11 +3,12 @@
 //! Terraform reads a mix of YAML 1.1 and 1.2 with a parser of its own. A value that it might read
 //! differently is unknown, and so is a text that only the parser here may reject.
 
+use super::dates::{parse_time, timestamp};
 use crate::eval::Number;
+use crate::types::convert;
 use crate::types::value::{Collection, Field, Type};
 use foldhash::HashMap;
 use saphyr_parser::{Event, Parser, ScalarStyle};
-use std::collections::BTreeMap;
 
 /// Maximum nesting depth of a text that is read.
 const MAX_DEPTH: usize = 32;
@@ -43,17 +44,23 @@ struct OpenCollection {
 }
 
 /// Returns the value of a text with one document and without tags. An alias shares the parts of its
-/// anchor, and a value that exceeds the limits of inference is unknown.
+/// anchor.
 pub(crate) fn decode(text: &str) -> Option<Type> {
     let mut anchors = HashMap::default();
     let mut open: Vec<OpenCollection> = Vec::new();
+    let last_line = text.lines().count();
     let mut documents = Vec::new();
     let mut entries_left = ENTRIES_PER_BYTE * text.len();
 
     for event in Parser::new_from_str(text.trim_start_matches('\u{feff}')) {
-        let (event, _) = event.ok()?;
+        let (event, span) = event.ok()?;
         let (anchor, value) = match event {
-            // The node has a tag, such as `!Ref`.
+            Event::Scalar(scalar, _, anchor, Some(tag))
+                if tag.is_yaml_core_schema() && tag.suffix == "str" =>
+            {
+                (anchor, Type::string(scalar))
+            }
+            // The node has another tag, such as `!Ref`.
             Event::Scalar(.., Some(_))
             | Event::SequenceStart(_, Some(_))
             | Event::MappingStart(_, Some(_)) => return None,
@@ -73,7 +80,7 @@ pub(crate) fn decode(text: &str) -> Option<Type> {
             Event::Scalar(scalar, ScalarStyle::Plain, anchor, _) => (anchor, plain_scalar(&scalar)),
             // If the document lacks a final line break, parsers differ in whether a block scalar gets one.
             Event::Scalar(_, ScalarStyle::Literal | ScalarStyle::Folded, anchor, _)
-                if !text.ends_with('\n') =>
+                if !text.ends_with('\n') && span.end.line() >= last_line && span.end.col() > 0 =>
             {
                 (anchor, Type::STRING)
             }
@@ -83,7 +90,9 @@ pub(crate) fn decode(text: &str) -> Option<Type> {
             _ => continue,
         };
 
-        let value = value.bounded();
+        if value.exceeds_limits() {
+            return Some(Type::TOO_LARGE);
+        }
         if anchor != NO_ANCHOR {
             anchors.insert(anchor, value.clone());
         }
@@ -111,7 +120,7 @@ pub(super) fn find_error(text: &str) -> Option<String> {
         }
     }
 
-    (documents > 1).then(|| format!("expected one YAML document, found {documents}"))
+    (documents != 1).then(|| format!("expected one YAML document, found {documents}"))
 }
 
 /// Returns the number of entries of a mapping, including those that are merged into it.
@@ -125,68 +134,56 @@ fn entry_count(parts: &[Type]) -> usize {
 
 /// Returns the value of a mapping, whose `parts` are keys and values in turn.
 fn mapping(parts: &[Type]) -> Type {
-    match entries(parts) {
-        Some(entries) => {
-            Type::object(entries.into_iter().map(|(key, of)| Field::new(key, of.clone())))
-        }
+    let entries = |pair: &[Type]| match convert(&pair[0], &Type::STRING).ok()?.as_str()? {
+        MERGE_KEY => Some(pair[1].fields()?.to_vec()),
+        key => Some(vec![Field::new(key, pair[1].clone())]),
+    };
+
+    // The last of equal keys wins, also if it is merged.
+    match parts.chunks_exact(2).map(entries).collect::<Option<Vec<_>>>() {
+        Some(all) => Type::object(all.into_iter().flatten()),
         None => Type::collection(Collection::Mapping, Type::UNKNOWN),
     }
 }
 
-/// Returns the entries of a mapping, if all its keys are known. The value of a repeated key is
-/// unknown, since parsers differ in which one they take.
-fn entries(parts: &[Type]) -> Option<BTreeMap<&str, &Type>> {
-    static UNKNOWN: Type = Type::UNKNOWN;
-    let mut entries = BTreeMap::new();
-    let mut add = |key, value| {
-        entries.entry(key).and_modify(|earlier| *earlier = &UNKNOWN).or_insert(value);
-    };
-
-    for pair in parts.chunks(2) {
-        let [key, value] = pair else { return None };
-        match key.as_str()? {
-            MERGE_KEY => value.fields()?.iter().for_each(|field| add(&*field.name, &field.of)),
-            key => add(key, value),
-        }
-    }
-    Some(entries)
-}
-
 /// Returns the value of a scalar without quotes.
 fn plain_scalar(text: &str) -> Type {
-    let is_any_of = |words: &[&str]| words.iter().any(|word| word.eq_ignore_ascii_case(text));
-    // Octal numbers, times and dates start like numbers. Addresses and versions are strings.
-    let may_be_number = text
-        .starts_with(|first: char| first.is_ascii_digit() || "+-.".contains(first))
-        && !text.contains('/')
-        && text.matches('.').count() < 2;
-
     match text {
-        "" | "~" | "null" => Type::NULL,
-        "true" | "yes" | "on" => Type::bool(true),
-        "false" | "no" | "off" => Type::bool(false),
-        // Parsers differ in how they read other spellings, such as `Yes` or `n`.
-        _ if is_any_of(&["null", "true", "yes", "on", "y", "false", "no", "off", "n"]) => {
-            Type::UNKNOWN
+        "" | "~" | "null" | "Null" | "NULL" => Type::NULL,
+        "y" | "Y" | "yes" | "Yes" | "YES" | "true" | "True" | "TRUE" | "on" | "On" | "ON" => {
+            Type::bool(true)
         }
-        _ if may_be_number => decimal(text).map_or(Type::UNKNOWN, Type::number),
+        "n" | "N" | "no" | "No" | "NO" | "false" | "False" | "FALSE" | "off" | "Off" | "OFF" => {
+            Type::bool(false)
+        }
+        _ if text.starts_with(|first: char| first.is_ascii_digit() || "+-.".contains(first)) => {
+            numeric_scalar(text).unwrap_or(Type::UNKNOWN)
+        }
         _ => Type::string(text),
     }
 }
 
-/// Parses a number that every version of YAML reads in the same way.
-fn decimal(text: &str) -> Option<Number> {
-    let digits = text.strip_prefix('-').unwrap_or(text);
-    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, "0"));
-    let are_digits =
-        |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
-    let is_octal = whole.len() > 1 && whole.starts_with('0');
-    if !are_digits(whole) || !are_digits(fraction) || is_octal {
-        return None;
+/// Reads a scalar that starts like a number. Returns `None` for the forms in which releases differ, such as `1_000`.
+fn numeric_scalar(text: &str) -> Option<Type> {
+    if let Some(time) = parse_time(text).or_else(|| parse_time(&format!("{text}T00:00:00Z"))) {
+        return timestamp(time);
+    }
+    if let Some(digits) = text.strip_prefix("0x").filter(|digits| !digits.starts_with('+')) {
+        return Some(Type::number(u64::from_str_radix(digits, 16).ok()?.into()));
+    }
+    if let Some(number) = Number::parse(&text.replace('_', "")) {
+        return (!text.contains(['_', 'p', 'P']) && !number.is_infinite())
+            .then(|| Type::number(number));
     }
 
-    let size = Number::parse(digits)?;
-    Some(if text.starts_with('-') { size.negated() } else { size })
+    let word = text.trim_start_matches(['+', '-']).to_lowercase();
+    let has_other_base = ["0b", "0o", "0x"].iter().any(|base| word.starts_with(base))
+        && word.bytes().skip(2).all(|byte| byte.is_ascii_digit());
+    let may_be_time = text.find('-') == Some(4)
+        && text.matches('-').count() >= 2
+        && word.chars().all(|c| "0123456789+-.:tz ".contains(c));
+    (!has_other_base && !may_be_time && word != ".inf" && word != ".nan")
+        .then(|| Type::string(text))
 }
 
 #[cfg(test)]
@@ -200,10 +197,10 @@ mod tests {
     #[test]
     fn scalars_that_parsers_read_differently_are_unknown() {
         assert_eq!(
-            type_of("[on, 'on', -1.5, 10.0.0.0/8, 1.2.3, y, 010, 1e3, 2030-01-01]"),
-            "tuple([bool, string, number, string, string, any, any, any, any])"
+            type_of("[on, 'on', -1.5, 10.0.0.0/8, 1.2.3, y, 010, 512Mi, 1_000]"),
+            "tuple([bool, string, number, string, string, bool, number, string, any])"
         );
-        assert_eq!(type_of("{1: a}"), "object");
+        assert_eq!(type_of("{[1]: a}"), "object");
         assert_eq!(decode("|\n  a"), Some(Type::STRING));
         for text in ["", "a: [", "a: !Ref b", "---\na: 1\n---\nb: 1", "&a [*a]"] {
             assert_eq!(type_of(text), "any", "{text}");
@@ -213,14 +210,14 @@ mod tests {
     #[test]
     fn merged_keys_are_attributes() {
         let value = decode("a: &a {x: 1, z: 1}\nb: {<<: *a, z: 2}").unwrap();
-        assert_eq!(value.field("b").unwrap().to_string(), "object({ x = number, z = any })");
+        assert_eq!(value.field("b").unwrap().to_string(), "object({ x = number, z = number })");
     }
 
     #[test]
     fn aliases_and_nesting_are_limited() {
         let doubled = (1..100).map(|level| format!("- &a{level} [*a{0}, *a{0}]\n", level - 1));
         let value = decode(&format!("- &a0 x\n{}", doubled.collect::<String>())).unwrap();
-        assert!(value.weight() <= 5_000);
+        assert_eq!(value, Type::TOO_LARGE);
         assert_eq!(type_of(&"- ".repeat(100_000)), "any");
     }
 }

@@ -87,6 +87,11 @@ impl Type {
         self.least().filter(|_| self.is_constant())
     }
 
+    /// Returns a number that is exact enough to be rounded to an integer.
+    pub(in crate::types) fn approximation(&self) -> Option<&Number> {
+        self.least().filter(|_| self.knowledge != Knowledge::Partial)
+    }
+
     /// Returns the lower bound of a number, which for a constant is its value.
     pub(in crate::types) fn least(&self) -> Option<&Number> {
         if let Shape::Number(value) = &self.shape { value.as_deref() } else { None }

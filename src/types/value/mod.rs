@@ -3,6 +3,7 @@
 mod accessors;
 
 use super::Marks;
+use super::causes::CauseId;
 use crate::eval::Number;
 use crate::sort;
 use smol_str::SmolStr;
@@ -11,8 +12,6 @@ use unicode_normalization::{IsNormalized, UnicodeNormalization, is_nfc_quick};
 
 /// Number of bytes of a string that add 1 to its [weight](Type::weight).
 const BYTES_PER_PART: usize = 16;
-/// Maximum [weight](Type::weight) of an inferred type.
-const MAX_WEIGHT: u32 = 5_000;
 /// Maximum nesting depth of an inferred type.
 const MAX_DEPTH: u8 = 32;
 
@@ -116,6 +115,8 @@ enum Knowledge {
     NotEmpty,
     /// Only that it is a string that does not convert to a number, like any one of `["east", "west"]`.
     Word,
+    /// It is a number between two integers, of which only the last digits are not known.
+    Approximate,
     /// It is `null`.
     Null,
     /// It is not `null`, and its outermost level is known, as in `[var.name]` or `"logs-${var.name}"`.
@@ -138,6 +139,7 @@ pub(crate) struct Type {
     marks: Marks,
     /// Marks of its parts, at all levels.
     inner_marks: Marks,
+    pub(super) cause: CauseId,
     /// This field is last, so that the derived `PartialEq` compares the cheap fields first.
     shape: Shape,
 }
@@ -149,11 +151,30 @@ impl Type {
     pub(crate) const NUMBER: Self = Self::leaf(Shape::Number(None), Knowledge::None);
     pub(crate) const STRING: Self = Self::leaf(Shape::String(None), Knowledge::None);
 
+    /// Maximum [weight](Self::weight) of an inferred type.
+    pub(super) const MAX_WEIGHT: usize = 300_000;
+
+    /// The result of a function that does not build its value, since that would exceed the limits.
+    pub(super) const TOO_LARGE: Self = {
+        let mut unknown = Self::UNKNOWN;
+        unknown.depth = u8::MAX;
+        unknown
+    };
+
     /// Returns a type with the size of a single part and without marks.
     const fn leaf(shape: Shape, knowledge: Knowledge) -> Self {
         let is_open = matches!(shape, Shape::Unknown);
         let marks = Marks::NONE;
-        Self { shape, weight: 1, depth: 0, knowledge, is_open, marks, inner_marks: marks }
+        Self {
+            shape,
+            weight: 1,
+            depth: 0,
+            knowledge,
+            is_open,
+            marks,
+            inner_marks: marks,
+            cause: CauseId::NONE,
+        }
     }
 
     /// Returns a type whose size, marks and knowledge are computed from its `parts`.
@@ -198,6 +219,11 @@ impl Type {
     /// Returns a string that is known in part: `text` has [gaps](super::partial).
     pub(crate) fn partial(text: &str) -> Self {
         Self { knowledge: Knowledge::Partial, ..Self::string(text) }
+    }
+
+    /// Returns a number whose last digits may be different.
+    pub(super) fn about(number: Number) -> Self {
+        Self { knowledge: Knowledge::Approximate, ..Self::number(number) }
     }
 
     /// Returns a number that is not less than `least`.
@@ -246,7 +272,7 @@ impl Type {
         let is_open = of.is_open;
         let depth = content.depth.max(of.depth.saturating_add(1));
         let shape = Shape::Collection(kind, Arc::new(Elements { of, content: Some(content) }));
-        Self { weight, depth, knowledge, is_open, marks, inner_marks, shape }
+        Self { weight, depth, knowledge, is_open, marks, inner_marks, cause: CauseId::NONE, shape }
     }
 
     /// Applies `change` to each known element or attribute. `change` must keep their types.
@@ -328,7 +354,12 @@ impl Type {
             Shape::Collection(kind, elements) => Self::collection(*kind, elements.of.erased()),
         };
 
-        Self { knowledge: Knowledge::None, marks: self.marks & Marks::LASTING, ..bare }
+        Self {
+            knowledge: Knowledge::None,
+            marks: self.marks & Marks::LASTING,
+            cause: CauseId::NONE,
+            ..bare
+        }
     }
 
     /// Returns only the outermost kind of the type: a primitive type, or a sequence or a mapping
@@ -360,7 +391,11 @@ impl Type {
 
     /// Returns the type, or an unknown one if it exceeds the limits of inference.
     pub(crate) fn bounded(self) -> Self {
-        if self.weight <= MAX_WEIGHT && self.depth <= MAX_DEPTH { self } else { Self::UNKNOWN }
+        if self.exceeds_limits() { Self::UNKNOWN } else { self }
+    }
+
+    pub(super) const fn exceeds_limits(&self) -> bool {
+        self.weight() > Self::MAX_WEIGHT || self.depth > MAX_DEPTH
     }
 
     /// Adds marks to the value, but not to its parts.

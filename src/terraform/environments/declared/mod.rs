@@ -25,6 +25,7 @@ pub(crate) struct Environments {
 }
 
 /// One way to run a root module.
+#[derive(Default)]
 pub(crate) struct Environment {
     pub(crate) name: String,
     /// The place of the name in a configuration. `None` for the command line.

@@ -1,0 +1,49 @@
+//! What the command line of `rf eval` asks for, besides its expression.
+
+use crate::db::Files;
+use crate::languages::FileType;
+use crate::terraform::environments::declared::{Environment, all_users_of};
+use crate::types::Marks;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// Words in the names of files with keys, credentials or state.
+const SECRET_FILES: [&str; 8] =
+    ["credentials", "key", "password", "pem", "secret", "secrets", "tfstate", "token"];
+
+/// An option of the workspace.
+pub(crate) struct Request {
+    pub(crate) directory: PathBuf,
+    pub(crate) environment: Option<String>,
+    /// The flags that apply on top of each environment.
+    pub(crate) added: Option<Arc<Environment>>,
+    pub(crate) shows_files: bool,
+}
+
+impl Request {
+    /// Returns an address in backticks, with the directory of its module unless the user asks in that.
+    pub(crate) fn qualified(address: &str, module: &Path, files: Files<'_>) -> String {
+        match files.option::<Self>() {
+            Some(request) if request.directory != module => {
+                format!("`{address}` of `{}`", files.shown_name(module))
+            }
+            _ => format!("`{address}`"),
+        }
+    }
+
+    /// Returns the marks of the content of a file. HCL stays hidden, since it can have the values of secret variables.
+    pub(crate) fn marks_of_file(path: &Path, files: Files<'_>) -> Marks {
+        let is_harmless = || {
+            let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
+            !name.starts_with(".env")
+                && !name.split(['.', '-', '_']).any(|word| SECRET_FILES.contains(&word))
+                && !files.is_confidential(path)
+                && !files.may_contain(path, "PRIVATE KEY")
+                && FileType::recognize(path).is_none()
+                && all_users_of(path, files).is_empty()
+        };
+        let is_shown =
+            files.option::<Self>().is_some_and(|request| request.shows_files) && is_harmless();
+        if is_shown { Marks::DEFERRED } else { Marks::OF_FILE }
+    }
+}

@@ -186,7 +186,7 @@ fn reason_of_call(call: &FuncCall) -> String {
     match STANDARD_FUNCTIONS.get(name) {
         _ if call.name.is_namespaced() => format!("the function `{name}` comes from a provider"),
         _ if name.starts_with("file") || name == "templatefile" => {
-            format!("`{name}` needs a file that is not a text in the repository")
+            format!("`{name}` needs a file that is missing here, is no text or is too large")
         }
         Some(function) if !function.is(Property::Impure) && !name.contains("path") => {
             format!("`rf` does not compute `{name}` for these arguments")

@@ -19,7 +19,7 @@ use std::rc::Rc;
 /// Once this fuel is used up, loops are no longer evaluated element by element.
 const MAX_FUEL: usize = 50_000;
 
-/// Factor by which a reference is cheaper than building its value. It shares the parts, but its user may visit them.
+/// Number of parts of a referenced value that cost one step, since its user may visit them. Building a part costs two.
 const SHARING_DISCOUNT: usize = 16;
 
 /// The reason for a value that [exceeds the limits](Type::exceeds_limits).
@@ -111,7 +111,7 @@ impl<'a> Inference<'a> {
     /// one if it exceeds a limit.
     pub(super) fn charge(&mut self, value: Type, is_shared: bool) -> Type {
         let weight = if value.exceeds_limits() { Type::MAX_WEIGHT } else { value.weight() };
-        let weight = if is_shared { weight.div_ceil(SHARING_DISCOUNT) } else { weight };
+        let weight = if is_shared { weight.div_ceil(SHARING_DISCOUNT) } else { 2 * weight };
         self.fuel = self.fuel.saturating_sub(weight);
         self.budget.iter().for_each(|budget| budget.spend_on_expression(weight));
 

@@ -18,9 +18,8 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// Maximum number of environments. It exceeds [`MAX_EVALUATIONS`], since files with the same values share one
-/// scenario.
-pub(crate) const MAX_ENVIRONMENTS: usize = 2 * MAX_EVALUATIONS;
+/// Maximum number of environments.
+pub(crate) const MAX_ENVIRONMENTS: usize = MAX_EVALUATIONS;
 
 /// Maximum number of directories between a module and a file of values for it.
 const MAX_DEPTH: usize = 3;
@@ -45,7 +44,7 @@ pub(crate) struct Guess {
     /// The variables that the shared files set.
     shared_variables: BTreeSet<DeclarationId>,
     /// The variables of each other file.
-    unshared_variables: Vec<BTreeSet<DeclarationId>>,
+    unshared_variables: BTreeSet<BTreeSet<DeclarationId>>,
 }
 
 /// A run with a file that `-var-file` selects, such as `prod.tfvars`.

@@ -86,7 +86,7 @@ impl ValueReader<'_> {
 }
 
 /// Returns the value of a text, if it is a constant expression.
-fn parse_value(text: &str) -> Option<Type> {
+pub(super) fn parse_value(text: &str) -> Option<Type> {
     ParsedFile::read_once(format!("value = (\n{text}\n)\n").into(), FileType::HCL, |file| {
         let attribute = file.valid_document()?.top_level().find("value")?;
         let is_constant = non_constant(attribute.document(), "value", attribute.value()?).is_none();

@@ -15,6 +15,7 @@ use crate::terraform::model::{Reference, Symbol};
 use crate::terraform::typing::Written;
 use crate::terraform::typing::evaluator::find;
 use crate::terraform::typing::inputs::Given;
+use crate::types::Marks;
 use crate::types::{Causes, infer_constant};
 use crate::types::{Shape, Type, convert};
 use foldhash::HashMap;
@@ -91,12 +92,15 @@ fn layer_of(inputs: &Inputs, reader: &ValueReader<'_>) -> Layer {
 /// Returns what a variable gets from `TF_VAR_name`, if that is known and has the right type. Terraform
 /// takes the text as it is for a primitive type, and parses it for the others.
 fn convert_environment_value(value: &Type, constraint: &Type) -> Option<Type> {
-    // The result of parsing a string such as `"[1, 2]"` is left unknown.
-    let is_parsed_text = !constraint.is_primitive() && matches!(value.shape(), Shape::String(_));
-    if is_parsed_text || !value.is_present() {
-        return None;
-    }
-    convert(value, constraint).ok()
+    let passed = match value.shape() {
+        _ if !value.is_present() => return None,
+        Shape::String(_) if !constraint.is_primitive() => {
+            super::declared::parse_value(value.as_str()?)?
+        }
+        _ => return convert(value, constraint).ok(),
+    };
+    convert(&if value.marks().has(Marks::SECRET) { passed.hidden() } else { passed }, constraint)
+        .ok()
 }
 
 /// Returns the values of those `references` of a question that the unit of a run has, and its module lacks.

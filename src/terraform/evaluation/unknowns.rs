@@ -109,6 +109,9 @@ impl<'m> Planner<'m> {
             (_, Some(call)) => {
                 format!("the argument of `{}` is not known", call.block().symbol.address)
             }
+            (Some((_, layer)), _) if layer.path.extension() == Some("hcl".as_ref()) => {
+                "Terragrunt passes a `null` or another type, which `rf` does not convert".to_owned()
+            }
             _ if scenario.layers.is_empty() && scenario.unset == Unset::Unknown => {
                 "no known run sets it".to_owned()
             }

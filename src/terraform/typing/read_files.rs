@@ -8,11 +8,15 @@ use super::walk::Note;
 use crate::db::{Derived, EntryKind, Files};
 use crate::omission::NOT_CHECKED_OUT;
 use crate::terraform::evaluation::request::Request;
+use crate::terraform::model::SymbolKind;
 use crate::terraform::model::{Module, callers, reachable};
 use crate::types::partial::ROOT_GAP;
 use crate::types::{File, FileRequest, Marks, Type};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+
+/// Maximum size of a data file that a block passes on without decoding it, such as the description of an API.
+const MAX_PASSED_SIZE: usize = 64 << 10;
 
 /// Returns the file that a function such as `file` or `templatefile` reads from `path`, or `None` if
 /// nothing is known about it.
@@ -70,7 +74,16 @@ pub(super) fn find_file(
     let marks = Request::marks_of_file(&path, evaluator.facts.files);
     match request {
         FileRequest::Text => {
-            let text = evaluator.facts.files.text_up_to(&path, File::MAX_TEXT_SIZE);
+            let is_only_passed = evaluator.values.causes.is_none()
+                && evaluator.owner.is_some_and(|owner| {
+                    owner.symbol.kind != SymbolKind::Local
+                        && !evaluator.facts.sources.text(owner.file)[owner.span.range()]
+                            .contains("decode")
+                });
+            let text = evaluator.facts.files.text_up_to(
+                &path,
+                if is_only_passed { MAX_PASSED_SIZE } else { File::MAX_TEXT_SIZE },
+            );
             if text.is_none() {
                 evaluator.omit("a data file is too large, or cannot be read");
             } else if evaluator.facts.files.get::<IsBrokenJson>(&path).0 {

@@ -65,7 +65,7 @@ pub(crate) fn decode(text: &str) -> Option<Type> {
             | Event::SequenceStart(_, Some(_))
             | Event::MappingStart(_, Some(_)) => return None,
             Event::SequenceStart(..) | Event::MappingStart(..) if open.len() == MAX_DEPTH => {
-                return None;
+                return Some(Type::TOO_LARGE);
             }
             Event::SequenceStart(anchor, _) | Event::MappingStart(anchor, _) => {
                 open.push(OpenCollection { anchor, parts: Vec::new() });

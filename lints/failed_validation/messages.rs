@@ -37,3 +37,8 @@ pub(crate) fn does_not_fail(span: Span, address: &str, reason: &str) -> Diagnost
         .label(reason)
         .warning()
 }
+
+/// Reports the condition of an `assert` block in a test.
+pub(crate) fn assertion(span: Span, reason: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("this assertion cannot pass: {reason}"))
+}

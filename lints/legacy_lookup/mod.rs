@@ -7,12 +7,12 @@ use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::syntax::document::ValueTree;
 use crate::syntax::lexer::lex;
+use crate::syntax::reach::{Reach, visit_parts};
 use crate::syntax::token::TokenKind;
 use crate::terraform::identifiers::plain_reference;
 use crate::types::{Collection, Marks};
 use hcl_edit::Ident;
-use hcl_edit::expr::{Expression, FuncCall, ObjectKey, TraversalOperator};
-use hcl_edit::visit::{Visit, visit_func_call, visit_object_key};
+use hcl_edit::expr::{Expression, FuncCall, TraversalOperator};
 use std::ops::Range;
 
 declare_lint! {
@@ -27,8 +27,8 @@ declare_lint! {
 
 fn check(context: &UnitContext<'_>) {
     context.visit_values(&["lookup"], |file, tree| {
-        Lookups { context, file, tree, is_in_try: false, key_start: None }
-            .visit_expr(tree.expression());
+        let mut lookups = Lookups { context, file, tree, is_in_try: false, key_starts: Vec::new() };
+        visit_parts(tree.expression(), &mut |part, reach| lookups.visit(part, reach));
     });
 }
 
@@ -39,13 +39,19 @@ struct Lookups<'a, 'u> {
     tree: &'a ValueTree<'a>,
     /// Whether the visitor is inside of `try` or `can`, which turn errors into values.
     is_in_try: bool,
-    /// The offset of the object key that was visited last. A call at this offset starts the key.
-    key_start: Option<usize>,
+    /// The offsets of the computed keys of objects. A call at such an offset starts the key.
+    key_starts: Vec<usize>,
 }
 
-impl Visit for Lookups<'_, '_> {
-    fn visit_func_call(&mut self, node: &FuncCall) {
-        if node.name.namespace.is_empty()
+impl Lookups<'_, '_> {
+    fn visit(&mut self, part: &Expression, reach: Reach<'_>) {
+        self.is_in_try = reach.is_caught;
+        for (key, _) in part.as_object().into_iter().flatten().filter(|(key, _)| key.is_expr()) {
+            self.key_starts.extend(self.range(key).map(|range| range.start));
+        }
+
+        if let Some(node) = part.as_func_call()
+            && node.name.namespace.is_empty()
             && node.name.name.as_str() == "lookup"
             && let (Some(map), Some(key), None) =
                 (node.args.get(0), node.args.get(1), node.args.get(2))
@@ -54,16 +60,6 @@ impl Visit for Lookups<'_, '_> {
         {
             self.context.report(self.file, diagnostic);
         }
-
-        let was_in_try = self.is_in_try;
-        self.is_in_try |= matches!(node.name.name.as_str(), "try" | "can");
-        visit_func_call(self, node);
-        self.is_in_try = was_in_try;
-    }
-
-    fn visit_object_key(&mut self, key: &ObjectKey) {
-        self.key_start = self.range(key).map(|range| range.start);
-        visit_object_key(self, key);
     }
 }
 
@@ -119,7 +115,7 @@ impl Lookups<'_, '_> {
         let LookupRanges { call, map, .. } = ranges;
         let delimiters = [call.start..map.start, map.end..call.end];
         let is_replaceable =
-            self.key_start != Some(call.start) && !has_comment(&self.tree.source()[call]);
+            !self.key_starts.contains(&call.start) && !has_comment(&self.tree.source()[call]);
 
         let name = key.as_str().filter(|name| is_replaceable && Ident::try_new(*name).is_ok());
         let edits = name.map(|name| {
@@ -160,7 +156,7 @@ impl Lookups<'_, '_> {
         // The three delimiters become `(map)[key]`, `(map[key])` or `map[key]`.
         let replacements = if !can_be_indexed(map_expr) || source(&map).contains('\n') {
             ["(", ")[", "]"]
-        } else if self.key_start == Some(call.start) {
+        } else if self.key_starts.contains(&call.start) {
             // A reference as an object key is an error without parentheses.
             ["(", "[", "])"]
         } else {

@@ -3,7 +3,6 @@
 //! This pass compares the condition in the `count` of `x` with the conditions around each use of `x[0]`.
 //! Instances that do not exist in a scenario are reported by the engine, with the function in `messages.rs`.
 
-mod guard;
 pub(crate) mod messages;
 mod uses;
 
@@ -11,10 +10,10 @@ use crate::diagnostic::Diagnostic;
 use crate::eval::Number;
 use crate::lint::declare_lint;
 use crate::syntax::document::Node;
+use crate::terraform::guards::Guard;
 use crate::terraform::model::{Declaration, Repetition};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::types::Marks;
-use guard::Guard;
 use uses::{Use, uses_in};
 
 declare_lint! {
@@ -85,7 +84,8 @@ fn check_conditions(
         return None;
     }
 
-    let needed = Guard::of_count(count, context)?;
+    let needed =
+        Some(Guard::of_count(count, context.guards())).filter(|guard| !guard.is_partial)?;
     let count_location = context.location(count.file, count.value_span(), file);
     if needed.excludes(&found.guard) {
         let diagnostic =

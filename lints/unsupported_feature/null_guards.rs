@@ -3,8 +3,10 @@
 use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::id::{DeclarationId, FileId};
+use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::unwrapped;
+use crate::syntax::reach::{Reach, null_test, visit_parts};
 use crate::terraform::identifiers::reference_names;
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::tool::features::SHORT_CIRCUIT;
@@ -14,7 +16,6 @@ use crate::types::{
 };
 use foldhash::HashSet;
 use hcl_edit::expr::{BinaryOperator, Expression};
-use hcl_edit::visit::{Visit, visit_expr};
 use std::rc::Rc;
 
 pub(super) fn check(context: &ModuleContext<'_>, file: FileId, document: Document<'_>) {
@@ -26,14 +27,21 @@ pub(super) fn check(context: &ModuleContext<'_>, file: FileId, document: Documen
     document.visit_trees(
         |source| source.contains("null"),
         |tree| {
-            Guards { context, file, tree, budget: &budget, found: &mut found }
-                .visit_expr(tree.expression());
+            let mut guards = Guards {
+                context,
+                file,
+                tree,
+                budget: &budget,
+                found: &mut found,
+                in_chains: HashSet::default(),
+            };
+            visit_parts(tree.expression(), &mut |part, reach| guards.visit(part, reach));
         },
     );
 
     // Another test in the same block, such as one in its `count`, may already rule out `null`.
     for (tested, diagnostic) in found.failures {
-        if !found.other_tests.contains(&tested) {
+        if !found.other_tests.iter().any(|other| other.may_be(&tested)) {
             let diagnostic =
                 diagnostic.label(format!("before {tool} {release}, both operands are evaluated"));
             super::report(diagnostic, SHORT_CIRCUIT, file, context);
@@ -47,15 +55,25 @@ struct Found {
     /// The operands that fail in spite of a test beside them.
     failures: Vec<(Tested, Diagnostic)>,
     /// The tests that are not operands of `&&` or `||`.
-    other_tests: HashSet<Tested>,
+    other_tests: Vec<Tested>,
 }
 
-/// A value that is compared with `null`. `rule.port` and `each.value.port` count as the same in one block.
-#[derive(PartialEq, Eq, Hash)]
+/// A value that is compared with `null`.
 struct Tested {
     /// The id of the declaration around the test.
     user: Option<DeclarationId>,
     last_name: String,
+    /// The whole reference, if it starts at a variable.
+    input: Option<String>,
+}
+
+impl Tested {
+    /// In one block, `rule.port` and `each.value.port` can be the same value. `var.a.port` and `var.b.port` are not.
+    fn may_be(&self, other: &Self) -> bool {
+        let are_other_inputs =
+            self.input.as_ref().zip(other.input.as_ref()).is_some_and(|(a, b)| a != b);
+        self.user == other.user && self.last_name == other.last_name && !are_other_inputs
+    }
 }
 
 /// A scope in which one reference is `null`, and all others are unknown.
@@ -89,13 +107,17 @@ struct Guards<'a> {
     tree: &'a ValueTree<'a>,
     budget: &'a Rc<StepBudget>,
     found: &'a mut Found,
+    /// The spans of the parts of the chains so far.
+    in_chains: HashSet<Span>,
 }
 
 impl Guards<'_> {
     fn identify(&self, tested: &Expression) -> Option<Tested> {
         let user = self.context.declaration_at(self.file, self.tree.span_of(tested));
-        let last_name = (*plain_names(tested)?.last()?).to_owned();
-        Some(Tested { user: user.map(|user| user.id), last_name })
+        let names = plain_names(tested)?;
+        let (last_name, input) =
+            ((*names.last()?).to_owned(), (names[0] == "var").then(|| names.join(".")));
+        Some(Tested { user: user.map(|user| user.id), last_name, input })
     }
 
     /// Checks whether the types show that a value is never `null`.
@@ -158,63 +180,36 @@ impl Guards<'_> {
         };
         inferred.of.is_null() || inferred.problems.iter().any(is_failure)
     }
-}
 
-impl Visit for Guards<'_> {
-    fn visit_expr(&mut self, node: &Expression) {
-        match node {
-            // These functions catch the failure.
-            Expression::FuncCall(call) if matches!(call.name.name.as_str(), "try" | "can") => {}
-            Expression::BinaryOp(operation)
-                if matches!(
-                    operation.operator.value(),
-                    BinaryOperator::And | BinaryOperator::Or
-                ) =>
-            {
-                let operator = *operation.operator.value();
-                let mut operands = Vec::new();
-                collect_operands(node, operator, &mut operands);
+    fn visit(&mut self, part: &Expression, reach: Reach<'_>) {
+        let Some(operation) = part.as_binary_op() else { return };
+        if reach.is_caught || self.in_chains.contains(&self.tree.span_of(part)) {
+            return;
+        }
 
-                self.check_chain(&operands, operator);
-                for operand in operands.into_iter().filter(|operand| null_test(operand).is_none()) {
-                    self.visit_expr(operand);
-                }
-            }
-            _ => {
-                let tested = null_test(node).and_then(|(tested, _)| self.identify(tested));
-                self.found.other_tests.extend(tested);
-                visit_expr(self, node);
-            }
+        if let operator @ (BinaryOperator::And | BinaryOperator::Or) = *operation.operator {
+            let operands = self.operands(part, operator);
+            self.check_chain(&operands, operator);
+        } else if let Some(tested) = null_test(part).and_then(|(tested, _)| self.identify(tested)) {
+            self.found.other_tests.push(tested);
         }
     }
-}
 
-/// Collects `a`, `b` and `c` for `a || b || c`, if `operator` is `||`.
-fn collect_operands<'e>(
-    expression: &'e Expression,
-    operator: BinaryOperator,
-    operands: &mut Vec<&'e Expression>,
-) {
-    match unwrapped(expression) {
-        Expression::BinaryOp(operation) if *operation.operator.value() == operator => {
-            collect_operands(&operation.lhs_expr, operator, operands);
-            collect_operands(&operation.rhs_expr, operator, operands);
+    /// Returns `a`, `b` and `c` for `a || b || c`, if `operator` is `||`.
+    fn operands<'e>(
+        &mut self,
+        expression: &'e Expression,
+        operator: BinaryOperator,
+    ) -> Vec<&'e Expression> {
+        let part = unwrapped(expression);
+        let link = part.as_binary_op().filter(|operation| *operation.operator == operator);
+        if link.is_some() || null_test(part).is_some() {
+            self.in_chains.insert(self.tree.span_of(part));
         }
-        operand => operands.push(operand),
-    }
-}
-
-/// Returns `x` and the operator for `x == null` or `x != null`.
-fn null_test(expression: &Expression) -> Option<(&Expression, BinaryOperator)> {
-    let comparison = expression.as_binary_op()?;
-    let operator = *comparison.operator.value();
-    if !matches!(operator, BinaryOperator::Eq | BinaryOperator::NotEq) {
-        return None;
-    }
-
-    match (unwrapped(&comparison.lhs_expr), unwrapped(&comparison.rhs_expr)) {
-        (tested, Expression::Null(_)) | (Expression::Null(_), tested) => Some((tested, operator)),
-        _ => None,
+        link.map_or(vec![part], |link| {
+            [self.operands(&link.lhs_expr, operator), self.operands(&link.rhs_expr, operator)]
+                .concat()
+        })
     }
 }
 

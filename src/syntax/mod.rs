@@ -19,6 +19,7 @@ pub mod other_format;
 pub mod outline;
 pub mod parse;
 pub(crate) mod pattern;
+pub(crate) mod reach;
 pub(crate) mod recent;
 pub(crate) mod recent_trees;
 mod repeated_keys;

@@ -16,6 +16,7 @@ pub(crate) mod environments;
 pub(crate) mod evaluation;
 pub(crate) mod example_calls;
 pub(crate) mod grammar;
+pub(crate) mod guards;
 pub(crate) mod identifiers;
 pub(crate) mod ignore_changes;
 pub(crate) mod model;

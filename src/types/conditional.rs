@@ -8,6 +8,7 @@ use super::scope::Certainty;
 use super::unify::{is_same, unify};
 use super::value::{Collection, Shape, Type};
 use crate::messages::wrong_type;
+use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::unwrapped;
 use hcl_edit::Decorated;
 use hcl_edit::expr::{Conditional, Expression, TraversalOperator};
@@ -22,6 +23,12 @@ impl<'a> Inference<'a> {
     /// Like [`Self::infer_condition`], but lets the scope [choose](super::Scope::choose) an unknown value.
     pub(super) fn infer_or_choose_condition(&mut self, expr: &'a Expression) -> Type {
         let condition = self.infer_condition(expr);
+        if let Some(decided) = self.scope.witness().filter(|_| !condition.is_constant())
+            && let Some((_, holds)) =
+                decided.iter().find(|(other, _)| *other == Fingerprint::of(expr))
+        {
+            return Type::bool(*holds);
+        }
         if condition.as_bool().is_none()
             && let Some(choice) = self.scope.choose(2)
         {
@@ -190,7 +197,7 @@ const fn is_untyped_null(value: &Type) -> bool {
 
 /// Returns whether a branch fails on purpose to show an error message, as `tobool("no such zone")` does. A space
 /// distinguishes such a message from a mistyped value or path, and there is nothing else to compute a result from.
-fn is_assertion(expr: &Expression) -> bool {
+pub(crate) fn is_assertion(expr: &Expression) -> bool {
     /// The functions that have no use for a sentence.
     const FAILING: [&str; 12] = [
         "element", "file", "index", "one", "lookup", "parseint", "regex", "tobool", "tolist",

@@ -193,6 +193,18 @@ impl<'a> Inference<'a> {
         }
 
         entries.retain(|entry| entry.filter.as_bool() != Some(false));
+        // A witness has one element, whose key does not matter.
+        if let [only] = &entries[..]
+            && is_exact
+            && only.filter.is_constant()
+            && !only.key.is_constant()
+            && !expr.grouping
+            && self.scope.witness().is_some_and(<[_]>::is_empty)
+        {
+            return Type::object([Field::new(super::partial::UNKNOWN_TEXT, only.value.clone())])
+                .marked(marks);
+        }
+
         let is_known = |entry: &Entry| entry.filter.is_constant() && entry.key.is_constant();
         if !is_exact || !entries.iter().all(is_known) {
             return collection_of_entries(expr, &entries).not_null().marked(marks);

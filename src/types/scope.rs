@@ -9,6 +9,7 @@ use super::template_file::TemplateFile;
 use super::value::Type;
 use crate::full_diagnostic::FullDiagnostic;
 use crate::span::Span;
+use crate::syntax::fingerprint::Fingerprint;
 use hcl_edit::expr::{Expression, FuncCall};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -67,6 +68,11 @@ pub(crate) trait Scope {
     /// Selects one of `count` branches when it is not known which is taken. A scope can collect all possible
     /// results of an expression by inferring it several times, with a different choice each time.
     fn choose(&mut self, _count: usize) -> Option<usize> {
+        None
+    }
+
+    /// Returns the conditions whose values are assumed where they are not known, if the scope evaluates a witness.
+    fn witness(&self) -> Option<&[(Fingerprint, bool)]> {
         None
     }
 

@@ -84,3 +84,8 @@ pub(crate) fn unrelated_validation(span: Span, variable: &str) -> Diagnostic {
 pub(crate) fn constant_condition(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "the condition must refer to a value of the module")
 }
+
+pub(crate) fn provider_as_value(span: Span) -> Diagnostic {
+    Diagnostic::new(NAME, span, "a provider configuration is not a value")
+        .help("put the setting into a local value, and use that in both places")
+}

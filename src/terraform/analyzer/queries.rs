@@ -7,14 +7,13 @@ use crate::diagnostic::{RelatedFile, Severity};
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
-use crate::syntax::parse::unwrapped;
+use crate::syntax::reach::{null_test, visit_parts};
 use crate::terraform::environments::declared::users_of;
 use crate::terraform::model::{Declaration, Module, ModuleFile, References, Sources};
 use crate::terraform::pass::{Analysis, ModuleQueries};
 use crate::types::{Marks, Type};
 use foldhash::{HashMap, HashSet};
-use hcl_edit::expr::{BinaryOp, Expression};
-use hcl_edit::visit::{Visit, visit_binary_op};
+use hcl_edit::expr::Expression;
 use std::cell::{OnceCell, RefCell};
 use std::sync::Arc;
 
@@ -47,35 +46,21 @@ impl<'a> Queries<'a> {
     /// Checks whether the module compares an expression with `null`, and so expects that value.
     fn is_tested_for_null(&self, expression: &Expression) -> bool {
         let tested = self.tested_for_null.get_or_init(|| {
-            let mut tests = NullTests::default();
+            let mut tests = HashSet::default();
             for file in self.module.file_ids() {
                 let Some(document) = self.sources.valid_document(file) else { continue };
                 document.visit_trees(
                     |source| source.contains("null"),
-                    |tree| tests.visit_expr(tree.expression()),
+                    |tree| {
+                        visit_parts(tree.expression(), &mut |part, _| {
+                            tests.extend(null_test(part).map(|(tested, _)| Fingerprint::of(tested)))
+                        })
+                    },
                 );
             }
-            tests.operands
+            tests
         });
         tested.contains(&Fingerprint::of(expression))
-    }
-}
-
-/// Collects the expressions that are compared with `null`.
-#[derive(Default)]
-struct NullTests {
-    operands: HashSet<Fingerprint>,
-}
-
-impl Visit for NullTests {
-    fn visit_binary_op(&mut self, node: &BinaryOp) {
-        for (operand, other) in [(&node.lhs_expr, &node.rhs_expr), (&node.rhs_expr, &node.lhs_expr)]
-        {
-            if unwrapped(other).is_null() {
-                self.operands.insert(Fingerprint::of(operand));
-            }
-        }
-        visit_binary_op(self, node);
     }
 }
 

@@ -21,6 +21,10 @@ pub(super) struct Arguments<'a> {
     pub(super) typing: &'a Typing,
     /// Whether an object also has the attributes that are not written, as a reference sees it.
     pub(super) is_complete: bool,
+    /// The attributes that a test gives to the resource, unless they are written.
+    pub(super) mock: Option<&'a Type>,
+    /// Whether a report depends on the value, so that no order may be assumed.
+    pub(super) is_for_test: bool,
 }
 
 impl Arguments<'_> {
@@ -39,9 +43,12 @@ impl Arguments<'_> {
         instances.collect(instances.contexts().into_iter().map(|instance| {
             evaluator.context = instance;
             let written = self.object(&own, schema, 0, evaluator);
+            let written = Type::object(
+                self.mock.into_iter().chain([&written]).filter_map(Type::fields).flatten().cloned(),
+            );
             match schema {
                 _ if !self.is_complete => written,
-                Some(schema) => completed(&written, &schema.value()),
+                Some(schema) => self.completed(&written, &schema.value()),
                 None => without_doubtful_values(&written),
             }
         }))
@@ -103,37 +110,38 @@ impl Arguments<'_> {
         );
         Type::object(fields.into_iter().map(|(name, value)| Field::new(name, value)))
     }
-}
 
-/// Returns the `written` parts of a value with the `declared` type. The provider can fill in any other, and any `null`.
-fn completed(written: &Type, declared: &Type) -> Type {
-    let filled = match (declared.fields(), written.items()) {
-        _ if written.is_null() => return declared.clone(),
-        _ if !written.is_present() => written.clone(),
-        // A type that only allows one block has it as an object.
-        (Some(_), Some([block])) => completed(block, declared),
-        (Some(fields), _) => Type::object(fields.iter().map(|field| {
-            field.with(
-                written
-                    .field(&field.name)
-                    .map_or_else(|| field.of.clone(), |part| completed(part, &field.of)),
-            )
-        })),
-        (None, Some(blocks)) if declared.element().fields().is_some() => {
-            Type::tuple(blocks.iter().map(|block| completed(block, &declared.element())))
-        }
-        _ => written.clone(),
-    };
+    /// Returns the `written` parts of a value with the `declared` type. The provider can fill in any other, and any `null`.
+    fn completed(&self, written: &Type, declared: &Type) -> Type {
+        let filled = match (declared.fields(), written.items()) {
+            _ if written.is_null() => return declared.clone(),
+            _ if !written.is_present() => written.clone(),
+            // A type that only allows one block has it as an object.
+            (Some(_), Some([block])) => self.completed(block, declared),
+            (Some(fields), _) => Type::object(fields.iter().map(|field| {
+                field.with(
+                    written
+                        .field(&field.name)
+                        .map_or_else(|| field.of.clone(), |part| self.completed(part, &field.of)),
+                )
+            })),
+            (None, Some(blocks)) if declared.element().fields().is_some() => {
+                Type::tuple(blocks.iter().map(|block| self.completed(block, &declared.element())))
+            }
+            _ => written.clone(),
+        };
 
-    // The order of a set depends on what the provider adds, so its blocks stay in the written order.
-    let is_set_of_blocks =
-        declared.kind() == Some(Collection::Set) && declared.element().is_keyed();
-    let converted = if is_set_of_blocks || declared.fields().is_some() {
-        filled
-    } else {
-        convert(&filled, declared).unwrap_or_else(|_| declared.clone())
-    };
-    converted.marked(written.marks() | (declared.marks() & Marks::SECRET))
+        // The order of a set depends on what the provider adds, so an answer has its blocks in the written order.
+        let is_set_of_blocks =
+            declared.kind() == Some(Collection::Set) && declared.element().is_keyed();
+        let keeps_order = is_set_of_blocks && (!self.is_for_test || filled.length() == Some(1));
+        let converted = if keeps_order || declared.fields().is_some() {
+            filled
+        } else {
+            convert(&filled, declared).unwrap_or_else(|_| declared.clone())
+        };
+        converted.marked(written.marks() | (declared.marks() & Marks::SECRET))
+    }
 }
 
 /// Keeps the arguments that are the same for any schema: the strings that are no numbers or booleans.

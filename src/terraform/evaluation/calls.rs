@@ -9,14 +9,12 @@ use super::values::{Observed, Purpose};
 use crate::path::is_same_path;
 use crate::syntax::document::Node;
 use crate::syntax::fingerprint::Fingerprint;
-use crate::syntax::parse::unwrapped;
+use crate::terraform::guards::Guards;
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::calls::check_arguments;
 use crate::terraform::typing::directories::into_called;
-use crate::terraform::typing::evaluator::find;
 use crate::terraform::typing::inputs::Given;
 use crate::types::{Marks, Shape, Type};
-use hcl_edit::expr::{BinaryOperator, Expression};
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -47,7 +45,11 @@ impl Planner<'_> {
                 arguments =
                     self.evaluate(visit, |evaluator| check_arguments(evaluator, call, &items));
             }
-            assume_enabled(&items, &mut arguments);
+            assume_enabled(
+                &items,
+                &mut arguments,
+                Guards { typing: self.typing, sources: self.facts.sources },
+            );
             let without_environment =
                 Scenario { environment: None, declared: None, workspace: None, ..scenario.clone() };
             let runs =
@@ -118,6 +120,7 @@ impl Planner<'_> {
             workspace: outer.workspace.clone().filter(|_| called.graph.needs_workspace),
             callers: outer.callers.iter().chain([&module.directory]).cloned().collect(),
             is_test: outer.is_test,
+            witness: outer.witness.clone(),
         })
     }
 
@@ -152,83 +155,21 @@ impl Planner<'_> {
 
 /// Refines the arguments by the condition under which a call has instances. With `count = var.on ? 1 : 0` and
 /// `enabled = var.on`, the module only runs if `enabled` is true.
-fn assume_enabled(items: &[Node<'_>], arguments: &mut [Given]) {
-    let Some(repetition) =
-        find(items, "count").or_else(|| find(items, "for_each")).and_then(Node::tree)
-    else {
-        return;
-    };
-    let Expression::Conditional(choice) = unwrapped(repetition.expression()) else { return };
-    let holds = is_nothing(&choice.false_expr);
-    if !holds && !is_nothing(&choice.true_expr) {
-        return;
-    }
-
-    for given in arguments {
-        if let Some(argument) = items.iter().find(|item| item.value_span() == given.value_span)
-            && let Some(tree) = argument.tree()
-            && let Some(value) = implied_value(
-                &choice.cond_expr,
-                holds,
-                &Fingerprint::of(tree.expression()),
-                &given.value,
-            )
-        {
-            given.value = value;
+fn assume_enabled(items: &[Node<'_>], arguments: &mut [Given], context: Guards<'_>) {
+    let guard = context.of_block(items);
+    for Given { value, value_span, .. } in arguments.iter_mut().filter(|_| !guard.is_empty()) {
+        let Some(tree) =
+            items.iter().find(|item| item.value_span() == *value_span).and_then(|item| item.tree())
+        else {
+            continue;
+        };
+        let argument = Fingerprint::of(tree.expression());
+        match guard.decided.iter().find(|(condition, _)| *condition == argument) {
+            Some((_, holds)) if matches!(value.shape(), Shape::Bool(None)) => {
+                *value = Type::bool(*holds).marked(value.marks())
+            }
+            // No value can say "not empty", so the mark says that a test has been passed.
+            _ => *value = value.clone().marked(Marks::GUARD.when(guard.tested.contains(&argument))),
         }
     }
-}
-
-/// Checks for `0`, `{}`, `[]` or `toset([])`.
-fn is_nothing(branch: &Expression) -> bool {
-    match unwrapped(branch) {
-        Expression::Number(number) => number.as_u64() == Some(0),
-        Expression::Object(object) => object.is_empty(),
-        Expression::Array(items) => items.is_empty(),
-        Expression::FuncCall(call) => {
-            call.name.name.as_str() == "toset" && call.args.iter().all(is_nothing)
-        }
-        _ => false,
-    }
-}
-
-/// Returns the `value` of an `argument` with what follows for it if `condition` has the result `holds`.
-fn implied_value(
-    condition: &Expression,
-    holds: bool,
-    argument: &Fingerprint,
-    value: &Type,
-) -> Option<Type> {
-    if Fingerprint::of(condition) == *argument {
-        return matches!(value.shape(), Shape::Bool(None))
-            .then(|| Type::bool(holds).marked(value.marks()));
-    }
-
-    let operation = match unwrapped(condition) {
-        Expression::UnaryOp(negation) => {
-            return implied_value(&negation.expr, !holds, argument, value);
-        }
-        Expression::BinaryOp(operation) => operation,
-        _ => return None,
-    };
-    let sides = [&operation.lhs_expr, &operation.rhs_expr];
-    match (*operation.operator, holds) {
-        (BinaryOperator::And, true) | (BinaryOperator::Or, false) => {
-            sides.into_iter().find_map(|side| implied_value(side, holds, argument, value))
-        }
-        // No value can say "not empty", so the mark says that a test has been passed.
-        (BinaryOperator::NotEq | BinaryOperator::Greater, true) | (BinaryOperator::Eq, false) => {
-            let is_tested =
-                sides.into_iter().any(|side| Fingerprint::of(without_length(side)) == *argument);
-            is_tested.then(|| value.clone().marked(Marks::GUARD))
-        }
-        _ => None,
-    }
-}
-
-/// Returns `x` for `length(x)`.
-fn without_length(operand: &Expression) -> &Expression {
-    let length =
-        unwrapped(operand).as_func_call().filter(|call| call.name.name.as_str() == "length");
-    length.and_then(|call| call.args.get(0)).unwrap_or(operand)
 }

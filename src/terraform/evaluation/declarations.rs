@@ -106,6 +106,12 @@ impl Planner<'_> {
         match self.purpose {
             // A fix also has to be right for a block whose instances are unknown, or that has none here.
             Purpose::Proof if count.unwrap_or(0) == 0 => Some(Instances::Unknown(block.repetition)),
+            // The conditions of a witness say that the block is reached.
+            _ if instances.is_none()
+                && self.values.witness.as_ref().is_some_and(|decided| !decided.is_empty()) =>
+            {
+                Some(Instances::Unknown(block.repetition))
+            }
             _ => instances,
         }
     }
@@ -148,7 +154,12 @@ impl Planner<'_> {
 
         let mut value = instances.keys();
         if self.is_asked() {
-            let arguments = Arguments { typing: self.typing, is_complete: true };
+            let arguments = Arguments {
+                typing: self.typing,
+                is_complete: true,
+                mock: self.mocks.get(&resource.id),
+                is_for_test: visit.scenario.is_test,
+            };
             let walk = &mut Focus::on_all(visit.scenario, visit.focus.has_secret, false);
             (value, _) =
                 Evaluator::run(&self.facts, &self.values, walk, Some(resource), |evaluator| {

@@ -14,6 +14,7 @@
 //! - An *environment* is one way to run a root module: a declared one, a `*.tfvars` file or a Terragrunt unit.
 
 mod arguments;
+mod assertions;
 mod calls;
 mod causes;
 mod custom;
@@ -38,6 +39,7 @@ mod unknowns;
 pub(super) mod value_files;
 mod values;
 mod variables;
+mod witnesses;
 
 pub(crate) use causes::Cause;
 pub(crate) use declared::add_declared_omissions;

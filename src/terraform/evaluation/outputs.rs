@@ -157,9 +157,10 @@ pub(super) fn needed_declarations(
     let declarations = &called.module.declarations;
     dependencies_first(declarations.len(), outputs.iter().copied(), |id| {
         // A lint only knows the instance keys of a resource.
-        let is_resource = declarations[id].resource().is_some();
+        let needs_only_keys =
+            declarations[id].resource().is_some() && !is_asked && !outputs.contains(&id);
         let is_needed = move |edge: &&Edge| {
-            if is_resource && !is_asked { edge.is_in_repetition() } else { edge.uses_value() }
+            if needs_only_keys { edge.is_in_repetition() } else { edge.uses_value() }
         };
         called.graph.references(id).iter().filter(is_needed).map(Edge::target)
     })
@@ -203,7 +204,9 @@ fn instance_value(
     }
 
     match declared.fields() {
-        Some(fields) if !planned.is_empty() => Type::object(fields.iter().cloned().chain(planned)),
+        Some(fields) if !planned.is_empty() || (fields.is_empty() && called.module.is_complete) => {
+            Type::object(fields.iter().cloned().chain(planned))
+        }
         _ => declared,
     }
 }

@@ -37,7 +37,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 /// The budget for an answer, which only evaluates the modules that one question needs.
-const ANSWER_STEPS: usize = 20_000_000;
+pub(super) const ANSWER_STEPS: usize = 20_000_000;
 
 /// The state of the evaluation of one module, which is kept from one scenario to the next.
 pub(crate) struct Planner<'m> {
@@ -46,6 +46,8 @@ pub(crate) struct Planner<'m> {
     /// The values in the latest scenario.
     pub(super) values: Values,
     pub(super) purpose: Purpose,
+    /// In a test, the attributes that mocks give to resources, by the ids of these.
+    pub(super) mocks: HashMap<DeclarationId, Type>,
     pub(super) scripts: OnceCell<Arc<Scripts>>,
     pub(super) custom: Option<CustomRun<'m>>,
     pub(super) order: Order,
@@ -122,6 +124,7 @@ impl<'m> Planner<'m> {
             purpose,
             scripts: OnceCell::new(),
             custom: None,
+            mocks: HashMap::default(),
             order,
             used_outputs: OnceCell::new(),
             output_budget: budget(StepBudget::for_size(0).left()),
@@ -275,7 +278,7 @@ impl<'m> Planner<'m> {
             places.extend(self.typing.interface.graph.workspace_uses(id));
         }
         let is_observed = self.purpose != Purpose::Outputs && !scenario.is_test;
-        let focus = if self.is_asked() {
+        let focus = if self.is_asked() || self.values.witness.is_some() {
             Focus::on_all(scenario, self.has_secret(declaration), is_observed)
         } else {
             Focus::on(places, scenario, is_observed)
@@ -348,7 +351,12 @@ impl<'m> Planner<'m> {
                 continue;
             }
 
-            if reporter.has_place_of(&finding)
+            if let Some(witness) = &visit.scenario.witness {
+                if self.reported.insert(&finding) {
+                    finding.diagnostic.text_mut().message.extend([", ", &**witness]);
+                    reporter.report_failure(finding, Origin::Plan, Cause::default);
+                }
+            } else if reporter.has_place_of(&finding)
                 || finding.diagnostic.is_superseded()
                 || self.reported.insert(&finding)
             {

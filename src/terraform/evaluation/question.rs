@@ -219,7 +219,7 @@ impl Question<'_> {
         let Planner { typing, facts, .. } = *planner;
 
         // A resource as a whole is shown with its written arguments alone. Other resources must not see that form.
-        let arguments = Arguments { typing, is_complete: false };
+        let arguments = Arguments { typing, is_complete: false, mock: None, is_for_test: false };
         let mut written = Vec::new();
         for &resource in self
             .referenced

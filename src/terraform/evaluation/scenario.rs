@@ -24,8 +24,10 @@ pub(crate) struct Scenario {
     pub(crate) workspace: Option<Arc<str>>,
     /// The directories of the modules whose calls lead to this run, starting with the outermost.
     pub(super) callers: Arc<[PathBuf]>,
-    /// Whether it comes from a test. Tests use made-up values, so lints do not see them.
+    /// Whether it comes from a test or a witness. These use made-up values, so lints do not see them.
     pub(super) is_test: bool,
+    /// For a [witness](super::witnesses), the change, such as ``with `backup = true` ``.
+    pub(super) witness: Option<Arc<str>>,
 }
 
 /// The values that one file gives.

@@ -26,7 +26,6 @@ pub(super) fn test_scenarios(
     let sources = Sources::new(module, files);
     let budget = Rc::new(StepBudget::for_size(sources.size()));
 
-    let mut scenarios = Vec::new();
     let mut seen = HashSet::default();
     let distinct = TestRun::all(&sources).into_iter().filter(|run| {
         let own_values: Vec<&str> =
@@ -37,25 +36,30 @@ pub(super) fn test_scenarios(
     });
 
     // One scenario beyond the limit shows that there are too many.
-    for run in distinct.take(MAX_EVALUATIONS + 1) {
-        let path = &module.files[run.block.file].path;
-        let (mut layers, unset) = if run.has_other_inputs(module, files) {
-            (Vec::new(), Unset::Unknown)
-        } else {
-            (automatic.to_vec(), Unset::RealDefault)
-        };
-        layers.push(Layer::new(path.clone(), given_values(run, typing, &budget, files), files));
+    distinct
+        .take(MAX_EVALUATIONS + 1)
+        .map(|run| scenario_of_run(run, typing, automatic, &budget, files))
+        .collect()
+}
 
-        let environment = Some(path.clone());
-        scenarios.push(Scenario {
-            layers,
-            unset,
-            environment,
-            is_test: true,
-            ..Scenario::default()
-        });
-    }
-    scenarios
+pub(super) fn scenario_of_run(
+    run: TestRun<'_>,
+    typing: &Typing,
+    automatic: &[Layer],
+    budget: &Rc<StepBudget>,
+    files: Files<'_>,
+) -> Scenario {
+    let module = &*typing.interface.module;
+    let path = &module.files[run.block.file].path;
+    let (mut layers, unset) = if run.has_other_inputs(module, files) {
+        (Vec::new(), Unset::Unknown)
+    } else {
+        (automatic.to_vec(), Unset::RealDefault)
+    };
+    layers.push(Layer::new(path.clone(), given_values(run, typing, budget, files), files));
+
+    let environment = Some(path.clone());
+    Scenario { layers, unset, environment, is_test: true, ..Scenario::default() }
 }
 
 /// Checks whether Terraform evaluates all of the own module in a run. An expected failure ends the plan early,

@@ -6,6 +6,7 @@ use super::planner::Planner;
 use super::runs::{Run, Runs};
 use super::scenario::Scenario;
 use super::{ScenarioResults, sources};
+use super::{assertions, witnesses};
 use crate::db::{Derived, Files};
 use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::languages::FileType;
@@ -13,6 +14,7 @@ use crate::omission::OmissionKind;
 use crate::rules::custom::CustomCheck;
 use crate::sort;
 use crate::span::Span;
+use crate::terraform::guards::Guards;
 use crate::terraform::model::{Declaration, Module, Sources};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::legacy::is_untyped;
@@ -197,8 +199,10 @@ impl ScenarioValues {
             ..ScenarioResults::default()
         };
         let mut scenarios = Vec::new();
+        let mut known_values = Vec::new();
         for inputs in found.scenarios {
             planner.run(&inputs);
+            known_values.push(planner.variable_values());
 
             if !inputs.layers.is_empty() || inputs.workspace.is_some() {
                 results.presence.push(planner.presence());
@@ -227,6 +231,11 @@ impl ScenarioValues {
 
         let is_exhaustive = !is_cut_short && !planner.has_skipped_instances();
         let evaluations = planner.finish(&mut results);
+        if purpose == Purpose::Mistakes && !is_cut_short {
+            let guards = Guards { typing: &typing, sources: &sources };
+            witnesses::check(guards, &known_values, &mut results, files);
+            assertions::check(&typing, &sources, &mut results, files);
+        }
         Self { results: Arc::new(results), scenarios, evaluations, is_exhaustive }
     }
 

@@ -3,8 +3,10 @@
 use super::focus::Visit;
 use super::instances::plan_conditions;
 use super::planner::Planner;
+use super::scenario::Scenario;
 use super::scenario::Unset;
 use super::values::Purpose;
+use crate::id::DeclarationId;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::purpose::is_placeholder;
 use crate::terraform::reporter::Finding;
@@ -38,7 +40,7 @@ impl Planner<'_> {
         // A validation that refers to other values can fail because of them.
         let mut needs_validation =
             !self.typing.interface.graph.references(variable.id).is_empty() || visit.is_affected;
-        if let Some(assignment) = self.assignment(variable, given, scenario.unset) {
+        if let Some(assignment) = self.assignment(variable, given, scenario) {
             needs_validation |= !assignment.is_validated;
             self.set_value(variable, assignment.value);
         }
@@ -59,12 +61,26 @@ impl Planner<'_> {
         }
     }
 
+    /// Returns the primitive constants that variables have in the latest scenario.
+    pub(super) fn variable_values(&self) -> Vec<(DeclarationId, Type)> {
+        let ids = self.facts.module.symbols(SymbolKind::Variable).map(|variable| variable.id);
+        ids.filter_map(|id| {
+            Some((
+                id,
+                self.refined_value(id)
+                    .filter(|value| value.is_primitive() && value.is_constant())?
+                    .clone(),
+            ))
+        })
+        .collect()
+    }
+
     /// Returns the value of a variable, if anything is known of it.
     fn assignment(
         &self,
         variable: &Declaration,
         given: Option<&Given>,
-        unset: Unset,
+        scenario: &Scenario,
     ) -> Option<Assignment> {
         let interface = &self.typing.interface;
         // Of two variables with one name, callers only set the first.
@@ -76,7 +92,7 @@ impl Planner<'_> {
         let Some(Given { value, .. }) =
             given.filter(|given| !declared.selects_default(&given.value))
         else {
-            return self.unset_value(variable, declared, unset);
+            return self.unset_value(variable, declared, scenario);
         };
 
         // An unknown value that may be `null` would lose the fact that a variable with `nullable = false` never is.
@@ -94,14 +110,15 @@ impl Planner<'_> {
         &self,
         variable: &Declaration,
         declared: &Input,
-        unset: Unset,
+        scenario: &Scenario,
     ) -> Option<Assignment> {
         if self.purpose == Purpose::Proof {
             return self.unset_value_for_proof(variable, declared);
         }
 
         let default = self.typing.given.defaults.get(&variable.id)?;
-        let applies = match unset {
+        let applies = match scenario.unset {
+            Unset::RealDefault if scenario.is_test && default.is_empty => false,
             Unset::Unknown => false,
             Unset::RealDefault => self.doubt_about_default(default, &declared.name).is_none(),
             Unset::Default => true,

@@ -28,6 +28,7 @@ use crate::providers::Member;
 use crate::rules::migrations::Migration;
 use crate::span::Span;
 use crate::syntax::document::Node;
+use crate::terraform::guards::Guards;
 use crate::terraform::model::ModuleFile;
 use crate::terraform::tool::Toolchain;
 use crate::types::Type;
@@ -190,6 +191,10 @@ impl<'a> ModuleContext<'a> {
     /// Like [`Self::value_of`], for any expression in a value.
     pub(crate) fn type_at(&self, file: FileId, span: Span) -> Type {
         self.typing().types.get(file, span).unwrap_or(Type::UNKNOWN)
+    }
+
+    pub(crate) fn guards(&self) -> Guards<'_> {
+        Guards { typing: self.typing(), sources: self.sources() }
     }
 
     /// Returns the policies of AWS IAM in the module.

@@ -2,6 +2,7 @@
 
 use crate::db::Files;
 use crate::id::{DeclarationId, FileId};
+use crate::syntax::fingerprint::Fingerprint;
 use crate::terraform::evaluation::request::Request;
 use crate::types::Causes;
 use crate::types::{Certainty, Collection, StepBudget, Type};
@@ -56,6 +57,8 @@ pub(crate) struct Values {
     pub(crate) causes: Option<Arc<Causes>>,
     /// Values by their addresses, which a question sees before those of the module.
     pub(crate) in_question: HashMap<String, Type>,
+    /// See [`crate::types::Scope::witness`].
+    pub(crate) witness: Option<Vec<(Fingerprint, bool)>>,
     /// The value of `terraform.workspace`, if it is declared.
     pub(crate) workspace: Option<Arc<str>>,
     /// The steps that are left for computing values.
@@ -69,6 +72,7 @@ impl Values {
         Self {
             of,
             causes: None,
+            witness: None,
             in_question: HashMap::default(),
             workspace: None,
             budget,

@@ -6,6 +6,7 @@ use super::inputs::Written;
 use super::value_rules::broken_rules;
 use super::walk::Note;
 use crate::diagnostic::Diagnostic;
+use crate::messages::invalid_value;
 use crate::messages::{exposed_value, missing_attribute, unknown_attribute};
 use crate::providers::{Kind, Leaf, Member, flag};
 use crate::syntax::document::Node;
@@ -210,8 +211,29 @@ fn value_problems(
     if value.is_unknown() {
         return Vec::new();
     }
+    if value.is_sequence()
+        && !member.layers.is_empty()
+        && value.parts().any(Type::is_null)
+        && rejects_null_elements(evaluator)
+    {
+        let diagnostic =
+            invalid_value::expected(argument.value_span(), &member.name, "a list without `null`");
+        return failure(
+            certainty,
+            diagnostic.help("remove such elements with `compact`").warning(),
+        );
+    }
+
     let marks = Marks::SENSITIVE.when(member.contains(flag::SENSITIVE));
     Written::of(argument).convert(&value.clone().marked(marks), &member.constraint()).problems
+}
+
+/// Checks for a resource of the older SDK, which rejects `null` in any list. Only that SDK makes `id` an argument.
+fn rejects_null_elements(evaluator: &Evaluator<'_>) -> bool {
+    let resource = evaluator.owner.and_then(|owner| evaluator.facts.matches.of_resource(owner));
+    resource
+        .and_then(|bound| bound.member.get("id"))
+        .is_some_and(|id| !id.is(flag::READ_ONLY | flag::REQUIRED))
 }
 
 /// Checks the `identity` of an `import` block against the resource that `to` names. Returns `None` if

@@ -15,6 +15,7 @@ use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::unknown_attribute;
 use crate::span::Span;
 use crate::suggest::similar_name;
+use crate::syntax::fingerprint::Fingerprint;
 use crate::terraform::identifiers;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::providers;
@@ -55,6 +56,20 @@ impl Scope for Evaluator<'_> {
             "resource" => (SymbolKind::Resource, 2),
             "caller" | "self" if self.context.is_in_action => return (Type::UNKNOWN, 0),
             "symbols" if reference.name(1).is_some() => return (Type::UNKNOWN, 0),
+            // Without such a block, `unknown-symbol` reports the name.
+            "provider"
+                if reference.name(0).is_some_and(|name| {
+                    self.declaration(SymbolKind::Provider, &[name]).is_some()
+                }) =>
+            {
+                return (
+                    report_invalid(
+                        self,
+                        invalid_reference::provider_as_value(reference.span_to(1)),
+                    ),
+                    0,
+                );
+            }
             "self" => return (resolve_self(self, reference, problems), 0),
             "each" | "count" | "path" | "terraform" | "tofu" => {
                 return (resolve_built_in(self, reference), 1);
@@ -148,6 +163,10 @@ impl Scope for Evaluator<'_> {
         self.walk.has_inputs()
     }
 
+    fn witness(&self) -> Option<&[(Fingerprint, bool)]> {
+        self.values.witness.as_deref()
+    }
+
     fn is_after_apply(&self) -> bool {
         self.values.causes.is_some()
     }
@@ -211,7 +230,12 @@ fn resolve_symbol(
     }
 
     // In a cycle, a local value is not inferred yet.
-    Some(evaluator.values.of[declaration.id].clone().unwrap_or(Type::UNKNOWN))
+    let value = evaluator.values.of[declaration.id].clone().unwrap_or(Type::UNKNOWN);
+    Some(
+        evaluator.explain(value, &|| {
+            format!("{} refers to itself", evaluator.facts.name_of(declaration))
+        }),
+    )
 }
 
 /// Returns the declaration that a reference names. Reports an incomplete address, such as `var` alone.

@@ -5,13 +5,12 @@ use super::Component;
 use crate::db::{Files, ParsedFile};
 use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::{keys, step_name, unwrapped};
+use crate::syntax::reach::{Reach, visit_parts};
 use crate::terragrunt::evaluation::tree_of;
 use crate::terragrunt::unit::has_only_literal_keys;
 use crate::terragrunt::unit::merged_parts;
 use foldhash::HashSet;
-use hcl_edit::expr::{BinaryOp, Conditional, Expression, ForExpr, FuncCall, Traversal};
-use hcl_edit::template::Directive;
-use hcl_edit::visit::{self, Visit};
+use hcl_edit::expr::Expression;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
@@ -23,8 +22,6 @@ pub(crate) struct ReadValues {
     pub(crate) names: BTreeSet<String>,
     /// The names that are always evaluated, so that the file fails without them.
     pub(crate) required: BTreeSet<String>,
-    /// The number of conditions and calls of `try` around the expression that is visited.
-    guard_depth: usize,
 }
 
 impl ReadValues {
@@ -61,7 +58,7 @@ impl ReadValues {
                     pending.extend(item.items().iter().filter(may_read));
                 }
             } else if let Some(tree) = tree_of(item) {
-                self.visit_expr(tree.expression());
+                visit_parts(tree.expression(), &mut |part, reach| self.add_use(part, reach));
             }
         }
     }
@@ -91,11 +88,26 @@ impl ReadValues {
         self.names.extend(inner.names);
     }
 
-    /// Visits expressions that may not be evaluated, or may fail without harm. Their names are not required.
-    fn visit_guarded(&mut self, visit: impl FnOnce(&mut Self)) {
-        self.guard_depth += 1;
-        visit(self);
-        self.guard_depth -= 1;
+    fn add_use(&mut self, part: &Expression, reach: Reach<'_>) {
+        match part {
+            Expression::Traversal(traversal) if is_all_values(&traversal.expr) => {
+                let name =
+                    traversal.operators.first().and_then(|step| step_name(step)).map(str::to_owned);
+                let is_required =
+                    !reach.is_caught && !reach.is_in_loop && reach.conditions().next().is_none();
+                self.required.extend(name.clone().filter(|_| is_required));
+                self.names.extend(name);
+            }
+            Expression::FuncCall(call)
+                if call.name.name.as_str() == "lookup"
+                    && call.args.get(0).is_some_and(is_all_values) =>
+            {
+                self.names.extend(
+                    call.args.get(1).and_then(|key| unwrapped(key).as_str()).map(str::to_owned),
+                )
+            }
+            _ => {}
+        }
     }
 }
 
@@ -117,59 +129,4 @@ fn keys_besides_all_values(attribute: Node<'_>) -> Option<BTreeSet<String>> {
     }
 
     Some(parts.into_iter().flat_map(keys).map(|key| key.name.to_owned()).collect())
-}
-
-impl Visit for ReadValues {
-    fn visit_traversal(&mut self, traversal: &Traversal) {
-        let name = traversal.operators.first().and_then(|step| step_name(step));
-
-        if let Some(name) = name
-            && is_all_values(&traversal.expr)
-        {
-            self.names.insert(name.to_owned());
-            if self.guard_depth == 0 {
-                self.required.insert(name.to_owned());
-            }
-        }
-
-        visit::visit_traversal(self, traversal);
-    }
-
-    fn visit_func_call(&mut self, call: &FuncCall) {
-        let function = call.name.name.as_str();
-        if matches!(function, "try" | "can") {
-            return self.visit_guarded(|this| visit::visit_func_call(this, call));
-        }
-
-        if function == "lookup"
-            && call.args.get(0).is_some_and(is_all_values)
-            && let Some(name) = call.args.get(1).and_then(Expression::as_str)
-        {
-            self.names.insert(name.to_owned());
-        }
-
-        visit::visit_func_call(self, call);
-    }
-
-    fn visit_conditional(&mut self, conditional: &Conditional) {
-        self.visit_expr(&conditional.cond_expr);
-        self.visit_guarded(|this| {
-            this.visit_expr(&conditional.true_expr);
-            this.visit_expr(&conditional.false_expr);
-        });
-    }
-
-    fn visit_binary_op(&mut self, operation: &BinaryOp) {
-        self.visit_expr(&operation.lhs_expr);
-        self.visit_guarded(|this| this.visit_expr(&operation.rhs_expr));
-    }
-
-    fn visit_for_expr(&mut self, expression: &ForExpr) {
-        self.visit_expr(&expression.intro.collection_expr);
-        self.visit_guarded(|this| visit::visit_for_expr(this, expression));
-    }
-
-    fn visit_directive(&mut self, directive: &Directive) {
-        self.visit_guarded(|this| visit::visit_directive(this, directive));
-    }
 }

@@ -208,12 +208,20 @@ impl Type {
     /// Returns a constant string, normalized to Unicode NFC.
     pub(crate) fn string(value: impl Into<SmolStr>) -> Self {
         let mut value: SmolStr = value.into();
-        if !value.is_ascii() && is_nfc_quick(value.chars()) != IsNormalized::Yes {
+        let may_change =
+            |line: &str| !line.is_ascii() && is_nfc_quick(line.chars()) != IsNormalized::Yes;
+        if !value.is_ascii() && value.lines().any(may_change) {
             value = value.nfc().collect::<String>().into();
         }
 
         let weight = 1 + (value.len() / BYTES_PER_PART) as u32;
-        Self { weight, ..Self::leaf(Shape::String(Some(value)), Knowledge::Constant) }
+        // The key of the element of a witness is a gap.
+        let knowledge = if value == super::partial::UNKNOWN_TEXT {
+            Knowledge::Partial
+        } else {
+            Knowledge::Constant
+        };
+        Self { weight, ..Self::leaf(Shape::String(Some(value)), knowledge) }
     }
 
     /// Returns a string that is known in part: `text` has [gaps](super::partial).

@@ -5,6 +5,7 @@ use super::{CallUse, FileReferences, Selector};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
+use crate::syntax::reach::catches_failures;
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{Place, Reference, Symbol, SymbolKind, Usage};
 use hcl_edit::expr::{Expression, ForExpr, FuncCall, ObjectKey, Traversal, TraversalOperator};
@@ -317,7 +318,7 @@ impl Visit for ExpressionVisitor<'_> {
 
     fn visit_func_call(&mut self, node: &FuncCall) {
         let usage = self.usage;
-        if node.name.namespace.is_empty() && matches!(node.name.name.as_str(), "try" | "can") {
+        if catches_failures(node) {
             self.usage = Usage::Fallback;
         }
 

@@ -5,15 +5,21 @@
 //!
 //! Local values are replaced by their expressions. Operands that are known to hold are left out.
 
+mod blocks;
+
+pub(crate) use blocks::Guards;
+
+use super::typing::Typing;
 use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::comments::without_comments;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::unwrapped;
+use crate::syntax::reach::Reach;
+use crate::terraform::identifiers::plain_reference;
 use crate::terraform::identifiers::reference_names;
 use crate::terraform::model::SymbolKind;
-use crate::terraform::pass::ModuleContext;
 use crate::types::Type;
 use hcl_edit::Span as _;
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Conditional, Expression, UnaryOperator};
@@ -24,8 +30,21 @@ const MAX_EXPANSIONS: usize = 32;
 
 /// Conditions that all hold.
 #[derive(Clone, Default)]
-pub(super) struct Guard {
+pub(crate) struct Guard {
     operands: Vec<Operand>,
+    /// The conditions and their parts as they are written, with their values.
+    pub(crate) decided: Vec<(Fingerprint, bool)>,
+    /// The values that a test such as `x != ""` or `length(x) > 0` has passed.
+    pub(crate) tested: Vec<Fingerprint>,
+    /// Whether the code also needs something that no operand expresses, such as an element in a collection.
+    pub(crate) is_partial: bool,
+}
+
+/// An operand of a guard, as a demand on the inputs.
+pub(crate) struct Requirement<'a> {
+    pub(crate) place: (FileId, Span),
+    /// The name and the value of a variable, if only these fulfill it.
+    pub(crate) input: Option<(&'a str, Type)>,
 }
 
 /// A condition that is not split further.
@@ -45,6 +64,9 @@ struct Operand {
 #[derive(Clone)]
 struct Term {
     fingerprint: Fingerprint,
+    /// The name, if it is just `var.NAME`.
+    variable: Option<String>,
+    place: (FileId, Span),
     /// The expression as it is written, in one line and without comments, for messages.
     text: String,
     /// Whether it is a binary operation or a conditional, which needs parentheses after `!`.
@@ -55,9 +77,9 @@ struct Term {
 
 /// The tree of the value of an attribute, with the index of its file.
 #[derive(Clone, Copy)]
-pub(super) struct Source<'t> {
-    pub(super) file: FileId,
-    pub(super) tree: &'t ValueTree<'t>,
+pub(crate) struct Source<'t> {
+    pub(crate) file: FileId,
+    pub(crate) tree: &'t ValueTree<'t>,
 }
 
 impl Source<'_> {
@@ -70,13 +92,18 @@ impl Source<'_> {
         let operator = expression.as_binary_op().map(|operation| *operation.operator.value());
         Term {
             fingerprint: Fingerprint::of(expression),
+            variable: match plain_reference(expression).as_deref() {
+                Some(["var", name]) => Some((*name).to_owned()),
+                _ => None,
+            },
+            place: (self.file, self.span_of(expression)),
             text: lines.join(" "),
             has_operator: operator.is_some() || expression.is_conditional(),
             is_choice: operator == Some(BinaryOperator::Or) || expression.is_conditional(),
         }
     }
 
-    pub(super) fn span_of(self, part: &impl hcl_edit::Span) -> Span {
+    pub(crate) fn span_of(self, part: &impl hcl_edit::Span) -> Span {
         self.tree.span_of(part)
     }
 }
@@ -94,42 +121,75 @@ impl PartialEq for Operand {
 }
 
 impl Guard {
-    pub(super) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.operands.is_empty()
     }
 
-    /// Returns the condition under which `count` or `for_each` gives instances, if it has a form such as
-    /// `condition ? 1 : 0`.
-    pub(super) fn of_count(attribute: Node<'_>, context: &ModuleContext<'_>) -> Option<Self> {
-        let tree = attribute.tree().filter(|_| !attribute.is_json())?;
+    /// Returns the condition under which `count` or `for_each` gives instances. It is partial unless it has a form
+    /// such as `condition ? 1 : 0`.
+    pub(crate) fn of_count(attribute: Node<'_>, context: Guards<'_>) -> Self {
         let mut reader =
             Reader { guard: Self::default(), expansions_left: MAX_EXPANSIONS, context };
-        reader.add_repetition(Source { file: attribute.file, tree: &tree }, tree.expression())?;
-        Some(reader.guard)
+        let tree = attribute.tree().filter(|_| !attribute.is_json());
+        let read = tree.and_then(|tree| {
+            reader.add_repetition(Source { file: attribute.file, tree: &tree }, tree.expression())
+        });
+        Self { is_partial: read.is_none(), ..reader.guard }
+    }
+
+    /// Returns the guard of a part of a value that has this one.
+    pub(crate) fn at(&self, source: Source<'_>, reach: Reach<'_>, context: Guards<'_>) -> Self {
+        let conditions: Vec<_> = reach.conditions().collect();
+        conditions.into_iter().rfold(self.clone(), |guard, (condition, holds)| {
+            guard.and(source, condition, holds, context)
+        })
+    }
+
+    /// Returns what each operand says about the inputs.
+    pub(crate) fn requirements(&self, typing: &Typing) -> impl Iterator<Item = Requirement<'_>> {
+        self.operands.iter().map(|Operand { term, compared, holds, .. }| {
+            let value = match compared {
+                Some(Term { place: (file, span), .. }) => {
+                    typing.types.get(*file, *span).filter(|value| *holds && value.is_constant())
+                }
+                None => Some(Type::bool(*holds)),
+            };
+            Requirement { place: term.place, input: term.variable.as_deref().zip(value) }
+        })
+    }
+
+    pub(crate) fn is_contradictory(&self) -> bool {
+        self.operands.iter().any(|operand| self.denies(operand))
+    }
+
+    fn denies(&self, operand: &Operand) -> bool {
+        self.operands.contains(&Operand { holds: !operand.holds, ..operand.clone() })
     }
 
     /// Returns a copy of this guard that also requires `condition` to have the value `holds`.
-    pub(super) fn and(
+    pub(crate) fn and(
         &self,
         source: Source<'_>,
         condition: &Expression,
         holds: bool,
-        context: &ModuleContext<'_>,
+        context: Guards<'_>,
     ) -> Self {
         let mut reader = Reader { guard: self.clone(), expansions_left: MAX_EXPANSIONS, context };
         reader.add_condition(source, condition, holds);
         reader.guard
     }
 
-    pub(super) fn extend(&mut self, other: Self) {
+    pub(crate) fn extend(&mut self, other: Self) {
         self.operands.extend(other.operands);
+        self.decided.extend(other.decided);
+        self.is_partial |= other.is_partial;
     }
 
     /// Returns the operands that do not follow from `other`: `a && b` without `a` is `b`.
     ///
     /// Returns `None` if no operand remains. Also returns `None` if `other` has an operand that this guard
     /// lacks, since that operand could imply the remaining ones in a way that is not visible here.
-    pub(super) fn without(mut self, other: &Self) -> Option<Self> {
+    pub(crate) fn without(mut self, other: &Self) -> Option<Self> {
         if !other.operands.iter().all(|operand| self.operands.contains(operand)) {
             return None;
         }
@@ -139,14 +199,9 @@ impl Guard {
     }
 
     /// Checks whether both can never hold together, as `a && b` and `!a`.
-    pub(super) fn excludes(&self, other: &Self) -> bool {
-        let is_denied_by = |guard: &Self, operand: &Operand| {
-            guard.operands.contains(&Operand { holds: !operand.holds, ..operand.clone() })
-        };
-
+    pub(crate) fn excludes(&self, other: &Self) -> bool {
         // If `other` contradicts itself, its code never runs.
-        self.operands.iter().any(|operand| is_denied_by(other, operand))
-            && !other.operands.iter().any(|operand| is_denied_by(other, operand))
+        self.operands.iter().any(|operand| other.denies(operand)) && !other.is_contradictory()
     }
 
     fn implies(&self, operand: &Operand) -> bool {
@@ -178,16 +233,20 @@ impl fmt::Display for Guard {
 }
 
 /// Adds the operands of conditions to a guard.
-struct Reader<'c, 'a> {
+struct Reader<'a> {
     guard: Guard,
     /// The number of local values that may still be expanded.
     expansions_left: usize,
-    context: &'c ModuleContext<'a>,
+    context: Guards<'a>,
 }
 
-impl<'a> Reader<'_, 'a> {
+impl<'a> Reader<'a> {
     fn value(&self, source: Source<'_>, expression: &Expression) -> Type {
-        self.context.type_at(source.file, source.span_of(expression))
+        self.context
+            .typing
+            .types
+            .get(source.file, source.span_of(expression))
+            .unwrap_or(Type::UNKNOWN)
     }
 
     /// If an expression is just `local.NAME`, returns the file and the tree of that local value. This counts
@@ -199,9 +258,8 @@ impl<'a> Reader<'_, 'a> {
         }
 
         self.expansions_left = self.expansions_left.checked_sub(1)?;
-        let local = self.context.module.named(SymbolKind::Local, &[name])?;
-        let attribute =
-            self.context.sources().nodes(local).last().filter(|node| !node.is_json())?;
+        let local = self.context.sources.module.named(SymbolKind::Local, &[name])?;
+        let attribute = self.context.sources.nodes(local).last().filter(|node| !node.is_json())?;
         Some((attribute.file, attribute.tree()?))
     }
 
@@ -247,6 +305,7 @@ impl<'a> Reader<'_, 'a> {
         if self.value(source, condition).as_bool() == Some(holds) {
             return;
         }
+        self.guard.decided.push((Fingerprint::of(condition), holds));
         if let Some((file, tree)) = self.expand(condition) {
             return self.add_condition(Source { file, tree: &tree }, tree.expression(), holds);
         }
@@ -269,6 +328,13 @@ impl<'a> Reader<'_, 'a> {
     /// Adds the parts of a conjunction or a comparison. Returns `false` for any other operation.
     fn add_operation(&mut self, source: Source<'_>, operation: &BinaryOp, holds: bool) -> bool {
         let BinaryOp { lhs_expr: left, rhs_expr: right, .. } = operation;
+        if let (BinaryOperator::NotEq | BinaryOperator::Greater, true)
+        | (BinaryOperator::Eq, false) = (*operation.operator, holds)
+        {
+            self.guard
+                .tested
+                .extend([left, right].map(|side| Fingerprint::of(without_length(side))));
+        }
         match (*operation.operator.value(), holds) {
             (BinaryOperator::And, true) | (BinaryOperator::Or, false) => {
                 self.add_condition(source, left, holds);
@@ -337,4 +403,11 @@ impl<'a> Reader<'_, 'a> {
             self.guard.operands.push(operand);
         }
     }
+}
+
+/// Returns `x` for `length(x)`.
+fn without_length(operand: &Expression) -> &Expression {
+    let length =
+        unwrapped(operand).as_func_call().filter(|call| call.name.name.as_str() == "length");
+    length.and_then(|call| call.args.get(0)).unwrap_or(operand)
 }

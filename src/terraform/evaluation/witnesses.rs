@@ -1,0 +1,385 @@
+//! Finds mistakes in code that no scenario reaches.
+//!
+//! A witness sets just enough for that code to run, and leaves all other inputs unknown. So what fails with it, fails
+//! whenever it is turned on.
+
+use super::calls::Call;
+use super::outputs::needed_declarations;
+use super::planner::Planner;
+use super::scenario::{Layer, Scenario};
+use super::{Purpose, ScenarioResults};
+use crate::db::Files;
+use crate::id::{DeclarationId, FileId};
+use crate::messages::failed_validation;
+use crate::messages::missing_instance;
+use crate::messages::{
+    conflicting_attributes, invalid_value, out_of_bounds, pattern_mismatch, value_not_permitted,
+};
+use crate::omission::OmissionKind;
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::syntax::reach::visit_parts;
+use crate::terraform::guards::{Guard, Guards, Source};
+use crate::terraform::model::{Declaration, SymbolKind};
+use crate::terraform::reporter::Finding;
+use crate::terraform::typing::inputs::Given;
+use crate::types::partial::UNKNOWN_TEXT;
+use crate::types::{Field, StepBudget, Type, is_assertion};
+use crate::types::{Shape, convert};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// The lints of the rules that a constant in a branch can break.
+const RULES: [&str; 5] = [
+    conflicting_attributes::NAME,
+    invalid_value::NAME,
+    out_of_bounds::NAME,
+    pattern_mismatch::NAME,
+    value_not_permitted::NAME,
+];
+
+/// Variables with their values.
+type Inputs = Vec<(DeclarationId, Type)>;
+
+/// Adds the mistakes that have a witness. `known` has the inputs of each scenario, which need none.
+pub(super) fn check(
+    guards: Guards<'_>,
+    known: &[Inputs],
+    results: &mut ScenarioResults,
+    files: Files<'_>,
+) {
+    let module = guards.sources.module;
+    let budget = Rc::new(StepBudget::for_size(guards.sources.size()));
+    let mut search = Search { guards, known, results, budget, files };
+
+    for declaration in &module.declarations {
+        search.check_conditions(declaration);
+    }
+    for variable in module.symbols(SymbolKind::Variable) {
+        search.check_optional_attributes(variable);
+    }
+    if search.budget.is_exhausted() {
+        results.omissions.add(
+            OmissionKind::Values,
+            "the module has too much code that no environment reaches",
+            None,
+        );
+    }
+}
+
+struct Search<'a> {
+    guards: Guards<'a>,
+    known: &'a [Inputs],
+    results: &'a mut ScenarioResults,
+    budget: Rc<StepBudget>,
+    files: Files<'a>,
+}
+
+fn has_conditional(item: Node<'_>) -> bool {
+    item.text(item.extent()).contains('?')
+}
+
+impl Search<'_> {
+    /// Turns on a block, and each branch in it that a known condition can make fail.
+    fn check_conditions(&mut self, declaration: &Declaration) {
+        let guards = self.guards;
+        let has_run = self.results.presence.iter().any(|all| all[declaration.id] == Some(true));
+        if declaration.repetition.is_some()
+            && !has_run
+            && !self.guards.typing.interface.variables_in_repetition(declaration).is_empty()
+        {
+            self.check_guard(
+                declaration,
+                &guards.of_block(&guards.sources.items(declaration)),
+                declaration.span,
+            );
+        }
+
+        let is_wanted =
+            |item: Node<'_>| has_conditional(item) && !item.is("count") && !item.is("for_each");
+        for (attribute, guard) in guards.attributes(declaration, is_wanted) {
+            let Some(tree) = attribute.tree() else { continue };
+            let source = Source { file: attribute.file, tree: &tree };
+            let is_argument =
+                guards.typing.argument(attribute).is_some_and(|member| member.rules().is_some());
+
+            visit_parts(tree.expression(), &mut |part, reach| {
+                let Some(choice) =
+                    part.as_conditional().filter(|_| !reach.is_caught && !reach.is_in_loop)
+                else {
+                    return;
+                };
+                for (branch, holds) in [(&choice.true_expr, true), (&choice.false_expr, false)] {
+                    let span = source.span_of(branch);
+                    let is_constant = || {
+                        guards
+                            .typing
+                            .types
+                            .get(source.file, span)
+                            .is_some_and(|value| value.is_constant() && !value.is_null())
+                    };
+                    // Whether the first instance exists is the subject of `missing-instance`.
+                    let selects = attribute
+                        .text(span)
+                        .split('[')
+                        .skip(1)
+                        .any(|index| index.starts_with(|c| matches!(c, '1'..='9' | '"' | 'v')));
+                    if (selects && !branch.is_array()) || (is_argument && is_constant()) {
+                        let guard = guard.at(source, reach, guards).and(
+                            source,
+                            &choice.cond_expr,
+                            holds,
+                            guards,
+                        );
+                        self.check_guard(declaration, &guard, span);
+                    }
+                }
+            });
+        }
+    }
+
+    /// Evaluates the code at a span under its guard, if some inputs certainly fulfill that.
+    fn check_guard(&mut self, declaration: &Declaration, guard: &Guard, code: Span) -> Option<()> {
+        let typing = self.guards.typing;
+        let interface = &typing.interface;
+        let (mut inputs, mut changes, mut assumed) = (Inputs::new(), Vec::new(), Vec::new());
+        for requirement in guard.requirements(typing) {
+            let Some((name, value)) = requirement.input else {
+                assumed.push(requirement.place);
+                continue;
+            };
+            let variable = interface.find(SymbolKind::Variable, name)?;
+            let is_valid = interface.input(variable)?.is_certainly_valid(&value, &self.budget);
+            (is_valid && !value.is_null() && inputs.iter().all(|(other, _)| *other != variable))
+                .then_some(())?;
+            changes.push(format!("`{name} = {}`", value.written()));
+            inputs.push((variable, value));
+        }
+
+        // Two conditions can exclude each other in ways that do not show.
+        let is_known = assumed.is_empty()
+            && self.known.iter().any(|known| inputs.iter().all(|input| known.contains(input)));
+        if is_known || assumed.len() > 1 || guard.is_contradictory() {
+            return None;
+        }
+
+        let change = if assumed.is_empty() {
+            format!("with {}", changes.join(" and "))
+        } else {
+            format!("if `{guard}`")
+        };
+        let mut found = self.evaluate(&[declaration.id].into(), &inputs, guard, &change);
+        found.findings.retain(|finding| {
+            let is_in = |span: Span| {
+                finding.file == declaration.file && span.covers(finding.diagnostic.span)
+            };
+            let text = || &self.guards.sources.text(finding.file)[finding.diagnostic.span.range()];
+            let is_first_instance =
+                finding.diagnostic.lint == missing_instance::NAME && text().ends_with("[0]");
+            (is_in(code) && !is_first_instance)
+                || (is_in(declaration.span) && RULES.contains(&finding.diagnostic.lint))
+        });
+        if found.findings.is_empty() && found.calls.is_empty() {
+            return None;
+        }
+
+        let behind: Vec<_> = assumed.iter().flat_map(|place| self.variables_at(*place)).collect();
+        let has_validation = behind
+            .iter()
+            .any(|id| interface.input(*id).is_some_and(|input| !input.validations.is_empty()));
+        let variables: Vec<_> = inputs.iter().map(|(id, _)| *id).chain(behind).collect();
+        let selects_instances = variables.is_empty()
+            || interface
+                .variables_in_repetition(declaration)
+                .iter()
+                .any(|variable| variables.contains(&variable.id));
+        if has_validation
+            || (guard.is_partial && selects_instances && code != declaration.span)
+            || self.are_restricted(&variables)
+        {
+            return None;
+        }
+
+        let is_own = |call: &Call| {
+            assumed.is_empty()
+                && call.scenario.call_site().is_some_and(|site| site.id == declaration.id)
+        };
+        self.results.calls.extend(found.calls.into_iter().filter(is_own));
+        self.report(found.findings);
+        Some(())
+    }
+
+    /// Leaves out each `optional` attribute of a variable that has no default.
+    fn check_optional_attributes(&mut self, variable: &Declaration) -> Option<()> {
+        let Guards { typing, sources } = self.guards;
+        let declared = &typing.interface.input(variable.id)?.constraint;
+        let names = Some(optional_names(declared)).filter(|names| !names.is_empty())?;
+
+        let is_user = |user: &&Declaration| {
+            user.id != variable.id
+                && typing
+                    .interface
+                    .variables_at(user, user.file, user.span)
+                    .iter()
+                    .any(|used| used.id == variable.id)
+        };
+        let users =
+            sources.module.declarations.iter().filter(is_user).map(|user| user.id).collect();
+        let failures = |search: &Self, names: &[&str], is_omitted| {
+            let change = format!("with `{}` left out in `{}`", names[0], variable.symbol.address);
+            search
+                .evaluate(
+                    &users,
+                    &vec![(variable.id, example(declared, names, is_omitted))],
+                    &Guard::default(),
+                    &change,
+                )
+                .findings
+        };
+
+        // If the shortest valid input passes, each attribute that fails alone is protected by a test of another.
+        if failures(self, &names, true).is_empty() || self.are_restricted(&[variable.id]) {
+            return None;
+        }
+        let items = sources.items(variable);
+        for name in names.iter().filter(|name| {
+            !items
+                .iter()
+                .any(|item| item.is("validation") && item.text(item.extent()).contains(**name))
+        }) {
+            let mut found = failures(self, &[name], true);
+            if !found.is_empty() {
+                let anyway = failures(self, &[name], false);
+                found.retain(|finding| {
+                    !anyway
+                        .iter()
+                        .any(|other| other.overlaps(finding.file, finding.diagnostic.span))
+                });
+                self.report(found);
+            }
+        }
+        Some(())
+    }
+
+    fn evaluate(
+        &self,
+        wanted: &BTreeSet<DeclarationId>,
+        inputs: &Inputs,
+        guard: &Guard,
+        change: &str,
+    ) -> ScenarioResults {
+        let Guards { typing, sources } = self.guards;
+        let mut results = ScenarioResults::default();
+        self.budget.spend(sources.module.declarations.len());
+        if self.budget.is_exhausted() {
+            return results;
+        }
+
+        let order = needed_declarations(&typing.interface, wanted, false);
+        let mut planner =
+            Planner::with_order(typing, sources, Purpose::Mistakes, order, self.files);
+        planner.values.budget = Rc::clone(&self.budget);
+        planner.values.witness = Some(guard.decided.clone());
+
+        let layer = |(id, value): &(_, Type)| {
+            Layer::inline(Given { value: value.clone(), ..Given::unknown(*id) })
+        };
+        planner.run(&Scenario {
+            layers: inputs.iter().map(layer).collect(),
+            is_test: true,
+            witness: Some(change.into()),
+            ..Scenario::default()
+        });
+        planner.finish(&mut results);
+        results
+    }
+
+    fn variables_at(&self, (file, span): (FileId, Span)) -> impl Iterator<Item = DeclarationId> {
+        let interface = &self.guards.typing.interface;
+        let around = interface
+            .module
+            .declarations
+            .iter()
+            .filter(move |user| user.file == file && user.span.covers(span));
+        around
+            .flat_map(move |user| interface.variables_at(user, file, span))
+            .map(|variable| variable.id)
+    }
+
+    /// Checks whether one of the variables is secret, or is used by code that may reject the witness: a precondition, the
+    /// validation of another variable, or a branch that is written to fail.
+    fn are_restricted(&self, variables: &[DeclarationId]) -> bool {
+        let Guards { typing, sources } = self.guards;
+        let mut tests = Vec::new();
+        for declaration in &sources.module.declarations {
+            tests.extend(
+                (declaration.variable().is_some() && !variables.contains(&declaration.id))
+                    .then_some((declaration.file, declaration.span)),
+            );
+            for (attribute, _) in self.guards.attributes(declaration, |item| {
+                has_conditional(item) || item.has_name_in_code("condition")
+            }) {
+                let mut is_test = attribute.is("condition");
+                attribute.tree().inspect(|tree| {
+                    visit_parts(tree.expression(), &mut |part, _| is_test |= is_assertion(part))
+                });
+                tests.extend(is_test.then_some((attribute.file, attribute.value_span())));
+            }
+        }
+        variables.iter().any(|id| typing.interface.is_secret(*id))
+            || tests
+                .into_iter()
+                .flat_map(|place| self.variables_at(place))
+                .any(|id| variables.contains(&id))
+    }
+
+    fn report(&mut self, findings: Vec<Finding>) {
+        for finding in findings {
+            // A precondition in the guarded code is there to reject the witness.
+            if finding.diagnostic.lint != failed_validation::NAME
+                && !self.results.has_mistake_at(finding.file, finding.diagnostic.span)
+            {
+                self.results.findings.push(finding);
+            }
+        }
+    }
+}
+
+fn is_optional(field: &Field) -> bool {
+    field.default.as_ref().is_some_and(|default| default.is_null())
+}
+
+/// Returns the names of the optional attributes without a default, at any level of a type.
+fn optional_names(declared: &Type) -> Vec<&str> {
+    if let Shape::Collection(_, elements) = declared.shape() {
+        return optional_names(&elements.of);
+    }
+    let fields = declared.fields().unwrap_or_default().iter();
+    fields
+        .flat_map(|field| {
+            optional_names(&field.of).into_iter().chain(is_optional(field).then_some(&*field.name))
+        })
+        .collect()
+}
+
+/// Returns a value of a type that has one element on each way to the attributes with these `names`. Nothing else is known.
+fn example(declared: &Type, names: &[&str], is_omitted: bool) -> Type {
+    let inner = |of| example(of, names, is_omitted);
+    let value = match declared.shape() {
+        _ if !optional_names(declared).iter().any(|name| names.contains(name)) => {
+            return declared.without_defaults();
+        }
+        Shape::Collection(kind, elements) if kind.is_keyed() => {
+            Type::object([Field::new(UNKNOWN_TEXT, inner(&elements.of))])
+        }
+        Shape::Collection(_, elements) => Type::tuple([inner(&elements.of)]),
+        _ => Type::object(declared.fields().unwrap_or_default().iter().map(|field| {
+            field.with(if is_omitted && is_optional(field) && names.contains(&&*field.name) {
+                field.of.null()
+            } else {
+                inner(&field.of)
+            })
+        })),
+    };
+    convert(&value, &declared.without_defaults()).unwrap_or(value)
+}

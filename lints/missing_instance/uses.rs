@@ -31,10 +31,11 @@ pub(super) fn uses_in<'a>(user: &Declaration, context: &'a ModuleContext<'a>) ->
         let source = Source { file: attribute.file, tree: &tree };
         visit_parts(tree.expression(), &mut |part, reach| {
             let traversal = part.as_traversal().filter(|_| !reach.is_caught && !reach.is_in_loop);
-            let used = traversal.and_then(|traversal| use_in(traversal, source, context.module));
-            found.extend(
-                used.map(|used| Use { guard: guard.at(source, reach, context.guards()), ..used }),
-            );
+            let indexed = traversal.and_then(|traversal| use_in(traversal, source, context.module));
+            found.extend(indexed.map(|indexed| Use {
+                guard: guard.at(source, reach, context.guards()),
+                ..indexed
+            }));
         });
     }
     found

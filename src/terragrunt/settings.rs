@@ -106,9 +106,11 @@ pub(super) fn value_sources(
     }
 
     let is_copied = !unit.modules.contains(&unit.directory);
-    let copied = is_copied
-        .then(|| Guess::of(&files.get(&unit.directory), files).automatic)
-        .unwrap_or_default();
+    let copied = if is_copied {
+        Guess::of(&files.get(&unit.directory), files).automatic
+    } else {
+        Vec::new()
+    };
     Some(
         copied.into_iter().map(ValueSource::File).chain(by_label.into_values().flatten()).collect(),
     )

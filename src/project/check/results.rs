@@ -246,7 +246,7 @@ impl Derived for CheckedFile {
             .or((linted.template == Some(Template::Certain)).then_some(Cause::Placeholders));
 
         let all =
-            || linted.report.diagnostics.iter().chain(from_unit.iter().map(|found| found.text()));
+            || linted.report.diagnostics.iter().chain(from_unit.iter().map(FullDiagnostic::text));
         let needs_newer_tool = all()
             .any(|found| found.assumptions.meet(Assumptions::KNOWN_RELEASE))
             && linted.analyzer.is_some_and(|analyzer| analyzer.needs_newer_tool(path, files));
@@ -284,7 +284,7 @@ fn find_skip_cause(
     }
 
     let diagnostics =
-        || report.diagnostics.iter().chain(from_unit.iter().map(|found| found.text()));
+        || report.diagnostics.iter().chain(from_unit.iter().map(FullDiagnostic::text));
     let errors: Vec<&Diagnostic> = diagnostics().filter(|found| is_error(found)).collect();
 
     // A file with errors can always be skipped. This decides whether its warnings are a reason too.

@@ -129,7 +129,7 @@ fn in_generated(
     files: Files<'_>,
 ) -> Vec<FullDiagnostic> {
     let (module, found) = check_generated(generated, directory, files);
-    let mut found: Vec<Diagnostic> = found.into_iter().map(|found| found.into_public()).collect();
+    let mut found: Vec<Diagnostic> = found.into_iter().map(FullDiagnostic::into_public).collect();
     if run.raises_constraints {
         found
             .extend(excluding(&module, files).map(|pair| excludes_upgrade(generated.header, pair)));

@@ -18,6 +18,7 @@ use crate::terraform::reporter::Finding;
 use crate::terraform::test_run::{TestRun, is_of_own_module};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::evaluator::Evaluator;
+use crate::types::Marks;
 use crate::types::{Certainty, Problem};
 use crate::types::{StepBudget, Type, infer};
 use std::rc::Rc;
@@ -154,7 +155,13 @@ impl Planner<'_> {
 
     /// Returns a diagnostic if a condition is false, or selects something that does not exist.
     fn refute(&self, condition: Node<'_>, run: TestRun<'_>) -> Option<Diagnostic> {
-        let tree = condition.tree()?;
+        // An apply can write any file.
+        let tree = condition.tree().filter(|tree| {
+            !tree
+                .source()
+                .split(|c: char| !c.is_alphanumeric() && !"._".contains(c))
+                .any(|word| word.starts_with("file"))
+        })?;
         let evaluate = |part| {
             let walk = &mut Console { callers: &[] };
             Evaluator::run(&self.facts, &self.values, walk, None, |evaluator| {
@@ -203,6 +210,12 @@ impl Planner<'_> {
             return None;
         }
 
+        let is_secret = (left.all_marks() | right.all_marks()).has(Marks::CONFIDENTIAL)
+            || run
+                .top_level
+                .blocks("variable", 1)
+                .any(|block| block.attribute("sensitive").is_some());
+        let [left, right] = [left, right].map(|side| side.marked(Marks::HIDDEN.when(is_secret)));
         let [left, right] = if left.mask().is_none()
             && left.written() == right.written()
             && left.to_string() != right.to_string()

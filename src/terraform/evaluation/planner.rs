@@ -48,6 +48,8 @@ pub(crate) struct Planner<'m> {
     pub(super) purpose: Purpose,
     /// In a test, the attributes that mocks give to resources, by the ids of these.
     pub(super) mocks: HashMap<DeclarationId, Type>,
+    /// Whether code is evaluated even if no input affects it.
+    pub(super) needs_all: bool,
     pub(super) scripts: OnceCell<Arc<Scripts>>,
     pub(super) custom: Option<CustomRun<'m>>,
     pub(super) order: Order,
@@ -124,6 +126,7 @@ impl<'m> Planner<'m> {
             purpose,
             scripts: OnceCell::new(),
             custom: None,
+            needs_all: false,
             mocks: HashMap::default(),
             order,
             used_outputs: OnceCell::new(),
@@ -278,7 +281,7 @@ impl<'m> Planner<'m> {
             places.extend(self.typing.interface.graph.workspace_uses(id));
         }
         let is_observed = self.purpose != Purpose::Outputs && !scenario.is_test;
-        let focus = if self.is_asked() || self.values.witness.is_some() {
+        let focus = if self.is_asked() || self.needs_all {
             Focus::on_all(scenario, self.has_secret(declaration), is_observed)
         } else {
             Focus::on(places, scenario, is_observed)

@@ -147,7 +147,9 @@ impl FoundScenarios {
             self.add_unit(unit, &automatic, &mut reader);
         }
         if !needs_all {
-            test_scenarios(typing, &automatic, files).iter().for_each(|test| self.add(test, files));
+            for test in test_scenarios(typing, &automatic, files) {
+                self.add(&test, files);
+            }
         }
 
         // Without steps, the validations of the remaining inputs were not evaluated.

@@ -141,7 +141,7 @@ impl<'m> Planner<'m> {
             notes.extend(
                 run.unit
                     .iter()
-                    .flat_map(|unit| unit.assumptions.get(&*variable.symbol.address))
+                    .filter_map(|unit| unit.assumptions.get(&*variable.symbol.address))
                     .cloned(),
             );
             if !is_guessed || scenario.given(variable.id).is_some() {

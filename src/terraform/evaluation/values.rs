@@ -233,7 +233,9 @@ impl ScenarioValues {
         let evaluations = planner.finish(&mut results);
         if purpose == Purpose::Mistakes && !is_cut_short {
             let guards = Guards { typing: &typing, sources: &sources };
-            witnesses::check(guards, &known_values, &mut results, files);
+            let has_repeated_call =
+                scenarios.iter().any(|scenario| scenario.inputs.has_repeated_call());
+            witnesses::check(guards, &known_values, has_repeated_call, &mut results, files);
             assertions::check(&typing, &sources, &mut results, files);
         }
         Self { results: Arc::new(results), scenarios, evaluations, is_exhaustive }

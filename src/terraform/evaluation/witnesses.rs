@@ -22,7 +22,9 @@ use crate::syntax::reach::visit_parts;
 use crate::terraform::guards::{Guard, Guards, Source};
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::reporter::Finding;
+use crate::terraform::typing::broken_rules;
 use crate::terraform::typing::inputs::Given;
+use crate::text::find_word;
 use crate::types::partial::UNKNOWN_TEXT;
 use crate::types::{Field, StepBudget, Type, is_assertion};
 use crate::types::{Shape, convert};
@@ -45,6 +47,7 @@ type Inputs = Vec<(DeclarationId, Type)>;
 pub(super) fn check(
     guards: Guards<'_>,
     known: &[Inputs],
+    has_repeated_call: bool,
     results: &mut ScenarioResults,
     files: Files<'_>,
 ) {
@@ -55,7 +58,8 @@ pub(super) fn check(
     for declaration in &module.declarations {
         search.check_conditions(declaration);
     }
-    for variable in module.symbols(SymbolKind::Variable) {
+    // The `count` or `for_each` of a call can be the test that protects an attribute.
+    for variable in module.symbols(SymbolKind::Variable).filter(|_| !has_repeated_call) {
         search.check_optional_attributes(variable);
     }
     if search.budget.is_exhausted() {
@@ -79,6 +83,11 @@ fn has_conditional(item: Node<'_>) -> bool {
     item.text(item.extent()).contains('?')
 }
 
+/// Checks for an index such as `[1]`.
+fn has_index(text: &str) -> bool {
+    text.split('[').skip(1).any(|index| index.starts_with(|c| matches!(c, '1'..='9')))
+}
+
 impl Search<'_> {
     /// Turns on a block, and each branch in it that a known condition can make fail.
     fn check_conditions(&mut self, declaration: &Declaration) {
@@ -100,8 +109,6 @@ impl Search<'_> {
         for (attribute, guard) in guards.attributes(declaration, is_wanted) {
             let Some(tree) = attribute.tree() else { continue };
             let source = Source { file: attribute.file, tree: &tree };
-            let is_argument =
-                guards.typing.argument(attribute).is_some_and(|member| member.rules().is_some());
 
             visit_parts(tree.expression(), &mut |part, reach| {
                 let Some(choice) =
@@ -111,20 +118,11 @@ impl Search<'_> {
                 };
                 for (branch, holds) in [(&choice.true_expr, true), (&choice.false_expr, false)] {
                     let span = source.span_of(branch);
-                    let is_constant = || {
-                        guards
-                            .typing
-                            .types
-                            .get(source.file, span)
-                            .is_some_and(|value| value.is_constant() && !value.is_null())
-                    };
                     // Whether the first instance exists is the subject of `missing-instance`.
-                    let selects = attribute
-                        .text(span)
-                        .split('[')
-                        .skip(1)
-                        .any(|index| index.starts_with(|c| matches!(c, '1'..='9' | '"' | 'v')));
-                    if (selects && !branch.is_array()) || (is_argument && is_constant()) {
+                    let selects = has_index(attribute.text(span))
+                        || (attribute.text(span).contains("[var.") && !branch.is_array());
+                    let is_optional = choice.true_expr.is_null() || choice.false_expr.is_null();
+                    if selects || self.may_break_rule(declaration, attribute, span, is_optional) {
                         let guard = guard.at(source, reach, guards).and(
                             source,
                             &choice.cond_expr,
@@ -136,6 +134,28 @@ impl Search<'_> {
                 }
             });
         }
+    }
+
+    /// Checks whether a branch is a constant that its argument rejects, or that can conflict with another argument.
+    fn may_break_rule(
+        &self,
+        block: &Declaration,
+        argument: Node<'_>,
+        branch: Span,
+        is_optional: bool,
+    ) -> bool {
+        let typing = self.guards.typing;
+        let Some((member, fit)) = typing.argument(argument).zip(typing.schema_fit(block)) else {
+            return false;
+        };
+        let constant = member
+            .rules()
+            .and_then(|_| typing.types.get(argument.file, branch))
+            .filter(Type::is_present);
+        constant.is_some_and(|value| {
+            is_optional
+                || !broken_rules(argument, &value, member, fit, &|| None).problems.is_empty()
+        })
     }
 
     /// Evaluates the code at a span under its guard, if some inputs certainly fulfill that.
@@ -159,7 +179,11 @@ impl Search<'_> {
         // Two conditions can exclude each other in ways that do not show.
         let is_known = assumed.is_empty()
             && self.known.iter().any(|known| inputs.iter().all(|input| known.contains(input)));
-        if is_known || assumed.len() > 1 || guard.is_contradictory() {
+        // An assumption gives no new value to a whole block, only instances.
+        let is_futile = !assumed.is_empty()
+            && code == declaration.span
+            && !has_index(&self.guards.sources.text(declaration.file)[code.range()]);
+        if is_known || is_futile || assumed.len() > 1 || guard.is_contradictory() {
             return None;
         }
 
@@ -243,9 +267,9 @@ impl Search<'_> {
         }
         let items = sources.items(variable);
         for name in names.iter().filter(|name| {
-            !items
-                .iter()
-                .any(|item| item.is("validation") && item.text(item.extent()).contains(**name))
+            !items.iter().any(|item| {
+                item.is("validation") && find_word(item.text(item.extent()), name).is_some()
+            })
         }) {
             let mut found = failures(self, &[name], true);
             if !found.is_empty() {
@@ -279,6 +303,8 @@ impl Search<'_> {
         let mut planner =
             Planner::with_order(typing, sources, Purpose::Mistakes, order, self.files);
         planner.values.budget = Rc::clone(&self.budget);
+        planner.output_budget = Rc::new(StepBudget::with_steps(0));
+        planner.needs_all = guard.requirements(typing).any(|required| required.input.is_none());
         planner.values.witness = Some(guard.decided.clone());
 
         let layer = |(id, value): &(_, Type)| {

@@ -228,12 +228,10 @@ fn value_problems(
     Written::of(argument).convert(&value.clone().marked(marks), &member.constraint()).problems
 }
 
-/// Checks for a resource of the older SDK, which rejects `null` in any list. Only that SDK makes `id` an argument.
+/// Checks for a resource of the older SDK, which rejects `null` in any list. Only that SDK exports `id` as optional.
 fn rejects_null_elements(evaluator: &Evaluator<'_>) -> bool {
     let resource = evaluator.owner.and_then(|owner| evaluator.facts.matches.of_resource(owner));
-    resource
-        .and_then(|bound| bound.member.get("id"))
-        .is_some_and(|id| !id.is(flag::READ_ONLY | flag::REQUIRED))
+    resource.and_then(|bound| bound.member.get("id")).is_some_and(|id| id.is(flag::COMPUTED))
 }
 
 /// Checks the `identity` of an `import` block against the resource that `to` names. Returns `None` if

@@ -168,7 +168,7 @@ impl Scope for Evaluator<'_> {
     }
 
     fn is_after_apply(&self) -> bool {
-        self.values.causes.is_some()
+        self.values.causes.is_some() || self.values.witness.is_some()
     }
 
     fn answering(&self) -> Option<Answering> {

@@ -106,16 +106,17 @@ impl fmt::Display for Release {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+/// The order is that of clauses with the same version in a lock file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Operator {
-    Equal,
-    NotEqual,
     Greater,
     GreaterOrEqual,
-    Less,
-    LessOrEqual,
+    Equal,
     /// `~>`: only the last number that is written may grow. `~> 5` is `~> 5.0`.
     Pessimistic,
+    LessOrEqual,
+    Less,
+    NotEqual,
 }
 
 /// The signs of the operators, each before those that it starts with.

@@ -42,6 +42,12 @@ pub(crate) fn not_exact(span: Span) -> Diagnostic {
         .help("remove this block, and run `terraform init`")
 }
 
+/// Reports a version or a constraint in a lock file that Terraform would write as `normalized`.
+pub(crate) fn not_normalized(span: Span, normalized: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("expected the normalized form `{normalized}`"))
+        .help("write that; Terraform rejects any other form in a lock file")
+}
+
 /// Reports two constraints that no version meets together. Without a `provider`, they are for Terraform.
 pub(crate) fn conflict(
     span: Span,

@@ -28,7 +28,7 @@ impl SchemaFile {
         let lock_file = files.shown(&lock_file).display();
 
         let locks = files.get::<Locks>(directory);
-        if locks.is_broken || locks.providers.is_empty() {
+        if locks.providers.is_empty() {
             return Err(format!(
                 "cannot read the versions in the lock file `{lock_file}`; run `terraform init`, or name the \
                  directory in which it has run"

@@ -117,7 +117,8 @@ def test_packages_with_the_program_have_the_notices():
 
 
 def test_notices_name_all_built_in_providers():
-    names = [line.split()[0] for line in (ROOT / "src/providers/releases.txt").read_text().splitlines()]
+    lists = (ROOT / "src/providers").glob("*.txt")
+    names = [line.split()[0] for path in lists for line in path.read_text().splitlines()]
     assert set(names) <= set(re.findall(r"\w+", (ROOT / "src/NOTICES.txt").read_text()))
 
 

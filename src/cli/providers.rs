@@ -105,11 +105,11 @@ impl From<Use> for Row {
         versions.dedup();
 
         let note = match &schema {
-            Ok(schema) if schema.follows_guide() => Some(
-                "mostly warnings, since the newest major only follows its upgrade guide".to_owned(),
-            ),
             Ok(schema) if schema.fit == Fit::Uncertain && address != CORE => {
                 Some("mostly warnings, since the version in use can differ".to_owned())
+            }
+            Ok(schema) if schema.is_from_bindings() => {
+                Some("from bindings, which lack new deprecations and rules".to_owned())
             }
             Ok(_) => None,
             Err(reason) => Some(reason.to_string()),

@@ -10,19 +10,24 @@ use std::sync::{Arc, LazyLock};
 static DATA: &[u8] = include_bytes!("builtin.bin");
 
 /// The releases after which their major version got no further one.
-const LAST_RELEASES: [(&str, [u64; 3]); 5] = [
+const LAST_RELEASES: [(&str, [u64; 3]); 6] = [
     ("hashicorp/aws", [4, 67, 0]),
     ("hashicorp/aws", [5, 100, 0]),
     ("hashicorp/azuread", [2, 53, 1]),
     ("hashicorp/helm", [2, 17, 0]),
     ("hashicorp/kubernetes", [2, 38, 0]),
+    ("hashicorp/template", [2, 2, 0]),
 ];
 
 /// Providers that have all the definitions of another one and more, each with that one.
 const VARIANTS: [(&str, &str); 1] = [("hashicorp/google-beta", "hashicorp/google")];
 
-/// Major versions that are in use, but that conda-forge lacks. An older schema must not stand in for them.
-const MISSING_MAJORS: [(&str, u64); 1] = [("integrations/github", 6)];
+/// The former addresses of providers, each with the current one.
+const MOVED: [(&str, &str); 3] = [
+    ("databrickslabs/databricks", "databricks/databricks"),
+    ("hashicorp/github", "integrations/github"),
+    ("hashicorp/oci", "oracle/oci"),
+];
 
 /// The providers whose rules `.ci/providers` learns, each from a major version on.
 const WITH_RULES: [(&str, u64); 3] =
@@ -32,21 +37,38 @@ const WITH_RULES: [(&str, u64); 3] =
 pub(super) static RELEASES: LazyLock<Vec<Arc<Release>>> = LazyLock::new(|| {
     let stored = Stored::all(Cow::Borrowed(DATA)).into_iter();
     let mut all: Vec<_> = stored.map(|stored| Arc::new(Release::from(stored))).collect();
-    let order = |a: &Arc<Release>, b: &Arc<Release>| {
-        (&a.address, &a.version).cmp(&(&b.address, &b.version))
-    };
-    sort::by(&mut all, order);
-    all.extend(super::guide::releases(&all));
-    sort::by(&mut all, order);
+    sort::by(&mut all, |a, b| (&a.address, &a.version).cmp(&(&b.address, &b.version)));
     all
 });
 
+/// Returns the main address of a built-in provider that has several. Any other address is returned as it is.
+pub(crate) fn main_address(address: &str) -> &str {
+    let built_in = RELEASES.iter().map(|release| &*release.address);
+    let mut known = built_in.chain(VARIANTS.map(|(variant, _)| variant));
+    let main = match address.split_once('/') {
+        Some(("opentofu", name)) => {
+            known.find(|known| known.strip_prefix("hashicorp/") == Some(name))
+        }
+        // Providers were in this namespace before their authors published them.
+        Some(("terraform-providers", name)) => {
+            known.find(|known| known.rsplit('/').next() == Some(name))
+        }
+        _ => MOVED.iter().find(|(former, _)| *former == address).map(|(_, current)| *current),
+    };
+    main.unwrap_or(address)
+}
+
 /// Returns the provider whose schemas are used for one.
 pub(crate) fn original(address: &str) -> &str {
+    let address = main_address(address);
     VARIANTS
         .iter()
         .find(|(variant, _)| *variant == address)
         .map_or(address, |(_, original)| original)
+}
+
+pub(super) fn is_variant(address: &str) -> bool {
+    original(address) != main_address(address)
 }
 
 /// Returns the releases of a provider, starting with the oldest.
@@ -56,12 +78,13 @@ pub(super) fn releases(address: &str) -> &'static [Arc<Release>] {
     &RELEASES[start..end]
 }
 
-pub(super) fn is_last_release(address: &str, version: &Version) -> bool {
-    LAST_RELEASES.contains(&(address, [version.major, version.minor, version.patch]))
+/// Like [`releases`], without those from bindings.
+pub(super) fn exports(address: &str) -> impl DoubleEndedIterator<Item = &'static Release> {
+    releases(address).iter().map(Arc::as_ref).filter(|release| !release.is_from_bindings())
 }
 
-pub(super) fn missing_major(address: &str) -> Option<u64> {
-    MISSING_MAJORS.iter().find(|(known, _)| *known == address).map(|(_, major)| *major)
+pub(super) fn is_last_release(address: &str, version: &Version) -> bool {
+    LAST_RELEASES.contains(&(main_address(address), [version.major, version.minor, version.patch]))
 }
 
 pub(super) fn first_major_with_rules(address: &str) -> Option<u64> {

@@ -45,8 +45,12 @@ impl<'a> Candidate<'a> {
         }
     }
 
-    pub(super) fn follows_guide(self) -> bool {
-        matches!(self, Self::BuiltIn(release) if release.follows_guide())
+    pub(super) fn is_from_bindings(self) -> bool {
+        matches!(self, Self::BuiltIn(release) if release.is_from_bindings())
+    }
+
+    fn is_new_major(self) -> bool {
+        matches!(self, Self::BuiltIn(release) if release.is_new_major())
     }
 
     fn is_saved(self) -> bool {
@@ -92,9 +96,11 @@ impl<'a> Major<'a> {
     /// Returns the releases that enclose the versions in use as closely as possible.
     fn enclosing(self, constraints: &[Constraint]) -> Enclosing<'a> {
         // The early built-in release only serves as a lower bound, since it has fewer deprecations.
-        let last_built_in = self.last_built_in().map(Candidate::version);
+        let is_export =
+            |candidate: &&Candidate<'_>| !candidate.is_saved() && !candidate.is_from_bindings();
+        let last_export = self.0.iter().rfind(is_export).map(|export| export.version());
         let is_upper_bound = |candidate: &&Candidate<'_>| {
-            (candidate.is_saved() || Some(candidate.version()) == last_built_in)
+            (candidate.is_saved() || Some(candidate.version()) >= last_export)
                 && constraints
                     .iter()
                     .all(|allowed| allowed.lowest_from(&candidate.version().next()).is_none())
@@ -122,9 +128,7 @@ impl Enclosing<'_> {
         let unknown = if is_finished { Version::start_of(newest.major + 1) } else { newest.next() };
 
         match self.major.lowest_in(constraint) {
-            _ if self.newest.follows_guide() || constraint.lowest_from(&unknown).is_some() => {
-                Fit::Uncertain
-            }
+            _ if constraint.lowest_from(&unknown).is_some() => Fit::Uncertain,
             Some(_) if constraint.allows(newest) => Fit::Exact,
             Some(oldest) if oldest >= *self.early.version() => Fit::Between,
             // One release does not show what earlier ones had.
@@ -154,7 +158,7 @@ pub(super) fn choose(
     let used = used_majors(address, &majors, constraints)?;
 
     let is_of_variant =
-        original(address) != address && used.iter().any(|used| !used.newest.is_saved());
+        builtin::is_variant(address) && used.iter().any(|used| !used.newest.is_saved());
     let fit = match &used[..] {
         [only] if !is_of_variant => {
             constraints.iter().map(|allowed| only.fit(address, allowed)).fold(Fit::Exact, Fit::max)
@@ -201,27 +205,24 @@ fn used_majors<'a>(
     majors: &[Major<'a>],
     constraints: &[Constraint],
 ) -> Result<Vec<Enclosing<'a>>, NoSchema> {
-    let newest = majors.last().ok_or(NoSchema::Provider)?.number();
+    if majors.is_empty() {
+        return Err(NoSchema::Provider);
+    }
+
     let is_used = |major: &&Major<'_>| {
         let likely = if builtin::is_outdated(address, major.number()) { 1 } else { LIKELY_MAJORS };
         constraints.iter().any(|constraint| {
             let allowed = majors.iter().rev().filter(|other| other.is_allowed_by(constraint));
-            // A major that only a guide describes is so new that it has not displaced an older one yet.
+            // A major that only bindings describe is so new that it has not displaced an older one yet.
             let newer = allowed
-                .filter(|other| other.number() > major.number() && !other.last().follows_guide());
+                .filter(|other| other.number() > major.number() && !other.last().is_new_major());
             major.is_allowed_by(constraint) && newer.count() < likely
         })
     };
     let used: Vec<_> =
         majors.iter().filter(is_used).map(|major| major.enclosing(constraints)).collect();
 
-    let may_use_missing = builtin::missing_major(address).is_some_and(|missing| {
-        missing > newest
-            && constraints
-                .iter()
-                .any(|allowed| allowed.lowest_from(&Version::start_of(missing)).is_some())
-    });
-    if used.is_empty() || may_use_missing {
+    if used.is_empty() {
         return Err(NoSchema::Version(
             majors.iter().map(|major| major.last().version().to_string()).collect(),
         ));

@@ -6,7 +6,7 @@
 //!
 //! | Record | Numbers |
 //! | --- | --- |
-//! | provider | address, version, and a body for each kind of definition |
+//! | provider | address, version, a body for each kind of definition, and 1 if it is from bindings |
 //! | body | members, sorted by name; the parameters of a function keep their order |
 //! | member | name, flags, leaf, layers, maximum and minimum number of blocks, replacement, rules in JSON |
 
@@ -26,6 +26,7 @@ pub(super) mod provider_field {
     pub(crate) const VERSION: usize = 1;
     /// The bodies are in the order of [`Kind`](crate::providers::Kind).
     pub(crate) const FIRST_BODY: usize = 2;
+    pub(crate) const IS_FROM_BINDINGS: usize = 10;
 }
 
 /// A type: a leaf, and the collections around it.
@@ -110,6 +111,10 @@ pub(crate) mod flag {
     pub(crate) const BODY_RULES: u32 = 1 << 11;
     /// In a union of releases, one of them calls it or a part of it secret. This flag is never stored.
     pub(crate) const SECRET_IN_SOME: u32 = 1 << 12;
+    /// Only bindings have it, so it is not known whether the provider calls it sensitive.
+    pub(crate) const NEW: u32 = 1 << 13;
+    /// The bindings lack its parts, which are those of an earlier release.
+    pub(crate) const INHERITED: u32 = 1 << 14;
     /// The flags of a value that no output may show.
     pub(crate) const SECRET: u32 = SENSITIVE | WRITE_ONLY | SECRET_IN_SOME;
 }

@@ -7,9 +7,10 @@ use crate::types::Type;
 use foldhash::HashMap;
 use std::sync::Arc;
 
-/// The flags that allow something. The union has them if either version does. All others demand or report
+/// The flags that allow something or leave it open. The union has them if either version does. All others demand or report
 /// something, such as `REQUIRED` and `READ_ONLY`, and so need both versions.
-const PERMISSIONS: u32 = flag::ATTRIBUTE | flag::BLOCK | flag::WRITE_ONLY | flag::COMPUTED;
+const PERMISSIONS: u32 =
+    flag::ATTRIBUTE | flag::BLOCK | flag::WRITE_ONLY | flag::COMPUTED | flag::NEW | flag::INHERITED;
 
 /// The flags that make a member necessary, which it is not if only one version has it.
 const OBLIGATIONS: u32 = flag::REQUIRED | flag::FIELD | flag::BODY_RULES;

@@ -10,7 +10,6 @@ mod describe;
 mod export;
 mod format;
 mod formats;
-mod guide;
 mod member;
 mod merge;
 mod release;
@@ -21,7 +20,7 @@ mod stability;
 mod store;
 mod upgrade;
 
-pub(crate) use builtin::original;
+pub(crate) use builtin::{main_address, original};
 pub(crate) use catalog::{Catalog, NoSchema, Options};
 pub(crate) use choice::stand_in;
 pub(crate) use format::{address, flag};
@@ -157,9 +156,33 @@ impl Provider {
         self.releases.iter().any(|release| release.version.major != self.releases[0].version.major)
     }
 
-    /// Checks whether its newest release is only known from an upgrade guide.
-    pub(crate) fn follows_guide(&self) -> bool {
-        self.releases.last().is_some_and(|release| release.follows_guide())
+    /// Checks whether its newest release is only known from bindings.
+    pub(crate) fn is_from_bindings(&self) -> bool {
+        self.releases.last().is_some_and(|release| release.is_from_bindings())
+    }
+
+    /// Checks whether its newest release has the rules of an earlier major version.
+    pub(crate) fn is_new_major(&self) -> bool {
+        self.releases.last().is_some_and(|release| release.is_new_major())
+    }
+
+    /// Checks whether it is from bindings, and no earlier release has an export.
+    pub(crate) fn has_only_bindings(&self) -> bool {
+        self.releases.iter().all(|release| release.base().is_none())
+    }
+
+    /// Checks whether it is from bindings that would not show the name at `path` if the provider had it.
+    pub(crate) fn may_omit(&self, kind: Kind, path: &[&str]) -> bool {
+        let Some(newest) = self.releases.last().filter(|last| last.is_from_bindings()) else {
+            return false;
+        };
+        match kind {
+            Kind::Function | Kind::Action | Kind::List | Kind::Identity => true,
+            Kind::Ephemeral => newest.names(kind).is_empty(),
+            Kind::Resource | Kind::Data | Kind::Configuration => (1..path.len())
+                .filter_map(|end| newest.member_at(kind, &path[..end]))
+                .any(|parent| parent.is(flag::INHERITED)),
+        }
     }
 
     /// Checks whether it is an export that replaces a built-in schema with rules.
@@ -176,10 +199,11 @@ impl Provider {
                 .all(|release| builtin::is_outdated(&release.address, release.version.major))
     }
 
-    /// Returns how well the learned rules describe the version in use. A saved release has those of others.
+    /// Returns how well the learned rules describe the version in use. Only built-in exports have their own.
     pub(crate) fn fit_of_rules(&self) -> Fit {
         let fits = self.releases.iter().map(|release| match &release.definitions {
-            Definitions::Stored(_) | Definitions::Guide(_) => Fit::Exact,
+            Definitions::Stored(stored) if stored.is_from_bindings() => Fit::Uncertain,
+            Definitions::Stored(_) => Fit::Exact,
             Definitions::Saved(saved) => saved.fit_of_rules(),
         });
         fits.fold(self.fit, Fit::max)
@@ -332,7 +356,7 @@ pub(crate) fn corrected_name(kind: Kind, path: &[&str]) -> Option<String> {
         |path: &[&str]| releases.iter().any(|release| release.member_at(kind, path).is_some());
     let wrong = (0..path.len()).find(|last| !exists(&path[..=*last]))?;
 
-    let newest = releases.iter().rfind(|release| !release.follows_guide())?;
+    let newest = releases.iter().rfind(|release| !release.is_new_major())?;
     let parent = newest.member_at(kind, &path[..wrong]);
     let known = match &parent {
         Some(parent) => parent.members().iter().map(|member| &*member.name).collect(),
@@ -351,9 +375,7 @@ pub(crate) fn is_built_in(address: &str) -> bool {
     !builtin::releases(original(address)).is_empty()
 }
 
-/// Checks whether exactly this version of a provider is built in.
+/// Checks whether the export of exactly this version of a provider is built in.
 pub(crate) fn is_built_in_release(address: &str, version: &Version) -> bool {
-    builtin::releases(address)
-        .iter()
-        .any(|release| release.version == *version && !release.follows_guide())
+    builtin::exports(main_address(address)).any(|release| release.version == *version)
 }

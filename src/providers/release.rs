@@ -1,9 +1,8 @@
 //! The definitions of one version of a provider, wherever they come from.
 
-use super::guide::Guide;
 use super::saved::Saved;
 use super::store::Stored;
-use super::{Kind, Member};
+use super::{Kind, Member, builtin};
 use crate::version::Version;
 use std::sync::Arc;
 
@@ -17,7 +16,6 @@ pub(super) struct Release {
 pub(super) enum Definitions {
     Stored(Stored),
     Saved(Saved),
-    Guide(Guide),
 }
 
 impl From<Stored> for Release {
@@ -31,23 +29,32 @@ impl From<Stored> for Release {
 }
 
 impl Release {
-    pub(super) const fn follows_guide(&self) -> bool {
-        matches!(self.definitions, Definitions::Guide(_))
+    pub(super) fn is_from_bindings(&self) -> bool {
+        matches!(&self.definitions, Definitions::Stored(stored) if stored.is_from_bindings())
+    }
+
+    /// Returns the export that its rules and deprecations are from. That is itself, unless it is from bindings.
+    pub(super) fn base(&self) -> Option<&Self> {
+        if !self.is_from_bindings() {
+            return Some(self);
+        }
+        builtin::exports(&self.address).rfind(|export| export.version < self.version)
     }
 
     /// Returns the major version from which its rules for values were learned.
     pub(super) fn major_of_rules(&self) -> u64 {
-        match &self.definitions {
-            Definitions::Guide(guide) => guide.base.version.major,
-            _ => self.version.major,
-        }
+        self.base().unwrap_or(self).version.major
+    }
+
+    /// Checks whether only earlier major versions have an export.
+    pub(super) fn is_new_major(&self) -> bool {
+        self.major_of_rules() < self.version.major
     }
 
     pub(super) fn names(&self, kind: Kind) -> Vec<&str> {
         match &self.definitions {
             Definitions::Stored(stored) => stored.names(kind).collect(),
             Definitions::Saved(saved) => saved.names(kind).collect(),
-            Definitions::Guide(guide) => guide.names(kind),
         }
     }
 
@@ -55,7 +62,6 @@ impl Release {
         match &self.definitions {
             Definitions::Stored(stored) => stored.get(kind, name),
             Definitions::Saved(saved) => saved.get(kind, name),
-            Definitions::Guide(guide) => guide.get(kind, name),
         }
     }
 

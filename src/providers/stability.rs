@@ -27,11 +27,12 @@ pub(crate) enum Changeable {
 impl Provider {
     /// Checks whether a rule of the member at `path` is stable. The path starts with the name of a definition.
     pub(crate) fn is_stable(&self, rule: Changeable, kind: Kind, path: &[&str]) -> bool {
-        let all = builtin::releases(builtin::original(self.address()));
+        // Bindings only repeat the rules of an export.
+        let all = || builtin::exports(builtin::original(self.address()));
         let majors = self.releases[0].major_of_rules()
             ..=self.releases[self.releases.len() - 1].major_of_rules();
-        let previous = all.iter().rfind(|release| release.version.major < *majors.start());
-        let in_use = all.iter().filter(|release| majors.contains(&release.version.major));
+        let previous = all().rfind(|release| release.version.major < *majors.start());
+        let in_use = all().filter(|release| majors.contains(&release.version.major));
 
         let members: Vec<_> = previous
             .into_iter()

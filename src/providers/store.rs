@@ -113,6 +113,10 @@ impl Stored {
         self.store.text(self.store.field(self.offset, provider_field::ADDRESS))
     }
 
+    pub(super) fn is_from_bindings(&self) -> bool {
+        self.store.field(self.offset, provider_field::IS_FROM_BINDINGS) != 0
+    }
+
     fn definitions(&self, kind: Kind) -> &[[u8; WORD]] {
         self.store.record(self.store.field(self.offset, provider_field::FIRST_BODY + kind as usize))
     }

@@ -129,7 +129,18 @@ fn newest_release(provider: &str, major: u64) -> Option<(Upgrade, Arc<Provider>)
         Overrides { threads: 1, ..Overrides::default() },
     )
     .unwrap();
-    let upgrades = vec![Upgrade::parse(&format!("{provider}={major}")).unwrap()];
+
+    // An export comes before newer bindings, since the judge needs the real provider.
+    let exports = include_str!("../../src/providers/releases.txt")
+        .lines()
+        .filter_map(|line| line.split_once(' '));
+    let version = exports
+        .filter(|(name, _)| *name == short_name(provider))
+        .find_map(|(_, all)| {
+            all.split(' ').rfind(|version| version.starts_with(&format!("{major}.")))
+        })
+        .map_or_else(|| major.to_string(), str::to_owned);
+    let upgrades = vec![Upgrade::parse(&format!("{provider}={version}")).unwrap()];
     project.load_providers(Options { upgrades, ..Options::default() }).ok()?;
 
     let files = project.workspace().files();
@@ -448,7 +459,7 @@ impl Row {
         let after = fixed.ok_or_else(|| format!("no fix for {} in:\n{before}", to.version))?;
 
         let is_judged = !is_read_only
-            && !new.schema.follows_guide()
+            && !new.schema.is_from_bindings()
             && !name.is_empty()
             && migration.companion.is_none()
             && migration.identifier().is_none();
@@ -507,7 +518,7 @@ fn add_without_row(
 }
 
 #[test]
-fn all_names_that_a_guide_removes_have_rows() {
+fn all_names_that_azurerm_5_removes_have_rows() {
     let [old, new] = [4, 5].map(|major| newest_release("hashicorp/azurerm", major).unwrap().1);
     let mut found = Vec::new();
     for kind in [Kind::Configuration, Kind::Resource, Kind::Data] {

@@ -55,7 +55,7 @@ pub(crate) fn new_demands<'a>(
     let fits =
         context.module.declarations.iter().filter_map(|declaration| typing.schema_fit(declaration));
     let mut fits: Vec<_> =
-        fits.filter(|fit| fit.upgrade.is_some() || fit.provider.follows_guide()).collect();
+        fits.filter(|fit| fit.upgrade.is_some() || fit.provider.is_new_major()).collect();
     sort::by_key(&mut fits, |fit| fit.provider.address());
     fits.dedup_by_key(|fit| fit.provider.address());
 

@@ -35,6 +35,8 @@ pub(super) struct Schemas {
     pub(super) lists: Named<Blocks>,
     #[serde(rename = "resource_identity_schemas")]
     pub(super) identities: Named<Item>,
+    /// Only `generator/bindings` writes this.
+    pub(super) is_from_bindings: bool,
 }
 
 /// A type of blocks, or a whole definition.
@@ -67,6 +69,11 @@ pub(super) struct Item {
     pub(super) write_only: bool,
     pub(super) deprecated: bool,
     pub(super) deprecation_message: String,
+    /// Only `generator/bindings` writes this field and the next two.
+    pub(super) is_new: bool,
+    pub(super) is_inherited: bool,
+    /// Whether nothing is known about it, not even whether it is a block.
+    pub(super) is_cut_off: bool,
 }
 
 #[derive(Deserialize, Default)]

@@ -14,7 +14,8 @@ pub(super) struct Writer {
     bytes: Vec<u8>,
     /// The entries so far, by their contents.
     offsets: HashMap<Vec<u8>, usize>,
-    providers: Vec<usize>,
+    /// The address, the version and the other numbers of each provider.
+    providers: Vec<(String, String, Vec<usize>)>,
     /// The rules for the current export, by the kind, the type and the path of their members.
     rules: Named<Named<Named<Named<Value>>>>,
     /// The kind and the names of the definition and of the members around the current one.
@@ -27,6 +28,13 @@ const BODY_RULES: [&str; 6] =
 
 fn when(condition: bool, flags: u32) -> u32 {
     if condition { flags } else { 0 }
+}
+
+/// Returns the flags that both attributes and blocks can have.
+fn status(item: &Item) -> u32 {
+    when(item.deprecated, flag::DEPRECATED)
+        | when(item.is_new, flag::NEW)
+        | when(item.is_inherited, flag::INHERITED)
 }
 
 impl Writer {
@@ -52,14 +60,21 @@ impl Writer {
         self.rules =
             serde_json::from_str(rules.unwrap_or("{}")).map_err(|error| error.to_string())?;
         for (source, schemas) in &Export::parse(json)?.provider_schemas {
-            let provider = self.provider(source, version, schemas);
-            self.providers.push(provider);
+            let numbers = self.provider(schemas);
+            self.providers.push((address(source), version.to_owned(), numbers));
         }
         Ok(())
     }
 
     pub(super) fn finish(mut self) -> Result<Vec<u8>, String> {
-        let root = self.record(&self.providers.clone());
+        // Each run reads all these records. Next to each other, they only take one or two pages of memory.
+        let mut providers = Vec::new();
+        for (address, version, numbers) in std::mem::take(&mut self.providers) {
+            let record = [vec![self.text(&address), self.text(&version)], numbers].concat();
+            providers.push(self.record(&record));
+        }
+
+        let root = self.record(&providers);
         self.bytes.extend(&root.to_le_bytes()[..WORD]);
         let fits = self.bytes.len() >> (8 * WORD) == 0;
         fits.then_some(self.bytes).ok_or_else(|| "too many definitions for one file".to_owned())
@@ -123,9 +138,9 @@ impl Writer {
         self.member(name, MemberRecord { flags, shape, ..MemberRecord::default() })
     }
 
-    /// Adds a provider, whose bodies are in the order of the kinds of definitions.
-    fn provider(&mut self, source: &str, version: &str, all: &Schemas) -> usize {
-        let mut record = vec![self.text(&address(source)), self.text(version)];
+    /// Adds the bodies of a provider, and returns the numbers of its record from the first body on.
+    fn provider(&mut self, all: &Schemas) -> Vec<usize> {
+        let mut record = Vec::new();
         for (kind, types) in
             [("resource", &all.resources), ("data", &all.data), ("ephemeral", &all.ephemeral)]
         {
@@ -147,7 +162,8 @@ impl Writer {
         let identities: Vec<_> =
             all.identities.iter().map(|(name, identity)| self.identity(name, identity)).collect();
         record.push(self.record(&identities));
-        self.record(&record)
+        record.push(all.is_from_bindings.into());
+        record
     }
 
     fn definitions(&mut self, types: &Named<Blocks>, all: &Schemas) -> usize {
@@ -159,7 +175,7 @@ impl Writer {
     fn identity(&mut self, type_name: &str, identity: &Item) -> usize {
         let mut members = Vec::new();
         for (name, part) in &identity.attributes {
-            let shape = self.shape(&part.of);
+            let shape = self.shape(&part.of, 0);
             let flags = flag::ATTRIBUTE | when(part.required_for_import, flag::REQUIRED);
             members.push(self.plain_member(name, flags, shape));
         }
@@ -186,7 +202,7 @@ impl Writer {
         let max_blocks = if is_single { 1 } else { u16::try_from(blocks.max_items).unwrap_or(0) };
 
         let record = MemberRecord {
-            flags: flag::BLOCK | when(blocks.block.deprecated, flag::DEPRECATED),
+            flags: flag::BLOCK | status(&blocks.block),
             shape,
             max_blocks: max_blocks.into(),
             min_blocks: blocks.min_items.into(),
@@ -199,7 +215,7 @@ impl Writer {
     fn attribute(&mut self, name: &str, item: &Item, parent: &Item, all: &Schemas) -> usize {
         let shape = self.within(name, |writer| match &item.nested_type {
             Some(nested) => writer.body(nested, all).inside(&nested.nesting_mode),
-            None => writer.shape(&item.of),
+            None => writer.shape(&item.of, when(item.is_new, flag::NEW)),
         });
         let replacement = replacement::find(name, item, parent, all);
 
@@ -209,34 +225,37 @@ impl Writer {
             | when(item.computed && !item.optional && !item.required, flag::READ_ONLY)
             | when(item.sensitive, flag::SENSITIVE)
             | when(item.write_only, flag::WRITE_ONLY)
-            | when(item.deprecated, flag::DEPRECATED);
+            | when(item.is_cut_off, flag::BLOCK)
+            | status(item);
         let replacement = self.text(replacement);
         self.member(name, MemberRecord { flags, shape, replacement, ..MemberRecord::default() })
     }
 
     /// Adds a type: a word, `[COLLECTION, ELEMENT]` or `["object", FIELDS, OPTIONAL_NAMES]`. Tuples, and
-    /// types that later versions add, accept anything.
-    fn shape(&mut self, of: &Value) -> Shape {
+    /// types that later versions add, accept anything. All fields get the `shared` flags.
+    fn shape(&mut self, of: &Value, shared: u32) -> Shape {
         match (of[0].as_str(), &of[1]) {
             (Some("object"), Value::Object(fields)) => {
                 let optional_names = of[2].as_array().map_or(&[][..], Vec::as_slice);
                 let mut members = BTreeMap::new();
                 for (name, field) in fields {
                     let is_optional = optional_names.iter().any(|optional| optional == name);
-                    let flags = forms(field) | when(!is_optional, flag::FIELD);
-                    let shape = self.within(name, |writer| writer.shape(field));
+                    let flags = shared | forms(field) | when(!is_optional, flag::FIELD);
+                    let shape = self.within(name, |writer| writer.shape(field, shared));
                     members.insert(name, self.plain_member(name, flags, shape));
                 }
                 Shape::of_leaf(self.record(&members.into_values().collect::<Vec<_>>()))
             }
-            (Some(layer), element) if LAYERS.contains(&layer) => self.shape(element).inside(layer),
+            (Some(layer), element) if LAYERS.contains(&layer) => {
+                self.shape(element, shared).inside(layer)
+            }
             _ => LEAVES.iter().position(|leaf| of == leaf).map_or(Shape::ANY, Shape::of_leaf),
         }
     }
 
     /// Adds a function as a body that contains its result and then its parameters.
     fn function(&mut self, name: &str, function: &Function) -> usize {
-        let result = self.shape(&function.return_type);
+        let result = self.shape(&function.return_type, 0);
         let mut members = vec![self.plain_member("", 0, result)];
         for parameter in &function.parameters {
             members.push(self.parameter(parameter, 0));
@@ -249,7 +268,7 @@ impl Writer {
     }
 
     fn parameter(&mut self, parameter: &Item, flags: u32) -> usize {
-        let shape = self.shape(&parameter.of);
+        let shape = self.shape(&parameter.of, 0);
         self.plain_member(&parameter.name, flags, shape)
     }
 }

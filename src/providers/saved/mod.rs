@@ -8,7 +8,7 @@ use super::choice::{Candidate, choose_built_in};
 use super::export::Writer;
 use super::release::{Definitions, Release};
 use super::store::Stored;
-use super::{Body, Fit, Kind, Leaf, Member, NoSchema, Provider, flag, original};
+use super::{Body, Fit, Kind, Leaf, Member, NoSchema, Provider, builtin, flag};
 use crate::db::{AllEntries, Derived, EntryKind, Files, parent};
 use crate::sort;
 use crate::version::{Constraint, Version};
@@ -72,10 +72,10 @@ impl SavedFiles {
         let own = self.0.iter().filter(|file| file.address == address);
         let mut all: Vec<_> = own.map(|file| Candidate::Saved(file, files)).collect();
 
-        // The schema of another provider, or one from a guide, is only used for a major without a saved one.
+        // The schema of another provider, or one from bindings, is only used for a major without a saved one.
         let mut built_in = if has_built_in { Candidate::built_in(address) } else { Vec::new() };
         built_in.retain(|other| {
-            (original(address) == address && !other.follows_guide())
+            (!builtin::is_variant(address) && !other.is_from_bindings())
                 || all.iter().all(|own| own.version().major != other.version().major)
         });
 
@@ -149,7 +149,7 @@ pub(super) struct Saved {
 impl Saved {
     /// Returns how well the learned rules describe its version.
     pub(super) fn fit_of_rules(&self) -> Fit {
-        self.built_in.as_ref().map_or(Fit::Exact, |built_in| built_in.fit)
+        self.built_in.as_ref().map_or(Fit::Exact, |built_in| built_in.fit_of_rules())
     }
 
     pub(super) fn names(&self, kind: Kind) -> impl Iterator<Item = &str> {

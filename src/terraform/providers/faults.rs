@@ -211,6 +211,12 @@ impl<'m> BodyChecker<'_, 'm> {
             {
                 None
             }
+            // Bindings only show a limit of 1. Any other is that of an earlier release.
+            Fault::TooManyBlocks { declared, .. }
+                if declared.max > Some(1) && self.schema_fit.provider.is_from_bindings() =>
+            {
+                Some(self.schema_fit.adjust_rule_violation(diagnostic))
+            }
             _ => Some(self.schema_fit.adjust_error(diagnostic)),
         }
     }

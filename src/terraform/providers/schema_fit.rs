@@ -33,11 +33,10 @@ impl SchemaFit {
         self.provider.fit == Fit::Uncertain && self.provider.address() != CORE
     }
 
-    /// See [`Provider::removed`]. An upgrade can skip major versions, so it looks further back. So does a release
-    /// from a guide, whose users may not have followed the guide before it.
+    /// See [`Provider::removed`]. An upgrade can skip major versions, so it looks further back. So does a new
+    /// major version, whose users may not have followed the upgrade guide before it.
     pub(super) fn removed(&self, path: &[&str]) -> Option<(u64, Arc<Member>)> {
-        if self.upgrade.is_some()
-            || (self.provider.follows_guide() && !self.provider.spans_majors())
+        if self.upgrade.is_some() || (self.provider.is_new_major() && !self.provider.spans_majors())
         {
             self.provider.removed_at_any_time(self.kind, path)
         } else {
@@ -48,6 +47,9 @@ impl SchemaFit {
     /// Returns the reason that is shown when an unknown name is left unchecked.
     pub(crate) fn unchecked_reason(&self) -> String {
         let label = self.provider.label.replace(CORE, "Terraform");
+        if self.provider.is_from_bindings() && !self.is_uncertain() {
+            return format!("it is not in the bindings of {label}, which are incomplete");
+        }
         format!("it is not in {label}, but a newer version may be in use")
     }
 
@@ -69,13 +71,15 @@ impl SchemaFit {
 
     /// Like [`Self::adjust_error`], for a list in place of a string, a block in place of an attribute and the
     /// like. Providers only change these with a major version, so it stays an error even if the version is
-    /// uncertain. It is a warning if the provider in use is only a variant of the one in the schema.
+    /// uncertain. It is a warning if the provider in use is only a variant of the one in the schema, or
+    /// only known from bindings: those are mostly generated from an API, and change shapes in any release.
     pub(crate) fn adjust_shape_error(
         &self,
         diagnostic: impl Into<FullDiagnostic>,
     ) -> FullDiagnostic {
+        let may_differ = self.is_uncertain() && self.provider.has_only_bindings();
         self.with_schema(diagnostic, &self.provider.label)
-            .at_most(Severity::warning_if(self.provider.is_of_variant))
+            .at_most(Severity::warning_if(self.provider.is_of_variant || may_differ))
     }
 
     /// Checks whether the rules of the schema, such as conflicts between arguments, hold for the version in
@@ -117,6 +121,11 @@ impl SchemaFit {
             return Some(self.adjust_error(removed));
         }
 
+        let is_typo = known.iter().any(|known| is_misspelled(name, known));
+        if self.provider.may_omit(self.kind, path) {
+            return is_typo.then(|| self.adjust_error(diagnostic).warning());
+        }
+
         // Only the migrations know the names of earlier versions.
         let is_past = |migration: &&Migration| {
             migration.rejects.is_empty()
@@ -134,7 +143,7 @@ impl SchemaFit {
         }
 
         let may_be_newer_version = self.provider.fit == Fit::Uncertain;
-        if !may_be_newer_version || known.iter().any(|known| is_misspelled(name, known)) {
+        if !may_be_newer_version || is_typo {
             return Some(self.adjust_error(diagnostic));
         }
 

@@ -1,4 +1,4 @@
-//! The arguments whose values are secret. A schema decides where it knows the name, and otherwise the name itself.
+//! The arguments whose values are secret. An export decides where it knows the name, and otherwise the name itself.
 
 use super::{Bindings, Bound};
 use crate::providers::{Kind, Member, flag, in_any_release, is_misspelled};
@@ -29,6 +29,10 @@ pub(crate) fn is_named_like_secret(name: &str) -> bool {
     SECRET_ENDS.iter().any(has_end)
 }
 
+fn has_secret_name(member: &Member) -> bool {
+    member.is(flag::NEW) && is_named_like_secret(&member.name)
+}
+
 /// An attribute whose value is secret, or has secret parts.
 pub(crate) struct SecretArgument<'m> {
     pub(crate) attribute: Node<'m>,
@@ -50,9 +54,9 @@ impl SecretParts {
         match self {
             Self::All => true,
             Self::Only(name) => name == key,
-            Self::InSchema(member) => {
-                member.get(key).is_none_or(|part| part.contains(flag::SECRET))
-            }
+            Self::InSchema(member) => member
+                .get(key)
+                .is_none_or(|part| part.contains(flag::SECRET) || has_secret_name(part)),
             Self::ByName => is_named_like_secret(key),
         }
     }
@@ -60,15 +64,19 @@ impl SecretParts {
     /// Returns `None` if nothing is secret in an attribute of a body with the definition `parent`.
     fn of(attribute: Node<'_>, parent: Option<&Member>) -> Option<Self> {
         let name = attribute.name();
-        if let Some(member) = parent.and_then(|parent| parent.get(&name)) {
+        if let Some(member) = parent.and_then(|parent| parent.get(&name))
+            && (member.contains(flag::SECRET) || !member.contains(flag::NEW))
+        {
             let is_whole = member.is(flag::SECRET) || member.layers.contains(&Collection::Map);
             let parts = || if is_whole { Self::All } else { Self::InSchema(Arc::clone(member)) };
             return member.contains(flag::SECRET).then(parts);
         }
 
         // The report of a typo would show the value.
-        let is_meant =
-            |member: &Arc<Member>| member.is(flag::SECRET) && is_misspelled(&name, &member.name);
+        let is_meant = |member: &Arc<Member>| {
+            (member.is(flag::SECRET) || has_secret_name(member))
+                && is_misspelled(&name, &member.name)
+        };
         if is_named_like_secret(&name)
             || parent.is_some_and(|parent| parent.members().iter().any(is_meant))
         {
@@ -133,7 +141,7 @@ impl<'m> Bindings<'m> {
             || block.items().iter().any(|item| item.is("connection") || item.is("provisioner"));
         let bound = self.matches.get(block.file, definition.name);
         if let Some(Bound { schema_fit, member }) = bound {
-            if has_faults || member.contains(flag::SECRET) || has_login() {
+            if has_faults || member.contains(flag::SECRET | flag::NEW) || has_login() {
                 self.secrets.extend(secret_arguments(block, Some(member)));
             }
             if !has_faults && schema_fit.upgrade.is_none() {

@@ -160,8 +160,7 @@ fn a_mistake_of_shape_is_an_error_except_with_a_variant() {
 
 #[test]
 fn a_name_of_the_next_major_may_be_in_a_newer_release() {
-    let text =
-        "data \"azurerm_storage_containers\" \"a\" {}\ndata \"azurerm_client_confg\" \"a\" {}\n";
+    let text = "data \"azurerm_managed_disks\" \"a\" {}\ndata \"azurerm_client_confg\" \"a\" {}\n";
     let versions = requiring("hashicorp/azurerm", "~> 3.100");
     assert_eq!(levels(&TestDir::new(&[("main.tf", text), ("v.tf", &versions)]), &[]), "2w");
 }
@@ -185,9 +184,9 @@ fn a_schema_that_may_be_outdated_only_causes_errors_of_shape() {
 #[test]
 fn the_constraint_selects_the_schema() {
     for (versions, expected) in [
-        (&["6.46.0", "6.3.0", "~> 6.10.0", ">= 6, < 6.46.1"][..], "2e 3e 4e"),
+        (&["6.46.0", "6.3.0", "~> 6.10.0", ">= 6, < 6.46.1", "6.47.0", "6.69.1"][..], "2e 3e 4e"),
         (&["5.100.0", "5.0.0", "~> 5.0", "~> 4.0", "< 5"], "2e 3e"),
-        (&["~> 6.0", "~> 6.46.0", "6.47.0", ">= 6.50", "> 6.0, != 6.46.1"], "2w 4w"),
+        (&["~> 6.0", "~> 6.69.0", "6.70.0", ">= 6.50", "> 6.0, != 6.46.1"], "2w 4w"),
         (&["< 5.50", ">= 3", ">= 5, <= 6.46.0"], "2w"),
         (&["~> 3.0", "< 4", ">= 7", "7.0.0-beta1"], ""),
     ] {
@@ -199,7 +198,7 @@ fn the_constraint_selects_the_schema() {
 
 #[test]
 fn a_range_has_errors_exactly_if_it_ends_within_one_built_in_major() {
-    let versions = [(4, 9), (5, 0), (5, 100), (5, 101), (6, 0), (6, 46), (6, 47), (7, 0)];
+    let versions = [(4, 9), (5, 0), (5, 100), (5, 101), (6, 0), (6, 69), (6, 70), (7, 0)];
     let ranges = versions.iter().flat_map(|low| versions.iter().map(move |high| (*low, *high)));
     let dir = TestDir::new(&[]);
     for (at, (low, high)) in ranges.clone().enumerate() {
@@ -208,7 +207,7 @@ fn a_range_has_errors_exactly_if_it_ends_within_one_built_in_major() {
     }
     let out = lint(&dir, &[]);
     for (at, (low, high)) in ranges.enumerate() {
-        let is_known = low.0 == high.0 && high <= (6, 46);
+        let is_known = low.0 == high.0 && high <= (6, 69);
         let has_error = out.contains(&format!("m{at}/main.tf:2:3: error"));
         assert_eq!(has_error, low <= high && is_known, "{low:?} to {high:?}");
     }
@@ -249,7 +248,7 @@ fn lock_files_callers_and_siblings_decide() {
     for (path, text, expected) in [
         ("b/main.tf", requiring("aws", "~> 3.0"), ""),
         ("b/main.tf", requiring("aws", ">= 4.0"), "2w"),
-        ("root/.terraform.lock.hcl", lock("6.50.0"), "2w 4w"),
+        ("root/.terraform.lock.hcl", lock("6.70.0"), "2w 4w"),
         ("a/.terraform.lock.hcl", lock("6.1.0"), "2w 3w 4w"),
         ("root/.terraform.lock.hcl", lock("6.46.0"), "2e 3e 4e"),
         ("other/main.tf", requiring("aws", "5.100.0") + calls, "2w 3w 4w"),
@@ -284,7 +283,7 @@ fn an_upgrade_names_what_was_removed() {
     let out = lint(&dir, &["--provider-version", "aws=6"]);
     assert_eq!(out.matches(": removed in version 6").count(), 3, "{out}");
     for (value, message) in
-        [("aws=9", "5.100.0 and 6.46.0"), ("asw=6", "this provider"), ("aws", "`aws=6`")]
+        [("aws=9", "5.100.0 and 6.69.1"), ("asw=6", "this provider"), ("aws", "`aws=6`")]
     {
         dir.rf(&["lint", "--provider-version", value]).status(2).err_holds(&[message]);
     }
@@ -415,7 +414,7 @@ fn the_providers_in_use_are_listed() {
     dir.rf(&["providers"]).status(0).out("\
 provider          version  modules  schema
 acme/shop         >= 1           1  in export.json
-hashicorp/google  ~> 3.0         1  none: no built-in schema for this version, only for 4.84.0, 5.42.0, 6.49.2 and 7.33.0
+hashicorp/google  ~> 3.0         1  none: no built-in schema for this version, only for 4.84.0, 5.42.0, 6.49.2, 7.46.1 and 8.7.0
 hashicorp/nomad   any            1  none: no built-in schema for this provider
 hashicorp/null    any            1  3.3.0: mostly warnings, since the version in use can differ
 ");

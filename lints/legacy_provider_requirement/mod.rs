@@ -1,12 +1,13 @@
 //! `legacy-provider-requirement`: a provider requirement in the style from before Terraform 0.13.
 
+use super::unpinned_provider::other_source_in_caller;
 use super::unpinned_provider::uses::used_providers;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix, Safety};
 use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::FileId;
 use crate::lint::declare_lint;
-use crate::providers::{address, is_built_in};
+use crate::providers::{address, is_built_in, main_address};
 use crate::source::text::{indent_at, line_break};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
@@ -54,7 +55,7 @@ fn check(context: &ModuleContext<'_>) {
             let is_core = &**name == "terraform";
 
             if !is_overridden && !is_core && (is_built_in(&address(name)) || used.contains(name)) {
-                context.report(index, missing_source(provider.name.span, name));
+                context.report(index, missing_source(context, provider.name.span, name));
             }
         }
 
@@ -62,10 +63,12 @@ fn check(context: &ModuleContext<'_>) {
     }
 }
 
-fn missing_source(span: Span, provider: &str) -> Diagnostic {
-    let help = format!(
-        "write `{{ source = …, version = … }}`; the default source is `hashicorp/{provider}`"
-    );
+fn missing_source(context: &ModuleContext<'_>, span: Span, provider: &str) -> Diagnostic {
+    let default = format!("the default source is `hashicorp/{provider}`");
+    let help = match other_source_in_caller(context, provider) {
+        Some(source) => format!("add `source = \"{source}\"`, as in the calling module; {default}"),
+        None => format!("write `{{ source = …, version = … }}`; {default}"),
+    };
     Diagnostic::new(NAME, span, format!("missing `source` for provider `{provider}`")).help(help)
 }
 
@@ -85,7 +88,8 @@ fn check_provider_blocks(context: &ModuleContext<'_>, index: FileId, file: &Modu
 fn is_of_hashicorp(name: &str, context: &ModuleContext<'_>) -> bool {
     let address = address(name);
     let locks = context.files().get::<Locks>(&context.module.directory);
-    is_built_in(&address) || locks.providers.iter().any(|lock| lock.address == address)
+    (is_built_in(&address) && main_address(&address) == address)
+        || locks.providers.iter().any(|lock| lock.address == address)
 }
 
 /// Writes out the default source, where that is the right one.
@@ -108,6 +112,7 @@ fn add_sources(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagnostic]) {
     for UnitDiagnostic { file, diagnostic } in found.iter_mut().map(|found| &mut **found) {
         if let Some(&entry) = entries.get(&(*file, diagnostic.span))
             && is_of_hashicorp(&entry.name(), context)
+            && other_source_in_caller(context, &entry.name()).is_none()
             && let source = format!("source = \"hashicorp/{}\"", entry.name())
             && let Some(edits) = with_source(entry, &source)
         {

@@ -58,7 +58,7 @@ fn check(context: &ModuleContext<'_>) {
 }
 
 /// Returns the address that a caller gives to the local name of a provider, if it is not the default one.
-fn other_source_in_caller(context: &ModuleContext<'_>, name: &str) -> Option<String> {
+pub(super) fn other_source_in_caller(context: &ModuleContext<'_>, name: &str) -> Option<String> {
     let own = context.module.requirements.address(name);
     let mut addresses =
         context.callers().into_iter().map(|caller| caller.requirements.address(name));

@@ -52,7 +52,7 @@ impl PathCollector<'_> {
             // A local value such as `"${path.module}/.."` is only the start of other paths.
             ("locals", _) if !item.is_json() => {}
             (_, name) if ARCHIVES.contains(&name) => {
-                self.add_glob(Reason::Lists, &format!("{text}/*"))
+                self.add_glob(Reason::Lists, &format!("{text}/*"));
             }
             _ => self.add_strings_in(&value),
         }
@@ -141,17 +141,17 @@ impl Scope for PathCollector<'_> {
 
         match (call.name.name.as_str(), &texts[..]) {
             ("fileset", ["", glob]) | ("mark_glob_as_read", [.., glob]) => {
-                self.add_glob(Reason::Lists, glob)
+                self.add_glob(Reason::Lists, glob);
             }
             ("fileset", [directory, glob]) => {
-                self.add_glob(Reason::Lists, &format!("{directory}/{glob}"))
+                self.add_glob(Reason::Lists, &format!("{directory}/{glob}"));
             }
             ("find_in_parent_folders", _) => {
-                self.add_search(texts.first().unwrap_or(&"terragrunt.hcl"), found)
+                self.add_search(texts.first().unwrap_or(&"terragrunt.hcl"), found);
             }
             ("run_cmd", _) => self.add(Reason::Reads, UNKNOWN_TEXT),
             (name, [path, ..]) if name.starts_with("file") || READERS.contains(&name) => {
-                self.add(Reason::Reads, path)
+                self.add(Reason::Reads, path);
             }
             _ => {}
         }

@@ -46,10 +46,10 @@ pub(super) fn run(args: &EnvironmentsArgs) -> Status {
                 let overview = project.environments();
                 match args.format {
                     TextOrJson::Text => {
-                        print(&overview, "no root modules or Terragrunt units found", &mut output)
+                        print(&overview, "no root modules or Terragrunt units found", &mut output);
                     }
                     TextOrJson::Json => {
-                        output.print(logs::json(format!("{:#}\n", json!(overview))))
+                        output.print(logs::json(format!("{:#}\n", json!(overview))));
                     }
                 }
             }

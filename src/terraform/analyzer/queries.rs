@@ -53,8 +53,9 @@ impl<'a> Queries<'a> {
                     |source| source.contains("null"),
                     |tree| {
                         visit_parts(tree.expression(), &mut |part, _| {
-                            tests.extend(null_test(part).map(|(tested, _)| Fingerprint::of(tested)))
-                        })
+                            tests
+                                .extend(null_test(part).map(|(tested, _)| Fingerprint::of(tested)));
+                        });
                     },
                 );
             }

@@ -166,7 +166,7 @@ fn assume_enabled(items: &[Node<'_>], arguments: &mut [Given], context: Guards<'
         let argument = Fingerprint::of(tree.expression());
         match guard.decided.iter().find(|(condition, _)| *condition == argument) {
             Some((_, holds)) if matches!(value.shape(), Shape::Bool(None)) => {
-                *value = Type::bool(*holds).marked(value.marks())
+                *value = Type::bool(*holds).marked(value.marks());
             }
             // No value can say "not empty", so the mark says that a test has been passed.
             _ => *value = value.clone().marked(Marks::GUARD.when(guard.tested.contains(&argument))),

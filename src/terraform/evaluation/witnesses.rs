@@ -347,7 +347,7 @@ impl Search<'_> {
             }) {
                 let mut is_test = attribute.is("condition");
                 attribute.tree().inspect(|tree| {
-                    visit_parts(tree.expression(), &mut |part, _| is_test |= is_assertion(part))
+                    visit_parts(tree.expression(), &mut |part, _| is_test |= is_assertion(part));
                 });
                 tests.extend(is_test.then_some((attribute.file, attribute.value_span())));
             }

@@ -70,7 +70,11 @@ impl<'a> Guards<'a> {
                     name if item.is_json() || ADDRESS_LISTS.contains(&name) => {}
                     _ if !item.is_block() => found.push((item, guard)),
                     "dynamic" => {
-                        pending.extend(self.in_repeated_block(inner().collect(), &guard, is_wanted))
+                        pending.extend(self.in_repeated_block(
+                            inner().collect(),
+                            &guard,
+                            is_wanted,
+                        ));
                     }
                     _ => pending.extend(
                         inner().filter(|item| is_wanted(*item)).map(|item| (item, guard.clone())),

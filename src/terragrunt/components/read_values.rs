@@ -104,7 +104,7 @@ impl ReadValues {
             {
                 self.names.extend(
                     call.args.get(1).and_then(|key| unwrapped(key).as_str()).map(str::to_owned),
-                )
+                );
             }
             _ => {}
         }

@@ -101,7 +101,7 @@ fn format(pattern: &str, time: OffsetDateTime) -> Option<String> {
                 is_quoted ^= run.len() % 2 == 1;
             }
             letter if letter.is_ascii_alphabetic() && !is_quoted => {
-                text += &component(letter, run.len(), time)?
+                text += &component(letter, run.len(), time)?;
             }
             _ => text.extend(run),
         }

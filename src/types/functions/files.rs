@@ -165,7 +165,7 @@ impl Inference<'_> {
             }
             File::Text(text, marks) => {
                 self.budget.iter().for_each(|budget| {
-                    budget.allow_for_file(path.text().unwrap_or(name), text.len())
+                    budget.allow_for_file(path.text().unwrap_or(name), text.len());
                 });
                 match signature.name.strip_prefix("file")? {
                     "" => Some(Type::string(text).marked(marks)),

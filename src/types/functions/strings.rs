@@ -130,7 +130,7 @@ fn dirname(path: &str) -> String {
         match name {
             "" | "." => {}
             ".." if is_absolute || names.last().is_some_and(|last| *last != "..") => {
-                _ = names.pop()
+                _ = names.pop();
             }
             _ => names.push(name),
         }

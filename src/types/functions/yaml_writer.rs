@@ -68,9 +68,9 @@ impl Writer {
             self.push(":");
             let inner = if is_block(part) && part.is_sequence() { indent } else { indent + 2 };
             if is_block(part) {
-                self.new_line(inner)
+                self.new_line(inner);
             } else {
-                self.push(" ")
+                self.push(" ");
             }
             self.value(part, inner)?;
         }

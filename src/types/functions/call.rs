@@ -9,6 +9,7 @@ use crate::messages::{invalid_call, unknown_function, wrong_type};
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::types::constraint::constraint;
+use crate::types::convert::convert;
 use crate::types::infer::{Inference, Reach};
 use crate::types::marks::Marks;
 use crate::types::operators::derived;
@@ -281,10 +282,10 @@ impl<'a> Inference<'a> {
             && !map.is_constant()
             && map.fields().is_some()
             && let Some(name) = key.as_str()
-            && let Some(found) =
-                map.field(name).or(default.first().filter(|_| map.kind().is_none()))
+            && let Some(found) = map.field(name).or(default.first())
+            && let Ok(found) = convert(found, &map.kind().map_or(Type::UNKNOWN, |_| map.element()))
         {
-            return found.clone().marked(map.marks() | key.marks());
+            return found.marked(map.marks() | key.marks());
         }
 
         if let Some(result) = self.scope.evaluate_call(call, arguments) {

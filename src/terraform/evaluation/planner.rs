@@ -242,7 +242,8 @@ impl<'m> Planner<'m> {
             let addresses = self.with_skipped_instances.into_iter().map(str::to_owned);
             results.omissions.add(OmissionKind::Values, &reason, addresses);
         }
-        if self.output_budget.is_exhausted() {
+        // A witness leaves those outputs unknown on purpose.
+        if self.output_budget.is_exhausted() && self.values.witness.is_none() {
             let reason = "the outputs of called modules need more steps than their budget has";
             results.omissions.add(OmissionKind::Values, reason, None);
         }

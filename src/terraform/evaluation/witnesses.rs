@@ -136,7 +136,7 @@ impl Search<'_> {
         }
     }
 
-    /// Checks whether a branch is a constant that its argument rejects, or that can conflict with another argument.
+    /// Checks whether a branch is a constant that its argument may reject, or that can conflict with another argument.
     fn may_break_rule(
         &self,
         block: &Declaration,
@@ -148,13 +148,14 @@ impl Search<'_> {
         let Some((member, fit)) = typing.argument(argument).zip(typing.schema_fit(block)) else {
             return false;
         };
+        let member = member.newest.as_deref().unwrap_or(member);
         let constant = member
             .rules()
             .and_then(|_| typing.types.get(argument.file, branch))
             .filter(Type::is_present);
         constant.is_some_and(|value| {
-            is_optional
-                || !broken_rules(argument, &value, member, fit, &|| None).problems.is_empty()
+            let broken = broken_rules(argument, &value, member, fit, &|| None);
+            is_optional || broken.has_doubt || !broken.problems.is_empty()
         })
     }
 
@@ -193,6 +194,7 @@ impl Search<'_> {
             format!("if `{guard}`")
         };
         let mut found = self.evaluate(&[declaration.id].into(), &inputs, guard, &change);
+        self.results.omissions.extend(&found.omissions);
         found.findings.retain(|finding| {
             let is_in = |span: Span| {
                 finding.file == declaration.file && span.covers(finding.diagnostic.span)

@@ -30,7 +30,7 @@ const MAX_LISTED: usize = 12;
 pub(crate) struct BrokenRules {
     pub(crate) problems: Vec<Problem>,
     /// Whether one of the rules is not reported, because the version in use may not have it.
-    pub(super) has_doubt: bool,
+    pub(crate) has_doubt: bool,
 }
 
 /// Returns the name of the definition that has an argument, and the names that lead from there to the argument.

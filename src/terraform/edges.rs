@@ -119,6 +119,9 @@ pub(crate) fn of_plan(directory: &Path, files: Files<'_>) -> Vec<Edge> {
             collector.add_item(value, "variable");
         }
     }
+
+    // A configuration that `rf-lint.toml` extends can declare the environments.
+    loaded.extend(files.config_in(directory).inputs.iter().cloned());
     [edges, Edge::all(Reason::Loads, loaded)].concat()
 }
 

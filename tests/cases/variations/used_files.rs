@@ -30,9 +30,9 @@ pub(super) fn check(repository: &Repository) -> Vec<Option<String>> {
     results
 }
 
-/// Checks for a file that changes what `rf` assumes or shows, but that no plan reads.
+/// Checks for a file that changes what `rf` assumes or shows, but that no plan reads or no commit has.
 fn is_evidence(path: &str) -> bool {
-    [".git", ".sh", "Makefile"].iter().any(|sign| path.contains(sign))
+    [".git", ".mine", ".terraform/", ".sh", "Makefile"].iter().any(|sign| path.contains(sign))
 }
 
 fn entries(output: &str, key: &str) -> Vec<Value> {

@@ -3,7 +3,7 @@
 use super::flag;
 use super::rules::{LazyRules, Rules};
 use crate::schema::{self, BodyId, Item, Labels, Schema};
-use crate::types::{Collection, Field, Type};
+use crate::types::{Collection, Field, Shape, Type};
 use smol_str::SmolStr;
 use std::sync::{Arc, OnceLock};
 
@@ -109,17 +109,28 @@ impl Member {
 
     /// Returns the type that an assigned value is converted to.
     pub(crate) fn constraint(&self) -> Type {
-        let of = self.wrap(|body| {
-            let fields = body.members.iter().map(|member| {
-                let of = member.constraint();
-                let default = (!member.is(flag::REQUIRED | flag::FIELD)).then(|| of.null().into());
-                Field { name: member.name.clone(), of, default }
-            });
-            body.constraint.get_or_init(|| Type::object(fields).or_null())
-        });
+        let of = self.wrap(Body::constraint);
 
         // The elements of a collection of `any` would have to be of one type.
         if of.is_open() && !self.layers.is_empty() { Type::UNKNOWN } else { of }
+    }
+
+    /// Like [`Self::constraint`], but objects that have a part of any type are checked too, each on its own.
+    pub(crate) fn constraint_for(&self, value: &Type) -> Type {
+        let shared = self.constraint();
+        let Some(body) = self.body().filter(|_| shared.is_unknown() && self.layers.len() == 1)
+        else {
+            return shared;
+        };
+
+        let element = || body.constraint().clone();
+        match (value.shape(), self.layers[0].is_keyed()) {
+            (Shape::Tuple(items), false) => Type::tuple(items.iter().map(|_| element())),
+            (Shape::Object(fields), true) => {
+                Type::object(fields.iter().map(|field| field.with(element())))
+            }
+            _ => self.wrap(Body::constraint),
+        }
     }
 
     fn wrap(&self, object: fn(&Body) -> &Type) -> Type {
@@ -137,6 +148,15 @@ impl Body {
             .iter()
             .fold(0, |all, member| all | member.flags | member.body().map_or(0, |body| body.flags));
         Self { members, flags, ..Self::default() }
+    }
+
+    fn constraint(&self) -> &Type {
+        let fields = self.members.iter().map(|member| {
+            let of = member.constraint();
+            let default = (!member.is(flag::REQUIRED | flag::FIELD)).then(|| of.null().into());
+            Field { name: member.name.clone(), of, default }
+        });
+        self.constraint.get_or_init(|| Type::object(fields).or_null())
     }
 
     pub(crate) fn get(&self, name: &str) -> Option<&Arc<Member>> {

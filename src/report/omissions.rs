@@ -96,7 +96,7 @@ fn remedies(omissions: &[&Omission]) -> String {
             "; `git submodule update --init` checks out the submodules",
         ),
         (
-            any(|omission| omission.kind == OmissionKind::Resources),
+            any(|omission| omission.kind == OmissionKind::Resources && !omission.names.is_empty()),
             "; `rf providers` says which schemas are missing",
         ),
         (any(Omission::is_about_environments), "; `rf environments` says which values are used"),

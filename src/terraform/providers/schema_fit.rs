@@ -50,7 +50,7 @@ impl SchemaFit {
         if self.provider.is_from_bindings() && !self.is_uncertain() {
             return format!("it is not in the bindings of {label}, which are incomplete");
         }
-        format!("it is not in {label}, but a newer version may be in use")
+        format!("it is not in {label}, but another version may be in use")
     }
 
     /// Returns the reason that is shown when code breaks a rule that the version in use may not have.

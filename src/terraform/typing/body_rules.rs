@@ -81,14 +81,15 @@ impl<'m> Body<'_, 'm> {
         rules.conflicts.iter().any(|conflict| conflict == other)
     }
 
-    /// Returns whether the body has a name that the schema lacks. That can be a typo for what seems to be
+    /// Returns whether the body has a name that the rules lack. That can be a typo for what seems to be
     /// missing, or an alternative of a later version.
     fn has_unknown_item(&self) -> bool {
         let written = self.items.iter().filter(|item| !item.is("dynamic")).map(|item| item.name());
         let mut names =
             written.chain(self.dynamic.iter().map(|dynamic| dynamic.label.text.clone()));
         names.any(|name| {
-            self.schema.get(&name).is_none() && !meta_arguments(Kind::Resource).contains(&&*name)
+            self.schema.get(&name).is_none_or(|member| member.is(flag::NEW))
+                && !meta_arguments(Kind::Resource).contains(&&*name)
         })
     }
 }

@@ -27,7 +27,7 @@ body {
     conflicts_with = ["prot"]
 
     validation {
-      condition     = md5(self) != "a"
+      condition     = base64gzip(self) != "a"
       error_message = "too short"
     }
   }

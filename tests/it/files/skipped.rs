@@ -154,7 +154,7 @@ fn files_that_templatefile_renders_are_skipped() {
     let template = job("count = ${count}");
     for path in ["${path.module}/../jobs/a.nomad", "../jobs/${terraform.workspace}.nomad"] {
         let caller = caller(&format!("templatefile(\"{path}\", local.values)"));
-        let locals = "locals {\n  values = yamldecode(\"\")\n}\n";
+        let locals = "locals {\n  values = yamldecode(timestamp())\n}\n";
         assert_skipped(
             &[("jobs/a.nomad", &template), ("app/a.tf", &caller), ("app/b.tf", locals)],
             cause,

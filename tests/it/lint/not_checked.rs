@@ -360,14 +360,14 @@ fn values_of_a_stack_are_checked_when_its_unit_changes_or_listed_as_not_checked(
 
 #[test]
 fn what_a_scenario_leaves_out_is_listed() {
-    let repeated = "resource \"terraform_data\" \"a\" {\n  count = 65\n}\n";
+    let repeated = "resource \"terraform_data\" \"a\" {\n  count = 2049\n}\n";
     let decoded = "output \"a\" {\n  value = yamldecode(file(\"a.yaml\"))\n}\n";
     let unit = "terraform {\n  extra_arguments \"a\" {\n    commands = []\n    arguments = [\"-var-file=a\"]\n  }\n}\n";
     let matrix = "target \"a\" {\n  name = \"a-${x}-${y}\"\n  matrix = { x = range(17), y = range(16) }\n}\n";
 
     for (files, reason) in [
-        (&[("main.tf", repeated)][..], "only the first 64 instances"),
-        (&[("main.tf", decoded), ("a.yaml", &"#".repeat(70_000))], "too large"),
+        (&[("main.tf", repeated)][..], "only the first 2048 instances"),
+        (&[("main.tf", decoded), ("a.yaml", &"#".repeat(3 << 20))], "too large"),
         (&[("main.tf", decoded), ("a.yaml", "a: !tag 1\n")], "cannot decode"),
         (&[("main.tf", "variable \"a\" {}\n"), ("terragrunt.hcl", unit)], "`extra_arguments`"),
         (&[("docker-bake.hcl", matrix)], "more than 256 combinations"),

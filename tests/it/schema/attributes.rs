@@ -237,7 +237,10 @@ fn contradictory_attribute_rules_are_reported() {
         ("description = [x]", &["3:15 error"]),
         ("validation {}", &["3:1 error", "3:1 error"]),
         ("validation {\ncondition = other > 1\nerror_message = \"x\"\n}", &["4:13 error"]),
-        ("validation {\ncondition = md5(self) != 1\nerror_message = \"x\"\n}", &["4:13 warning"]),
+        (
+            "validation {\ncondition = base64gzip(self) != 1\nerror_message = \"x\"\n}",
+            &["4:13 warning"],
+        ),
         ("default = x", &["3:11 error"]),
     ] {
         let text = format!("body {{\nattribute \"a\" {{\n{inside}\n}}\n}}\n");

@@ -116,7 +116,7 @@ fn the_content_of_a_data_file_is_not_shown() {
 #[test]
 fn a_run_says_when_there_are_too_many_scenarios() {
     let dir = TestDir::new(&[("main.tf", CALLED)]);
-    for number in 0..65 {
+    for number in 0..2049 {
         dir.write(&format!("env/{number}.tfvars"), format!("tier = \"{number}\"\n"));
     }
     let out = dir.rf(&["lint", "--format", "json"]).out;
@@ -133,7 +133,7 @@ fn a_fix_is_withheld_unless_all_callers_were_evaluated() {
     };
 
     for (called, callers, is_fixed) in
-        [("inner", 64, true), ("inner", 65, false), ("outer", 64, true), ("outer", 65, false)]
+        [("inner", 64, true), ("inner", 2049, false), ("outer", 64, true), ("outer", 2049, false)]
     {
         let dir = TestDir::new(&[(".git/HEAD", ""), ("inner/main.tf", &inner)]);
         if called == "outer" {

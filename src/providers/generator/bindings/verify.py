@@ -1,6 +1,6 @@
 """Fails if bindings differ from the export of the same release in a name, a type or what is required.
 
-usage: compare.py WHEEL EXPORT.json
+usage: verify.py WHEEL EXPORT.json
 """
 
 import sys

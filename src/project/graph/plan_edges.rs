@@ -129,7 +129,13 @@ impl Derived for PathsInFile {
         let mut edges = Vec::new();
         let mut collector =
             PathCollector { scope: &mut NoScope, directory: parent(&path), edges: &mut edges };
-        text.lines().filter(|line| line.contains("../")).for_each(|line| collector.add_words(line));
+        // A gap already stands for any data below its directory, so only other paths are needed.
+        let is_needed = |word: &&str| {
+            word.contains("../") || (word.contains('.') && Kind::of(word.as_ref()) != Kind::Data)
+        };
+        text.split(|c: char| c.is_whitespace() || "\"',".contains(c))
+            .filter(is_needed)
+            .for_each(|word| collector.add_words(word));
         if text.contains("file") {
             files.get::<TemplateFile>(&path).visit(&mut collector);
         }

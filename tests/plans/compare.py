@@ -86,7 +86,9 @@ def matches(report: Diagnostic, error: Diagnostic) -> bool:
 def judge(reports: list[Diagnostic], errors: list[Diagnostic]) -> tuple[str, str]:
     """Returns the verdict, and a description if the two tools disagree."""
     if not errors:
-        return ("false alarm", describe_report(reports[0])) if reports else ("clean", "")
+        # An attribute that is left out makes another input than the planned ones. `witnesses.py` tests such reports.
+        alarms = [report for report in reports if " left out in `var." not in report["message"]]
+        return ("false alarm", describe_report(alarms[0])) if alarms else ("clean", "")
     is_found = any(matches(report, error) for report in reports for error in errors)
     return ("found", "") if is_found else ("miss", describe_error(errors[0]))
 

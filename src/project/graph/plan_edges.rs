@@ -12,6 +12,7 @@ use crate::types::{NoScope, TemplateFile, is_gap, known_parts};
 use crate::{terraform, terragrunt};
 use indexmap::IndexSet;
 use std::collections::BTreeSet;
+use std::ffi::OsStr;
 use std::path::Path;
 
 /// Returns the edges of the root in a directory, with absolute targets. `entries` are those of its repository.
@@ -65,7 +66,11 @@ fn with_filled_gaps(paths: &IndexSet<Edge>, repository: &Path) -> Vec<Edge> {
     let is_filler = |edge: &&Edge| {
         let leaves_directory =
             edge.to.iter().any(|name| name == "..") || is_within(&edge.to, repository);
-        edge.reason == Reason::Names && (leaves_directory || Kind::of(&edge.to) != Kind::Data)
+        // A file is only searched for further paths if its name is known.
+        let may_have_paths =
+            matches!(edge.to.extension().and_then(OsStr::to_str), Some("json" | "yaml" | "yml"));
+        edge.reason == Reason::Names
+            && (leaves_directory || may_have_paths || Kind::of(&edge.to) != Kind::Data)
     };
     let fillers: Vec<_> =
         paths.iter().filter(is_filler).map(|edge| edge.to.to_string_lossy()).collect();

@@ -100,7 +100,7 @@ impl Member {
 
     /// Returns the type that a reference to it has.
     pub(crate) fn value(&self) -> Type {
-        self.wrap(|body| {
+        self.wrap(&self.layers, |body| {
             let fields =
                 body.members.iter().map(|member| Field::new(member.name.clone(), member.value()));
             body.value.get_or_init(|| Type::object(fields).or_null())
@@ -109,7 +109,7 @@ impl Member {
 
     /// Returns the type that an assigned value is converted to.
     pub(crate) fn constraint(&self) -> Type {
-        let of = self.wrap(Body::constraint);
+        let of = self.wrap(&self.layers, Body::constraint);
 
         // The elements of a collection of `any` would have to be of one type.
         if of.is_open() && !self.layers.is_empty() { Type::UNKNOWN } else { of }
@@ -117,28 +117,44 @@ impl Member {
 
     /// Like [`Self::constraint`], but objects that have a part of any type are checked too, each on its own.
     pub(crate) fn constraint_for(&self, value: &Type) -> Type {
-        let shared = self.constraint();
-        let Some(body) = self.body().filter(|_| shared.is_unknown() && self.layers.len() == 1)
-        else {
-            return shared;
-        };
-
-        let element = || body.constraint().clone();
-        match (value.shape(), self.layers[0].is_keyed()) {
-            (Shape::Tuple(items), false) => Type::tuple(items.iter().map(|_| element())),
-            (Shape::Object(fields), true) => {
-                Type::object(fields.iter().map(|field| field.with(element())))
+        match self.body() {
+            Some(body) if body.constraint().is_open() => {
+                self.constraint_of_part(value, &self.layers)
             }
-            _ => self.wrap(Body::constraint),
+            _ => self.constraint(),
         }
     }
 
-    fn wrap(&self, object: fn(&Body) -> &Type) -> Type {
+    /// Returns the constraint for a part of a value that has these collections around its objects.
+    fn constraint_of_part(&self, part: &Type, layers: &[Collection]) -> Type {
+        let shared = self.wrap(layers, Body::constraint);
+        match (part.shape(), layers) {
+            (Shape::Tuple(items), [outer, inner @ ..]) if !outer.is_keyed() => {
+                Type::tuple(items.iter().map(|item| self.constraint_of_part(item, inner)))
+            }
+            (Shape::Object(fields), [outer, inner @ ..]) if outer.is_keyed() => Type::object(
+                fields.iter().map(|field| field.with(self.constraint_of_part(&field.of, inner))),
+            ),
+            (Shape::Object(_), []) => {
+                Type::object(shared.fields().unwrap_or_default().iter().map(|field| {
+                    match self.get(&field.name).zip(part.field(&field.name)) {
+                        Some((member, value)) => {
+                            Field { of: member.constraint_for(value), ..field.clone() }
+                        }
+                        None => field.clone(),
+                    }
+                }))
+            }
+            _ => shared,
+        }
+    }
+
+    fn wrap(&self, layers: &[Collection], object: fn(&Body) -> &Type) -> Type {
         let leaf = match &self.leaf {
             Leaf::Value(of) => of,
             Leaf::Object(body) => object(body),
         };
-        self.layers.iter().rfold(leaf.clone().bounded(), |of, kind| Type::collection(*kind, of))
+        layers.iter().rfold(leaf.clone().bounded(), |of, kind| Type::collection(*kind, of))
     }
 }
 

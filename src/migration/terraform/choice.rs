@@ -29,13 +29,7 @@ impl<'a> Fixer<'a> {
         target: &Target<'a>,
         setting: &Setting<'a>,
     ) -> Attempt<Vec<&'a Migration>> {
-        let is_same = |other: &Setting<'_>| {
-            other.name == setting.name
-                && other.parent.file == setting.parent.file
-                && other.parent.extent() == setting.parent.extent()
-        };
-        let own =
-            self.own.iter().filter(|found| is_same(&found.setting)).map(|found| found.migration);
+        let own = setting.items.first().and_then(|item| self.own.get(&(item.file, item.extent())));
 
         // A conversion under the same name is for values of the old type. It must not be applied twice.
         let is_for_lint = |migration: &&Migration| {
@@ -45,7 +39,7 @@ impl<'a> Fixer<'a> {
                 == [wrong_type::NAME, invalid_value::NAME].contains(&target.lint)
         };
 
-        let mut migrations: Vec<_> = own.filter(is_for_lint).collect();
+        let mut migrations: Vec<_> = own.copied().into_iter().filter(is_for_lint).collect();
         let mut refusal = Refusal::NoMigration;
         for migration in target.built_in.iter().copied().filter(is_for_lint) {
             match self.check_applies(target, setting, migration) {

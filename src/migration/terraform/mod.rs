@@ -23,6 +23,7 @@ use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::providers::Member;
 use crate::rules::migrations::{Migration, of_provider};
 use crate::sort;
+use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Absence, Declaration};
 use crate::terraform::pass::ModuleContext;
@@ -93,9 +94,12 @@ fn check_only_definition(declaration: &Declaration, context: &ModuleContext<'_>)
 }
 
 fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic]) {
+    let own = own_matches(context).into_iter();
     let fixer = Fixer {
         context,
-        own: own_matches(context),
+        own: own
+            .map(|found| ((found.block.file, found.setting.items[0].extent()), found.migration))
+            .collect(),
         uses: Uses::default(),
         dependents: OnceCell::new(),
         links: links::LinksByType::default(),
@@ -128,7 +132,8 @@ fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic
 /// The facts about a module that its fixes share. Each is computed when it is first needed.
 struct Fixer<'a> {
     context: &'a ModuleContext<'a>,
-    own: Vec<Match<'a>>,
+    /// The migrations of the team, by the first item of each setting that they replace.
+    own: HashMap<(FileId, Span), &'a Migration>,
     uses: Uses,
     dependents: OnceCell<Dependents<'a>>,
     links: links::LinksByType,

@@ -12,6 +12,10 @@ use std::collections::BTreeSet;
 use std::ops::Deref;
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::{mem, slice};
+
+/// The words in a help before the reason for a missing fix.
+const NO_FIX: &str = "there is no fix, because ";
 
 /// A [`Diagnostic`], to which it dereferences, with what it is about and how it can be fixed.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -69,6 +73,8 @@ enum Remedy {
     InText,
     /// The fix is that of a migration, with these edits in other files.
     Migration(Vec<Arc<FileEdits>>),
+    /// All edits of the fix are in another file.
+    Elsewhere(Arc<FileEdits>),
     /// There is no fix, for this reason.
     Withheld(String),
 }
@@ -107,6 +113,10 @@ impl Borrow<Diagnostic> for FullDiagnostic {
 
 impl From<Diagnostic> for FullDiagnostic {
     fn from(text: Diagnostic) -> Self {
+        // The checks of single files keep only the text.
+        let refusal = text.help.as_ref().and_then(|help| help.split_once(NO_FIX));
+        let remedy =
+            refusal.map_or(Remedy::InText, |(_, reason)| Remedy::Withheld(reason.to_owned()));
         Self {
             text,
             subject: None,
@@ -114,7 +124,7 @@ impl From<Diagnostic> for FullDiagnostic {
             input_files: BTreeSet::new(),
             provider: None,
             precedence: Precedence::Only,
-            remedy: Remedy::InText,
+            remedy,
             fix_needs: None,
         }
     }
@@ -265,6 +275,15 @@ impl FullDiagnostic {
         self.remedy = Remedy::Migration(others);
     }
 
+    /// Sets a fix whose edits are in the `other` file, or else in that of the diagnostic.
+    pub(crate) fn set_fix_in(&mut self, other: Option<Arc<RelatedFile>>, mut fix: Fix) {
+        if let Some(file) = other {
+            self.remedy =
+                Remedy::Elsewhere(Arc::new(FileEdits { file, edits: mem::take(&mut fix.edits) }));
+        }
+        self.text.set_fix(fix);
+    }
+
     pub(crate) fn fix_needs(&self) -> Option<&ProviderRelease> {
         self.fix_needs.as_deref()
     }
@@ -282,6 +301,7 @@ impl FullDiagnostic {
     pub(crate) fn other_edits(&self) -> &[Arc<FileEdits>] {
         match &self.remedy {
             Remedy::Migration(others) if self.fix.is_some() => others,
+            Remedy::Elsewhere(other) if self.fix.is_some() => slice::from_ref(other),
             _ => &[],
         }
     }
@@ -299,8 +319,19 @@ impl FullDiagnostic {
         let reason = on_one_line(reason.to_owned());
         let advice = self.text.help.take().map(|help| format!("{help}; ")).unwrap_or_default();
 
-        self.text.help = Some(format!("{advice}there is no fix, because {reason}"));
+        self.text.help = Some(format!("{advice}{NO_FIX}{reason}"));
         self.remedy = Remedy::Withheld(reason);
+    }
+
+    /// Turns the fix into the help, if there is one, and records the reason without adding it there.
+    pub(crate) fn set_reason_for_no_fix(&mut self, reason: &str) {
+        self.text.fix_in_words();
+        self.remedy = Remedy::Withheld(reason.to_owned());
+    }
+
+    /// Checks whether the help says why there is no fix.
+    pub(crate) fn is_fix_refused(&self) -> bool {
+        self.help.as_ref().is_some_and(|help| help.contains(NO_FIX))
     }
 
     pub(crate) fn reason_for_no_fix(&self) -> Option<&str> {

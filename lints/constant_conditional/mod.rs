@@ -27,6 +27,7 @@ declare_lint! {
     summary: "conditional expression with a constant condition",
     languages: [All],
     fix: Either,
+    no_fix: "the branch that is used cannot take the place of the whole",
     passes: [SourcePass(check_model), DocumentPass(check)],
 }
 

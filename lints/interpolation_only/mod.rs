@@ -25,6 +25,7 @@ declare_lint! {
     summary: "quoted template with only an interpolation: `\"${x}\"`",
     languages: [All],
     fix: Either,
+    no_fix: "removing the quotes is not enough here",
     reads_only_names: true,
     passes: [SourcePass(rootform::check), DocumentPass(check)],
 }

@@ -22,6 +22,7 @@ declare_lint! {
     summary: "index that is written with a dot: `a.0.b`",
     languages: [All],
     fix: Safe,
+    no_fix: "brackets could change what the following steps apply to",
     passes: [SourcePass(in_rootform), DocumentPass(in_other)],
 }
 

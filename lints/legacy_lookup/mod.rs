@@ -21,6 +21,7 @@ declare_lint! {
     summary: "`lookup` without a default value",
     languages: [Terraform],
     fix: Either,
+    no_fix: "an index could mean something else here, or would remove a comment",
     is_self_contained: true,
     passes: [UnitPass(check)],
 }

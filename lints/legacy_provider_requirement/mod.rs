@@ -14,7 +14,7 @@ use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::literal::trimmed;
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{ModuleFile, Role};
-use crate::terraform::pass::{ModuleContext, ModulePass};
+use crate::terraform::pass::{ModuleContext, ModulePass, refuse_if};
 use crate::terraform::providers::Locks;
 use crate::version::Release;
 use foldhash::{HashMap, HashSet};
@@ -94,10 +94,6 @@ fn is_of_hashicorp(name: &str, context: &ModuleContext<'_>) -> bool {
 
 /// Writes out the default source, where that is the right one.
 fn add_sources(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagnostic]) {
-    if context.toolchain().is_before(SOURCES) {
-        return;
-    }
-
     // A module that still allows 0.12 may be run with a release that rejects the new form.
     let allows_older = context.module.requirements.required_version().oldest().is_some()
         && !context.toolchain().is_at_least(SOURCES);
@@ -109,20 +105,21 @@ fn add_sources(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagnostic]) {
         .flat_map(|list| list.items().iter())
         .map(|entry| ((entry.file, entry.name_span()), entry))
         .collect();
-    for UnitDiagnostic { file, diagnostic } in found.iter_mut().map(|found| &mut **found) {
-        if let Some(&entry) = entries.get(&(*file, diagnostic.span))
-            && is_of_hashicorp(&entry.name(), context)
-            && other_source_in_caller(context, &entry.name()).is_none()
-            && let source = format!("source = \"hashicorp/{}\"", entry.name())
-            && let Some(edits) = with_source(entry, &source)
-        {
-            diagnostic.text_mut().set_fix(Fix {
-                message: format!("add `{source}`"),
-                safety,
-                edits,
-            });
-        }
-    }
+
+    context.fix_each(found, &|file, span| {
+        refuse_if(context.toolchain().is_before(SOURCES), "Terraform only has sources since 0.13")?;
+        let entry = *entries.get(&(file, span)).ok_or(
+            "only entries of `required_providers` are rewritten, and not in override files",
+        )?;
+        let name = entry.name();
+        refuse_if(!is_of_hashicorp(&name, context), "the namespace of the provider is not known")?;
+        refuse_if(other_source_in_caller(context, &name).is_some(), "a caller has another source")?;
+
+        let source = format!("source = \"hashicorp/{name}\"");
+        let edits =
+            with_source(entry, &source).ok_or("the entry is in JSON, or is not a literal")?;
+        Ok((file, Fix { message: format!("add `{source}`"), safety, edits }))
+    });
 }
 
 /// Returns the edits that add a `source` to an entry, which is a version or an object.

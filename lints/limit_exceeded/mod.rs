@@ -16,6 +16,7 @@ declare_lint! {
     languages: [Rootform, Terraform],
     codes: ["INVALID_EXPRESSION", "INVALID_REFERENCE", "POLICY_INVALID"],
     fix: Safe,
+    no_fix: "parentheses cannot bring it within the limit",
     reported_for: File,
     passes: [ModulePass(check_sizes)],
 }

@@ -14,6 +14,7 @@ declare_lint! {
     summary: "attribute that is set to its default value",
     languages: [Rootform],
     fix: Safe,
+    no_fix: "a comment belongs to it",
     passes: [SourcePass(check)],
 }
 

@@ -15,6 +15,7 @@ declare_lint! {
     summary: "comment that starts with `//`",
     languages: [All],
     fix: Safe,
+    no_fix: "only a comment that starts with `//` is rewritten",
     passes: [DocumentPass(check)],
 }
 

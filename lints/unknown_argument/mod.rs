@@ -130,6 +130,7 @@ fn confirm_suggestions(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagno
                 .into_iter()
                 .find(|item| item.name_span() == diagnostic.span)
             && is_known_to_fit(&context.value_of(argument), target)
+            && context.why_not_rewritable(*file).is_none()
         {
             diagnostic.text_mut().confirm_suggestion(&argument.name(), &suggestion);
         }

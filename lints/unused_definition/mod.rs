@@ -21,6 +21,7 @@ declare_lint! {
     summary: "definition that is never used",
     languages: [Rootform, Terraform, Nomad, Packer, Bake, Terragrunt],
     fix: Unsafe,
+    no_fix: "only the definitions of Terraform are removed",
     reported_for: Unit,
     reads_only_names: true,
     passes: [RootPass(check_rootform), ModulePass(terraform::check)],

@@ -9,9 +9,9 @@ use crate::syntax::document::{Document, Node};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::pass::ModuleContext;
+use crate::terraform::pass::{ModuleContext, OrReason, UNREAD_CODE, refuse_if};
 use crate::terraform::purpose::{Examples, sign_of_publication};
-use crate::terraform::scripts::{Scripts, is_in_copied_file};
+use crate::terraform::scripts::{Scripts, script_that_copies};
 use crate::terraform::variable_setters::VariableSetters;
 use foldhash::HashMap;
 use std::cell::LazyCell;
@@ -21,14 +21,11 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagn
     let module = context.module;
     let sources = context.sources();
     let files = context.files();
-    // A part that cannot be read may use any definition, and so may `var[name]`.
-    if !module.gaps.is_empty() || context.typing().has_invalid_reference() {
-        return;
-    }
 
+    let has_invalid_reference = LazyCell::new(|| context.typing().has_invalid_reference());
     let setters = LazyCell::new(|| VariableSetters::of(&module.directory, files));
     let publication = LazyCell::new(|| sign_of_publication(module, files));
-    let scripts = Scripts::around(&module.directory, files);
+    let scripts = LazyCell::new(|| Scripts::around(&module.directory, files));
     let by_header: HashMap<_, _> = module
         .declarations
         .iter()
@@ -36,43 +33,53 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagn
         .map(|declaration| ((declaration.file, declaration.header), declaration))
         .collect();
 
-    for UnitDiagnostic { file, diagnostic } in found.iter_mut().map(|found| &mut **found) {
-        let Some(declaration) = by_header.get(&(*file, diagnostic.span)) else { continue };
-        let Some(node) = sources.nodes(declaration).next() else { continue };
+    let check_variable = |name: &str, block: Node<'_>| -> OrReason<()> {
+        refuse_if(
+            block.items().find("validation").is_some(),
+            "its `validation` can reject inputs",
+        )?;
+        if let Some(setter) = setters.setter_of(name) {
+            return Err(format!("{setter} may set it").into());
+        }
+        refuse_if(
+            files.get::<Examples>(&module.directory).set(name),
+            "a README or a sample sets it",
+        )?;
+        publication.map_or(Ok(()), |sign| {
+            Err(format!("the module may have callers elsewhere: {sign}").into())
+        })
+    };
+
+    context.fix_each(found, &|file, span| {
+        refuse_if(!module.gaps.is_empty(), UNREAD_CODE)?;
+        refuse_if(*has_invalid_reference, "an invalid reference may mean it")?;
+        let declaration =
+            by_header.get(&(file, span)).ok_or("it has several definitions, or is in a test")?;
+        let node = sources.nodes(declaration).next().ok_or(UNREAD_CODE)?;
         let symbol = &declaration.symbol;
-        // A script, or a file that a script copies into the module, may refer to the definition.
-        if scripts.mentions(&symbol.address)
-            || is_in_copied_file(&symbol.address, &module.files[*file].path, files)
-        {
-            continue;
+
+        refuse_if(scripts.mentions(&symbol.address), "a script or a template mentions it")?;
+        if let Some(script) = script_that_copies(&symbol.address, &module.files[file].path, files) {
+            let script = files.shown(&script).display();
+            return Err(format!("`{script}` may copy files together that define and use it").into());
         }
 
-        let has_effect = match symbol.kind {
-            SymbolKind::Local => may_fail(node, context),
-            SymbolKind::Data => data_source_has_effect(declaration, node, context),
-            // A `validation` can reject inputs, and a caller fails if it sets a removed variable.
-            SymbolKind::Variable => {
-                node.items().find("validation").is_some()
-                    || setters.may_set(symbol.name())
-                    || files.get::<Examples>(&module.directory).set(symbol.name())
+        match symbol.kind {
+            SymbolKind::Local => {
+                refuse_if(may_fail(node, context), "its value can fail, and so may be a check")
             }
-            // Unused provider configurations are never removed.
-            _ => true,
-        };
-        if has_effect {
-            continue;
-        }
+            SymbolKind::Data => refuse_if(
+                data_source_has_effect(declaration, node, context),
+                "reading it may have an effect, or be a check",
+            ),
+            SymbolKind::Variable => check_variable(symbol.name(), node),
+            _ => Err("objects in the state may still need it".into()),
+        }?;
 
-        if symbol.kind == SymbolKind::Variable
-            && let Some(sign) = *publication
-        {
-            diagnostic.refuse_fix(&format!("the module may have callers elsewhere: {sign}"));
-        } else if let Some(edit) = removal(node, symbol.name()) {
-            diagnostic
-                .text_mut()
-                .set_fix(Fix::risky(format!("remove the {}", symbol.kind.noun()), [edit]));
-        }
-    }
+        let edit = removal(node, symbol.name())
+            .ok_or("it is in JSON, or is the only item of its block")?;
+        Ok((file, Fix::risky(format!("remove the {}", symbol.kind.noun()), [edit])))
+    });
 }
 
 /// Checks whether a single block or attribute defines a symbol, so that one edit removes all of it.

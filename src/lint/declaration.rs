@@ -4,6 +4,7 @@ use super::Group;
 use crate::analysis::{LintOptions, Options, Pass};
 use crate::config::OptionEntry;
 use crate::diagnostic::{Diagnostic, Severity};
+use crate::full_diagnostic::FullDiagnostic;
 use crate::languages::Family;
 use crate::lints::{CATALOGUE, renamed};
 use foldhash::HashMap;
@@ -20,6 +21,7 @@ macro_rules! declare_lint {
         languages: [$($language:ident),+],
         $(codes: $codes:expr,)?
         $(fix: $fix:ident,)?
+        $(no_fix: $no_fix:expr,)?
         $(fixed_level: $fixed_level:literal,)?
         $(options: $options:expr,)?
         $(reported_for: $reported_for:ident,)?
@@ -37,6 +39,7 @@ macro_rules! declare_lint {
             languages: &[$($crate::languages::Family::$language),+],
             $(codes: &$codes,)?
             $(fix: $crate::lint::FixKind::$fix,)?
+            $(no_fix: Some($no_fix),)?
             $(fixed_level: $fixed_level,)?
             $(options: &$options,)?
             $(reported_for: Some($crate::lint::ReportedFor::$reported_for),)?
@@ -65,6 +68,8 @@ pub(crate) struct Declaration {
     /// The codes with which Rootform's compiler reports the same errors.
     pub(crate) codes: &'static [&'static str],
     pub(crate) fix: FixKind,
+    /// The reason for a diagnostic that has neither a fix nor a reason of its own. It follows "because".
+    pub(crate) no_fix: Option<&'static str>,
     /// Whether its level is always deny, because a file with such an error cannot be read further.
     pub(crate) fixed_level: bool,
     /// The options that can be set in addition to the level.
@@ -122,6 +127,7 @@ impl Declaration {
         languages: &[],
         codes: &[],
         fix: FixKind::None,
+        no_fix: None,
         fixed_level: false,
         options: &[],
         reported_for: None,
@@ -156,6 +162,29 @@ impl Declaration {
     /// Checks whether its diagnostics mean that a file is invalid.
     pub(crate) fn finds_errors(&self) -> bool {
         matches!(self.group, Group::Correctness | Group::Schema)
+    }
+
+    /// Gives a diagnostic without a fix its reason, unless it has one. `obstacle` is what prevents all fixes in its file.
+    pub(crate) fn explain_missing_fix(
+        &self,
+        diagnostic: &mut FullDiagnostic,
+        obstacle: Option<&str>,
+    ) {
+        if self.fix == FixKind::None || diagnostic.reason_for_no_fix().is_some() {
+            return;
+        }
+
+        // People expect a fix for housekeeping. A mistake usually needs them, so its help does not say that each time.
+        let is_housekeeping =
+            matches!(self.group, Group::Style | Group::Pedantic | Group::Deprecated);
+        match obstacle.or(self.no_fix) {
+            Some(reason) if is_housekeeping => diagnostic.refuse_fix(reason),
+            Some(reason) => diagnostic.set_reason_for_no_fix(reason),
+            None if is_housekeeping => {}
+            None => {
+                diagnostic.set_reason_for_no_fix("no edit is known to give the code that was meant")
+            }
+        }
     }
 
     pub(crate) fn options_in<'a>(&self, options: &'a Options) -> LintOptions<'a> {

@@ -1,7 +1,7 @@
 //! Finds the blocks that migrations are for, and reports the settings that those of a team replace.
 
 use super::in_place::title;
-use super::refusal::{Attempt, Refusal};
+use super::refusal::{Attempt, REPEATED, Refusal};
 use super::rewriter::{Rewriter, Rule};
 use super::setting::{Setting, name_span};
 use super::terraform::MAX_COPIES;
@@ -230,7 +230,7 @@ pub(crate) fn check_file(
         for (index, mut diagnostic) in found.diagnostics().enumerate() {
             match &fix {
                 Ok(fix) if index < MAX_COPIES => diagnostic.text_mut().set_fix(fix.clone()),
-                Ok(_) => {}
+                Ok(_) => diagnostic.refuse_fix(REPEATED),
                 Err(refusal) => {
                     refusal.explain(&mut diagnostic, found.block.file, |_, span| span.into());
                 }

@@ -7,6 +7,8 @@ use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::document::Node;
 
+pub(super) const REPEATED: &str = "the fix of an earlier report also changes this place";
+
 /// The result of a step of a migration.
 pub(super) type Attempt<T> = Result<T, Refusal>;
 

@@ -13,7 +13,7 @@ use crate::db::parent;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::edit::Safety;
 use crate::full_diagnostic::FullDiagnostic;
-use crate::lint::{Filter, Level, add_from_unit, is_error, is_syntax_error};
+use crate::lint::{Declaration, Filter, Level, add_from_unit, is_error, is_syntax_error};
 use crate::messages::{skipped_file, unknown_argument, unknown_attribute, unknown_symbol};
 use crate::path::SharedPath;
 use crate::schema::find::{Schemas, Subject};
@@ -191,8 +191,14 @@ impl File {
         let mut diagnostics: Vec<_> =
             found.into_iter().map(|found| (settings.levels.of(&found), found)).collect();
 
+        let obstacle = self.state.is_broken().then_some("the file has syntax errors");
         for (_, diagnostic) in &mut diagnostics {
             self.limit_fix(diagnostic, checked, project);
+            if diagnostic.fix.is_none()
+                && let Some(lint) = Declaration::named(diagnostic.lint)
+            {
+                lint.explain_missing_fix(diagnostic, obstacle);
+            }
         }
         Some(FileDiagnostics {
             path: &self.entry.path,
@@ -211,10 +217,11 @@ impl File {
 
         // These keep the title of the fix as their help, which says all that there is to say.
         let text = &checked.linted.report.text;
-        if suggests_other_thing(diagnostic, text)
-            || matches!(self.purpose, Purpose::Link | Purpose::Affected)
-        {
-            return diagnostic.text_mut().fix_in_words();
+        if suggests_other_thing(diagnostic, text) {
+            return diagnostic.set_reason_for_no_fix("the similar name may mean something else");
+        }
+        if matches!(self.purpose, Purpose::Link | Purpose::Affected) {
+            return diagnostic.set_reason_for_no_fix("this path is not one of the files to fix");
         }
 
         let is_writable = |path| {

@@ -49,11 +49,19 @@ impl<'a> VariableSetters<'a> {
         Self { directory, files, is_called, arguments, unread_texts, assignments, scripts }
     }
 
-    /// Checks whether anything in the repository may set the variable `name`.
-    pub(crate) fn may_set(&self, name: &str) -> bool {
-        self.may_set_in_code(name)
-            || self.scripts.may_need(name)
-            || orchestrator(self.files).may_set_variable(self.directory, name, self.files)
+    /// Returns what in the repository may set the variable `name`, such as "a script".
+    pub(crate) fn setter_of(&self, name: &str) -> Option<&'static str> {
+        if self.arguments.0.contains(name) {
+            Some("a caller")
+        } else if self.may_set_in_code(name) {
+            Some("a file of values, a test or other code")
+        } else if self.scripts.may_need(name) {
+            Some("a script")
+        } else {
+            orchestrator(self.files)
+                .may_set_variable(self.directory, name, self.files)
+                .then_some("Terragrunt")
+        }
     }
 
     /// Checks whether a call, a test or a file of values may set a variable.

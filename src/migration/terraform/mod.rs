@@ -14,7 +14,7 @@ mod uses;
 mod versions;
 
 use super::own::{Match, matches_in, own_matches};
-use super::refusal::{Attempt, Refusal};
+use super::refusal::{Attempt, REPEATED, Refusal};
 use super::setting::Setting;
 use crate::edit::{Edit, Fix};
 use crate::full_diagnostic::{FullDiagnostic, Subject, UnitDiagnostic};
@@ -94,6 +94,10 @@ fn check_only_definition(declaration: &Declaration, context: &ModuleContext<'_>)
 }
 
 fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic]) {
+    if diagnostics.iter().all(|found| found.diagnostic.subject().is_none()) {
+        return;
+    }
+
     let own = own_matches(context).into_iter();
     let fixer = Fixer {
         context,
@@ -118,7 +122,7 @@ fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic
         let (patch, copies) = patches.entry(subject).or_insert_with(|| (fixer.patch(&target), 0));
         *copies += 1;
         let result = match patch {
-            Ok(Patch::Together { .. }) if *copies > MAX_COPIES => Ok(()),
+            Ok(Patch::Together { .. }) if *copies > MAX_COPIES => Err(Refusal::new(REPEATED)),
             Ok(patch) => fixer.set_fix(patch, *file, diagnostic),
             Err(refusal) => Err(refusal.clone()),
         };

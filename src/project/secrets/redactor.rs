@@ -66,7 +66,7 @@ impl<'a> Redactor<'a> {
             self.source.hide_title(diagnostic.text_mut());
         }
         if !self.keeps_fixes && self.shows_secret_in_fix(diagnostic) {
-            diagnostic.text_mut().fix_in_words();
+            diagnostic.set_reason_for_no_fix("it would show a secret; `--fix` can still apply it");
         }
     }
 

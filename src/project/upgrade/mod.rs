@@ -343,7 +343,7 @@ fn without_schema(message: &str) -> &str {
 
 /// Says why a diagnostic has not been fixed, unless it does so already.
 fn explain_leftover(diagnostic: &mut FullDiagnostic) {
-    if diagnostic.reason_for_no_fix().is_some() {
+    if diagnostic.is_fix_refused() {
         return;
     }
     diagnostic.text_mut().fix_in_words();

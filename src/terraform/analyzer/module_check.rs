@@ -73,6 +73,9 @@ impl<'a> ModuleCheck<'a> {
         let mut found = check.found.into_diagnostics();
         found.retain(|found| analysis.module.files[found.file].is_own());
         sort::by_key(&mut found, |found| found.diagnostic.span);
+
+        // A pass that has run for several sets of options has registered its fixer each time.
+        check.fixers.dedup_by_key(|(enabled, _)| enabled.lint);
         for (enabled, fixer) in check.fixers {
             let mut context =
                 ModuleContext::new(analysis.module, &check.queries, passes.options_of(enabled));

@@ -14,6 +14,8 @@ use foldhash::{HashMap, HashSet};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+const NOT_FOR_ALL: &str = "it is not right for all modules that share the file";
+
 /// Removes the diagnostics and fixes of a file that do not hold in the other modules that contain it. For
 /// example, a variable is only unused if none of them uses it.
 pub(super) fn reconcile(
@@ -41,7 +43,7 @@ pub(super) fn reconcile(
         let common = sharing.common.get(&Identity::of(diagnostic));
         // A fix has to be right in all modules.
         if common.is_none_or(|common| common.fix != diagnostic.fix) {
-            diagnostic.withhold_fix("it is not right for all modules that share the file");
+            diagnostic.withhold_fix(NOT_FOR_ALL);
         }
 
         // A directory that is never run may lack definitions, so the modules that link the file must agree.
@@ -154,7 +156,7 @@ fn intersection(
         let Some(mut earlier) = before.remove(&identity) else { continue };
 
         if earlier.fix != diagnostic.fix {
-            earlier.text_mut().fix = None;
+            earlier.withhold_fix(NOT_FOR_ALL);
         }
         common.insert(identity, earlier);
     }

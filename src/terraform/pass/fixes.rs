@@ -1,12 +1,15 @@
 //! Adding fixes to the diagnostics of a module, in the files that people edit by hand.
 
 use super::{Fixer, ModuleContext};
+use crate::edit::Fix;
 use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::FileId;
+use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::literal::is_trivia;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::Role;
+use std::borrow::Cow;
 
 /// Words in the first comments of a file that a program writes, in lower case.
 const GENERATED_MARKS: [&str; 10] = [
@@ -28,31 +31,51 @@ pub(crate) const NOT_BY_HAND: &str = "the file is generated, or is in JSON";
 /// The reason why a file gets no fix that is only known to be right for one module.
 pub(crate) const SHARED_FILE: &str = "other modules share the file";
 
+/// The reason why a module gets no fix that needs to know all of its code.
+pub(crate) const UNREAD_CODE: &str = "a part of the module cannot be read";
+
+/// The result of a step towards a fix, or the reason why there is no fix. That follows "because".
+pub(crate) type OrReason<T> = Result<T, Cow<'static, str>>;
+
+pub(crate) fn refuse_if(is_obstacle: bool, reason: &'static str) -> OrReason<()> {
+    if is_obstacle { Err(reason.into()) } else { Ok(()) }
+}
+
 impl ModuleContext<'_> {
-    /// Calls `fixer` with the diagnostics of `lint` that it may fix, if there are any.
+    /// Calls `fixer` with the diagnostics of `lint`, if there are any.
     pub(in crate::terraform) fn add_fixes(
         &self,
         lint: &str,
         fixer: Fixer,
         found: &mut [UnitDiagnostic],
     ) {
-        let mut is_rewritable = vec![None; self.module.files.len()];
-        let mut fixable = Vec::new();
-        for found in found.iter_mut().filter(|found| found.diagnostic.lint == lint) {
-            if found.diagnostic.subject().is_some()
-                || *is_rewritable[found.file].get_or_insert_with(|| self.can_rewrite(found.file))
-            {
-                fixable.push(found);
-            }
-        }
-
-        if !fixable.is_empty() {
-            fixer(self, &mut fixable);
+        let mut own: Vec<_> =
+            found.iter_mut().filter(|found| found.diagnostic.lint == lint).collect();
+        if !own.is_empty() {
+            fixer(self, &mut own);
         }
     }
 
-    pub(crate) fn can_rewrite(&self, index: FileId) -> bool {
-        self.why_not_rewritable(index).is_none()
+    /// Gives each diagnostic a fix or a reason. `fix_at` gets its place, and returns the file to edit with the fix.
+    pub(crate) fn fix_each(
+        &self,
+        found: &mut [&mut UnitDiagnostic],
+        fix_at: &dyn Fn(FileId, Span) -> OrReason<(FileId, Fix)>,
+    ) {
+        let mut obstacles = vec![None; self.module.files.len()];
+        for UnitDiagnostic { file, diagnostic } in found.iter_mut().map(|found| &mut **found) {
+            match fix_at(*file, diagnostic.span) {
+                Ok((edited, fix)) => {
+                    match *obstacles[edited].get_or_insert_with(|| self.why_not_rewritable(edited))
+                    {
+                        Some(reason) => diagnostic.refuse_fix(reason),
+                        None => diagnostic
+                            .set_fix_in((edited != *file).then(|| self.related(edited)), fix),
+                    }
+                }
+                Err(reason) => diagnostic.refuse_fix(&reason),
+            }
+        }
     }
 
     /// Returns the reason why fixes must not edit a file, if there is one.

@@ -10,7 +10,9 @@ mod values;
 pub(crate) use super::reporter::InstanceId;
 pub(crate) use analysis::Analysis;
 pub(crate) use equal_blocks::{ArgumentKey, EqualPair, may_be_random};
-pub(crate) use fixes::{NOT_BY_HAND, SHARED_FILE, is_written_by_hand};
+pub(crate) use fixes::{
+    NOT_BY_HAND, OrReason, SHARED_FILE, UNREAD_CODE, is_written_by_hand, refuse_if,
+};
 pub(crate) use values::{Instance, Value};
 
 use super::evaluation::ScenarioResults;
@@ -231,8 +233,7 @@ impl<'a> ModuleContext<'a> {
     }
 
     /// Registers `fixer`, which is called once all diagnostics of the lint are known, including any that the
-    /// engine reports. It receives the diagnostics in files that can be rewritten, and those with a subject, whose
-    /// fixes are not bound to their file.
+    /// engine reports. Most fixers call [`Self::fix_each`].
     pub(crate) fn fix_with(&self, fixer: Fixer) {
         self.fixer.set(Some(fixer));
     }

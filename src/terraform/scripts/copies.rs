@@ -7,9 +7,11 @@ use crate::languages::{FileType, Semantics};
 use crate::path::{file_name, is_same_path};
 use crate::terraform::model::{FileDefinitions, FileReferences};
 use crate::types::may_equal;
-use foldhash::HashSet;
+use foldhash::HashMap;
+use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::path::Path;
+use std::sync::Arc;
 
 /// Maximum number of paths in scripts that are compared with the files. With more, all files may be copied.
 const MAX_SOURCES: usize = 1_000;
@@ -17,65 +19,74 @@ const MAX_SOURCES: usize = 1_000;
 /// The placeholder for a wildcard or a variable in a name, which matches any text; see [`may_equal`].
 const ANY: &str = crate::types::partial::UNKNOWN_TEXT;
 
-/// Checks whether a file that a script may copy defines or uses `address`, which the file at `path` defines.
+/// Returns a script that may copy a file that defines or uses `address`, which the file at `path` defines.
 /// Searches the repository.
-pub(crate) fn is_in_copied_file(address: &str, path: &Path, files: Files<'_>) -> bool {
+pub(crate) fn script_that_copies(
+    address: &str,
+    path: &Path,
+    files: Files<'_>,
+) -> Option<Arc<Path>> {
     let root = files.repository(parent(path));
     // A path such as `$DIR/*.tf` matches all files, which then need not be parsed.
-    files.get::<CopiedFiles>(&root).0.contains(path.as_os_str())
-        || files.get::<CopiedNames>(&root).0.contains(address)
+    let of_file = files.get::<CopiedFiles>(&root).0.get(path.as_os_str()).cloned();
+    of_file.or_else(|| files.get::<CopiedNames>(&root).0.get(address).cloned())
 }
 
-/// The paths of the Terraform files of a repository that its scripts may copy. A `PathBuf` is slower to hash.
+/// The Terraform files of a repository that may be copied, each with its script. A `PathBuf` is slower to compare.
 #[derive(PartialEq, Eq)]
-struct CopiedFiles(HashSet<OsString>);
+struct CopiedFiles(BTreeMap<OsString, Arc<Path>>);
 
 impl Derived for CopiedFiles {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let scripts = Scripts::around(root, files);
-        let sources: HashSet<Source<'_>> = scripts
-            .copied
-            .iter()
-            .map(|(directory, path)| Source::new(directory, path, files))
-            .collect();
-        let is_copied = |path: &Path| {
-            sources.len() > MAX_SOURCES || sources.iter().any(|source| source.matches(path))
+        let mut sources: BTreeMap<Source<'_>, Arc<Path>> = BTreeMap::new();
+        for (script, path) in &scripts.copied {
+            sources
+                .entry(Source::new(parent(script), path, files))
+                .or_insert_with(|| script.as_path().into());
+        }
+        let source_of = |path: &Path| {
+            sources.iter().find(|(source, _)| sources.len() > MAX_SOURCES || source.matches(path))
         };
 
-        let mut paths = HashSet::default();
+        let mut paths = BTreeMap::new();
         for entry in files.tree(root).files() {
             let is_terraform =
                 entry.file_type.map(FileType::semantics) == Some(Semantics::Terraform);
-            if is_terraform && is_copied(&entry.path) {
-                paths.insert(entry.path.clone().into_os_string());
+            if is_terraform && let Some((_, script)) = source_of(&entry.path) {
+                paths.insert(entry.path.clone().into_os_string(), Arc::clone(script));
             }
         }
         Self(paths)
     }
 }
 
-/// The addresses that the [`CopiedFiles`] of a repository define or use.
+/// The addresses that the [`CopiedFiles`] of a repository define or use, each with a script.
 #[derive(PartialEq, Eq)]
-struct CopiedNames(HashSet<Box<str>>);
+struct CopiedNames(HashMap<Box<str>, Arc<Path>>);
 
 impl Derived for CopiedNames {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
-        let mut addresses = HashSet::default();
-        for path in files.get::<CopiedFiles>(root).0.iter().map(Path::new) {
+        let mut addresses = HashMap::default();
+        for (path, script) in &files.get::<CopiedFiles>(root).0 {
+            let path = Path::new(path);
             let Some(text) = files.text(path) else { continue };
 
             // The syntax is not cached, since the check that would free it may be over.
             ParsedFile::read_once(text, FileType::of(path), |file| {
                 let defined = FileDefinitions::new(file.document(), path).definitions;
-                addresses
-                    .extend(defined.iter().map(|definition| definition.symbol.address.clone()));
-
                 let used = FileReferences::new(file.document(), path).references;
-                addresses.extend(used.iter().map(|reference| reference.symbol.address.clone()));
+
+                let symbols = defined
+                    .iter()
+                    .map(|found| &found.symbol)
+                    .chain(used.iter().map(|found| &found.symbol));
+                addresses
+                    .extend(symbols.map(|symbol| (symbol.address.clone(), Arc::clone(script))));
             });
         }
         Self(addresses)
@@ -83,7 +94,7 @@ impl Derived for CopiedNames {
 }
 
 /// The files that a path in a script can stand for. The working directory of the script is not known.
-#[derive(PartialEq, Eq, Hash)]
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Source<'a> {
     /// Their directory, if it is known.
     directory: Option<&'a Path>,

@@ -7,9 +7,9 @@ mod copies;
 mod copy_commands;
 mod script;
 
-pub(crate) use copies::is_in_copied_file;
+pub(crate) use copies::script_that_copies;
 
-use crate::db::{Derived, Files, parent};
+use crate::db::{Derived, Files};
 use script::{Names, Script};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -18,7 +18,7 @@ use std::sync::Arc;
 #[derive(Default, PartialEq, Eq)]
 pub(crate) struct Scripts {
     names: Names,
-    /// The paths in scripts that may be the sources of copies, each with the directory of its script.
+    /// The paths in scripts that may be the sources of copies, each with the path of its script.
     copied: Vec<(PathBuf, String)>,
 }
 
@@ -30,10 +30,7 @@ impl Derived for Scripts {
         let paths = files.scripts(root);
         for (path, script) in paths.iter().zip(files.get_all::<Script>(&paths)) {
             all.names.extend(&script.names);
-
-            let directory = parent(path);
-            all.copied
-                .extend(script.copied.iter().map(|source| (directory.to_owned(), source.clone())));
+            all.copied.extend(script.copied.iter().map(|source| (path.clone(), source.clone())));
         }
         all
     }

@@ -26,6 +26,7 @@ struct Diagnostic {
     lint: String,
     group: Option<String>,
     message: String,
+    no_fix: Option<String>,
     fix: Option<IgnoredAny>,
 }
 
@@ -207,6 +208,8 @@ impl Command {
 
         let problem = if status != expected {
             format!("expected the exit status {expected}, found {status}")
+        } else if let Some(found) = diagnostics.iter().find(|found| found.lacks_reason()) {
+            format!("`{}` has neither a fix nor a reason", found.lint)
         } else if let Some(text) = self.present.iter().find(|text| !output.contains(*text)) {
             format!("the output lacks {text:?}")
         } else {
@@ -218,6 +221,12 @@ impl Command {
 }
 
 impl Diagnostic {
+    fn lacks_reason(&self) -> bool {
+        let can_fix = rf_lint::lint::find(&self.lint)
+            .is_some_and(|lint| lint.fix != rf_lint::lint::FixKind::None);
+        can_fix && self.fix.is_none() && self.no_fix.is_none()
+    }
+
     fn is_described_by(&self, marker: &Marker) -> bool {
         self.level == marker.level
             && self.lint == marker.lint

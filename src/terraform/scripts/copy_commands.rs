@@ -1,6 +1,8 @@
 //! Finds the paths of the Terraform files that a script may copy, such as `../shared/*.tf` in
 //! `cp ../shared/*.tf .`.
 
+use std::cell::LazyCell;
+
 /// Commands and functions that can put a file into another directory.
 const COPY_COMMANDS: [&str; 14] = [
     "cat",
@@ -32,6 +34,13 @@ pub(super) fn copied_paths(text: &str) -> Vec<String> {
     // Join continued lines, and remove quotes.
     let text = text.replace("\\\r\n", " ").replace("\\\n", " ").replace(['"', '\''], "");
 
+    let is_about_terraform = LazyCell::new(|| {
+        let text = text.to_lowercase();
+        ["terraform", "terragrunt", "tofu", "tf"]
+            .iter()
+            .any(|tool| text.split(|c: char| !c.is_alphabetic()).any(|word| word == *tool))
+    });
+
     let mut paths = Vec::new();
     let mut has_command = false;
     for line in text.lines().filter(|line| !line.trim_start().starts_with('#')) {
@@ -47,9 +56,15 @@ pub(super) fn copied_paths(text: &str) -> Vec<String> {
         };
         has_command = true;
 
-        // The last argument is the destination.
-        let [sources @ .., _] = &words[command_index + 1..] else { continue };
-        paths.extend(sources.iter().filter_map(|source| files_of_directory(source)));
+        // A copy to `host:path` or to a URL puts nothing into a module.
+        let [sources @ .., destination] = &words[command_index + 1..] else { continue };
+        if is_remote(destination) {
+            continue;
+        }
+
+        // `$SOURCE/` can be any directory, which only counts in a script that is about Terraform.
+        let directories = sources.iter().filter_map(|source| files_of_directory(source));
+        paths.extend(directories.filter(|files| names_directory(files) || *is_about_terraform));
     }
 
     if has_command { paths } else { Vec::new() }
@@ -59,6 +74,20 @@ pub(super) fn copied_paths(text: &str) -> Vec<String> {
 fn files_of_directory(path: &str) -> Option<String> {
     let directory = WHOLE_DIRECTORY_SUFFIXES.iter().find_map(|end| path.strip_suffix(end))?;
     Some(format!("{directory}/*.tf"))
+}
+
+/// Checks whether a pattern such as `shared/*.tf` has the name of its directory.
+fn names_directory(pattern: &str) -> bool {
+    pattern.rsplit('/').nth(1).is_some_and(|name| {
+        name.contains(char::is_alphanumeric) && !name.contains(['$', '%', ')', '}'])
+    })
+}
+
+/// Checks for a host or a scheme, unlike in `C:/work` and `${DIR:-work}`.
+fn is_remote(path: &str) -> bool {
+    path.split_once(':').is_some_and(|(host, rest)| {
+        host.len() > 1 && !rest.starts_with(['-', '?']) && host != "$env"
+    })
 }
 
 /// Checks for a word such as `cp`, `@cp` or `shutil.copy(a.tf`.

@@ -2,17 +2,21 @@
 
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
+use crate::edit::Fix;
 use crate::id::{FileId, Id};
 use crate::lint::{TflintComments, declare_lint};
+use crate::schema::insertion::Position;
 use crate::span::Span;
-use crate::terraform::model::Module;
-use crate::terraform::pass::{ModuleContext, ModulePass};
+use crate::terraform::model::{Module, Pins};
+use crate::terraform::pass::{ModuleContext, ModulePass, OrReason, refuse_if};
+use crate::version::Release;
 
 declare_lint! {
     name: "missing-required-version",
     group: Style,
     summary: "root module without `required_version`",
     languages: [Terraform],
+    fix: Unsafe,
     options: [OptionEntry::one_of("modules", &["root", "all"], "the modules to check")],
     reads_only_names: true,
     passes: [ModulePass(check)],
@@ -46,6 +50,28 @@ fn check(context: &ModuleContext<'_>) {
     let diagnostic = Diagnostic::new(NAME, span, format!("{noun} without `required_version`"))
         .help("add `required_version = \">= …\"` to the `terraform` block");
     context.report(file, diagnostic);
+    context.fix_with(|context, found| context.fix_each(found, &|_, _| add_constraint(context)));
+}
+
+/// Requires the release that the repository selects for the module.
+fn add_constraint(context: &ModuleContext<'_>) -> OrReason<(FileId, Fix)> {
+    let (module, files, toolchain) = (context.module, context.files(), context.toolchain());
+    let pins = files.get::<Pins>(&module.directory);
+    let has_version = pins.configured.iter().chain(&pins.in_files).any(|pin| pin.version.is_some());
+    refuse_if(!has_version, "neither a version file nor the configuration has a version")?;
+
+    let version =
+        toolchain.selected().and_then(|selected| pins.of(selected.tool)?.version.as_ref());
+    let release = version.map(Release::of).filter(|release| toolchain.is_at_least(*release));
+    let release =
+        release.ok_or("the module may also be run with another tool or an older release")?;
+    if !module.has_backend() {
+        context.refuse_if_published()?;
+    }
+
+    let line = format!("required_version = \">= {release}\"");
+    let (file, edits) = context.add_setting(&line, Position::First)?;
+    Ok((file, Fix::risky(format!("add `{line}`"), edits)))
 }
 
 fn has_constraint(module: &Module) -> bool {

@@ -10,7 +10,7 @@ use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::{ModuleContext, OrReason, UNREAD_CODE, refuse_if};
-use crate::terraform::purpose::{Examples, sign_of_publication};
+use crate::terraform::purpose::Examples;
 use crate::terraform::scripts::{Scripts, script_that_copies};
 use crate::terraform::variable_setters::VariableSetters;
 use foldhash::HashMap;
@@ -24,7 +24,7 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagn
 
     let has_invalid_reference = LazyCell::new(|| context.typing().has_invalid_reference());
     let setters = LazyCell::new(|| VariableSetters::of(&module.directory, files));
-    let publication = LazyCell::new(|| sign_of_publication(module, files));
+    let publication = LazyCell::new(|| context.refuse_if_published());
     let scripts = LazyCell::new(|| Scripts::around(&module.directory, files));
     let by_header: HashMap<_, _> = module
         .declarations
@@ -45,9 +45,7 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagn
             files.get::<Examples>(&module.directory).set(name),
             "a README or a sample sets it",
         )?;
-        publication.map_or(Ok(()), |sign| {
-            Err(format!("the module may have callers elsewhere: {sign}").into())
-        })
+        publication.clone()
     };
 
     context.fix_each(found, &|file, span| {

@@ -22,6 +22,7 @@ pub mod recover;
 pub mod redact {
     pub use crate::redact::hide;
 }
+pub(crate) mod insertion;
 pub mod removal;
 pub mod rules;
 pub mod types;

@@ -9,6 +9,7 @@ use crate::syntax::document::Document;
 use crate::syntax::literal::is_trivia;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::Role;
+use crate::terraform::purpose::sign_of_publication;
 use std::borrow::Cow;
 
 /// Words in the first comments of a file that a program writes, in lower case.
@@ -76,6 +77,14 @@ impl ModuleContext<'_> {
                 Err(reason) => diagnostic.refuse_fix(&reason),
             }
         }
+    }
+
+    /// Refuses a fix that could break the callers in other repositories. Searches the repository.
+    pub(crate) fn refuse_if_published(&self) -> OrReason<()> {
+        let sign = sign_of_publication(self.module, self.files());
+        sign.map_or(Ok(()), |sign| {
+            Err(format!("the module may have callers elsewhere: {sign}").into())
+        })
     }
 
     /// Returns the reason why fixes must not edit a file, if there is one.

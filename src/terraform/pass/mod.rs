@@ -5,6 +5,7 @@
 mod analysis;
 mod equal_blocks;
 mod fixes;
+mod settings;
 mod values;
 
 pub(crate) use super::reporter::InstanceId;

@@ -1,5 +1,6 @@
 //! `unpinned-provider`: a Terraform provider in use without a version constraint.
 
+mod fix;
 pub(super) mod uses;
 
 use crate::config::OptionEntry;
@@ -19,12 +20,17 @@ declare_lint! {
     group: Style,
     summary: "provider without a version constraint in `required_providers`",
     languages: [Terraform],
+    fix: Unsafe,
     options: [OptionEntry::one_of("modules", &["root", "all"], "the modules that need a constraint")],
     reads_only_names: true,
     passes: [ModulePass(check)],
 }
 
 fn check(context: &ModuleContext<'_>) {
+    context.fix_with(|context, found| {
+        context.fix_each(found, &|file, span| fix::pin(context, file, span))
+    });
+
     let module = context.module;
     // A part that cannot be read may have the constraint.
     if module.may_hide(&["version"]) {

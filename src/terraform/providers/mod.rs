@@ -20,7 +20,7 @@ pub(crate) use bindings::Bound;
 pub(super) use bindings::{Bindings, Matches};
 pub(crate) use bodies::meta_arguments;
 pub(super) use functions::check_call;
-pub(crate) use lock_file::{LOCK_FILE, Locks};
+pub(crate) use lock_file::{LOCK_FILE, Lock, Locks};
 pub(crate) use schema_fit::SchemaFit;
 pub(crate) use secret_arguments::{
     SecretArgument, SecretParts, is_named_like_secret, secret_arguments,

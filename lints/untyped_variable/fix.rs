@@ -1,123 +1,166 @@
-//! The fix that gives a variable the type of its default.
+//! The fix that gives a variable the type of its default, or the one to which all uses convert it.
 
-use super::uses::{Primitive, Uses, Verdict};
-use crate::edit::{Edit, Fix};
+use super::uses::{Primitive, SimpleType, Uses, Verdict};
+use crate::edit::Fix;
 use crate::full_diagnostic::UnitDiagnostic;
-use crate::source::text::{indent_at, line_break};
-use crate::span::Span;
-use crate::syntax::document::{Document, Node};
-use crate::syntax::literal::is_trivia;
+use crate::schema::insertion::{Position, insert_into};
 use crate::terraform::evaluation::{KnownInputs, known_inputs};
-use crate::terraform::model::Declaration;
-use crate::terraform::pass::ModuleContext;
+use crate::terraform::model::{Declaration, Role};
+use crate::terraform::pass::{ModuleContext, OrReason, UNREAD_CODE, refuse_if};
 use crate::terraform::purpose::Examples;
 use crate::terraform::variable_setters::VariableSetters;
-use crate::types::Type;
+use crate::types::{Type, convert};
 use crate::version::Release;
-use std::cell::LazyCell;
+use std::cell::OnceCell;
 
 /// The first release with types that are not quoted.
 const TYPE_EXPRESSIONS: Release = Release::new(0, 12);
 
+const OTHER_INPUT: &str = "an input or an example may have another type";
+
 pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagnostic]) {
     let (module, typing) = (context.module, context.typing());
-    if module.may_be_overridden() || !typing.is_complete() || typing.has_invalid_reference() {
-        return;
-    }
+    let is_known =
+        !module.may_be_overridden() && typing.is_complete() && !typing.has_invalid_reference();
+    let uses = if is_known { Uses::of(context) } else { None };
+    let proof =
+        uses.map(|uses| Proof { context, uses, inputs: OnceCell::new(), setters: OnceCell::new() });
 
-    // The first searches the module, and the others the repository.
-    let uses = LazyCell::new(|| Uses::of(context));
-    let inputs = LazyCell::new(|| known_inputs(typing, context.files()));
-    let setters = LazyCell::new(|| VariableSetters::of(&module.directory, context.files()));
-    let is_too_old = LazyCell::new(|| context.toolchain().is_before(TYPE_EXPRESSIONS));
+    context.fix_each(found, &|file, span| {
+        let proof = proof.as_ref().ok_or("not all of its uses can be read")?;
+        let variable = context.declaration_at(file, span).ok_or(UNREAD_CODE)?;
+        refuse_if(
+            !variable.overrides.is_empty() || !variable.alternatives.is_empty(),
+            "it has several definitions",
+        )?;
+        refuse_if(module.may_hide(&[variable.symbol.name()]), UNREAD_CODE)?;
 
-    for UnitDiagnostic { file, diagnostic } in found.iter_mut().map(|found| &mut **found) {
-        let Some(variable) = context.declaration_at(*file, diagnostic.span) else { continue };
-        let Some(default) = typing.default_of(variable) else { continue };
-        let Some(primitive) = Primitive::of(default) else { continue };
-        if !variable.overrides.is_empty()
-            || !variable.alternatives.is_empty()
-            || module.may_hide(&[variable.symbol.name()])
-        {
-            continue;
-        }
+        let line = format!("type = {}", proof.type_of(variable)?.constraint());
+        refuse_if(
+            context.toolchain().is_before(TYPE_EXPRESSIONS),
+            "Terraform only has such types since 0.12",
+        )?;
 
-        let Some(verdict) = uses.as_ref().map(|uses| uses.verdict(variable.id, primitive)) else {
-            return;
+        let block = context.sources().nodes(variable).next().ok_or(UNREAD_CODE)?;
+        let next = block
+            .attribute("default")
+            .or_else(|| block.items().iter().find(|item| !item.is("description")));
+        let position = next.map_or(Position::Last, |next| Position::Above(next.extent().start));
+        Ok((file, Fix::risky(format!("add `{line}`"), insert_into(block, &line, position)?)))
+    });
+}
+
+/// The facts that show that a type changes no plan. Those in cells need a search of the repository.
+struct Proof<'a> {
+    context: &'a ModuleContext<'a>,
+    uses: Uses,
+    inputs: OnceCell<Option<KnownInputs>>,
+    setters: OnceCell<VariableSetters<'a>>,
+}
+
+impl<'a> Proof<'a> {
+    fn type_of(&self, variable: &Declaration) -> OrReason<SimpleType> {
+        let default = self.context.typing().default_of(variable).filter(|value| !value.is_null());
+        let Some((default, primitive)) = default.zip(default.and_then(Primitive::of)) else {
+            return self.type_from_uses(variable, default);
         };
-        if verdict == Verdict::Against || *is_too_old {
-            continue;
-        }
 
-        let Some(inputs) = &*inputs else { return };
-        if !do_inputs_agree(variable, primitive, inputs, &setters) {
-            continue;
-        }
-
-        let examples = context.files().get::<Examples>(&module.directory);
-        if examples
-            .types_of(variable.symbol.name())
-            .any(|shown| Primitive::of(&shown) != Some(primitive))
-        {
-            continue;
-        }
-
-        // An empty string often stands for "not set", whatever the type is.
-        let is_evidence = |value: &Type| value.as_str() != Some("");
-        let has_evidence =
-            verdict == Verdict::For || inputs.of(variable).iter().chain([default]).any(is_evidence);
-
-        let line = format!("type = {}", primitive.keyword());
-        if has_evidence
-            && let Some(block) = context.sources().nodes(variable).next()
-            && let Some(edits) = insert_before_default(block, &line)
-        {
-            diagnostic.text_mut().set_fix(Fix::risky(format!("add `{line}`"), edits));
+        // A type that contradicts the default would only puzzle its readers.
+        let own = SimpleType { collection: None, primitive };
+        match self.check_type_of_default(variable, default, primitive) {
+            Err(reason) if self.uses.common_type(variable.id) != Some(own) => Err(reason),
+            Err(_) => self.type_from_uses(variable, Some(default)),
+            Ok(()) => Ok(own),
         }
     }
-}
 
-/// Checks whether a type leaves all inputs that the repository gives to a variable as they are.
-fn do_inputs_agree(
-    variable: &Declaration,
-    primitive: Primitive,
-    inputs: &KnownInputs,
-    setters: &VariableSetters<'_>,
-) -> bool {
-    let (name, values) = (variable.symbol.name(), inputs.of(variable));
-    let has_unknown_input = if values.is_empty() {
-        setters.may_set_in_code(name)
-    } else {
-        setters.may_set_outside(name, &inputs.paths)
-    };
+    /// Returns the type to which all uses convert the value anyway.
+    fn type_from_uses(
+        &self,
+        variable: &Declaration,
+        default: Option<&Type>,
+    ) -> OrReason<SimpleType> {
+        let common = self
+            .uses
+            .common_type(variable.id)
+            .ok_or("its uses do not all convert it to one type")?;
 
-    // A type also changes `null`, which then converts the other arguments of `coalesce`. And text from a
-    // script or from Terragrunt only stays a string without one.
-    !has_unknown_input
-        && values.iter().all(|value| !value.is_null() && Primitive::of(value) == Some(primitive))
-        && (primitive == Primitive::String || !setters.may_set_as_text(name))
-}
+        let module = self.context.module;
+        let tests = module
+            .files
+            .iter()
+            .zip(&self.context.references().files)
+            .filter(|(file, _)| file.role == Role::Test);
+        let is_tested = tests
+            .flat_map(|(_, found)| &found.references)
+            .any(|used| used.symbol == variable.symbol);
+        refuse_if(
+            is_tested || self.setters().is_in_unread_text(variable.symbol.name()),
+            "a test or generated code may use it",
+        )?;
 
-/// Returns the edits that add an attribute above the `default` of a block, and above the comments of that.
-fn insert_before_default(block: Node<'_>, attribute: &str) -> Option<Vec<Edit>> {
-    let Document::Native { text, tokens, .. } = block.document() else { return None };
-    let default = block.attribute("default")?.extent();
-    let line_break = line_break(text);
+        // A use that is turned off does not reject an input, but a type does.
+        let shown = self.examples(variable);
+        let mut values = self.inputs()?.of(variable).iter().chain(default).chain(&shown);
+        refuse_if(values.any(|value| convert(value, &common.constraint()).is_err()), OTHER_INPUT)?;
 
-    let before = &tokens[..tokens.partition_point(|token| token.span.start < default.start)];
-    let previous = before.iter().rposition(|token| !is_trivia(token.kind))?;
-    if let Some(line_end) = before[previous..].iter().find(|token| token.kind.ends_line()) {
-        let indent = indent_at(text, default.start);
-        return Some(vec![Edit::insert(
-            line_end.span.end as usize,
-            format!("{indent}{attribute}{line_break}"),
-        )]);
+        // Without a type, text from the command line is not parsed.
+        refuse_if(
+            common.collection.is_some() && self.setters().may_set_as_text(variable.symbol.name()),
+            OTHER_INPUT,
+        )?;
+        Ok(common)
     }
 
-    // A block in one line can only have one attribute.
-    let opening = Span { start: before[previous].span.end, end: default.start };
-    let closing = Span { start: default.end, end: block.extent().end - 1 };
-    let has_comment = [opening, closing].iter().any(|gap| !text[gap.range()].trim().is_empty());
-    let start = format!("{line_break}  {attribute}{line_break}  ");
-    (!has_comment).then(|| vec![Edit::replace(opening, start), Edit::replace(closing, line_break)])
+    /// Checks that the type of the default fits all uses, and leaves all inputs in the repository as they are.
+    fn check_type_of_default(
+        &self,
+        variable: &Declaration,
+        default: &Type,
+        primitive: Primitive,
+    ) -> OrReason<()> {
+        let verdict = self.uses.verdict(variable.id, primitive);
+        refuse_if(
+            verdict == Verdict::Against,
+            "a use may depend on another type than that of its default",
+        )?;
+
+        let (inputs, setters) = (self.inputs()?, self.setters());
+        let (name, values) = (variable.symbol.name(), inputs.of(variable));
+        let has_unknown_input = if values.is_empty() {
+            setters.may_set_in_code(name)
+        } else {
+            setters.may_set_outside(name, &inputs.paths)
+        };
+        refuse_if(has_unknown_input, OTHER_INPUT)?;
+
+        // A type also changes `null`, which then converts the other arguments of `coalesce`. And text from a
+        // script or from Terragrunt only stays a string without one.
+        let differs = |value: &Type| value.is_null() || Primitive::of(value) != Some(primitive);
+        refuse_if(values.iter().chain(&self.examples(variable)).any(differs), OTHER_INPUT)?;
+        refuse_if(primitive != Primitive::String && setters.may_set_as_text(name), OTHER_INPUT)?;
+
+        let is_empty = values.iter().chain([default]).all(|value| value.as_str() == Some(""));
+        refuse_if(
+            is_empty && verdict != Verdict::For,
+            "an empty string can mean \"not set\" for any type",
+        )
+    }
+
+    fn inputs(&self) -> OrReason<&KnownInputs> {
+        let inputs =
+            self.inputs.get_or_init(|| known_inputs(self.context.typing(), self.context.files()));
+        inputs.as_ref().ok_or("not all inputs of the module are known".into())
+    }
+
+    fn setters(&self) -> &VariableSetters<'a> {
+        self.setters.get_or_init(|| {
+            VariableSetters::of(&self.context.module.directory, self.context.files())
+        })
+    }
+
+    fn examples(&self, variable: &Declaration) -> Vec<Type> {
+        let examples = self.context.files().get::<Examples>(&self.context.module.directory);
+        examples.types_of(variable.symbol.name()).collect()
+    }
 }

@@ -5,10 +5,11 @@
 use crate::id::{DeclarationId, FileId};
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{step_name, unwrapped};
+use crate::syntax::reach::catches_failures;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::typing::FUNCTIONS;
-use crate::types::{Property, Shape, Type};
+use crate::types::{Collection, Property, Shape, Type};
 use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::{
     BinaryOp, BinaryOperator, Expression, FuncCall, ObjectKey, Traversal, TraversalOperator,
@@ -33,13 +34,23 @@ impl Primitive {
             _ => None,
         }
     }
+}
 
-    pub(super) const fn keyword(self) -> &'static str {
-        match self {
-            Self::String => "string",
-            Self::Number => "number",
-            Self::Bool => "bool",
-        }
+/// A primitive type, or a collection of one.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct SimpleType {
+    pub(super) collection: Option<Collection>,
+    pub(super) primitive: Primitive,
+}
+
+impl SimpleType {
+    pub(super) fn constraint(self) -> Type {
+        let element = match self.primitive {
+            Primitive::String => Type::STRING,
+            Primitive::Number => Type::NUMBER,
+            Primitive::Bool => Type::BOOL,
+        };
+        self.collection.map_or(element.clone(), |kind| Type::collection(kind, element))
     }
 }
 
@@ -55,11 +66,23 @@ pub(super) enum Verdict {
 enum Usage {
     /// It takes any value, as an output does.
     Any,
+    /// It only tests for `null`.
+    NullTest,
     /// It makes any primitive value a part of a string.
     Text,
+    /// It is an argument of `format`, which can also show other values.
+    Formatted,
+    /// It is an index, which is converted to a string or a number.
+    Key,
+    /// It is compared with a string that is not the text of a number or a bool.
+    ComparedWithWord,
+    /// It is an element of a collection that is converted.
+    Element(Primitive),
+    /// It is converted to a collection of primitive values.
+    CollectionOf(Collection, Primitive),
     Needs(Primitive),
     ComparedWith(Primitive),
-    /// It needs a collection.
+    /// It needs some other collection.
     Collection,
     /// The type may show in the result, also that of each part, as with `jsonencode`.
     Encoded,
@@ -74,7 +97,14 @@ impl Usage {
         match Primitive::of(target) {
             Some(primitive) => Self::Needs(primitive),
             None if target.is_unknown() => Self::Any,
-            None => Self::Collection,
+            None => match target
+                .kind()
+                .filter(|kind| kind.is_exact())
+                .zip(Primitive::of(&target.element()))
+            {
+                Some((kind, element)) => Self::CollectionOf(kind, element),
+                None => Self::Collection,
+            },
         }
     }
 
@@ -82,7 +112,8 @@ impl Usage {
     const fn of_parts(self) -> Self {
         match self {
             Self::Local(local) | Self::InLocal(local) => Self::InLocal(local),
-            Self::Encoded | Self::ComparedWith(_) => Self::Encoded,
+            Self::Encoded | Self::ComparedWith(_) | Self::ComparedWithWord => Self::Encoded,
+            Self::CollectionOf(_, element) => Self::Element(element),
             _ => Self::Any,
         }
     }
@@ -104,7 +135,7 @@ impl Uses {
                 } else if item.has_name_in_code("var") || item.has_name_in_code("local") {
                     let tree = &item.tree().filter(|_| !item.is_json())?;
                     let usage = usage_of_attribute(item, context);
-                    Search { context, file, tree, usage, uses: &mut uses }
+                    Search { context, file, tree, usage, is_caught: false, uses: &mut uses }
                         .visit_expr(tree.expression());
                 }
             }
@@ -112,9 +143,51 @@ impl Uses {
         Some(uses)
     }
 
-    /// Compares a type with the uses of a variable, also with those through local values.
+    /// Compares the type of a default with the uses of its variable.
     pub(super) fn verdict(&self, variable: DeclarationId, primitive: Primitive) -> Verdict {
         let mut verdict = Verdict::Neutral;
+        for usage in self.of_variable(variable) {
+            match usage {
+                Usage::Needs(other) | Usage::ComparedWith(other) if other != primitive => {
+                    return Verdict::Against;
+                }
+                Usage::ComparedWithWord if primitive != Primitive::String => {
+                    return Verdict::Against;
+                }
+                Usage::Collection | Usage::CollectionOf(..) | Usage::Encoded => {
+                    return Verdict::Against;
+                }
+                Usage::Needs(_) | Usage::Text | Usage::Formatted => verdict = Verdict::For,
+                _ => {}
+            }
+        }
+        verdict
+    }
+
+    /// Returns the type to which some uses convert a variable, if the others cannot tell the difference.
+    pub(super) fn common_type(&self, variable: DeclarationId) -> Option<SimpleType> {
+        let (mut common, mut is_converted) = (None, false);
+        for usage in self.of_variable(variable) {
+            let (collection, primitive) = match usage {
+                Usage::NullTest => continue,
+                Usage::Text | Usage::Key | Usage::ComparedWithWord => (None, Primitive::String),
+                Usage::Needs(primitive) | Usage::Element(primitive) => (None, primitive),
+                Usage::CollectionOf(kind, primitive) => (Some(kind), primitive),
+                _ => return None,
+            };
+
+            let own = SimpleType { collection, primitive };
+            if *common.get_or_insert(own) != own {
+                return None;
+            }
+            is_converted |= !matches!(usage, Usage::Key | Usage::ComparedWithWord);
+        }
+        common.filter(|_| is_converted)
+    }
+
+    /// Returns the usages of a variable, also those through local values.
+    fn of_variable(&self, variable: DeclarationId) -> Vec<Usage> {
+        let mut all = Vec::new();
         let mut seen = HashSet::default();
         let mut pending = vec![(variable, false)];
         while let Some((id, is_part)) = pending.pop() {
@@ -126,16 +199,11 @@ impl Uses {
                 match if is_part { usage.of_parts() } else { *usage } {
                     Usage::Local(local) => pending.push((local, false)),
                     Usage::InLocal(local) => pending.push((local, true)),
-                    Usage::Needs(other) | Usage::ComparedWith(other) if other != primitive => {
-                        return Verdict::Against;
-                    }
-                    Usage::Collection | Usage::Encoded => return Verdict::Against,
-                    Usage::Needs(_) | Usage::Text => verdict = Verdict::For,
-                    Usage::Any | Usage::ComparedWith(_) => {}
+                    usage => all.push(usage),
                 }
             }
         }
-        verdict
+        all
     }
 }
 
@@ -150,15 +218,25 @@ fn usage_of_attribute(attribute: Node<'_>, context: &ModuleContext<'_>) -> Usage
     }
 
     let called = owner.and_then(|owner| context.interface().called(owner));
+    // A provider without a schema can have any argument with these names.
+    let siblings =
+        || Some(attribute.document().top_level().attribute_around(attribute.value_span())?.1);
+    let own_count = || Some(context.argument(owner?, "count")?.name_span());
     match (&*attribute.name(), called) {
-        ("count", _) => Usage::Needs(Primitive::Number),
+        ("count", _) if own_count() == Some(attribute.name_span()) => {
+            Usage::Needs(Primitive::Number)
+        }
         // Neither `each` nor the uses in a called module are followed, so they may encode the value.
         ("for_each", _) => Usage::Encoded,
         (name, Some(called)) => {
             let converted_to = called.variable_type(name).filter(|target| !target.is_open());
             converted_to.map_or(Usage::Encoded, Usage::of_target)
         }
-        ("condition", None) => Usage::Needs(Primitive::Bool),
+        ("condition", None)
+            if siblings().is_some_and(|all| all.find("error_message").is_some()) =>
+        {
+            Usage::Needs(Primitive::Bool)
+        }
         _ => Usage::Any,
     }
 }
@@ -170,6 +248,8 @@ struct Search<'a> {
     tree: &'a ValueTree<'a>,
     /// The usage of the expression that is visited next.
     usage: Usage,
+    /// Whether a failure is caught, so that a value need not be convertible.
+    is_caught: bool,
     uses: &'a mut Uses,
 }
 
@@ -186,8 +266,10 @@ impl Search<'_> {
 
     /// Returns the usage of a value that is compared with `other`.
     fn compared_with(other: &Type) -> Usage {
+        let is_word = |text: &str| text.parse::<f64>().is_err() && text.parse::<bool>().is_err();
         match Primitive::of(other) {
-            _ if other.is_null() => Usage::Any,
+            _ if other.is_null() => Usage::NullTest,
+            _ if other.as_str().is_some_and(is_word) => Usage::ComparedWithWord,
             Some(primitive) => Usage::ComparedWith(primitive),
             None => Usage::Encoded,
         }
@@ -205,6 +287,7 @@ impl Search<'_> {
 
         let usages = self.uses.0.entry(declaration.id).or_default();
         usages.push(usage);
+        usages.extend(self.is_caught.then_some(Usage::Any));
         if !steps.is_empty() {
             usages.push(Usage::Collection);
         }
@@ -225,7 +308,11 @@ impl Visit for Search<'_> {
                     // Both branches need one type.
                     let other = self.type_of(other);
                     let unified = match Usage::of_target(&other) {
+                        _ if other.is_null() => Usage::NullTest,
+                        // A string converts the other branch, but does not show that this is ever taken.
+                        Usage::Needs(Primitive::String) => Usage::ComparedWithWord,
                         Usage::Needs(primitive) => Usage::ComparedWith(primitive),
+                        Usage::CollectionOf(..) => Usage::Collection,
                         usage => usage,
                     };
                     if let Expression::Traversal(reference) = unwrapped(branch) {
@@ -268,7 +355,7 @@ impl Visit for Search<'_> {
         self.visit_as(&node.expr, Usage::Encoded);
         for step in &node.operators {
             if let TraversalOperator::Index(key) = step.value() {
-                self.visit_as(key, Usage::Any);
+                self.visit_as(key, Usage::Key);
             }
         }
     }
@@ -290,24 +377,35 @@ impl Visit for Search<'_> {
     fn visit_func_call(&mut self, node: &FuncCall) {
         let is_plain = !node.name.is_namespaced() && !node.args.expand_final();
         let function = FUNCTIONS.get(&node.name.name).filter(|_| is_plain);
+        let was_caught = self.is_caught;
+        self.is_caught |= catches_failures(node);
+
         for (position, argument) in node.args.iter().enumerate() {
             let parameter = function.and_then(|function| function.parameter(position));
             let usage = match (node.name.name.as_str(), position, parameter) {
                 (_, _, Some(parameter)) if !parameter.of.is_open() => {
                     Usage::of_target(&parameter.of)
                 }
-                ("format" | "tostring", ..) => Usage::Text,
+                ("format", ..) => Usage::Formatted,
+                ("tostring", ..) => Usage::Text,
                 ("can", ..) => Usage::Any,
                 ("contains", 1, _) => node.args.get(0).map_or(Usage::Encoded, |list| {
                     Self::compared_with(&self.type_of(list).element())
                 }),
                 ("lookup", 2, _) => self.usage,
+                ("merge", ..)
+                    if is_plain
+                        && matches!(self.usage, Usage::CollectionOf(Collection::Map, _)) =>
+                {
+                    self.usage
+                }
                 ("merge" | "concat", ..) if !unwrapped(argument).is_traversal() => self.usage,
                 (name, ..) if is_plain && FUNCTIONS.is(name, Property::Passing) => self.usage,
                 _ => Usage::Encoded,
             };
             self.visit_as(argument, usage);
         }
+        self.is_caught = was_caught;
     }
 
     fn visit_object_key(&mut self, node: &ObjectKey) {

@@ -93,7 +93,7 @@ impl<'a> VariableSetters<'a> {
         all.filter(move |receiver| self.may_receive(receiver, name))
     }
 
-    fn is_in_unread_text(&self, name: &str) -> bool {
+    pub(crate) fn is_in_unread_text(&self, name: &str) -> bool {
         let is_mentioned = |text: &Arc<str>| {
             let has_name = |text: &str| {
                 find_word(text, name).is_some() || text.contains(&format!("TF_VAR_{name}"))

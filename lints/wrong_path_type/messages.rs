@@ -26,3 +26,9 @@ pub(crate) fn comparison(diagnostic: Diagnostic, literal: Option<Edit>) -> Diagn
     let fix = literal.map(|edit| Fix::risky(format!("compare it with `{}`", edit.text), [edit]));
     Diagnostic { fix, ..diagnostic.label("the comparison is always unknown") }
 }
+
+/// Reports a comparison that none of the `allowed` values satisfies.
+pub(crate) fn never_true(span: Span, path: &str, allowed: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("no valid value of `{path}` satisfies this comparison"))
+        .help(format!("the provider allows {allowed}"))
+}

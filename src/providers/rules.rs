@@ -1,6 +1,7 @@
 //! What a provider demands of a member besides its type. The rules are learned from the provider by
 //! `generator/rules`, and stored as the JSON that it writes.
 
+use super::is_misspelled;
 use regex::Regex;
 use serde::Deserialize;
 use serde_json::Value;
@@ -76,7 +77,7 @@ impl Bounds {
     }
 
     /// Returns the limits in words, such as "1 to 64".
-    pub(super) fn in_words(self) -> Option<String> {
+    pub(crate) fn in_words(self) -> Option<String> {
         match (self.min, self.max) {
             (Some(min), Some(max)) => Some(format!("{min} to {max}")),
             (Some(min), None) => Some(format!("at least {min}")),
@@ -102,6 +103,19 @@ impl Rules {
     pub(crate) fn allowed(&self) -> Vec<String> {
         let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
         self.values.iter().map(text).collect()
+    }
+
+    /// Returns the allowed value that only differs in case or punctuation, such as `read-only` for `ReadOnly`.
+    pub(crate) fn respelled(&self, text: &str) -> Option<String> {
+        let letters = |text: &str| text.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
+        self.allowed().into_iter().find(|known| letters(known) == letters(text))
+    }
+
+    /// Checks for a typo of an allowed value. A value of a later release rarely looks like one, unless it has a number.
+    pub(crate) fn is_near_miss(&self, text: &str) -> bool {
+        let is_typo = !text.contains(|c: char| c.is_ascii_digit())
+            && self.allowed().iter().any(|known| is_misspelled(text, known));
+        is_typo || self.respelled(text).is_some()
     }
 
     /// Returns the pattern, which is compiled on first use.

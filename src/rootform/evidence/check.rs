@@ -9,17 +9,20 @@ use crate::edit::Edit;
 use crate::languages::FileType;
 use crate::messages::{sensitive_path, unknown_match_type, unknown_path, wrong_path_type};
 use crate::omission::{OmissionKind, Omissions};
-use crate::providers::{Kind, Member, Provider, is_misspelled};
+use crate::providers::{Changeable, Fit, Kind, Member, Provider, is_misspelled};
 use crate::rootform::root::Root;
 use crate::rootform::value::attribute_path_fault;
 use crate::span::Span;
 use crate::suggest::{Budget, similar_name};
 use crate::syntax::document::Document;
 use crate::syntax::literal::number_as_text;
-use std::cell::OnceCell;
+use std::cell::{Cell, OnceCell};
 use std::mem::discriminant;
 use std::ops::Range;
 use std::sync::Arc;
+
+const MAY_BE_NEWER: &str =
+    "the schema lacks this path or value, but a newer version of the provider may have it";
 
 /// Reports types and paths that the providers do not have, and values that a rule cannot use.
 pub(crate) fn check(
@@ -33,7 +36,14 @@ pub(crate) fn check(
 
     for (file, index) in root.files.iter().enumerate() {
         let evidence = &index.evidence;
-        let check = Check { evidence, providers, texts, file, parsed: OnceCell::new() };
+        let check = Check {
+            evidence,
+            providers,
+            texts,
+            file,
+            parsed: OnceCell::new(),
+            doubts: Cell::new(0),
+        };
         let mut report = |found: Option<_>| {
             out.extend(found.map(|diagnostic| FileDiagnostic { file, diagnostic }));
         };
@@ -61,10 +71,17 @@ pub(crate) fn check(
             }
 
             // It is enough if one provider has the path.
-            let faults = definitions[read.subject]
+            let faults: Vec<_> = definitions[read.subject]
                 .iter()
-                .map(|(provider, start)| check.read(read, provider, start));
-            report(faults.reduce(|first, next| next.and(first)).flatten());
+                .filter_map(|(provider, start)| check.read(read, provider, start))
+                .collect();
+            let doubts = check.doubts.take();
+            if faults.len() == definitions[read.subject].len() {
+                report(faults.into_iter().next());
+            } else if faults.len() + doubts == definitions[read.subject].len() {
+                let name = format!("{}.{}", check.type_of(read), evidence.get(read.path.text));
+                omissions.add(OmissionKind::Rules, MAY_BE_NEWER, [name]);
+            }
         }
     }
 }
@@ -76,9 +93,17 @@ struct Check<'a> {
     file: usize,
     /// The file, if a fix has needed its syntax.
     parsed: OnceCell<ParsedFile>,
+    /// The number of providers whose schema rejects the current path, although the version in use may not.
+    doubts: Cell<usize>,
 }
 
 impl Check<'_> {
+    /// Counts a fault in place of reporting it.
+    fn doubt(&self) -> Option<Diagnostic> {
+        self.doubts.update(|count| count + 1);
+        None
+    }
+
     fn document(&self) -> Option<Document<'_>> {
         let parse = || {
             let file = (self.texts)(self.file);
@@ -152,9 +177,13 @@ impl Check<'_> {
         let path = self.evidence.get(read.path.text);
         let is_outdated = self.providers.is_outdated(self.type_of(read));
         let (mut diagnostic, code) = match follow(start, path) {
-            Ok(_) if is_outdated => return None,
-            Err(fault) if is_outdated && !fault.is_misspelling(path) => return None,
-            Ok(place) => (self.value(read, start, place)?, wrong_path_type::CODE),
+            Ok(place) => {
+                let wrong = self
+                    .value(read, start, place)
+                    .or_else(|| self.literal(read, provider, place))?;
+                (if is_outdated { self.doubt()? } else { wrong }, wrong_path_type::CODE)
+            }
+            Err(fault) if is_outdated && !fault.is_misspelling(path) => return self.doubt(),
             Err(fault) => (self.step(read, provider, fault)?, unknown_path::CODE),
         };
         diagnostic.code = matches!(read.usage, Usage::Via | Usage::Provider).then_some(code);
@@ -254,7 +283,7 @@ impl Check<'_> {
         let known = member.members().iter().map(|member| &*member.name);
         let similar: Vec<_> = known.filter(|known| is_misspelled(name, known)).collect();
         if similar.is_empty() && self.may_be_newer(read, provider, &path[..step.end]) {
-            return None;
+            return self.doubt();
         }
         let unknown = unknown_path::unknown(span, parent, name);
         Some(unknown_path::suggest(unknown, similar_name(name, &similar), exact))
@@ -263,12 +292,29 @@ impl Check<'_> {
     /// Checks whether a `path` that the schema lacks may be newer than the schema. It is not if the
     /// provider is known to have removed it.
     fn may_be_newer(&self, read: &Read, provider: &Provider, path: &str) -> bool {
-        let of_type = self.type_of(read);
+        let kind = self.evidence.subjects[read.subject].kind;
+        self.providers.is_uncertain(self.type_of(read))
+            && provider.removed(kind, &self.names(read, path)).is_none()
+    }
+
+    /// Returns the type of a read, followed by the attributes in a path.
+    fn names<'p>(&'p self, read: &Read, path: &'p str) -> Vec<&'p str> {
         let attributes = path.split(['.', '[']).filter(|part| !part.ends_with(']'));
-        let names: Vec<_> = [of_type].into_iter().chain(attributes).collect();
+        [self.type_of(read)].into_iter().chain(attributes).collect()
+    }
+
+    /// Checks that the provider allows a value which satisfies a comparison with a literal.
+    fn literal(&self, read: &Read, provider: &Provider, place: Place<'_>) -> Option<Diagnostic> {
+        let comparison = read.comparison.as_ref()?;
+        let path = self.evidence.get(read.path.text);
+        let conflict = comparison.conflict_with(place.member)?;
 
         let kind = self.evidence.subjects[read.subject].kind;
-        self.providers.is_uncertain(of_type) && provider.removed(kind, &names).is_none()
+        let may_grow = conflict.may_be_new_value && provider.fit_of_rules() == Fit::Uncertain;
+        if may_grow && !provider.is_stable(Changeable::Values, kind, &self.names(read, path)) {
+            return self.doubt();
+        }
+        Some(wrong_path_type::never_true(comparison.span, path, &conflict.allowed))
     }
 
     /// Checks that the value at the end of a path fits its use.

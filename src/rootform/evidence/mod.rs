@@ -1,6 +1,7 @@
 //! What the rules of a file read from a plan: types of resources, and paths in them.
 
 mod check;
+mod comparison;
 mod kind;
 mod providers;
 mod steps;
@@ -16,6 +17,7 @@ use super::model::{Field, File, Match, Rule, Traversal};
 use super::typing::Path;
 use crate::providers::Kind as TypeKind;
 use crate::span::Span;
+use comparison::Comparison;
 use foldhash::HashMap;
 
 /// Types and paths in the rules of a file.
@@ -51,6 +53,7 @@ struct Read {
     subject: usize,
     path: Written,
     usage: Usage,
+    comparison: Option<Box<Comparison>>,
 }
 
 impl Read {
@@ -120,7 +123,7 @@ impl Evidence {
     fn add_read(&mut self, subject: Option<usize>, steps: &str, span: Span, usage: Usage) {
         if let Some(subject) = subject {
             let path = self.store(steps, span);
-            self.reads.push(Read { subject, path, usage });
+            self.reads.push(Read { subject, path, usage, comparison: None });
         }
     }
 
@@ -205,7 +208,15 @@ impl Evidence {
                 _ => previous.map_or(Usage::Operand(None), Usage::Pair),
             };
             let text = *previous.insert(Span::new(start, self.text.len()));
-            self.reads.push(Read { subject, path: Written { text, span: operand.span }, usage });
+            let comparison =
+                Comparison::new(expr.span, binary.operator, other, other.span < operand.span)
+                    .map(Box::new);
+            self.reads.push(Read {
+                subject,
+                path: Written { text, span: operand.span },
+                usage,
+                comparison,
+            });
         }
     }
 }

@@ -7,7 +7,7 @@
 use crate::diagnostic::Diagnostic;
 use crate::messages::value_not_permitted::{self, Accepted};
 use crate::messages::{invalid_value, out_of_bounds, pattern_mismatch};
-use crate::providers::{Changeable, Fit, Member, Rules, flag, is_misspelled};
+use crate::providers::{Changeable, Fit, Member, Rules, flag};
 use crate::schema::evaluate::place;
 use crate::schema::types::fit::Step;
 use crate::span::Span;
@@ -222,17 +222,8 @@ impl RuleChecker<'_> {
             return None;
         }
 
-        // An allowed value that only differs in case or punctuation, such as `read-only` for `ReadOnly`.
-        let normalize =
-            |text: &str| text.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
-        let words: Vec<&str> = allowed.iter().map(String::as_str).collect();
-        let respelled = words.iter().copied().find(|known| normalize(known) == normalize(text));
-
-        // If the version in use may be newer than the schema, it may allow more values. A near miss is
-        // still reported, since a new value rarely looks like a typo of an old one, unless it has a number.
-        let is_typo = !text.contains(|c: char| c.is_ascii_digit())
-            && words.iter().any(|known| is_misspelled(text, known));
-        let is_near_miss = primitive.is_constant && (respelled.is_some() || is_typo);
+        // If the version in use may be newer than the schema, it may allow more values.
+        let is_near_miss = primitive.is_constant && rules.is_near_miss(text);
         if self.schema_fit.provider.fit_of_rules() == Fit::Uncertain
             && !is_near_miss
             && !self.is_expected_in_other_versions(Changeable::Values)
@@ -243,7 +234,9 @@ impl RuleChecker<'_> {
         let Some(found) = primitive.display_text() else {
             return Some(value_not_permitted::invalid_secret(Span::default(), name));
         };
-        let accepted = match respelled.or_else(|| similar_name(text, &words)) {
+        let words: Vec<&str> = allowed.iter().map(String::as_str).collect();
+        let respelled = rules.respelled(text);
+        let accepted = match respelled.as_deref().or_else(|| similar_name(text, &words)) {
             Some(suggestion) => Accepted::Similar(suggestion, self.inside_quotes(text)),
             None if allowed.len() > MAX_LISTED => Accepted::Many,
             None => Accepted::Values(allowed.clone()),

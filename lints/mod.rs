@@ -154,7 +154,7 @@ catalogue! {
     deprecated_attribute + messages
     changed_default
     legacy_index
-    legacy_file_name
+    legacy_file_name + messages
     legacy_lookup
     quoted_reference + messages
     // limits

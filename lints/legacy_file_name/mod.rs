@@ -1,4 +1,6 @@
-//! `legacy-file-name`: a source with the old extension `.rf` instead of `.rf.hcl`.
+//! `legacy-file-name`: a source with the extension `.rf` or `.hcl` instead of `.rf.hcl`.
+
+pub(crate) mod messages;
 
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
@@ -10,7 +12,7 @@ use crate::span::Span;
 declare_lint! {
     name: "legacy-file-name",
     group: Deprecated,
-    summary: "Rootform file with the old extension `.rf`",
+    summary: "Rootform file with the extension `.rf` or only `.hcl`",
     languages: [Rootform],
     passes: [SourcePass(check)],
 }

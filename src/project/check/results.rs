@@ -18,6 +18,7 @@ use crate::project::format::check_formatting;
 use crate::project::not_hcl::{Candidate, Cause, may_be_for_0_11};
 use crate::project::pinned::is_pinned;
 use crate::project::secrets::Secrets;
+use crate::rootform::analyzer::check_file_name;
 use crate::rules::custom::{BlockSchema, CustomCheck, Recorded};
 use crate::schema::find::Subject;
 use crate::schema::{BodyId, Schema};
@@ -97,6 +98,8 @@ impl SingleCheck {
         } else {
             check_file(parsed, Some(&subject), analyzer, &settings.passes)
         };
+
+        report.diagnostics.extend(check_file_name(path, parsed, files));
 
         // The quotes around a placeholder are those of the value that replaces it.
         let template = Template::of(path, parsed, files);

@@ -6,6 +6,9 @@ mod policies;
 mod qualify;
 mod roots;
 mod symbols;
+mod unread_files;
+
+pub(crate) use unread_files::check_file_name;
 
 use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, FileReport, SingleFile, UnitReport};

@@ -2,7 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::edit::Fix;
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::text::listed;
@@ -22,16 +22,14 @@ pub(crate) struct Unknown<'a> {
 impl Unknown<'_> {
     /// Reports a symbol that the dialect does not define. `known` are the symbols that it defines.
     /// `built_in` replaces the reference with the built-in symbol of this name, if there is one.
-    pub(crate) fn in_dialect(&self, known: &[&str], built_in: Option<Edit>) -> Diagnostic {
+    pub(crate) fn in_dialect(&self, known: &[&str], built_in: Option<Fix>) -> Diagnostic {
         let kind = self.kind;
         let name = &self.name.text;
         let diagnostic =
             Diagnostic::new(NAME, self.span, format!("unknown {kind} `{name}`")).code(self.code);
         match (similar_name(name, known), built_in) {
             (Some(suggestion), _) => diagnostic.suggest(self.name.span, suggestion),
-            (None, Some(edit)) => {
-                diagnostic.fix(Fix::risky(format!("use the built-in `rf.{kind}.{name}`"), [edit]))
-            }
+            (None, Some(fix)) => diagnostic.fix(fix),
             (None, None) => diagnostic.help(format!("define it with `{kind} \"{name}\" {{ … }}`")),
         }
     }

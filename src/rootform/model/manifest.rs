@@ -3,6 +3,7 @@
 use super::decoder::{Decoder, as_is};
 use super::{Field, Manifest};
 use crate::diagnostic::Diagnostic;
+use crate::edit::{Edit, Fix};
 use crate::messages::limit_exceeded::{self, Limit};
 use crate::messages::{
     duplicate_definition, invalid_provider, invalid_value, legacy_syntax, reserved_owner,
@@ -14,7 +15,7 @@ use crate::schema;
 use crate::schema::match_body::{BodyContents, Fault};
 use crate::span::{Name, Span};
 use crate::syntax::document::Block;
-use crate::version::Constraint;
+use crate::version::{Clause, Constraint, Operator};
 use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 
@@ -167,8 +168,26 @@ fn check_constraint(value: &Static<'_>) -> Option<Diagnostic> {
     Some(if version_fault(text).is_none() && value.written == Written::Quoted {
         invalid_provider::version_only(value.span, text, value.inner())
     } else {
-        invalid_provider::constraint(value.span, reason)
+        let complete = with_all_numbers(text).filter(|_| value.written == Written::Quoted);
+        let fix = complete.map(|text| {
+            Fix::risky(format!("write `{text}`"), [Edit::replace(value.inner(), text)])
+        });
+        invalid_provider::constraint(value.span, reason).fix_if_any(fix)
     })
+}
+
+/// Returns a constraint of Terraform in the form of Rootform, with the same meaning.
+fn with_all_numbers(text: &str) -> Option<String> {
+    let mut clauses = Vec::new();
+    for clause in Constraint::parse(text).ok()?.clauses {
+        // `~> 6.0.0` would exclude 6.1, which `~> 6.0` allows.
+        clauses.push(if clause.operator == Operator::Pessimistic && clause.precision < 3 {
+            format!(">= {}, < {}.0.0", clause.version, clause.version.major.checked_add(1)?)
+        } else {
+            Clause { precision: 3, ..clause }.to_string()
+        });
+    }
+    Some(clauses.join(", ")).filter(|complete| constraint_fault(complete).is_none())
 }
 
 /// Returns the normalized address of a provider. The default host is the public registry.

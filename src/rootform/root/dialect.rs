@@ -3,7 +3,7 @@
 use super::file_index::Key;
 use super::{Check, Root};
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::edit::{Edit, Fix};
 use crate::messages::unknown_symbol::Unknown;
 use crate::messages::{invalid_reference, legacy_syntax};
 use crate::rootform::builtins;
@@ -66,7 +66,9 @@ impl Check<'_> {
             let definitions = self.definitions(file, &take_undefined());
             Some(legacy_syntax::formerly_shared(key.span, kind, name, definitions))
         } else {
-            Some(invalid_reference::other_dialect(&owner.as_name(), own, kind))
+            let built_in =
+                key.to_built_in().filter(|_| !self.root.names.may_define(key.kind, name));
+            Some(invalid_reference::other_dialect(&owner.as_name(), own, kind).fix_if_any(built_in))
         }
     }
 
@@ -113,16 +115,24 @@ impl Check<'_> {
 
         let kind = key.kind.word();
         let name = &key.name;
-        let owner = builtins::OWNER;
-        let is_built_in = key.kind.built_in().contains(&&*name.name);
-        let built_in = is_built_in.then(|| match &key.owner {
-            Some(own) => Edit::replace(own.span, owner),
-            None => Edit::insert(key.span.start as usize, format!("{owner}.")),
-        });
-
         let code = key.kind.unknown_code();
         let unknown = Unknown { span: key.span, kind, name: &name.as_name(), code };
-        Some(unknown.in_dialect(&self.root.names.of_kind(key.kind), built_in))
+        Some(unknown.in_dialect(&self.root.names.of_kind(key.kind), key.to_built_in()))
+    }
+}
+
+impl Key {
+    /// Returns the fix that refers to the built-in symbol with its name, if there is one.
+    pub(super) fn to_built_in(&self) -> Option<Fix> {
+        let (owner, kind, name) = (builtins::OWNER, self.kind.word(), &*self.name.name);
+        let edit = match &self.owner {
+            Some(written) => Edit::replace(written.span, owner),
+            None => Edit::insert(self.span.start as usize, format!("{owner}.")),
+        };
+        self.kind
+            .built_in()
+            .contains(&name)
+            .then(|| Fix::risky(format!("use the built-in `{owner}.{kind}.{name}`"), [edit]))
     }
 }
 

@@ -119,7 +119,8 @@ impl<'a> Linked<'a> {
         let known = known.collect::<BTreeSet<_>>();
         let code = key.kind.unlinked_code();
         let known = Vec::from_iter(known);
-        let diagnostic = unlinked_reference::unknown(key.span, symbol, &owner.name, &known, code);
+        let diagnostic = unlinked_reference::unknown(key.span, symbol, &owner.name, &known, code)
+            .fix_if_any(key.to_built_in());
 
         let places = dialects.iter().filter_map(|dialect| {
             dialect.manifest.get_or_init(|| (self.locate)(dialect.root)).clone()
@@ -132,7 +133,15 @@ impl<'a> Linked<'a> {
         if key.is_formerly_built_in() {
             Some(legacy_syntax::former_owner(owner.span, "POLICY_OWNER_UNKNOWN"))
         } else if is_official(&owner.name) {
-            misspelled_official_rule(key, &owner.name)
+            let Some(fix) = key.to_built_in() else {
+                return misspelled_official_rule(key, &owner.name);
+            };
+            let (symbol, code) = ((key.kind.word(), &key.name.as_name()), key.kind.unlinked_code());
+            Some(
+                unlinked_reference::unknown(key.span, symbol, &owner.name, &[], code)
+                    .fix(fix)
+                    .warning(),
+            )
         } else if self.complete {
             Some(self.unknown_dialect(owner, ""))
         } else {

@@ -2,6 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::text::shorten;
 use std::fmt::Display;
@@ -39,5 +40,12 @@ pub(crate) fn list_as_text(span: Span, name: &str) -> Diagnostic {
     mismatch(span, name, "expected a string, found a list", None)
         .label("the module gets this list as text in JSON")
         .help("select one element, or write `jsonencode(…)` if that is intended")
+        .warning()
+}
+
+/// Reports a name that is probably meant as a `literal`. It is a warning, since a program can define any variable.
+pub(crate) fn bare_word(span: Span, word: &str, literal: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("`{word}` is read as the name of a variable"))
+        .fix(Fix::risky(format!("write `{literal}`"), [Edit::replace(span, literal)]))
         .warning()
 }

@@ -23,6 +23,7 @@ pub mod redact {
     pub use crate::redact::hide;
 }
 pub(crate) mod insertion;
+pub(crate) mod misspellings;
 pub mod removal;
 pub mod rules;
 pub mod types;

@@ -8,6 +8,7 @@ use crate::messages::{
     failed_validation, invalid_schema, out_of_bounds, pattern_mismatch, wrong_type,
 };
 use crate::schema::evaluate::{place, type_of, value_of};
+use crate::schema::misspellings::{bare_words, dropped_key};
 use crate::schema::rules::{AttributeRules, Located, Pattern, Validation};
 use crate::schema::types::Type;
 use crate::schema::types::fit::Mismatch;
@@ -19,8 +20,8 @@ use crate::syntax::json::JsonString;
 use crate::syntax::literal::trimmed;
 use crate::syntax::token::TokenKind;
 use crate::text::spelled;
-use crate::types::convert;
 use crate::types::{Certainty, Inferred, STANDARD_FUNCTIONS, StepBudget, ValidationScope, infer};
+use crate::types::{convert, misspelled_attributes};
 use std::rc::Rc;
 
 /// Attribute whose value is checked.
@@ -66,7 +67,13 @@ impl<'t> Walk<'t, '_> {
         // Do not reveal which part of a sensitive value is wrong.
         let max_reports = if rules.sensitive { 1 } else { usize::MAX };
 
-        let Some(known) = value_of(self.document.text(), value) else {
+        let known = value_of(self.document.text(), value);
+        // A built-in language knows its variables, and checks its own objects.
+        if self.language.is_none() && !rules.sensitive && !rules.constant {
+            self.check_spelling(&subject, known.as_ref(), out);
+        }
+
+        let Some(known) = known else {
             if rules.constant {
                 out.push(invalid_schema::not_constant(value.span(), &declared.name));
             } else {
@@ -96,6 +103,29 @@ impl<'t> Walk<'t, '_> {
                 out.extend(
                     mismatches.iter().take(max_reports).map(|m| self.wrong_type(&subject, m)),
                 );
+            }
+        }
+    }
+
+    /// Reports misspelled optional keys, and bare words unless the value is `known`.
+    fn check_spelling(
+        &self,
+        subject: &Subject<'_>,
+        known: Option<&Value>,
+        out: &mut Vec<Diagnostic>,
+    ) {
+        let Subject { name, rules, value, .. } = *subject;
+        let (text, target) = (self.document.text(), rules.of.constraint());
+
+        if known.is_none() {
+            let permitted: Vec<_> =
+                rules.permitted.iter().flat_map(|all| &all.value).filter_map(as_text).collect();
+            out.extend(bare_words(text, value, &target, &permitted));
+        }
+        if !target.is_primitive() {
+            let found = known.map_or_else(|| type_of(text, value), Into::into);
+            for (path, suggestion) in misspelled_attributes(&found, &target) {
+                out.push(dropped_key(name, text, value, &path, &suggestion));
             }
         }
     }

@@ -18,7 +18,7 @@ impl<'t, 's> Walk<'t, 's> {
     ) -> Vec<Diagnostic> {
         let tried = self.try_variants(body, declared, position);
         let fitting: Vec<&Attempt> =
-            tried.iter().filter(|tried| tried.diagnostics.iter().all(is_deprecation)).collect();
+            tried.iter().filter(|tried| tried.diagnostics.iter().all(is_warning)).collect();
 
         let BodyPosition { block_type, header, .. } = position;
         match &fitting[..] {
@@ -71,9 +71,8 @@ impl<'t, 's> Walk<'t, 's> {
         declared: &Body,
         position: BodyPosition<'_>,
     ) -> Vec<Diagnostic> {
-        let error_count = |tried: &&Attempt| {
-            tried.diagnostics.iter().filter(|found| !is_deprecation(found)).count()
-        };
+        let error_count =
+            |tried: &&Attempt| tried.diagnostics.iter().filter(|found| !is_warning(found)).count();
         let closest = tried.iter().min_by_key(error_count);
 
         let names: Vec<_> = tried.iter().map(|tried| tried.name).collect();
@@ -119,7 +118,8 @@ fn common_diagnostic(diagnostic: &Diagnostic, others: &[&Attempt<'_>]) -> Option
     Some(common)
 }
 
-/// Checks whether a diagnostic is only a deprecation, so that the file is still valid.
-fn is_deprecation(diagnostic: &Diagnostic) -> bool {
-    [deprecated_block::NAME, deprecated_attribute::NAME].contains(&diagnostic.lint)
+/// Checks whether a diagnostic leaves the file valid.
+fn is_warning(diagnostic: &Diagnostic) -> bool {
+    diagnostic.mild
+        || [deprecated_block::NAME, deprecated_attribute::NAME].contains(&diagnostic.lint)
 }

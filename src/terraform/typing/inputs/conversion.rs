@@ -3,12 +3,10 @@
 use super::Checked;
 use crate::messages::{unknown_attribute, wrong_type};
 use crate::schema::evaluate::place;
+use crate::schema::misspellings::dropped_key;
 use crate::schema::types::fit::Step;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
-use crate::syntax::lexer::lex;
-use crate::syntax::literal::is_trivia;
-use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::typing::evaluator::Evaluator;
 use crate::types::{
     Certainty, Key, Marks, Mismatch, Problem, Type, convert, misspelled_attributes,
@@ -42,11 +40,10 @@ impl<'a> Written<'a> {
         let mut checked = Checked::default();
         let misspelled = if is_secret { Vec::new() } else { misspelled_attributes(value, target) };
         for (path, suggestion) in misspelled {
-            let value_span = self.span_of(&path);
-            let key_span = path.last().and_then(|key| self.key_before(value_span, key));
-            let span = key_span.unwrap_or(value_span);
-            let diagnostic =
-                unknown_attribute::dropped(span, &name_of(&path), &suggestion, key_span.is_some());
+            let diagnostic = match self.syntax {
+                Some((text, whole)) => dropped_key(&self.name, text, whole, &path, &suggestion),
+                None => unknown_attribute::dropped(self.span, &name_of(&path), &suggestion, false),
+            };
             checked.problems.push(Problem::mistake(diagnostic));
         }
 
@@ -74,26 +71,6 @@ impl<'a> Written<'a> {
     /// Returns the span of a part of the value.
     fn span_of(&self, path: &[Key]) -> Span {
         self.syntax.map_or(self.span, |(text, whole)| place(text, whole, &Step::path(path)))
-    }
-
-    /// Returns the span of `key`, without quotes, if it is written right before the part at `span`.
-    fn key_before(&self, span: Span, key: &Key) -> Option<Span> {
-        let Key::Name(name) = key else { return None };
-        let (text, _) = self.syntax?;
-        let start = self.span.start;
-        let source = text.get(start as usize..span.start as usize)?;
-
-        // Both syntaxes have the same tokens here.
-        let is_word = |token: &Token| {
-            !is_trivia(token.kind)
-                && !matches!(token.kind, TokenKind::CloseQuote | TokenKind::CloseParen)
-        };
-        let mut before = lex(source).into_iter().rev().filter(is_word);
-        let (separator, written) = (before.next()?, before.next()?);
-
-        let is_key = matches!(separator.kind, TokenKind::Equal | TokenKind::Colon)
-            && written.text(source) == &**name;
-        is_key.then(|| written.span.shifted(start))
     }
 }
 

@@ -109,6 +109,24 @@ impl Globs {
         (self.has_markdown && is_markdown()) || self.parts.iter().any(|part| part.matches(path))
     }
 
+    /// Returns the globs of [`Globs::new`] that match none of the relative `paths`, which are sorted by their bytes.
+    /// Those of an extended configuration are left out, since they may be for other directories.
+    pub(crate) fn unmatched(&self, paths: &[String]) -> Vec<&str> {
+        let mut all = Vec::new();
+        for part in self.parts.iter().filter(|part| part.moved.is_none()) {
+            for (index, pattern) in part.patterns.iter().enumerate() {
+                let start = literal_start(std::slice::from_ref(pattern));
+                let later = &paths[paths.partition_point(|path| *path < start)..];
+
+                let mut candidates = later.iter().take_while(|path| path.starts_with(&start));
+                if !candidates.any(|path| part.set.matches(path).contains(&index)) {
+                    all.push(pattern.value.as_str());
+                }
+            }
+        }
+        all
+    }
+
     pub(crate) fn append(&mut self, others: Self) {
         self.parts.extend(others.parts);
     }

@@ -127,6 +127,16 @@ pub(crate) struct MoreSettings {
     pub(crate) terraform: terraform::TerraformSettings,
 }
 
+impl LoadedConfig {
+    /// Returns the `files` of each table that has some, with the name of the table.
+    pub(crate) fn globs_of_tables(&self) -> impl Iterator<Item = (&'static str, &Globs)> {
+        let schemas = self.settings.schemas.iter().map(|table| ("schema", &table.files));
+        let lints = self.settings.overrides.iter().map(|table| &table.files);
+        let styles = self.more.fmt_overrides.iter().map(|table| &table.files);
+        schemas.chain(lints.chain(styles).map(|globs| ("overrides", globs)))
+    }
+}
+
 impl Default for MoreSettings {
     fn default() -> Self {
         Self {

@@ -1,7 +1,8 @@
 //! The flags, settings, custom lints and migrations that apply to nothing. They are probably misspelled, and would
 //! silently leave unchecked what they are meant for.
 
-use crate::db::{Files, ParsedFile};
+use crate::config::LoadedConfig;
+use crate::db::{EntryKind, Files, ParsedFile};
 use crate::lint::custom::{CustomLints, grammar_of};
 use crate::omission::{Omission, OmissionKind};
 use crate::project::file::File;
@@ -12,7 +13,7 @@ use crate::suggest::did_you_mean;
 use crate::terraform::environments::declared::unused_names;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 use std::sync::Arc;
 
 /// Returns an omission for each of them, with the path of its configuration if that is known.
@@ -22,6 +23,7 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
     units.dedup();
 
     let mut messages = BTreeSet::from_iter(unused_names(&configs, &units, files));
+    messages.extend(configs.iter().flat_map(|config| unmatched_globs(config, project)));
 
     let find_grammars = || project.files.requested().filter_map(|file| Grammar::of(file, files));
     let grammars = LazyCell::new(|| find_grammars().collect::<Vec<_>>());
@@ -80,6 +82,45 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
         ));
     }
     all
+}
+
+/// Returns a message for each glob of a table that matches no file, if the run has all files of the configuration.
+fn unmatched_globs(config: &LoadedConfig, project: &Project) -> Vec<(PathBuf, String)> {
+    let Some(source) = config.path.as_ref().filter(|_| config.globs_of_tables().next().is_some())
+    else {
+        return Vec::new();
+    };
+    let files = project.workspace.files();
+    let directory = files.real_path(&config.directory);
+    if !project.scope.searched.iter().any(|searched| directory.starts_with(&searched.real)) {
+        return Vec::new();
+    }
+
+    let messages_for = |paths: &mut dyn Iterator<Item = &Path>| {
+        let below = paths.filter_map(|path| path.strip_prefix(&directory).ok());
+        let mut paths: Vec<_> =
+            below.map(|path| path.to_string_lossy().replace(MAIN_SEPARATOR, "/")).collect();
+        paths.sort_unstable();
+
+        let mut messages = Vec::new();
+        for (table, globs) in config.globs_of_tables() {
+            for glob in globs.unmatched(&paths) {
+                messages
+                    .push((source.clone(), format!("`{glob}` in `[[{table}]]` matches no file")));
+            }
+        }
+        messages
+    };
+    let in_run: Vec<&Path> = project.files.iter().map(|file| &*file.key).collect();
+    if messages_for(&mut in_run.iter().copied()).is_empty() {
+        return Vec::new();
+    }
+
+    // A glob can be for files that only this run leaves out.
+    let entries = files.entries_below(&directory);
+    let others =
+        entries.iter().filter(|(_, kind)| *kind != EntryKind::Directory).map(|(path, _)| &**path);
+    messages_for(&mut others.chain(in_run))
 }
 
 /// Checks whether a built-in language that `is_for` accepts has a block that a pattern selects.

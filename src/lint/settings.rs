@@ -63,7 +63,29 @@ impl LintOverrides {
         let reported = LintSet::matching(|lint| {
             self.selection.lints().has(lint.name) && is_enabled(lint.name)
         });
-        let running = reported.or(LintSet::matching(|lint| counts_errors && lint.finds_errors()));
+
+        // Only a lint that runs can show that its suppression is unused.
+        let mut unselected = Vec::new();
+        if self.selection.is_explicit() && reported.has(lints::unused_allow::NAME) {
+            let full = Self {
+                selection: Selection::ignoring_unknown(&[], &self.ignore).unwrap_or_default(),
+                ..self.clone()
+            };
+            let built_in = full
+                .selection
+                .lints()
+                .iter()
+                .map(|lint| lint.name)
+                .filter(|name| !reported.has(name));
+            let own = custom
+                .iter()
+                .map(|lint| lint.name)
+                .filter(|name| full.selects_custom(name) && !self.selects_custom(name));
+            unselected.extend(built_in.chain(own).filter(|name| is_enabled(name)));
+        }
+        let running = reported.or(LintSet::matching(|lint| {
+            (counts_errors && lint.finds_errors()) || unselected.contains(&lint.name)
+        }));
 
         let mut passes = running.passes(Options::of(config, &path));
         passes.migrations.clone_from(&own.migrations);
@@ -73,7 +95,9 @@ impl LintOverrides {
         let has_overrides = !config.settings.overrides.is_empty();
         for lint in custom {
             passes.custom_names.push(lint.name);
-            if self.selects_custom(lint.name) && (is_enabled(lint.name) || has_overrides) {
+            let is_selected =
+                self.selects_custom(lint.name) && (is_enabled(lint.name) || has_overrides);
+            if is_selected || unselected.contains(&lint.name) {
                 passes.custom.push(Arc::clone(lint));
             }
         }
@@ -81,7 +105,7 @@ impl LintOverrides {
             passes.custom_names.push(CustomLint::GROUP);
         }
 
-        Settings { levels, reported, running, passes: Arc::new(passes) }
+        Settings { levels, reported, unselected, running, passes: Arc::new(passes) }
     }
 
     /// Returns the levels for the file at `path`. The configuration applies first, then `--select`,
@@ -116,7 +140,9 @@ pub(crate) struct Settings {
     pub(crate) levels: Levels,
     /// The built-in lints whose diagnostics are reported.
     pub(crate) reported: LintSet,
-    /// The same, and while fixes are applied also [all that find errors](CountsErrors).
+    /// The lints that only run for `unused-allow`.
+    pub(crate) unselected: Vec<&'static str>,
+    /// Both of these, and while fixes are applied also [all that find errors](CountsErrors).
     pub(crate) running: LintSet,
     pub(crate) passes: Arc<Passes>,
 }
@@ -137,7 +163,10 @@ impl Settings {
     /// Checks whether the diagnostics of the lint with this name are reported.
     pub(crate) fn reports(&self, name: &str) -> bool {
         let is_custom = || self.passes.custom.iter().any(|lint| lint.name == name);
-        self.reported.has(name) || (is_custom() && self.levels.level(name) != Level::Allow)
+        self.reported.has(name)
+            || (is_custom()
+                && !self.unselected.contains(&name)
+                && self.levels.level(name) != Level::Allow)
     }
 
     /// Returns the settings of the file at `path`, whose configuration is `config`. Without

@@ -179,13 +179,14 @@ impl File {
 
         let filter = Filter {
             directives,
-            is_wanted: &|name| settings.reports(name),
+            is_wanted: &|name| settings.reports(name) || settings.unselected.contains(&name),
             is_conclusive: &|name| Coverage::of(self, project).is_conclusive(name),
             refuted: checked.refuted,
         };
         let mut found = filter.apply(found);
         found.retain(|found| {
-            !superseded::by(found, self, project).is_some_and(|other| other.is_suppressed())
+            !settings.unselected.contains(&found.lint)
+                && !superseded::by(found, self, project).is_some_and(|other| other.is_suppressed())
         });
 
         let mut diagnostics: Vec<_> =

@@ -8,7 +8,7 @@
   description: Check the format and the code of HCL files
   entry: rf check --affected --force-exclude
   language: python
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|json|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|ya?ml|toml|ini|env|xml|txt|md)$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|json|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|ya?ml|toml|ini|env|xml|txt|md|markdown)$
   types: [text]
   require_serial: true
 - id: rf-fmt-wheel
@@ -16,7 +16,7 @@
   description: Format HCL files
   entry: rf fmt --force-exclude
   language: python
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|md)$|\.(hcl|rf)\.json$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|md|markdown)$|\.(hcl|rf)\.json$
   types: [text]
   require_serial: true
 - id: rf-lint-wheel
@@ -24,7 +24,7 @@
   description: Check HCL files
   entry: rf lint --affected --force-exclude
   language: python
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|json|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|ya?ml|toml|ini|env|xml|txt|md)$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|json|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|ya?ml|toml|ini|env|xml|txt|md|markdown)$
   types: [text]
   require_serial: true
 
@@ -34,7 +34,7 @@
   description: Check the format and the code of HCL files
   entry: rf check --affected --force-exclude
   language: rust
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|json|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|ya?ml|toml|ini|env|xml|txt|md)$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|json|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|ya?ml|toml|ini|env|xml|txt|md|markdown)$
   types: [text]
   require_serial: true
 - id: rf-fmt
@@ -42,7 +42,7 @@
   description: Format HCL files
   entry: rf fmt --force-exclude
   language: rust
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|md)$|\.(hcl|rf)\.json$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|md|markdown)$|\.(hcl|rf)\.json$
   types: [text]
   require_serial: true
 - id: rf-lint
@@ -50,6 +50,6 @@
   description: Check HCL files
   entry: rf lint --affected --force-exclude
   language: rust
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|json|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|ya?ml|toml|ini|env|xml|txt|md)$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|json|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|ya?ml|toml|ini|env|xml|txt|md|markdown)$
   types: [text]
   require_serial: true

@@ -14,7 +14,7 @@ const FILES = [
   { scheme: "file", language: "hcl" },
 ];
 
-const MARKDOWN = { scheme: "file", pattern: "**/*.md" };
+const MARKDOWN = { scheme: "file", pattern: "**/*.{md,markdown}" };
 
 // On Windows, programs are first searched in the working directory. This must not be the workspace.
 const WORKING_DIRECTORY = __dirname;

@@ -2,6 +2,7 @@
 //! and `?` do not match `/`, but `**` does.
 
 use super::Located;
+use crate::languages::is_markdown;
 use crate::text::invalid;
 use globset::{Candidate, Glob, GlobBuilder, GlobSet, GlobSetBuilder};
 use std::path::{Path, PathBuf};
@@ -105,8 +106,7 @@ impl Globs {
     /// Checks whether a glob matches `path`, which is relative to the directory of the
     /// configuration.
     pub fn matches(&self, path: &Path) -> bool {
-        let is_markdown = || path.extension().is_some_and(|extension| extension == "md");
-        (self.has_markdown && is_markdown()) || self.parts.iter().any(|part| part.matches(path))
+        (self.has_markdown && is_markdown(path)) || self.parts.iter().any(|part| part.matches(path))
     }
 
     /// Returns the globs of [`Globs::new`] that match none of the relative `paths`, which are sorted by their bytes.

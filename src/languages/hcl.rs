@@ -15,7 +15,7 @@ pub(super) static HCL: Language = Language {
 
 /// Markdown with blocks of HCL. It is not among the languages, since its files are only found with a setting.
 pub(super) static MARKDOWN: Language =
-    Language { name: "markdown", files: &["*.md"], json_files: &[], ..HCL };
+    Language { name: "markdown", files: &["*.md", "*.markdown"], json_files: &[], ..HCL };
 
 /// Checks whether the content is a single name. Such files are usually templates that are rendered
 /// before they are read as HCL.

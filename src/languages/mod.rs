@@ -137,12 +137,12 @@ impl FileType {
     }
 
     /// Returns the type of the file at `path`. An unknown name is treated as HCL, in JSON if it
-    /// ends with `.json`, and as Markdown if it ends with `.md`.
+    /// ends with `.json`, and as Markdown if it ends with `.md` or `.markdown`.
     pub fn of(path: &Path) -> Self {
         Self::recognize(path).unwrap_or_else(|| {
             match path.file_name().unwrap_or_default().as_encoded_bytes() {
                 name if name.ends_with(b".json") => Self::HCL_JSON,
-                name if name.ends_with(b".md") => Self::MARKDOWN,
+                _ if is_markdown(path) => Self::MARKDOWN,
                 _ => Self::HCL,
             }
         })
@@ -170,6 +170,10 @@ impl FileType {
     pub fn semantics(self) -> Semantics {
         self.language.semantics
     }
+}
+
+pub(crate) fn is_markdown(path: &Path) -> bool {
+    path.extension().is_some_and(|extension| extension == "md" || extension == "markdown")
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use super::raw_bytes::{self, Escapes};
 use super::text::{LineIndex, Position};
+use crate::languages::is_markdown;
 use crate::languages::{FileType, Semantics};
 use std::fmt;
 use std::fs::{self, OpenOptions};
@@ -88,10 +89,7 @@ impl Source {
             Ok(text) if Escapes::of(&text).is_empty() => return Ok(Self { path, text }),
             Ok(text) => (None, text.into_bytes()),
             // Markdown without a fence has nothing to read.
-            Err(error)
-                if path.extension().is_some_and(|end| end == "md")
-                    && !has_fence(error.as_bytes()) =>
-            {
+            Err(error) if is_markdown(&path) && !has_fence(error.as_bytes()) => {
                 return Ok(Self { path, text: String::new() });
             }
             Err(error) => {

@@ -6,6 +6,7 @@ use super::checker::Analysis;
 use crate::analysis::symbols::Rename;
 use crate::db::{Files, ParsedFile, parent};
 use crate::id::{FileId, Id};
+use crate::languages::is_markdown;
 use crate::span::Span;
 use crate::symbol::Symbol;
 use crate::syntax::token::TokenKind;
@@ -140,6 +141,6 @@ fn may_pass_names(path: &Path, text: &str, tool: &Tool, symbol: &Symbol) -> bool
     let has_values = extension != "tf"
         && [".hcl", "var", ".env", "compose"].iter().any(|part| name.contains(part));
     let is_data = symbol.kind == "variable" && matches!(&*extension, "yml" | "yaml" | "json");
-    extension != "md"
+    !is_markdown(path)
         && (has_values || is_data || text.contains("_VAR_") || text.contains(tool.language))
 }

@@ -26,6 +26,8 @@ pub(crate) enum OmissionKind {
     Names,
     /// The arguments and outputs of a call whose module is not known.
     ModuleCall,
+    /// A `module` block in Markdown.
+    Example,
     /// Resources without a schema.
     Resources,
     /// Arguments that a newer version of a provider may have.
@@ -55,6 +57,7 @@ impl OmissionKind {
             Self::File => "file",
             Self::Names => "names",
             Self::ModuleCall => "module-call",
+            Self::Example => "example",
             Self::Resources => "resources",
             Self::Arguments => "arguments",
             Self::Rules => "rules",
@@ -74,6 +77,7 @@ impl OmissionKind {
             Self::File => counted(count, "skipped file"),
             Self::Names => format!("names in {}", counted(count, "module")),
             Self::ModuleCall => counted(count, "module call"),
+            Self::Example => counted(count, "example"),
             Self::Resources => format!("{} without a schema", counted(count, "resource")),
             Self::Arguments => format!("{} without a schema", counted(count, "argument")),
             Self::Rules => format!("{} without a schema", counted(count, "rule")),

@@ -1,6 +1,6 @@
 //! The files that Git ignores, and those whose values are therefore secret.
 
-use super::git_excludes::GitExcludes;
+use super::git_config::GitConfig;
 use super::{Derived, Files, Listing, SMALL_FILE, Storage, Workspace, parent};
 use crate::source::absolute;
 use crate::text::contains_rare;
@@ -33,7 +33,7 @@ impl Derived for IgnoreRules {
                 let (of_user, _) = GitignoreBuilder::new(directory).build_global();
                 rules.add(of_user);
 
-                let GitExcludes { configured, info, ignores_case } = &*files.get(directory);
+                let GitConfig { configured, info, ignores_case, .. } = &*files.get(directory);
                 rules.ignores_case = *ignores_case;
                 for text in configured.iter().chain(info) {
                     rules.add_text(directory, text);
@@ -112,7 +112,7 @@ impl Files<'_> {
 
     /// Checks whether the repository of `directory` sets `core.excludesFile`, which a search does not read.
     pub(crate) fn has_configured_excludes(self, directory: &Path) -> bool {
-        self.get::<GitExcludes>(&self.repository(directory)).configured.is_some()
+        self.get::<GitConfig>(&self.repository(directory)).configured.is_some()
     }
 
     /// Checks whether the configuration or an ignore file of the repository skips `directory`.

@@ -9,7 +9,7 @@ mod all_entries;
 mod cache;
 mod disk;
 mod equal_files;
-mod git_excludes;
+mod git_config;
 mod ignored;
 mod parallel;
 mod parsed;

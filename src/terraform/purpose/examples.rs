@@ -1,14 +1,13 @@
 //! The inputs that a repository shows to the users of a module: in the calls in its README, and in samples such as
 //! `terraform.tfvars.example`.
 //!
-//! Examples often have `...` and placeholders, so they are read line by line, and may only withhold a fix.
+//! They are read as text, and so may only withhold a fix.
 
+use super::shown_calls::{Assignment, ShownCall};
 use super::values::is_sample_name;
 use crate::db::{AllEntries, Derived, Entry, EntryKind, Files, Listing, SMALL_FILE, parent};
 use crate::source::absolute;
 use crate::source::text::strip_bom;
-use crate::syntax::lexer::lex;
-use crate::syntax::token::TokenKind;
 use crate::terraform::model::{Module, Role, SymbolKind, callers};
 use crate::text::find_word;
 use crate::types::Type;
@@ -34,13 +33,6 @@ pub(crate) struct Examples {
     pub(super) has_remote_source: bool,
     /// Whether its own README has a list of its variables.
     pub(super) lists_inputs: bool,
-}
-
-#[derive(PartialEq, Eq)]
-struct Assignment {
-    name: String,
-    /// The rest of the line after the `=`.
-    value: String,
 }
 
 impl Derived for Examples {
@@ -215,57 +207,10 @@ impl Examples {
 
     /// Adds the arguments of the `module` blocks in a text whose `source` is accepted.
     fn add_calls(&mut self, text: &str, is_source: &dyn Fn(&str) -> bool) {
-        // A block can be in a quotation.
-        let mut lines = text.lines().map(|line| line.trim_start_matches([' ', '\t', '>']));
-
-        while lines.any(|line| line.starts_with("module ") && line.contains('{')) {
-            let mut arguments = Vec::new();
-            let mut depth = 1;
-
-            for line in lines.by_ref().take_while(|line| !line.starts_with("```")) {
-                arguments.extend(Assignment::in_line(line).filter(|_| depth == 1));
-                let count = |kind| lex(line).iter().filter(|token| token.kind == kind).count();
-                depth = (depth + count(TokenKind::OpenBrace))
-                    .saturating_sub(count(TokenKind::CloseBrace));
-                if depth == 0 {
-                    break;
-                }
-            }
-
-            let source = arguments.iter().find(|argument| argument.name == "source");
-            let source =
-                source.and_then(|source| source.value.split('"').nth(1)).unwrap_or_default();
-            if is_source(source) {
-                self.has_remote_source |= source.contains('/') && !source.starts_with('.');
-                self.assignments.append(&mut arguments);
-            }
+        for call in ShownCall::all(text).into_iter().filter(|call| is_source(call.source())) {
+            self.has_remote_source |=
+                call.source().contains('/') && !call.source().starts_with('.');
+            self.assignments.extend(call.arguments);
         }
-    }
-}
-
-impl Assignment {
-    /// Reads `name = value` or `"name": value`. It can be commented out, as optional inputs often are.
-    fn in_line(line: &str) -> Option<Self> {
-        let (name, value) =
-            line.trim_start_matches([' ', '\t', '#', '/']).split_once(['=', ':'])?;
-        Some(Self {
-            name: name.trim().trim_matches('"').to_owned(),
-            value: value.trim().to_owned(),
-        })
-    }
-
-    /// Returns `None` for a reference, a call, `null` or a placeholder.
-    fn literal_type(&self) -> Option<Type> {
-        let first_word = self.value.split(|c: char| !c.is_alphanumeric() && c != '_').next()?;
-
-        Some(match self.value.chars().next()? {
-            '"' => Type::STRING,
-            '[' => Type::tuple([]),
-            '{' => Type::object([]),
-            '-' | '0'..='9' => Type::NUMBER,
-            _ if self.value.starts_with("<<") => Type::STRING,
-            _ if matches!(first_word, "true" | "false") => Type::BOOL,
-            _ => return None,
-        })
     }
 }

@@ -2,9 +2,11 @@
 //! Checks and fixes ask here, and do not guess it on their own.
 
 mod examples;
+mod shown_calls;
 mod values;
 
 pub(crate) use examples::Examples;
+pub(crate) use shown_calls::ShownCall;
 pub(crate) use values::{
     EmptyValues, Purpose, Template, has_backend_settings, is_placeholder, is_variables_file,
     without_placeholders,

@@ -2,8 +2,10 @@
 //!
 //! Examples leave out arguments and use names that they do not define, so only what is written is judged.
 
-use super::model::{Module, SymbolKind, has_finite_calls};
-use super::purpose::{EmptyValues, without_placeholders};
+mod sources;
+
+use super::model::SymbolKind;
+use super::purpose::{EmptyValues, ShownCall, without_placeholders};
 use super::typing::calls::META_ARGUMENTS;
 use super::typing::inputs::dropped_attributes;
 use super::typing::{Interface, Written};
@@ -15,11 +17,13 @@ use crate::diagnostic::Severity;
 use crate::full_diagnostic::FullDiagnostic;
 use crate::languages::FileType;
 use crate::messages::{failed_validation, unknown_argument, unknown_attribute, wrong_type};
+use crate::omission::{OmissionKind, Omissions};
 use crate::span::Span;
 use crate::symbol::{Occurrence, Symbol};
 use crate::syntax::document::Node;
 use crate::syntax::markdown::{CodeBlock, Markdown};
 use crate::types::{StepBudget, Type, infer_constant};
+use sources::called_directory;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -49,18 +53,21 @@ impl Analyzer for ExampleCalls {
 
     fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<Edge> {
         let mut modules = Vec::new();
-        visit_arguments(unit, files, |_, _, called| modules.push(called.directory().to_owned()));
+        visit_arguments(unit, files, &mut |_, example| {
+            modules.push(example.called.directory().to_owned())
+        });
         modules.dedup();
         Edge::all(Reason::Uses, modules)
     }
 
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
         let mut spans = Vec::new();
-        visit_arguments(path, files, |argument, block, called| {
+        visit_arguments(path, files, &mut |argument, example| {
             spans.extend(
-                called
+                example
+                    .called
                     .may_mean_secret_variable(&argument.name())
-                    .then(|| block.in_file(argument.value_span())),
+                    .then(|| example.in_file(argument.value_span())),
             );
         });
         spans
@@ -69,12 +76,12 @@ impl Analyzer for ExampleCalls {
     fn check(&self, unit: &Path, files: Files<'_>) -> UnitReport {
         let mut report = UnitReport::default();
         let budget = Rc::new(StepBudget::for_size(0));
-        visit_arguments(unit, files, |argument, block, called| {
-            for mut found in check_argument(argument, called, &budget, files) {
+        report.omissions = visit_arguments(unit, files, &mut |argument, example| {
+            for mut found in check_argument(argument, example, &budget, files) {
                 // The spans of fixes and of related places in the example are those of its code.
-                found.text_mut().fix_in_words();
+                found.set_reason_for_no_fix("examples in Markdown are not fixed");
                 found.text_mut().related.retain(|related| related.file.is_some());
-                found.text_mut().span = block.in_file(found.span);
+                found.text_mut().span = example.in_file(found.span);
                 report.add(unit, found.at_most(Severity::Warning));
             }
         });
@@ -96,13 +103,33 @@ impl Symbols for ExampleCalls {
     }
 }
 
+/// A `module` block that calls a module of the repository.
+struct Example<'a> {
+    block: &'a CodeBlock,
+    /// Its offset in the code of the block.
+    start: u32,
+    called: Arc<Interface>,
+}
+
+impl Example<'_> {
+    fn in_file(&self, span: Span) -> Span {
+        self.block.in_file(span.shifted(self.start))
+    }
+
+    /// Checks whether a part of the value of an argument is left out.
+    fn has_gap(&self, argument: Node<'_>) -> bool {
+        let span = argument.value_span();
+        self.block.code.get(span.shifted(self.start).range()) != Some(argument.text(span))
+    }
+}
+
 fn check_argument(
     argument: Node<'_>,
-    called: &Interface,
+    example: &Example<'_>,
     budget: &Rc<StepBudget>,
     files: Files<'_>,
 ) -> Vec<FullDiagnostic> {
-    let name = argument.name();
+    let (name, called) = (argument.name(), &example.called);
     let Some(input) = called.variable(&name) else {
         let directory = files.shown_directory(called.directory()).to_string_lossy();
         let suggestion = called.module.name_correction(SymbolKind::Variable, &name);
@@ -110,6 +137,9 @@ fn check_argument(
             unknown_argument::in_example(argument.name_span(), &name, &directory, suggestion);
         return if called.module.may_hide(&[&name]) { Vec::new() } else { vec![unknown.into()] };
     };
+    if example.has_gap(argument) {
+        return Vec::new();
+    }
 
     let value = without_placeholders(infer_constant(argument).of, EmptyValues::AreBlanks);
     let value = if value.as_str() == Some("...") { Type::UNKNOWN } else { value };
@@ -124,83 +154,83 @@ fn check_argument(
         .collect()
 }
 
-/// Calls `visit` for each argument of each example in the file at `path` that calls a module of the repository.
+/// Calls `visit` for each argument of each example in the file at `path` that calls a module of the repository. Returns
+/// the other examples.
 fn visit_arguments(
     path: &Path,
     files: Files<'_>,
-    mut visit: impl FnMut(Node<'_>, &CodeBlock, &Interface),
-) {
+    visit: &mut dyn FnMut(Node<'_>, &Example<'_>),
+) -> Omissions {
+    let mut skipped = Omissions::default();
     let repository = files.repository(parent(path));
     let below = path.strip_prefix(&repository).unwrap_or(path).to_string_lossy().to_lowercase();
     // The README in `modules/helm-release` is about that module.
     if HISTORIES.iter().any(|word| below.contains(word)) && !below.ends_with("readme.md") {
-        return;
+        return skipped;
     }
 
-    let markdown = Markdown::parse(&files.text(path).unwrap_or_default());
-    for block in markdown.blocks.iter().filter(|block| block.code.contains("module")) {
-        let parsed = ParsedFile::new(block.code.as_str().into(), FileType::TERRAFORM);
-        for call in parsed
-            .valid_document()
-            .iter()
-            .flat_map(|document| document.top_level().blocks("module", 1))
-        {
-            let source = call.attribute("source").and_then(Node::literal);
-            let Some(directory) = source.and_then(|source| {
-                called_directory(&source.text, parent(path), &repository, files)
-            }) else {
-                continue;
-            };
+    let text = files.text(path).unwrap_or_default();
+    let blocks = Markdown::parse(&text).blocks;
+    let mut skip = |call: &ShownCall, reason| {
+        skipped.add(OmissionKind::Example, reason, [format!("module.{}", call.name)])
+    };
 
-            let called = Interface::of(&directory, files);
-            for argument in call
-                .items()
-                .iter()
-                .filter(|item| !item.is_block() && !META_ARGUMENTS.contains(&&*item.name()))
-            {
-                visit(argument, block, &called);
+    for block in &blocks {
+        for call in ShownCall::all(&block.code) {
+            if let Err(reason) = visit_call(&call, block, parent(path), files, visit) {
+                skip(&call, reason);
             }
         }
     }
-}
-
-/// Returns the module of the repository that a `source` means in a Markdown file in `directory`.
-fn called_directory(
-    source: &str,
-    directory: &Path,
-    repository: &Path,
-    files: Files<'_>,
-) -> Option<PathBuf> {
-    let module = |from: &Path, path: &str| {
-        files.directory(from, path).filter(|found| {
-            files.get::<Module>(found).has_primary_file() && has_finite_calls(found, files)
-        })
-    };
-    if source.starts_with("./") || source.starts_with("../") {
-        return module(directory, source).or_else(|| module(repository, source));
-    }
-
-    let address = source.split('?').next()?.rsplit("://").next()?;
-    match address.split_once("//") {
-        Some((_, below)) => module(repository, below).filter(|found| directory.starts_with(found)),
-        None if directory == repository && names_repository(address, repository) => {
-            module(repository, ".")
+    for call in ShownCall::all(&text) {
+        let next = blocks.get(blocks.partition_point(|block| block.lines.end <= call.span.start));
+        if next.is_none_or(|block| block.lines.start > call.span.start) {
+            skip(&call, "it is not in a fenced block with a language such as `hcl`");
         }
-        None => None,
     }
+    skipped
 }
 
-/// Checks whether a remote address has the name of a repository, or that of its module in a registry.
-fn names_repository(address: &str, repository: &Path) -> bool {
-    let mut parts = address.trim_end_matches('/').trim_end_matches(".git").rsplit('/');
-    let (last, before) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
-    let names = [last.to_owned(), format!("terraform-{last}-{before}")];
+/// Visits the arguments of a call in a Markdown file in `directory`, or returns the reason why it is skipped.
+fn visit_call(
+    shown: &ShownCall,
+    block: &CodeBlock,
+    directory: &Path,
+    files: Files<'_>,
+    visit: &mut dyn FnMut(Node<'_>, &Example<'_>),
+) -> Result<(), &'static str> {
+    let code: String =
+        block.code[shown.span.range()].split_inclusive('\n').map(without_gap).collect();
+    let parsed = ParsedFile::new(code.into(), FileType::TERRAFORM);
+    let call = parsed.valid_document().and_then(|document| document.top_level().find("module"));
+    let call = call.ok_or("it is not valid HCL")?;
 
-    // A checkout can have any name, but its remote has the real one.
-    let settings = std::fs::read_to_string(repository.join(".git/config")).unwrap_or_default();
-    let remotes = settings.lines().filter(|line| line.trim_start().starts_with("url"));
-    let mut own =
-        remotes.filter_map(|url| url.trim_end().trim_end_matches(".git").rsplit('/').next());
-    own.any(|name| names.iter().any(|wanted| wanted == name))
-        || names.iter().any(|name| repository.ends_with(name))
+    let source = call.attribute("source").and_then(Node::literal);
+    let called = source.and_then(|source| called_directory(&source.text, directory, files));
+    let called =
+        called.ok_or("its `source` does not show that it calls a module of this repository")?;
+
+    let example = Example { block, start: shown.span.start, called: Interface::of(&called, files) };
+    let is_input = |item: &Node<'_>| !item.is_block() && !META_ARGUMENTS.contains(&&*item.name());
+    call.items().iter().filter(is_input).for_each(|argument| visit(argument, &example));
+    Ok(())
+}
+
+/// Blanks a line of dots, and turns a value such as `[...]` or `<VPC ID>` into a name. All offsets stay the same.
+fn without_gap(line: &str) -> String {
+    let (code, filler) = line.split_once('=').map_or((line, " "), |(_, value)| (value, "_"));
+    let code = code.split('#').next().unwrap_or(code).trim();
+
+    let pairs = [('[', ']'), ('{', '}'), ('(', ')')];
+    let item = code.trim_end_matches(',');
+    let inner = pairs
+        .iter()
+        .find_map(|(open, close)| item.strip_prefix(*open)?.strip_suffix(*close))
+        .unwrap_or(item)
+        .trim();
+
+    let is_gap = inner.starts_with("..")
+        || inner.starts_with('…')
+        || (inner.starts_with('<') && inner.ends_with('>'));
+    if is_gap { line.replacen(code, &filler.repeat(code.len()), 1) } else { line.to_owned() }
 }

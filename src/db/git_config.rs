@@ -1,23 +1,35 @@
-//! The ignore rules that Git keeps outside of the working tree.
+//! What Git keeps outside of the working tree: ignore rules and remotes.
 
-use super::{Derived, Files, SMALL_FILE};
+use super::{Derived, Files, SMALL_FILE, Storage};
 use crate::source::text::strip_bom;
 use std::path::{Path, PathBuf};
 
 /// Maximum number of configurations that are read for one repository. They can include each other.
 const MAX_CONFIGS: usize = 32;
 
-/// The texts of the files with rules for the repository at a path.
-pub(super) struct GitExcludes {
-    /// The file that `core.excludesFile` names in any configuration.
+/// The settings of the repository at a path.
+pub(super) struct GitConfig {
+    /// The text of the file that `core.excludesFile` names in any configuration.
     pub(super) configured: Option<String>,
-    /// The file `info/exclude`.
+    /// The text of `info/exclude`.
     pub(super) info: Option<String>,
     /// The value of `core.ignoreCase`.
     pub(super) ignores_case: bool,
+    remotes: Vec<String>,
 }
 
-impl Derived for GitExcludes {
+impl Files<'_> {
+    /// Returns the URLs of the remotes of the repository at `root`, without those that are local paths.
+    pub(crate) fn remotes(self, root: &Path) -> Vec<String> {
+        if self.storage() == Storage::Disk {
+            self.get::<GitConfig>(root).remotes.clone()
+        } else {
+            Vec::new()
+        }
+    }
+}
+
+impl Derived for GitConfig {
     fn derive(root: &Path, files: Files<'_>) -> Self {
         // In a linked worktree and in a submodule, `.git` is a file with the path of the directory.
         let own = match read(&root.join(".git"), files) {
@@ -42,6 +54,7 @@ impl Derived for GitExcludes {
         Self {
             configured: settings.excludes_file.and_then(|path| read(&root.join(path), files)),
             ignores_case: settings.ignores_case,
+            remotes: settings.remotes,
             info: read(&common.join("info/exclude"), files),
         }
     }
@@ -63,6 +76,7 @@ struct Settings {
     config_count: usize,
     excludes_file: Option<PathBuf>,
     ignores_case: bool,
+    remotes: Vec<String>,
 }
 
 impl Settings {
@@ -85,6 +99,9 @@ impl Settings {
             match key.trim().to_lowercase().as_str() {
                 "excludesfile" if is_core => self.excludes_file = Some(path_in(value)),
                 "ignorecase" if is_core => self.ignores_case = value.trim() == "true",
+                "url" if section.starts_with("remote") && value.contains(':') => {
+                    self.remotes.push(value.trim().to_owned())
+                }
                 "path" if self.includes(section) => {
                     self.read(&config.with_file_name(path_in(value)), files);
                 }

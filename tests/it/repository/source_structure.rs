@@ -63,9 +63,9 @@ fn imports() -> BTreeMap<String, BTreeSet<String>> {
     imports
 }
 
-/// Returns the position of each directory in the table of `CONTRIBUTING.md`, from the top.
+/// Returns the position of each directory in the table of `docs/architecture.md`, from the top.
 fn layers() -> BTreeMap<String, usize> {
-    let guide = Path::new(env!("CARGO_MANIFEST_DIR")).join("CONTRIBUTING.md");
+    let guide = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/architecture.md");
     let guide = fs::read_to_string(guide).unwrap();
     let directory = Regex::new(r"`(?:src/)?(\w+)/`").unwrap();
     let rows = guide.lines().filter(|line| line.starts_with("| `src/"));

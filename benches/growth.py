@@ -1,29 +1,28 @@
 #!/usr/bin/env python3
 """Checks that ten times the input needs about ten times the instructions, and not a hundred times.
 
-usage: growth.py RF [INPUT...]
-
 Each list of `rf-lint.toml` has an input with its name, which also has the files that the entries select. A list without
-an input is an error. Needs valgrind.
+an input is an error. Needs valgrind, or GNU time for --time.
 """
 
+import argparse
 import json
 import re
 import subprocess
 import sys
 import tempfile
+import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 Files = dict[str, str]
 
-# The first size gives the fixed cost, which is subtracted.
-SIZES = (1, 61, 601)
 # Sorting, and comparisons that take a few instructions, may grow a little faster than the input.
 MAX_GROWTH = 15
 COUNTER = ["valgrind", "--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=/dev/null"]
+TIMED_RUNS = 3
 
 CONFIG = "rf-lint.toml"
 MODULE = 'variable "stage" { type = string }\noutput "name" { value = upper(var.stage) }\n'
@@ -33,6 +32,17 @@ LINT = 'lint "l#" {\nblocks = ["app#"]\ncondition = self.port > 0\nmessage = "no
 MIGRATION = 'migration "m#" {\nblocks = ["app"]\nfrom = "old#"\nto = "new#"\n}\n'
 DIALECT = 'dialect "d#" {\nversion = "0.1.0"\nprovider "hashicorp/aws" { version = "= 6.0.0" }\n}\n'
 EXPORT = '{"format_version": "1.0", "provider_schemas": {"example.com/team/p#": {}}}'
+MAP_VARIABLE = 'variable "setting_#" {\n  type = map(any)\n}\n'
+FIXABLE_VALUES = '"${lookup(var.setting_#, "a")}", var.setting_#.b.0, true ? 1 : 2'
+COSTLY_VALIDATION = """variable "name" {
+  validation {
+    condition = alltrue([for i in range(60) : alltrue([for j in range(60) : alltrue([
+      for k in range(60) : "${i}${j}${k}" != var.name
+    ])])])
+    error_message = "No."
+  }
+}
+"""
 
 
 class Input:
@@ -55,6 +65,14 @@ class Input:
 
     def apps(self) -> Files:
         return self.files("a#/app.hcl", "port = 1\n")
+
+
+class Benchmark(NamedTuple):
+    """An input, the arguments of `rf` for it, and the smaller of its two sizes."""
+
+    files: Callable[[Input], Files]
+    command: str = "lint"
+    size: int = 1000
 
 
 def own_rules(rules: str, app: str) -> Files:
@@ -141,6 +159,85 @@ INPUTS: dict[str, Callable[[Input], Files]] = {
 }
 
 
+def migrated_calls(n: Input) -> Files:
+    return {
+        CONFIG: 'custom-lints = ["team.lint.hcl"]',
+        "team.lint.hcl": 'migration "m" {\nblocks = ["module"]\nfrom = "days"\nto = "hours"\nvalue = old * 24\n}\n',
+        "queue/main.tf": 'variable "hours" { type = number }\noutput "hours" { value = var.hours }\n',
+        "main.tf": n.text('module "m#" {\n  source = "./queue"\n  days   = #\n}\n'),
+    }
+
+
+def outputs(n: Input, value: str) -> Files:
+    return {"variables.tf": n.text(MAP_VARIABLE), "outputs.tf": n.text(f'output "o#" {{\n  value = {value}\n}}\n')}
+
+
+def fixes_in_one_value(n: Input) -> Files:
+    items = n.text(f"    {FIXABLE_VALUES},\n")
+    return {"variables.tf": n.text(MAP_VARIABLE), "outputs.tf": f'output "o" {{\n  value = [\n{items}  ]\n}}\n'}
+
+
+def local_values(text: str) -> Files:
+    return {"main.tf": f"locals {{\n{text}}}\n"}
+
+
+def copies(n: Input) -> Files:
+    entries = Input(2000).text("key_# = #,")
+    return local_values(f"all = {{ {entries} }}\n" + n.text("c# = merge(local.all, { z = # })\n"))
+
+
+def validations(n: Input) -> Files:
+    calls = n.text('module "m#" {\nsource = "./called"\nname = "n#"\n}\n')
+    return {"main.tf": calls, "called/main.tf": COSTLY_VALIDATION}
+
+
+def templates(n: Input) -> Files:
+    calls = n.text('t# = templatefile("${path.module}/page.tftpl", { port = # })\n')
+    return {**local_values(calls), "page.tftpl": 'line ${port} ${lower("A")}\n' * 5000}
+
+
+def patterns(n: Input) -> Files:
+    return local_values(n.text(r'r# = regex("^[\\p{L}\\p{N}_]{1,255}$|n#", "a")' + "\n"))
+
+
+def dependency_cycle(n: Input) -> Files:
+    return {
+        f"u{unit}/terragrunt.hcl": f'dependency "next" {{\nconfig_path = "../u{(unit + 1) % n.size}"\n}}\n'
+        for unit in range(n.size)
+    }
+
+
+def generated(n: Input, *flags: str) -> Files:
+    with tempfile.TemporaryDirectory() as directory:
+        script = Path(__file__).with_name("generate.py")
+        subprocess.run([sys.executable, script, directory, "--files", str(n.size), *flags], check=True)
+        return {str(path.relative_to(directory)): path.read_text() for path in Path(directory).rglob("*.*")}
+
+
+COUNTED = {
+    **{name: Benchmark(files, "check --format concise", size=60) for name, files in INPUTS.items()},
+    "migrated-calls": Benchmark(migrated_calls, "lint --fix --unsafe-fixes", size=60),
+}
+
+TIMED = {
+    "fmt-plain": Benchmark(generated, "fmt --check"),
+    "fmt-rootform": Benchmark(lambda n: generated(n, "--rootform"), "fmt --check"),
+    "lint-rootform": Benchmark(lambda n: generated(n, "--rootform")),
+    "copied-file": Benchmark(lambda n: {"variables.tf": n.text(MAP_VARIABLE), "copy.tf": n.text(MAP_VARIABLE)}),
+    "misspelled-references": Benchmark(lambda n: outputs(n, "var.seting_#")),
+    "fixes": Benchmark(lambda n: outputs(n, f"[{FIXABLE_VALUES}]"), "lint --fix"),
+    "fixes-as-diff": Benchmark(lambda n: outputs(n, f"[{FIXABLE_VALUES}]"), "lint --diff"),
+    "fixes-in-one-value": Benchmark(fixes_in_one_value, "lint --fix"),
+    "migrated-calls": COUNTED["migrated-calls"]._replace(size=600),
+    # These cost much more than the size of their text.
+    "copies": Benchmark(copies, size=3000),
+    "validations": Benchmark(validations, size=30),
+    "templates": Benchmark(templates, size=30),
+    "patterns": Benchmark(patterns, size=150),
+    "dependency-cycle": Benchmark(dependency_cycle, size=300),
+}
+
+
 def lists_in(node: dict[str, Any], schema: dict[str, Any], path: tuple[str, ...] = ()) -> Iterator[str]:
     """Yields the names of the settings that can have any number of entries, in a part of the JSON Schema."""
     if "$ref" in node:
@@ -157,45 +254,99 @@ def lists_in(node: dict[str, Any], schema: dict[str, Any], path: tuple[str, ...]
             yield from lists_in(setting, schema, (*path, key))
 
 
-def count(program: Path, files: Files) -> int:
-    """Returns the instructions of `rf check` in a repository with these files."""
+def write(files: Files, directory: str) -> None:
+    for name, text in files.items():
+        path = Path(directory, name)
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(text)
+
+
+def run(command: list[str], directory: str) -> str:
+    """Returns the standard error of a command, which has the results of valgrind and GNU time."""
+    done = subprocess.run(
+        command, cwd=directory, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True, check=False
+    )
+    if done.returncode not in (0, 1):
+        sys.exit(f"`{' '.join(command)}` ended with {done.returncode}:\n{done.stderr}")
+    return done.stderr
+
+
+def count(program: Path, command: str, files: Files) -> int:
+    """Returns the instructions of a command in a repository with these files."""
     with tempfile.TemporaryDirectory() as directory:
         Path(directory, ".git").mkdir()
-        for name, text in files.items():
-            path = Path(directory, name)
-            path.parent.mkdir(parents=True, exist_ok=True)
-            path.write_text(text)
-
-        command = [*COUNTER, str(program), "check", "--format", "concise", "-j1"]
-        done = subprocess.run(command, cwd=directory, capture_output=True, text=True, check=False)
-
-    if done.returncode not in (0, 1):
-        sys.exit(f"`rf check` ended with {done.returncode}:\n{done.stderr}")
-    return int(re.findall(r"I +refs: +([\d,]+)", done.stderr)[0].replace(",", ""))
+        write(files, directory)
+        log = run([*COUNTER, str(program), *command.split(), "-j1"], directory)
+    return int(re.findall(r"I +refs: +([\d,]+)", log)[0].replace(",", ""))
 
 
-def main() -> None:
-    program = Path(sys.argv[1]).resolve()
-    names = sys.argv[2:] or list(INPUTS)
+def time_and_memory(program: Path, command: str, files: Files) -> tuple[float, int]:
+    """Returns the seconds of the fastest run, and the highest memory use in bytes."""
+    seconds, memory = [], []
+    with tempfile.TemporaryDirectory() as directory:
+        for number in range(TIMED_RUNS):
+            if number == 0 or "--fix" in command:
+                write(files, directory)
 
+            start = time.perf_counter()
+            # `getrusage` would include the memory of this script.
+            log = run(["/usr/bin/time", "--format=%M", str(program), *command.split()], directory)
+            seconds.append(time.perf_counter() - start)
+            memory.append(int(log.splitlines()[-1]) * 1024)
+    return min(seconds), max(memory)
+
+
+def print_times(program: Path, benchmarks: dict[str, Benchmark]) -> None:
+    print("| input | items | size | time | time per item | memory |\n| --- | ---: | ---: | ---: | ---: | ---: |")
+    for name, benchmark in benchmarks.items():
+        for size in (benchmark.size, 10 * benchmark.size):
+            files = benchmark.files(Input(size))
+            seconds, memory = time_and_memory(program, benchmark.command, files)
+            print(
+                f"| `{name}` | {size:,} | {sum(map(len, files.values())) / 1e6:.1f} MB | {seconds * 1e3:,.0f} ms "
+                f"| {seconds / size * 1e6:,.1f} µs | {memory / 1e6:.0f} MB |"
+            )
+
+
+def check_instructions(program: Path, benchmarks: dict[str, Benchmark]) -> None:
     schema = json.loads(subprocess.check_output([program, "init", "--schema"]))
     if missing := sorted(set(lists_in(schema, schema)) - set(INPUTS)):
         sys.exit(f"these lists have no input: {', '.join(missing)}")
 
-    def measure(name: str) -> list[int]:
-        fixed, *totals = (count(program, INPUTS[name](Input(size))) for size in SIZES)
+    def measure(benchmark: Benchmark) -> list[int]:
+        # The first size gives the fixed cost, which is subtracted.
+        sizes = (1, 1 + benchmark.size, 1 + 10 * benchmark.size)
+        fixed, *totals = (count(program, benchmark.command, benchmark.files(Input(size))) for size in sizes)
         return [total - fixed for total in totals]
 
     too_costly = []
     print("| input | small | large | growth |\n| --- | ---: | ---: | ---: |")
     with ThreadPoolExecutor(2) as threads:
-        for name, (small, large) in zip(names, threads.map(measure, names)):
+        for name, (small, large) in zip(benchmarks, threads.map(measure, benchmarks.values())):
             print(f"| `{name}` | {small / 1e6:,.0f} M | {large / 1e6:,.0f} M | {large / small:.1f} |")
             if large > MAX_GROWTH * small:
                 too_costly.append(name)
 
     if too_costly:
         sys.exit(f"these inputs grow by more than {MAX_GROWTH} times: {', '.join(too_costly)}")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("program", metavar="RF", type=Path)
+    parser.add_argument("names", metavar="INPUT", nargs="*", help="measure only these inputs")
+    parser.add_argument("--time", action="store_true", help="print time and memory, by default of larger inputs")
+    parser.add_argument("--size", type=int, help="the smaller of the two sizes")
+    args = parser.parse_intermixed_args()
+
+    defaults = TIMED if args.time else COUNTED
+    known = COUNTED | TIMED | defaults
+    if unknown := [name for name in args.names if name not in known]:
+        parser.error(f"unknown input `{unknown[0]}`: expected one of {', '.join(known)}")
+
+    benchmarks = {name: known[name]._replace(size=args.size or known[name].size) for name in args.names or defaults}
+    measure = print_times if args.time else check_instructions
+    measure(args.program.resolve(), benchmarks)
 
 
 if __name__ == "__main__":

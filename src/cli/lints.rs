@@ -81,7 +81,7 @@ fn text(rows: &[Row<'_>], terminal: Option<usize>) -> Vec<String> {
     table::lines(&rows, [Align::Left; 5], terminal)
 }
 
-/// Returns the table for the documentation, which also shows the files that a lint checks.
+/// Returns a Markdown table, which also shows the files that a lint checks.
 fn markdown(rows: &[Row<'_>]) -> Vec<String> {
     let line = |cells: [&str; 6]| {
         format!("| {} |", cells.map(|cell| cell.replace('|', "\\|")).join(" | "))

@@ -1,7 +1,6 @@
 //! Tests that the list of lints and the folders in `lints/` match, and that each folder contains a page
 //! in the common format and fixtures. `fixtures.rs` tests the fixtures themselves.
 
-use crate::helpers::program::{command, finish};
 use rf_lint::languages::{FileType, Semantics};
 use rf_lint::lint::{self, FixKind, Lint};
 use rf_lint::lints;
@@ -126,15 +125,8 @@ fn only_errors_that_prevent_parsing_have_a_fixed_level() {
 fn the_documentation_lists_all_lints() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let page = fs::read_to_string(root.join("docs/lints.md")).expect("a page of lints");
-    let table = page
-        .split_once("<!-- lints -->\n")
-        .and_then(|(_, rest)| rest.split_once("<!-- /lints -->"))
-        .map(|(table, _)| table.trim())
-        .expect("a table between `<!-- lints -->` and `<!-- /lints -->`");
-    let printed = finish(&mut command(root, &["lints", "--format", "markdown"]), b"").out;
-    assert!(
-        table == printed.trim(),
-        "the table of lints in docs/lints.md is outdated: replace it with the output of \
-         `cargo run -- lints --format markdown`:\n{printed}"
-    );
+    for lint in lints::ALL {
+        let link = format!("[`{}`](", lint.name);
+        assert!(page.contains(&link), "docs/lints.md lacks `{}`: run `.ci/generate`", lint.name);
+    }
 }

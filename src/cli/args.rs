@@ -14,7 +14,7 @@ use std::path::PathBuf;
 const STATUSES: &str = "\
 Exit statuses:
   0  no errors; there may be warnings
-  1  an error, or a file that is not formatted or invalid
+  1  an error, or a check that failed
   2  invalid arguments or configuration
   4  a file could not be read or written; other files were still processed";
 
@@ -103,7 +103,7 @@ pub(super) enum Command {
     #[command(after_help = STATUSES, after_long_help = format!("{}\n\n{STATUSES}", migrate::EXAMPLES))]
     Migrate(migrate::MigrateArgs),
     /// Draw a Rootform dialect
-    #[command(after_help = STATUSES, after_long_help = format!("{}\n\n{STATUSES}", graph::EXAMPLES))]
+    #[command(after_long_help = graph::EXAMPLES)]
     Graph(graph::GraphArgs),
     /// Check, document, infer or bundle schemas
     #[command(after_long_help = format!("{SCHEMA_EXAMPLES}\n\n{STATUSES}"))]

@@ -149,12 +149,24 @@ impl<'a> Rewriter<'a> {
     /// Rewrites the items in a block with the first variant that covers them.
     fn first_variant(&self, block: Node<'_>, body: &Body) -> Attempt<Vec<Fragment>> {
         let variants = body.variants.iter();
-        let mut possible =
+        let possible =
             variants.filter(|variant| holds(variant.condition.as_ref(), block, None, self.module));
+        let mut attempts = possible.map(|variant| self.items(block, &body.items, &variant.items));
+        if let Some(fragments) = attempts.find_map(Result::ok) {
+            return Ok(fragments);
+        }
 
-        possible
-            .find_map(|variant| self.items(block, &body.items, &variant.items).ok())
-            .ok_or_else(|| Refusal::of(block, "has contents that the migration does not cover"))
+        // An obstacle that no variant avoids tells the author what to change.
+        let optional = body.variants.iter().flat_map(|variant| &variant.items);
+        let lenient: Vec<_> = optional
+            .map(|item| Item {
+                name: item.name.clone(),
+                is_required: false,
+                change: Change::default(),
+            })
+            .collect();
+        self.items(block, &body.items, &lenient)?;
+        Err(Refusal::of(block, "has contents that the migration does not cover"))
     }
 
     /// Rewrites the items in a block, each of which must be among the described ones.

@@ -33,7 +33,13 @@ output "value" { value = CONDITION ? USE : null }
 """
 CHOICES = {
     "CONDITION": ["var.a", "var.a", "var.a && !var.b", "var.a || var.b", 'var.mode == "large"', 'var.mode == "small"'],
-    "USE": ["terraform_data.node[1].id", "try(terraform_data.node[1].id, 0)", "local.sizes[var.mode]", "1"],
+    "USE": [
+        "terraform_data.node[1].id",
+        "try(terraform_data.node[1].id, 0)",
+        "local.sizes[var.mode]",
+        'cidrhost(var.b ? "10.0.0/8" : "10.0.0.0/8", 1)',
+        "1",
+    ],
     "TEAMS": [
         "var.teams",
         "{ for key, team in var.teams : upper(key) => team }",

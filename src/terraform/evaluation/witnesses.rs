@@ -10,24 +10,24 @@ use super::scenario::{Layer, Scenario};
 use super::{Purpose, ScenarioResults};
 use crate::db::Files;
 use crate::id::{DeclarationId, FileId};
-use crate::messages::failed_validation;
-use crate::messages::missing_instance;
 use crate::messages::{
-    conflicting_attributes, invalid_value, out_of_bounds, pattern_mismatch, value_not_permitted,
+    conflicting_attributes, failed_validation, invalid_value, missing_instance, out_of_bounds,
+    pattern_mismatch, value_not_permitted,
 };
 use crate::omission::OmissionKind;
 use crate::span::Span;
 use crate::syntax::document::Node;
+use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
 use crate::terraform::guards::{Guard, Guards, Source};
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::reporter::Finding;
-use crate::terraform::typing::broken_rules;
 use crate::terraform::typing::inputs::Given;
+use crate::terraform::typing::{FUNCTIONS, broken_rules};
 use crate::text::find_word;
 use crate::types::partial::UNKNOWN_TEXT;
-use crate::types::{Field, StepBudget, Type, is_assertion};
-use crate::types::{Shape, convert};
+use crate::types::{Field, Property, Shape, StepBudget, Type, convert, is_assertion};
+use hcl_edit::expr::Expression;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -88,6 +88,26 @@ fn has_index(text: &str) -> bool {
     text.split('[').skip(1).any(|index| index.starts_with(|c| matches!(c, '1'..='9')))
 }
 
+/// Returns the conditions under which a call gets a literal that its function may reject.
+fn branches_with_literal_argument(part: &Expression) -> Vec<(&Expression, bool)> {
+    let may_fail =
+        |name: &str| !FUNCTIONS.is(name, Property::Total) && !FUNCTIONS.is(name, Property::Passing);
+    let Some(call) = part.as_func_call().filter(|call| may_fail(&call.name.name)) else {
+        return Vec::new();
+    };
+
+    let mut found = Vec::new();
+    for choice in call.args.iter().filter_map(|argument| unwrapped(argument).as_conditional()) {
+        let branches = [(&choice.true_expr, true), (&choice.false_expr, false)].into_iter();
+        // Text with spaces is the message of a call that is written to fail.
+        let literals = branches.filter(|(branch, _)| {
+            branch.is_number() || branch.as_str().is_some_and(|text| !text.contains(' '))
+        });
+        found.extend(literals.map(|(_, holds)| (&choice.cond_expr, holds)));
+    }
+    found
+}
+
 impl Search<'_> {
     /// Turns on a block, and each branch in it that a known condition can make fail.
     fn check_conditions(&mut self, declaration: &Declaration) {
@@ -111,11 +131,16 @@ impl Search<'_> {
             let source = Source { file: attribute.file, tree: &tree };
 
             visit_parts(tree.expression(), &mut |part, reach| {
-                let Some(choice) =
-                    part.as_conditional().filter(|_| !reach.is_caught && !reach.is_in_loop)
-                else {
+                if reach.is_caught || reach.is_in_loop {
                     return;
-                };
+                }
+                for (condition, holds) in branches_with_literal_argument(part) {
+                    let guard =
+                        guard.at(source, reach, guards).and(source, condition, holds, guards);
+                    self.check_guard(declaration, &guard, source.span_of(part));
+                }
+
+                let Some(choice) = part.as_conditional() else { return };
                 for (branch, holds) in [(&choice.true_expr, true), (&choice.false_expr, false)] {
                     let span = source.span_of(branch);
                     // Whether the first instance exists is the subject of `missing-instance`.

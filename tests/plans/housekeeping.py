@@ -1,0 +1,89 @@
+#!/usr/bin/env -S python3 -B
+"""Checks that the fixes for types and versions leave the real `terraform init` and `plan` of generated modules as they are."""
+
+import argparse
+import json
+import random
+import sys
+import tempfile
+from pathlib import Path
+
+from compare import run
+
+VALUES = ['"a"', '"02"', '""', "2", "1.5", "true", '"true"', "null", '["a", 1]', "{ a = 1 }"]
+OUTPUTS = [
+    '"name-${X}"',
+    "upper(X)",
+    "X + 1",
+    'X ? "on" : "off"',
+    'X == null ? "none" : "is ${X}"',
+    'X == "a"',
+    'X == "2"',
+    'upper(X != "" ? X : "empty")',
+    'upper(coalesce(X, "none"))',
+    'try("is ${X}", "several")',
+    'format("%#v", X)',
+    'join(",", X)',
+    "jsonencode(X)",
+    "X",
+]
+ARGUMENTS = ["prefix = X", "length = X", "keepers = X", "keepers = { a = X }", "keepers = merge(X, { b = 1 })"]
+
+
+def write_module(generator: random.Random, directory: Path) -> None:
+    lines = ['provider "random" {}', 'variable "x" {}']
+    reference = generator.choice(["var.x", "local.x"])
+    if reference == "local.x":
+        lines.append("locals { x = var.x }")
+
+    for number, use in enumerate(generator.sample(OUTPUTS + ARGUMENTS, generator.randint(1, 2))):
+        header, item = ('resource "random_pet"', use) if use in ARGUMENTS else ("output", f"value = {use}")
+        lines.append(f'{header} "use{number}" {{ {item.replace("X", reference)} }}')
+    (directory / "main.tf").write_text("\n".join(lines) + "\n")
+
+
+def plans(plugins: Path, values: list[str], directory: Path) -> dict[str, str]:
+    """Returns the plan for each value that has one. `rf` does not see these values."""
+    run(["terraform", "init", "-backend=false", f"-plugin-dir={plugins}"], directory)
+    results = {}
+    for value in values:
+        (directory / "input").write_text(f"x = {value}")
+        plan = run(["terraform", "plan", "-no-color", "-var-file=input"], directory, statuses=(0, 1))
+        if plan.returncode == 0:
+            results[value] = plan.stdout
+    return results
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("rf", type=Path, help="path of the program")
+    parser.add_argument("plugins", type=Path, help="directory with the provider `random`")
+    parser.add_argument("--count", type=int, default=10, help="number of modules")
+    parser.add_argument("--seed", type=int, default=0)
+    options = parser.parse_args()
+
+    generator, plugins = random.Random(options.seed), options.plugins.resolve()
+    version = json.loads(run(["terraform", "version", "-json"], Path.cwd()).stdout)["terraform_version"]
+    typed = compared = failed = 0
+    for _ in range(options.count):
+        with tempfile.TemporaryDirectory(prefix="housekeeping-") as name:
+            directory = Path(name)
+            write_module(generator, directory)
+            (directory / ".terraform-version").write_text(version)
+
+            before = plans(plugins, VALUES, directory)
+            run([str(options.rf.resolve()), "lint", "--fix", "--unsafe-fixes"], directory, statuses=(0, 1))
+            text = (directory / "main.tf").read_text()
+
+            typed += "type =" in text
+            compared += len(before)
+            if "~>" not in text or "required_version" not in text or plans(plugins, list(before), directory) != before:
+                failed += 1
+                print(text)
+
+    print(f"{failed} of {options.count} modules differ in {compared} plans; {typed} have got a type")
+    return int(failed > 0 or typed == 0)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

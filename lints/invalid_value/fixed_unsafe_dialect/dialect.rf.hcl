@@ -2,6 +2,6 @@ dialect "aws" {
   version = "v0.1.0"
 
   provider "hashicorp/aws" {
-    version = "5"
+    version = "= 5.0.0"
   }
 }

@@ -257,7 +257,7 @@ fn unused_directives_depend_on_the_levels() {
     fs::write(dir.path().join("a.hcl"), "# rf-lint: allow(suspicious) both\na = { b = 1 }\n")
         .unwrap();
     assert_eq!(rf(dir.path(), &["lint", "-A", "suspicious", "a.hcl"], ""), silent);
-    assert_eq!(rf(dir.path(), &["lint", "--select", "style", "a.hcl"], ""), silent);
+    assert!(rf(dir.path(), &["lint", "--select", "style", "a.hcl"], "").1.contains("unused-allow"));
     assert_eq!(rf(dir.path(), &["lint", "-D", "style", "a.hcl"], "").0, 1);
 }
 

@@ -40,6 +40,8 @@ fn hooks_install_the_wheel_of_this_version() {
 fn lints_groups_and_configuration_keys_are_accepted() {
     let dir = TestDir::new(&[
         ("rf-lint.toml", include_str!("config.toml")),
+        ("a.conf", ""),
+        ("legacy/a.hcl", ""),
         ("s.schema.hcl", "__schema = \"a\"\n__id     = \"b\"\n\nbody {}\n"),
     ]);
     let mut args = vec!["lint"];

@@ -49,11 +49,16 @@ impl Client {
 
     /// Starts a server for a client with these capabilities and initialization options.
     pub(crate) fn with(files: &[(&str, &str)], capabilities: &Value, options: &Value) -> Self {
+        Self::start(TestDir::new(files), capabilities, options)
+    }
+
+    /// Starts a server in a directory. It only sees later changes of the files if it is notified.
+    pub(crate) fn start(dir: TestDir, capabilities: &Value, options: &Value) -> Self {
         let (connection, server) = Connection::memory();
         let mut client = Self {
             connection,
             server: Some(thread::spawn(move || serve(&server))),
-            dir: TestDir::new(files),
+            dir,
             capabilities: Value::Null,
             encoding: String::new(),
             texts: BTreeMap::new(),

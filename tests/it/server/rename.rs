@@ -3,6 +3,7 @@
 
 use super::client::Client;
 use crate::helpers::program::TestDir;
+use serde_json::{Value, json};
 
 pub(crate) type Files<'a> = &'a [(&'a str, &'a str)];
 
@@ -152,11 +153,13 @@ pub(crate) fn rename(
     name: &str,
     prepare: impl FnOnce(&TestDir),
 ) -> Result<Client, String> {
-    let mut client = Client::new(&[]);
+    let dir = TestDir::new(&[]);
     for (path, text) in files {
-        client.dir.write(path, text.replace("OLD", "old").replace("MOVED", ""));
+        dir.write(path, text.replace("OLD", "old").replace("MOVED", ""));
     }
-    prepare(&client.dir);
+    prepare(&dir);
+
+    let mut client = Client::start(dir, &json!({}), &Value::Null);
     let (path, text) = files[0];
     client.open_file(path);
     let mut params = client.at(path, &text[..text.find("OLD").unwrap()], "old");
@@ -187,7 +190,7 @@ fn all_uses_change_and_state_moves() {
         assert_renamed(prefix, files, |_| ());
     }
     let text = rename(IN_JSON, "new", |_| ()).unwrap().dir.read("main.tf.json");
-    let json: serde_json::Value = serde_json::from_str(&text).unwrap();
+    let json: Value = serde_json::from_str(&text).unwrap();
     assert_eq!(json["moved"][0]["from"], "terraform_data.old");
 }
 

@@ -158,7 +158,7 @@ fn a_similar_name_of_another_type_is_not_written() {
     );
 
     // The mistake would only be a warning, because not all inputs reach it.
-    let main = "variable \"zones\" {\n  type = list(string)\n}\nvariable \"on\" {}\n\
+    let main = "variable \"zones\" {\n  type = list(string)\n}\nvariable \"on\" {\n  type = bool\n}\n\
                 output \"a\" {\n  value = var.on ? upper(var.zone) : \"\"\n}\n";
     assert_eq!(fixed(&[("a.tf", main)]), main);
 }

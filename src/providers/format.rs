@@ -115,6 +115,8 @@ pub(crate) mod flag {
     pub(crate) const NEW: u32 = 1 << 13;
     /// The bindings lack its parts, which are those of an earlier release.
     pub(crate) const INHERITED: u32 = 1 << 14;
+    /// It is the `id` that the older SDK adds to each type, and then rejects.
+    pub(crate) const ADDED_BY_SDK: u32 = 1 << 15;
     /// The flags of a value that no output may show.
     pub(crate) const SECRET: u32 = SENSITIVE | WRITE_ONLY | SECRET_IN_SOME;
 }

@@ -104,7 +104,7 @@ impl Writer {
     fn member(&mut self, name: &str, mut record: MemberRecord) -> usize {
         let rules = self.rules_of(name);
         if rules.is_some_and(|rules| rules.contains_key("is_read_only")) {
-            record.flags |= flag::READ_ONLY;
+            record.flags |= flag::READ_ONLY | flag::ADDED_BY_SDK;
         } else if let Some(rules) = rules {
             let is_for_body = |key: &String| BODY_RULES.contains(&key.as_str());
             let counts_elements =

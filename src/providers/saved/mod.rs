@@ -181,6 +181,7 @@ impl Saved {
 /// Returns a member with the rules and the replacements that its `built_in` version has.
 fn with_learned_rules(member: &Arc<Member>, built_in: Option<&Arc<Member>>) -> Arc<Member> {
     const RULES: u32 = flag::VALUE_RULES | flag::BODY_RULES;
+    const ID: u32 = flag::READ_ONLY | flag::ADDED_BY_SDK;
     let is_useful = |known: &&Arc<Member>| {
         known.layers == member.layers && known.contains(RULES | flag::DEPRECATED | flag::READ_ONLY)
     };
@@ -188,7 +189,7 @@ fn with_learned_rules(member: &Arc<Member>, built_in: Option<&Arc<Member>>) -> A
 
     let mut result = Member::clone(member);
     // A schema calls each `id` optional, although providers reject it.
-    result.flags |= built_in.flags & if &*member.name == "id" { flag::READ_ONLY } else { RULES };
+    result.flags |= built_in.flags & if &*member.name == "id" { ID } else { RULES };
     result.rules.clone_from(&built_in.rules);
     result.replacement = member.replacement.clone().or_else(|| built_in.replacement.clone());
 

@@ -214,7 +214,7 @@ fn value_problems(
     if value.is_sequence()
         && !member.layers.is_empty()
         && value.parts().any(Type::is_null)
-        && rejects_null_elements(evaluator, member)
+        && rejects_null_elements(evaluator)
     {
         let diagnostic =
             invalid_value::expected(argument.value_span(), &member.name, "a list without `null`");
@@ -230,12 +230,11 @@ fn value_problems(
         .problems
 }
 
-/// Checks for a resource of the older SDK, which rejects `null` in any list. That SDK exports `id` as optional. The rules
-/// of a provider hide this sign, so there only lists of networks count.
-fn rejects_null_elements(evaluator: &Evaluator<'_>, list: &Member) -> bool {
+/// Checks for a resource of the older SDK, which rejects `null` in any list. That SDK exports `id` as optional.
+fn rejects_null_elements(evaluator: &Evaluator<'_>) -> bool {
     let resource = evaluator.owner.and_then(|owner| evaluator.facts.matches.of_resource(owner));
     let id = resource.and_then(|bound| bound.member.get("id")).filter(|id| id.is(flag::COMPUTED));
-    id.is_some_and(|id| !id.is(flag::READ_ONLY) || list.name.ends_with("cidr_blocks"))
+    id.is_some_and(|id| id.is(flag::ADDED_BY_SDK) || !id.is(flag::READ_ONLY))
 }
 
 /// Checks the `identity` of an `import` block against the resource that `to` names. Returns `None` if

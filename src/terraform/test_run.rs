@@ -1,6 +1,7 @@
 //! The `run` blocks of test files such as `main.tftest.hcl`.
 
 use super::address::Address;
+use super::environments::declared::ValueSource;
 use super::model::{Module, Role, Sources};
 use crate::db::{AllEntries, Files, parent};
 use crate::span::Span;
@@ -15,8 +16,6 @@ pub(super) struct TestRun<'a> {
     pub(super) top_level: Items<'a>,
     /// The `variables` block of its file.
     shared: Option<Node<'a>>,
-    /// Whether its file has a `variable` block.
-    has_declarations: bool,
 }
 
 impl<'a> TestRun<'a> {
@@ -32,13 +31,7 @@ impl<'a> TestRun<'a> {
         for of_file in blocks.chunk_by(|a, b| a.file == b.file) {
             let top_level = of_file[0].document().top_level_of_file(of_file[0].file);
             let shared = top_level.blocks("variables", 0).next();
-            let has_declarations = top_level.find("variable").is_some();
-            runs.extend(of_file.iter().map(|&block| Self {
-                block,
-                top_level,
-                shared,
-                has_declarations,
-            }));
+            runs.extend(of_file.iter().map(|&block| Self { block, top_level, shared }));
         }
         runs
     }
@@ -89,15 +82,20 @@ impl<'a> TestRun<'a> {
             .unwrap_or_default()
     }
 
-    /// Checks whether something besides its [values](Self::values) and the files of `owner` may set variables:
+    /// Checks whether something besides its [values](Self::values) and the files of `owner` may set a variable:
     /// a `variable` block in its file, or a file of values in its directory of tests.
-    pub(super) fn has_other_inputs(self, owner: &Module, files: Files<'_>) -> bool {
+    pub(super) fn has_other_input(self, variable: &str, owner: &Module, files: Files<'_>) -> bool {
+        let declares =
+            |block: Node<'_>| block.label().is_some_and(|label| &*label.text == variable);
         let directory = parent(&owner.files[self.block.file].path);
-        let has_value_files = || {
+        let is_in_file = || {
             let entries = files.get::<AllEntries>(directory);
-            entries.0.keys().any(|name| Role::of_file(name.as_ref()) == Role::Values)
+            let paths = entries.0.keys().map(|name| directory.join(name));
+            let mut with_values = paths.filter(|path| Role::of_file(path) == Role::Values);
+            with_values.any(|path| ValueSource::File(path).may_set(variable, files))
         };
-        self.has_declarations || (directory != owner.directory && has_value_files())
+        self.top_level.blocks("variable", 1).any(declares)
+            || (directory != owner.directory && is_in_file())
     }
 }
 

@@ -73,10 +73,11 @@ impl Fixer<'_> {
         path: &[String],
         new_name: &str,
     ) -> Attempt<Edits> {
-        // The references in a test of another directory, such as `tests/unit`, are not renamed.
+        // The references in a test of another directory, such as `e2e`, are not renamed.
         let reference = format!("{}.{}", resource.symbol.address, path[0]);
-        let is_foreign =
-            |file: &&TestFile| module_directory(&file.path) != self.context.module.directory;
+        let is_foreign = |file: &&TestFile| {
+            module_directory(&file.path, self.context.files()) != self.context.module.directory
+        };
         let mut foreign =
             self.test_files.get_or_init(|| self.find_test_files()).iter().filter(is_foreign);
         if let Some(file) = foreign.find(|file| find_word(&file.parsed.text, &reference).is_some())
@@ -174,7 +175,7 @@ impl Fixer<'_> {
         let mut found = BTreeMap::new();
         for path in &all.0 {
             let is_module = |directory: &&Path| files.get::<Module>(directory).has_primary_file();
-            let Some(root) = files.ancestors(module_directory(path)).find(is_module) else {
+            let Some(root) = files.ancestors(module_directory(path, files)).find(is_module) else {
                 continue;
             };
             let runs = &files.get::<FileReferences>(path).runs;
@@ -183,7 +184,8 @@ impl Fixer<'_> {
                 continue;
             }
 
-            found.insert(path, module_directory(path) == module.directory && runs.is_empty());
+            found
+                .insert(path, module_directory(path, files) == module.directory && runs.is_empty());
             for source in mock_sources(&files.get(path)) {
                 let Some((source, _)) = files.locate(root, Path::new(&source)) else { continue };
                 for mocks in

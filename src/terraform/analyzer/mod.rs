@@ -62,9 +62,9 @@ impl Analyzer for Terraform {
         local_calls(unit, files).to_vec()
     }
 
-    fn unit_of(&self, path: &Path, _: Files<'_>) -> Option<PathBuf> {
+    fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf> {
         (self.is_attachment(path) || !is_hidden_code(path))
-            .then(|| module_directory(path).to_owned())
+            .then(|| module_directory(path, files).to_owned())
     }
 
     fn members(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
@@ -86,7 +86,8 @@ impl Analyzer for Terraform {
     }
 
     fn needs_newer_tool(&self, path: &Path, files: Files<'_>) -> bool {
-        Toolchain::of(&files.get::<Module>(module_directory(path)), files).is_newer_than_tables()
+        Toolchain::of(&files.get::<Module>(module_directory(path, files)), files)
+            .is_newer_than_tables()
     }
 
     fn grammar(&self, path: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {
@@ -152,7 +153,7 @@ pub(crate) fn may_lack_values(path: &Path, has_broken_files: bool, files: Files<
     }
 
     // Outputs can come from a module that is not known, through other calls.
-    reachable(module_directory(path), |caller| local_calls(caller, files)).skip(1).any(
+    reachable(module_directory(path, files), |caller| local_calls(caller, files)).skip(1).any(
         |directory| {
             let module = files.get::<Module>(&directory);
             !module.is_complete

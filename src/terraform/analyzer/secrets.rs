@@ -120,7 +120,7 @@ fn in_broken_configuration(text: &str) -> Vec<Span> {
 
 /// Returns the values that inference has found to be secret in a valid configuration file.
 fn in_configuration(path: &Path, files: Files<'_>) -> Vec<Span> {
-    let directory = module_directory(path);
+    let directory = module_directory(path, files);
     let checked = files.get::<CheckedModule>(directory);
     let Some(index) = checked.module.files.iter().position(|file| is_same_path(&file.path, path))
     else {

@@ -114,7 +114,7 @@ impl Derived for Sharing {
 
         let is_terraform = |path: &PathBuf| FileType::of(path).semantics() == Semantics::Terraform;
         for path in files.aliases(target).into_iter().filter(is_terraform) {
-            let checked = files.get::<CheckedModule>(module_directory(&path));
+            let checked = files.get::<CheckedModule>(module_directory(&path, files));
             let found = match checked.module.files.iter().position(|file| file.path == path) {
                 Some(index) => checked.members[index].diagnostics.as_slice(),
                 None => &[],

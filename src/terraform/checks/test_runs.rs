@@ -266,7 +266,8 @@ impl RunCheck<'_> {
         let own: HashSet<_> = self.run.own_values().map(Node::name).collect();
         let mut missing: Vec<&str> =
             unset.iter().map(String::as_str).filter(|name| !own.contains(*name)).collect();
-        if missing.is_empty() || self.run.has_other_inputs(self.owner, self.files) {
+        missing.retain(|name| !self.run.has_other_input(name, self.owner, self.files));
+        if missing.is_empty() {
             return None;
         }
 

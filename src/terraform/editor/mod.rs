@@ -164,7 +164,7 @@ impl Editor for Terraform {
     }
 
     fn foreign_names(&self, cursor: &Cursor<'_>) -> ForeignNames {
-        let module = cursor.files.get::<Module>(module_directory(&cursor.path));
+        let module = cursor.files.get::<Module>(module_directory(&cursor.path, cursor.files));
         let toolchain = Toolchain::of(&module, cursor.files);
         let tool = match toolchain.selected() {
             Some(pin) => pin.tool,
@@ -215,7 +215,7 @@ fn module_of(cursor: &Cursor<'_>) -> Arc<Module> {
 
 /// Returns the module of the file at `path`, with the files that Terragrunt adds to it.
 fn module_with_added_files(path: &Path, files: Files<'_>) -> Arc<Module> {
-    let module = files.get::<Module>(module_directory(path));
+    let module = files.get::<Module>(module_directory(path, files));
     match with_added_files(&module, files) {
         Some(extended) => Arc::new(extended),
         None => module,

@@ -228,7 +228,7 @@ impl UseSearch<'_> {
             self.check_file_is_readable(path)?;
         }
 
-        let module = self.files.get::<Module>(module_directory(path));
+        let module = self.files.get::<Module>(module_directory(path, self.files));
         if self.is_in_interface()
             && module.symbols(SymbolKind::Module).any(|call| call.source().is_none())
         {

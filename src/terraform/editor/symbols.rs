@@ -27,7 +27,7 @@ pub(crate) fn owning_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
 
 /// Returns the directory of the nearest module at or above the file at `path`.
 pub(crate) fn nearest_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
-    let own = module_directory(path);
+    let own = module_directory(path, files);
     if Role::of_file(path).is_configuration() {
         return Some(own.to_owned());
     }
@@ -63,7 +63,8 @@ impl Symbols for Terraform {
         file: &Arc<ParsedFile>,
         files: Files<'_>,
     ) -> Vec<Occurrence> {
-        let directory = owning_module(path, files).unwrap_or(module_directory(path).to_owned());
+        let directory =
+            owning_module(path, files).unwrap_or(module_directory(path, files).to_owned());
         let module = files.get::<Module>(&directory);
         if Arc::ptr_eq(file, &files.get(path)) {
             return occurrences(&files.get(path), &files.get(path), &module);

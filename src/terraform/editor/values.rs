@@ -98,7 +98,9 @@ fn symbol_hover(Cursor { path, files, offset, .. }: &Cursor<'_>) -> Option<(Stri
     }
 
     let mut values = ValueList::default();
-    for (scenario, value) in values_in_scenarios(module_directory(path), &symbol.address, *files) {
+    for (scenario, value) in
+        values_in_scenarios(module_directory(path, *files), &symbol.address, *files)
+    {
         values.add(value.written(), &scenario);
     }
     Some((values.markdown()?, span))
@@ -131,7 +133,7 @@ fn arguments(
     is_wanted: &dyn Fn(Node<'_>) -> bool,
 ) -> Vec<Argument> {
     let Cursor { path, files, .. } = cursor;
-    let directory = module_directory(path);
+    let directory = module_directory(path, *files);
     let typing = files.get::<Typing>(directory);
     let module = &typing.interface.module;
     let Some(file) = module.files.iter().position(|file| file.path == *path).map(FileId::new)
@@ -234,6 +236,6 @@ fn instances(count: usize) -> String {
 
 /// Returns the values that the variable or local value at `address` has in the scenarios.
 pub(super) fn of_symbol(Cursor { path, files, .. }: &Cursor<'_>, address: &str) -> Vec<Type> {
-    let values = values_in_scenarios(module_directory(path), address, *files);
+    let values = values_in_scenarios(module_directory(path, *files), address, *files);
     values.into_iter().map(|(_, value)| value).collect()
 }

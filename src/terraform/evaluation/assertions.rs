@@ -7,8 +7,7 @@ use super::test_runs::scenario_of_run;
 use super::value_files::ValueReader;
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
-use crate::messages::invalid_call;
-use crate::messages::{failed_validation, invalid_index, missing_instance};
+use crate::messages::{failed_validation, invalid_call, invalid_index, missing_instance};
 use crate::omission::OmissionKind;
 use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
@@ -18,9 +17,7 @@ use crate::terraform::reporter::Finding;
 use crate::terraform::test_run::{TestRun, is_of_own_module};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::evaluator::Evaluator;
-use crate::types::Marks;
-use crate::types::{Certainty, Problem};
-use crate::types::{StepBudget, Type, infer};
+use crate::types::{Certainty, Marks, Problem, StepBudget, Type, infer};
 use std::rc::Rc;
 
 /// Adds the assertions that cannot pass.
@@ -65,10 +62,7 @@ pub(super) fn check(
             .any(|earlier| earlier.block.file == run.block.file && !earlier.is_plan());
         planner.add_mocks(*run, has_state);
         planner.run(&scenario_of_run(*run, typing, &automatic, &budget, files));
-        for output in module.symbols(SymbolKind::Output) {
-            let value = planner.values.of[output.id].clone().unwrap_or(Type::UNKNOWN);
-            planner.values.in_question.insert(format!("output.{}", output.symbol.name()), value);
-        }
+        planner.add_names_of_test(*run);
 
         for condition in conditions
             .into_iter()
@@ -91,6 +85,24 @@ pub(super) fn check(
 }
 
 impl Planner<'_> {
+    /// Adds the names that only an assertion sees: outputs, and the values of its run that are not for the module.
+    fn add_names_of_test(&mut self, run: TestRun<'_>) {
+        for output in self.facts.module.symbols(SymbolKind::Output) {
+            let value = self.values.of[output.id].clone().unwrap_or(Type::UNKNOWN);
+            self.values.in_question.insert(format!("output.{}", output.symbol.name()), value);
+        }
+
+        for attribute in run.values() {
+            let name = attribute.name();
+            if self.typing.interface.variable(&name).is_none()
+                && run.top_level.find("variable").is_none()
+            {
+                let value = self.typing.without_secret(attribute, self.typing.value_of(attribute));
+                self.values.in_question.insert(format!("var.{name}"), value);
+            }
+        }
+    }
+
     /// Records what a run says about its resources and calls. With `has_state`, an earlier run has applied the module.
     fn add_mocks(&mut self, run: TestRun<'_>, has_state: bool) {
         let providers: Vec<_> = run.top_level.blocks("mock_provider", 1).collect();

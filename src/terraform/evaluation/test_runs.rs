@@ -51,15 +51,22 @@ pub(super) fn scenario_of_run(
 ) -> Scenario {
     let module = &*typing.interface.module;
     let path = &module.files[run.block.file].path;
-    let (mut layers, unset) = if run.has_other_inputs(module, files) {
-        (Vec::new(), Unset::Unknown)
-    } else {
-        (automatic.to_vec(), Unset::RealDefault)
-    };
+    let variables = module.symbols(SymbolKind::Variable);
+    let set_elsewhere =
+        variables.filter(|variable| run.has_other_input(variable.symbol.name(), module, files));
+
+    let mut layers = automatic.to_vec();
+    layers.extend(set_elsewhere.map(|variable| Layer::inline(Given::unknown(variable.id))));
     layers.push(Layer::new(path.clone(), given_values(run, typing, budget, files), files));
 
     let environment = Some(path.clone());
-    Scenario { layers, unset, environment, is_test: true, ..Scenario::default() }
+    Scenario {
+        layers,
+        unset: Unset::RealDefault,
+        environment,
+        is_test: true,
+        ..Scenario::default()
+    }
 }
 
 /// Checks whether Terraform evaluates all of the own module in a run. An expected failure ends the plan early,

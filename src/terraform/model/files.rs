@@ -190,30 +190,55 @@ pub(super) fn terraform_files(listing: &Listing) -> impl Iterator<Item = &Path> 
     listing.entries.iter().filter(is_terraform).map(|entry| &*entry.path)
 }
 
-/// Returns the directory of the module that the file at `path` belongs to. For a test in `tests`, that
-/// is the directory above.
-pub(crate) fn module_directory(path: &Path) -> &Path {
+/// Returns the directory of the module that the file at `path` belongs to. For a test in `tests` or in `tests/unit`,
+/// that is the directory above `tests`.
+pub(crate) fn module_directory<'p>(path: &'p Path, files: Files<'_>) -> &'p Path {
     let directory = parent(path);
-    // Comparing bytes rules out most directories without splitting the path into components.
-    let is_in_tests = directory.as_os_str().as_encoded_bytes().ends_with(b"tests")
-        && directory.ends_with("tests");
-    if is_in_tests && Role::of_file(path) == Role::Test { parent(directory) } else { directory }
+    if Role::of_file(path) != Role::Test {
+        return directory;
+    }
+
+    let above = parent(directory);
+    if directory.ends_with("tests") {
+        above
+    } else if above.ends_with("tests") && is_run_from_above(path, files) {
+        parent(above)
+    } else {
+        directory
+    }
 }
 
-/// Returns the paths of the files of the module in `directory`, without reading them.
-pub(crate) fn module_paths(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
-    let listing = files.get::<Listing>(directory);
-    let tests = match listing.entry(&directory.join("tests")) {
-        Some(entry) if entry.kind == EntryKind::Directory => {
-            Some(files.get::<Listing>(&entry.path))
-        }
-        _ => None,
-    };
+/// Checks whether a test such as `tests/unit/a.tftest.hcl` can only be meant for `terraform test -test-directory`.
+fn is_run_from_above(path: &Path, files: Files<'_>) -> bool {
+    let directory = parent(path);
+    let tests = parent(directory);
 
-    // `tests` can be a module too: only its tests belong to the module above it.
-    let paths = [&listing].into_iter().chain(&tests).flat_map(|listing| terraform_files(listing));
-    paths
-        .filter(|path| is_same_path(module_directory(path), directory))
+    // A directory without a module can still run the modules that its tests name.
+    let runs_in_place = || {
+        let runs = &files.get::<FileReferences>(path).runs;
+        runs.iter().any(|run| files.directory(directory, &*run.source).is_some())
+    };
+    !has_configuration(directory, files)
+        && !has_configuration(tests, files)
+        && has_configuration(parent(tests), files)
+        && !runs_in_place()
+}
+
+/// Returns the paths of the files of the module in `directory`, without reading its configuration.
+pub(crate) fn module_paths(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    let is_directory = |entry: &&Entry| entry.kind == EntryKind::Directory;
+    let listing_of = |entry: &Entry| files.get::<Listing>(&entry.path);
+
+    let own = files.get::<Listing>(directory);
+    let tests = own.entry(&directory.join("tests")).filter(is_directory).map(listing_of);
+    let in_tests = tests.iter().flat_map(|tests| &tests.entries);
+    let suites: Vec<_> = in_tests.filter(is_directory).map(listing_of).collect();
+
+    // These directories can be modules too: only their tests belong to the module above them.
+    let listings = [&own].into_iter().chain(&tests).chain(&suites);
+    listings
+        .flat_map(|listing| terraform_files(listing))
+        .filter(|path| is_same_path(module_directory(path, files), directory))
         .map(Path::to_owned)
         .collect()
 }

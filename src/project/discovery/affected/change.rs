@@ -51,7 +51,7 @@ impl Change {
         // A value in a module can come from any of its files, and from the outputs of the modules that it calls.
         let is_terraform = FileType::of(path).semantics() == Semantics::Terraform;
         if is_terraform && Role::of_file(path) != Role::Values {
-            return self.modules.contains(module_directory(path));
+            return self.modules.contains(module_directory(path, files));
         }
 
         // The inputs of a Terragrunt unit can come from the files that it reads.

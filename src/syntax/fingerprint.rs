@@ -1,12 +1,14 @@
 //! The comparison of expressions by their trees, in which layout, comments and parentheses do not count.
 
+use super::lexer::lex;
+use super::literal::{decimal, is_trivia};
 use super::parse::unwrapped;
 use hcl_edit::expr::{
     BinaryOperator, Expression, ForExpr, FuncArgs, TraversalOperator, UnaryOperator,
 };
-use hcl_edit::template::Element;
+use hcl_edit::template::{Directive, Element, Template};
 use hcl_edit::visit::{self, Visit};
-use hcl_edit::{Decorated, Formatted, Ident, Number, Spanned};
+use hcl_edit::{Decorated, Formatted, Ident, Number, Span as _, Spanned};
 use std::hash::{Hash, Hasher};
 use std::mem::discriminant;
 
@@ -16,22 +18,37 @@ pub(crate) struct Fingerprint(Vec<u8>);
 
 impl Fingerprint {
     pub(crate) fn of(expression: &Expression) -> Self {
-        let mut fingerprint = Self(Vec::new());
-        fingerprint.visit_expr(expression);
-        fingerprint
+        Self::with_source(expression, None)
     }
 
-    fn add(&mut self, part: impl Hash) {
-        part.hash(&mut Bytes(&mut self.0));
+    /// Like [`Self::of`], but a wrapper `"${…}"` counts, and numbers have all their digits from the parsed `source`.
+    pub(crate) fn exact(expression: &Expression, source: &str) -> Self {
+        Self::with_source(expression, Some(source))
+    }
+
+    fn with_source(expression: &Expression, source: Option<&str>) -> Self {
+        let mut writer = Writer { bytes: Vec::new(), source };
+        writer.visit_expr(expression);
+        Self(writer.bytes)
     }
 }
 
-/// A hasher that keeps all the bytes, so that different parts never collide.
-struct Bytes<'a>(&'a mut Vec<u8>);
+struct Writer<'a> {
+    bytes: Vec<u8>,
+    /// The parsed text, if the fingerprint is [exact](Fingerprint::exact).
+    source: Option<&'a str>,
+}
 
-impl Hasher for Bytes<'_> {
+impl Writer<'_> {
+    fn add(&mut self, part: impl Hash) {
+        part.hash(self);
+    }
+}
+
+/// All bytes are kept, so that different parts never collide.
+impl Hasher for Writer<'_> {
     fn write(&mut self, bytes: &[u8]) {
-        self.0.extend_from_slice(bytes);
+        self.bytes.extend_from_slice(bytes);
     }
 
     fn finish(&self) -> u64 {
@@ -39,9 +56,13 @@ impl Hasher for Bytes<'_> {
     }
 }
 
-impl Visit for Fingerprint {
+impl Visit for Writer<'_> {
     fn visit_expr(&mut self, node: &Expression) {
-        let node = unwrapped(node);
+        let node = match node {
+            _ if self.source.is_none() => unwrapped(node),
+            Expression::Parenthesis(parenthesis) => return self.visit_expr(parenthesis.inner()),
+            _ => node,
+        };
         self.add(discriminant(node));
         visit::visit_expr(self, node);
         self.add("end");
@@ -52,11 +73,27 @@ impl Visit for Fingerprint {
         visit::visit_traversal_operator(self, node);
     }
 
+    fn visit_template(&mut self, node: &Template) {
+        visit::visit_template(self, node);
+        self.add("end");
+    }
+
     fn visit_element(&mut self, node: &Element) {
-        self.add(discriminant(node));
-        if let Element::Interpolation(interpolation) = node {
-            self.add(discriminant(&interpolation.strip));
-        }
+        let strips = match node {
+            Element::Literal(_) => [None; 3],
+            Element::Interpolation(part) => [Some(part.strip), None, None],
+            Element::Directive(directive) => match &**directive {
+                Directive::If(choice) => [
+                    Some(choice.if_expr.strip),
+                    choice.else_expr.as_ref().map(|otherwise| otherwise.strip),
+                    Some(choice.endif_expr.strip),
+                ],
+                Directive::For(each) => {
+                    [Some(each.for_expr.strip), Some(each.endfor_expr.strip), None]
+                }
+            },
+        };
+        self.add(strips.map(|strip| strip.as_ref().map(discriminant)));
         visit::visit_element(self, node);
         self.add("end");
     }
@@ -84,7 +121,13 @@ impl Visit for Fingerprint {
     }
 
     fn visit_number(&mut self, node: &Formatted<Number>) {
-        self.add(node.value().to_string());
+        let spelling = self.source.zip(node.span()).and_then(|(source, span)| source.get(span));
+        let Some(spelling) = spelling else { return self.add(node.value().to_string()) };
+
+        // hcl-edit rounds a number, and counts the signs before it as a part of it.
+        for token in lex(spelling).iter().filter(|token| !is_trivia(token.kind)) {
+            self.add(decimal(token.text(spelling)).ok_or(token.text(spelling)));
+        }
     }
 
     fn visit_string(&mut self, node: &Decorated<String>) {
@@ -126,6 +169,7 @@ mod tests {
             ("[[a], b]", "[[a, b]]"),
             ("\"x${a}\"", "\"y${a}\""),
             ("{ a = 1 }", "{ b = 1 }"),
+            ("\"%{ if a }x%{ else }%{ endif }\"", "\"%{ if a }%{ else }x%{ endif }\""),
         ] {
             assert!(!are_same(a, b), "{a} {b}");
         }

@@ -1,21 +1,25 @@
-//! The meaning of a value, as a text. Two values have the same text if the language cannot tell
-//! them apart: without comments, spaces, parentheses and wrappers around the whole field, with
-//! constant strings evaluated and numbers by their exact value.
-//!
-//! It is only used for comparisons.
+//! The meaning of a value. Two values have the same one if the language cannot tell them apart: without comments,
+//! spaces, parentheses and wrappers around the whole field, with constant strings evaluated and numbers by their
+//! exact value.
+
 use crate::eval::static_string;
 use crate::schema::Value;
-use crate::syntax::lexer::lex;
-use crate::syntax::literal::{decimal, is_trivia};
+use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::{expression, unwrapped};
-use hcl_edit::Span as _;
-use hcl_edit::expr::{Expression, FuncCall, ObjectKey, Traversal, TraversalOperator};
-use hcl_edit::template::{Directive, Element, Strip, Template};
-use std::fmt::Write;
+use hcl_edit::expr::Expression;
+
+#[derive(PartialEq, Eq, Debug)]
+pub(super) enum Meaning {
+    Constant(String),
+    List(Vec<Self>),
+    Expression(Fingerprint),
+    /// Code that is not understood, and so has to stay as it is.
+    Code(String),
+}
 
 /// Returns the meaning of the expression `value` in a field that takes `kind`, or `None` if
 /// hcl-edit rejects it.
-pub(super) fn meaning(kind: &Value, value: &str) -> Option<String> {
+pub(super) fn meaning(kind: &Value, value: &str) -> Option<Meaning> {
     // Comments may come before the expression only in parentheses.
     Some(Tree::parse(&format!("({value}\n)"))?.meaning(kind))
 }
@@ -33,197 +37,28 @@ impl<'a> Tree<'a> {
     }
 
     /// Returns its meaning in a field that takes `kind`.
-    pub(super) fn meaning(&self, kind: &Value) -> String {
-        let mut writer = Writer { text: self.text, out: String::new() };
-        writer.field(kind, &self.expr);
-        writer.out
+    pub(super) fn meaning(&self, kind: &Value) -> Meaning {
+        self.meaning_of(&self.expr, kind)
     }
-}
 
-struct Writer<'a> {
-    text: &'a str,
-    out: String,
-}
-
-impl Writer<'_> {
-    /// Writes a whole field that takes `kind`, or an item of a list.
-    fn field(&mut self, kind: &Value, expr: &Expression) {
-        match kind {
-            Value::Any => self.expression(expr),
-            Value::Static | Value::Enum(_) => match static_string(expr, self.text) {
-                Ok(string) => self.literal("constant", &string),
-                Err(_) => self.expression(unwrapped(expr)),
-            },
-            Value::Predicate | Value::Assertion | Value::Reference | Value::Traversal => {
-                self.expression(unwrapped(expr));
+    /// Returns the meaning of a whole field, or of an item of a list.
+    fn meaning_of(&self, field: &Expression, kind: &Value) -> Meaning {
+        let by_tree = |expr| Meaning::Expression(Fingerprint::exact(expr, self.text));
+        match (kind, unwrapped(field)) {
+            (Value::List(item) | Value::OneOrList(item), Expression::Array(items)) => {
+                Meaning::List(items.iter().map(|expr| self.meaning_of(expr, item)).collect())
             }
-            Value::List(item) => match unwrapped(expr) {
-                Expression::Array(array) => self.list(item, array),
-                _ => self.expression(expr),
-            },
-            Value::OneOrList(item) => match unwrapped(expr) {
-                Expression::Array(array) => self.list(item, array),
-                one => self.field(item, one),
-            },
-        }
-    }
-
-    fn list(&mut self, item: &Value, array: &hcl_edit::expr::Array) {
-        self.node("list", |w| array.iter().for_each(|expr| w.field(item, expr)));
-    }
-
-    fn node(&mut self, name: &str, inside: impl FnOnce(&mut Self)) {
-        self.out.push('(');
-        self.out.push_str(name);
-        self.out.push(' ');
-        inside(self);
-        self.out.push(')');
-    }
-
-    fn literal(&mut self, kind: &str, value: &str) {
-        // Writing to a string cannot fail.
-        let _ = write!(self.out, "({kind} {value:?})");
-    }
-
-    fn expressions<'e>(&mut self, name: &str, parts: impl IntoIterator<Item = &'e Expression>) {
-        self.node(name, |w| parts.into_iter().for_each(|part| w.expression(part)));
-    }
-
-    fn expression(&mut self, expr: &Expression) {
-        match expr {
-            Expression::Null(_) => self.out.push_str("null "),
-            Expression::Bool(value) => self.literal("bool", &value.value().to_string()),
-            Expression::Number(number) => {
-                let spelling = number.span().and_then(|range| self.text.get(range));
-                self.number(spelling.unwrap_or_default());
+            (Value::Any | Value::List(_), _) => by_tree(field),
+            (Value::OneOrList(item), one) => self.meaning_of(one, item),
+            (Value::Static | Value::Enum(_), inner) => {
+                static_string(field, self.text).map_or_else(|_| by_tree(inner), Meaning::Constant)
             }
-            Expression::String(value) => self.literal("string", value.value()),
-            Expression::Array(array) => self.expressions("tuple", array.iter()),
-            Expression::Object(object) => self.node("object", |w| {
-                for (key, value) in object {
-                    match key {
-                        ObjectKey::Ident(name) => w.literal("key", name.as_str()),
-                        ObjectKey::Expression(key) => w.expressions("computed", [key]),
-                    }
-                    w.expression(value.expr());
-                }
-            }),
-            Expression::StringTemplate(template) => {
-                self.node("template", |w| template.iter().for_each(|part| w.element(part)));
+            (Value::Predicate | Value::Assertion | Value::Reference | Value::Traversal, inner) => {
+                by_tree(inner)
             }
-            Expression::HeredocTemplate(heredoc) => {
-                self.literal("heredoc", &format!("{:?}", heredoc.indent()));
-                self.template(&heredoc.template);
-            }
-            Expression::Parenthesis(parens) => self.expression(parens.inner()),
-            Expression::Variable(name) => self.literal("variable", name.as_str()),
-            Expression::Conditional(c) => {
-                self.expressions("conditional", [&c.cond_expr, &c.true_expr, &c.false_expr]);
-            }
-            Expression::FuncCall(call) => self.call(call),
-            Expression::Traversal(traversal) => self.traversal(traversal),
-            Expression::UnaryOp(op) => {
-                self.expressions(op.operator.value().as_str(), [&op.expr]);
-            }
-            Expression::BinaryOp(op) => {
-                self.expressions(op.operator.value().as_str(), [&op.lhs_expr, &op.rhs_expr]);
-            }
-            Expression::ForExpr(each) => self.node("for", |w| {
-                let intro = &each.intro;
-                w.variables(intro.key_var.as_ref(), &intro.value_var);
-                w.expression(&intro.collection_expr);
-                let cond = each.cond.as_ref().map(|cond| &cond.expr);
-                w.expressions("key", each.key_expr.as_ref());
-                w.expressions("value", [&each.value_expr]);
-                w.expressions("if", cond);
-                w.literal("grouping", &each.grouping.to_string());
-            }),
-        }
-    }
-
-    /// Writes a number. hcl-edit counts the signs before it as part of it.
-    fn number(&mut self, spelling: &str) {
-        for token in lex(spelling).iter().filter(|t| !is_trivia(t.kind)) {
-            match decimal(token.text(spelling)) {
-                Some((digits, exponent)) => self.literal("number", &format!("{digits}e{exponent}")),
-                None => self.literal("sign", token.text(spelling)),
-            }
-        }
-    }
-
-    fn variables(&mut self, key: Option<&Name>, value: &Name) {
-        self.literal("key", key.map_or("", |name| name.as_str()));
-        self.literal("value", value.as_str());
-    }
-
-    fn call(&mut self, call: &FuncCall) {
-        let space: Vec<&str> = call.name.namespace.iter().map(|name| name.as_str()).collect();
-        self.literal("call", &[&space[..], &[call.name.name.as_str()]].concat().join("::"));
-        let name = if call.args.expand_final() { "expanded" } else { "arguments" };
-        self.expressions(name, call.args.iter());
-    }
-
-    fn traversal(&mut self, traversal: &Traversal) {
-        self.node("traversal", |w| {
-            w.expression(&traversal.expr);
-            for operator in &traversal.operators {
-                match operator.value() {
-                    TraversalOperator::AttrSplat(_) => w.out.push_str(".* "),
-                    TraversalOperator::FullSplat(_) => w.out.push_str("[*] "),
-                    TraversalOperator::GetAttr(name) => w.literal("attribute", name.as_str()),
-                    TraversalOperator::Index(index) => w.expressions("index", [index]),
-                    TraversalOperator::LegacyIndex(index) => {
-                        w.literal("number", &index.value().to_string());
-                    }
-                }
-            }
-        });
-    }
-
-    fn template(&mut self, template: &Template) {
-        self.node("template", |w| template.iter().for_each(|part| w.element(part)));
-    }
-
-    fn element(&mut self, element: &Element) {
-        match element {
-            Element::Literal(text) => self.literal("text", text.value()),
-            Element::Interpolation(part) => {
-                self.strip(part.strip);
-                self.expressions("interpolation", [&part.expr]);
-            }
-            Element::Directive(directive) => self.directive(directive),
-        }
-    }
-
-    fn strip(&mut self, strip: Strip) {
-        let _ = write!(self.out, "({strip:?})");
-    }
-
-    fn directive(&mut self, directive: &Directive) {
-        match directive {
-            Directive::If(each) => self.node("%if", |w| {
-                w.strip(each.if_expr.strip);
-                w.expression(&each.if_expr.cond_expr);
-                w.template(&each.if_expr.template);
-                if let Some(otherwise) = &each.else_expr {
-                    w.strip(otherwise.strip);
-                    w.template(&otherwise.template);
-                }
-                w.strip(each.endif_expr.strip);
-            }),
-            Directive::For(each) => self.node("%for", |w| {
-                let intro = &each.for_expr;
-                w.strip(intro.strip);
-                w.variables(intro.key_var.as_ref(), &intro.value_var);
-                w.expression(&intro.collection_expr);
-                w.template(&intro.template);
-                w.strip(each.endfor_expr.strip);
-            }),
         }
     }
 }
-
-type Name = hcl_edit::Decorated<hcl_edit::Ident>;
 
 #[cfg(test)]
 mod tests {

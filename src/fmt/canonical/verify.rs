@@ -3,7 +3,7 @@
 
 use super::gap::{Gaps, near};
 use super::json::{COMMENT, expression_in, values_in};
-use super::meaning::meaning;
+use super::meaning::{Meaning, meaning};
 use super::{Document, Rejection};
 use crate::fmt::skip::is_skipped;
 use crate::rootform::grammar::STRUCTURE;
@@ -26,8 +26,8 @@ struct BodyShape {
 struct ItemShape {
     /// Its name, with its labels if it is a block.
     header: Vec<String>,
-    /// Its meaning, or its tokens if the meaning is not known.
-    value: String,
+    /// The meaning of its value. In JSON, there is one for each element of a list.
+    value: Vec<Meaning>,
     /// Comments directly above it, after it, and inside, except those of its own items.
     comments: Vec<String>,
     /// Contents of a block that the schema knows.
@@ -145,11 +145,11 @@ fn item_shape(
     let mut header = vec![doc.name(index).to_owned()];
     let rank = known.rank(doc.name(index), item.is_block()).unwrap_or(usize::MAX);
     let mut body = None;
-    let mut value = String::new();
+    let mut value = Vec::new();
     let block = if item.is_block() { known.block(doc.name(index)) } else { None };
     if is_skipped(doc.text, doc.tokens, doc.outline, index) {
         let span = doc.tokens[item.name].span.to(doc.tokens[item.end - 1].span);
-        doc.text[span.range()].clone_into(&mut value);
+        value.push(Meaning::Code(doc.text[span.range()].to_owned()));
     } else if item.is_block() {
         header.extend(words(doc, item.labels(), true));
         if let Some(block) = block {
@@ -157,7 +157,7 @@ fn item_shape(
             body = Some(shape(doc, schema, block.body, Some(index)));
         } else {
             collect(doc, item.tokens(), &mut comments);
-            value = unknown_block(doc, index);
+            value.push(Meaning::Code(unknown_block(doc, index)));
         }
     } else {
         collect(doc, item.tokens(), &mut comments);
@@ -166,7 +166,9 @@ fn item_shape(
             let span = doc.tokens.get(inside.start)?.span.to(doc.tokens[inside.end - 1].span);
             meaning(&attribute.value, &doc.text[span.range()])
         });
-        value = understood.unwrap_or_else(|| words(doc, inside, false).join("\u{0}"));
+        value.push(
+            understood.unwrap_or_else(|| Meaning::Code(words(doc, inside, false).join("\u{0}"))),
+        );
     }
     collect(doc, item.end..last, &mut comments);
     ItemShape { header, value, comments, body, rank }
@@ -229,9 +231,10 @@ fn json_item_shape(json: document::Document<'_>, item: &Item<'_>, known: &Body) 
                 };
                 // Without a tree, only the spaces may differ.
                 let understood = source.map(|source| {
-                    meaning(kind, &source).unwrap_or_else(|| source.replace([' ', '\t'], ""))
+                    meaning(kind, &source)
+                        .unwrap_or_else(|| Meaning::Code(source.replace([' ', '\t'], "")))
                 });
-                shape.value.extend([understood.as_deref().unwrap_or(written), "\n"]);
+                shape.value.push(understood.unwrap_or_else(|| Meaning::Code(written.to_owned())));
             }
         }
     }

@@ -6,8 +6,6 @@ use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{counted, grouped, listed};
 
-const TYPES: &str = "use `string`, `number`, `bool`, `any`, `list(T)`, `set(T)`, `map(T)`, \
-                     `tuple([T, …])` or `object({ name = T, … })`";
 const REFERENCE: &str = "write `block_header.ID`, or `ALIAS.block_header.ID` for an import";
 const CONDITION: &str = "write a condition with `self`, such as `self > 0`";
 
@@ -23,32 +21,15 @@ pub(crate) fn not_checked(span: Span, path: &str) -> Diagnostic {
 
 // Types.
 
-/// Reports a `type` that is not a type expression.
-pub(crate) fn not_a_type(span: Span) -> Diagnostic {
-    error(span, "invalid type").help(TYPES)
+/// Reports in a schema what is wrong with a type expression in any language.
+pub(crate) fn of_type(mut found: Diagnostic) -> Diagnostic {
+    found.fix_in_words();
+    Diagnostic { help: found.help, ..error(found.span, found.message) }
 }
 
-/// Reports a type expression with an unknown name.
-pub(crate) fn unknown_type(span: Span, name: &str) -> Diagnostic {
-    error(span, format!("unknown type `{name}`")).help(TYPES)
-}
-
-/// Reports a type in quotes.
-pub(crate) fn quoted_type(span: Span, text: &str) -> Diagnostic {
-    error(span, "expected a type, found a string").help(format!("write `{text}` without quotes"))
-}
-
-/// Reports a type such as `list` or `object` without a valid type argument. `example` shows how to
-/// write it.
-pub(crate) fn type_argument(span: Span, name: &str, example: &str) -> Diagnostic {
-    error(span, format!("expected one type argument for `{name}`"))
-        .help(format!("write `{example}`"))
-}
-
-/// Reports an `optional(…)` outside the attributes of an object type.
-pub(crate) fn misplaced_optional(span: Span) -> Diagnostic {
-    error(span, "`optional` is only allowed for attributes of an `object` type")
-        .help("remove it; an attribute is optional unless `required` is set")
+/// Reports an `optional(…)` without a type, or with a default.
+pub(crate) fn optional_argument(span: Span) -> Diagnostic {
+    error(span, "expected one type argument for `optional`").help("write `optional(string)`")
 }
 
 /// Reports an object type with an expression instead of an attribute name.

@@ -6,9 +6,10 @@ pub mod fit;
 mod tests;
 
 use crate::diagnostic::Diagnostic;
-use crate::messages::invalid_schema;
+use crate::messages::{invalid_schema, invalid_type};
 use crate::span::Span;
-use hcl_edit::expr::{Expression, FuncCall, Object, ObjectKey};
+use crate::types::{Collection, Constructor, Shape};
+use hcl_edit::expr::{Expression, Object, ObjectKey};
 use std::fmt;
 
 /// Type of an attribute value.
@@ -50,42 +51,29 @@ impl Type {
     /// Returns the type that `expr` represents, or a diagnostic whose span is relative to the
     /// parsed text.
     pub fn read(expr: &Expression) -> Result<Self, Box<Diagnostic>> {
-        let span = span_of(expr);
-        match expr {
-            Expression::Parenthesis(inner) => Self::read(inner.inner()),
-            Expression::Variable(name) => Ok(match name.as_str() {
-                "string" => Self::String,
-                "number" => Self::Number,
-                "bool" => Self::Bool,
-                "any" => Self::Any,
-                word if is_constructor(word) => return Err(type_argument(span, word)),
-                word => return Err(invalid_schema::unknown_type(span, word).into()),
-            }),
-            Expression::FuncCall(call) if call.name.namespace.is_empty() => {
-                let name = call.name.name.as_str();
-                if name == "optional" {
-                    return Err(invalid_schema::misplaced_optional(span).into());
-                }
-                if !is_constructor(name) {
-                    return Err(invalid_schema::unknown_type(span, name).into());
-                }
-
-                match (name, argument(call)) {
-                    ("list", Some(of)) => Ok(Self::List(Box::new(Self::read(of)?))),
-                    ("set", Some(of)) => Ok(Self::Set(Box::new(Self::read(of)?))),
-                    ("map", Some(of)) => Ok(Self::Map(Box::new(Self::read(of)?))),
-                    ("tuple", Some(Expression::Array(items))) => {
-                        items.iter().map(Self::read).collect::<Result<_, _>>().map(Self::Tuple)
-                    }
-                    ("object", Some(Expression::Object(object))) => {
-                        fields(object).map(Self::Object)
-                    }
-                    _ => Err(type_argument(span, name)),
-                }
-            }
-            Expression::String(word) => Err(invalid_schema::quoted_type(span, word.value()).into()),
-            _ => Err(invalid_schema::not_a_type(span).into()),
+        if let Expression::Parenthesis(inner) = expr {
+            return Self::read(inner.inner());
         }
+
+        let constructor = match expr.as_func_call().filter(|call| call.args.expand_final()) {
+            Some(call) => Err(invalid_type::word(span_of(expr), &call.name.name, true).into()),
+            None => Constructor::of(expr, span_of(expr)),
+        };
+        Ok(match constructor.map_err(|found| invalid_schema::of_type(*found))? {
+            Constructor::Keyword(keyword) => match keyword.shape() {
+                Shape::String(_) => Self::String,
+                Shape::Number(_) => Self::Number,
+                Shape::Bool(_) => Self::Bool,
+                _ => Self::Any,
+            },
+            Constructor::Collection(Collection::Set, of) => Self::Set(Self::read(of)?.into()),
+            Constructor::Collection(Collection::Map, of) => Self::Map(Self::read(of)?.into()),
+            Constructor::Collection(_, of) => Self::List(Self::read(of)?.into()),
+            Constructor::Tuple(items) => {
+                Self::Tuple(items.iter().map(Self::read).collect::<Result<_, _>>()?)
+            }
+            Constructor::Object(object) => Self::Object(fields(object)?),
+        })
     }
 
     /// Returns the type as a noun phrase for messages.
@@ -102,26 +90,6 @@ impl Type {
             Self::Object(_) => "an object",
         }
     }
-}
-
-/// Checks whether `name` is a type that takes other types in parentheses.
-fn is_constructor(name: &str) -> bool {
-    matches!(name, "list" | "set" | "map" | "tuple" | "object")
-}
-
-fn type_argument(span: Span, name: &str) -> Box<Diagnostic> {
-    let example = match name {
-        "tuple" => "tuple([string, number])".to_owned(),
-        "object" => "object({ name = string })".to_owned(),
-        name => format!("{name}(string)"),
-    };
-    invalid_schema::type_argument(span, name, &example).into()
-}
-
-/// Returns the argument of a call with a single argument.
-fn argument(call: &FuncCall) -> Option<&Expression> {
-    let mut arguments = call.args.iter().filter(|_| !call.args.expand_final());
-    arguments.next().filter(|_| arguments.next().is_none())
 }
 
 fn span_of(node: &impl hcl_edit::Span) -> Span {
@@ -150,15 +118,17 @@ fn field(key: &ObjectKey, value: &Expression) -> Result<Field, Box<Diagnostic>> 
         }
     };
 
-    let (of, optional) = match value {
-        Expression::FuncCall(call)
-            if call.name.namespace.is_empty() && call.name.name.as_str() == "optional" =>
-        {
-            (argument(call).ok_or_else(|| type_argument(span_of(value), "optional"))?, true)
+    let optional = value
+        .as_func_call()
+        .filter(|call| !call.name.is_namespaced() && call.name.name.as_str() == "optional");
+    let of = match optional {
+        Some(call) => {
+            let only_argument = call.args.get(0).filter(|_| call.args.len() == 1);
+            only_argument.ok_or_else(|| invalid_schema::optional_argument(span_of(value)))?
         }
-        of => (of, false),
+        None => value,
     };
-    Ok(Field { name, of: Type::read(of)?, optional })
+    Ok(Field { name, of: Type::read(of)?, optional: optional.is_some() })
 }
 
 impl fmt::Display for Type {

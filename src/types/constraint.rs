@@ -9,7 +9,7 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_type, wrong_type};
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
-use hcl_edit::expr::{Expression, FuncCall, ObjectKey};
+use hcl_edit::expr::{Array, Expression, Object, ObjectKey};
 use std::sync::Arc;
 
 impl Type {
@@ -21,6 +21,42 @@ impl Type {
             "bool" => Some(Self::BOOL),
             "any" => Some(Self::UNKNOWN),
             _ => None,
+        }
+    }
+}
+
+/// The outermost level of a type expression, in any language and in schemas.
+pub(crate) enum Constructor<'e> {
+    Keyword(Type),
+    Collection(Collection, &'e Expression),
+    Tuple(&'e Array),
+    Object(&'e Object),
+}
+
+impl<'e> Constructor<'e> {
+    /// Reads the expression at `span`, or returns the reason why it is not a type.
+    pub(crate) fn of(expr: &'e Expression, span: Span) -> Result<Self, Box<Diagnostic>> {
+        let call = match expr {
+            Expression::Variable(word) => {
+                let keyword = Type::named(word).map(Self::Keyword);
+                return keyword.ok_or_else(|| invalid_type::word(span, word, false).into());
+            }
+            Expression::FuncCall(call) if !call.name.is_namespaced() => call,
+            Expression::String(text) => return Err(invalid_type::quoted(span, text).into()),
+            _ => return Err(invalid_type::not_a_type(span).into()),
+        };
+
+        let name = call.name.name.as_str();
+        match (name, call.args.get(0).filter(|_| call.args.len() == 1)) {
+            ("list", Some(of)) => Ok(Self::Collection(Collection::List, of)),
+            ("set", Some(of)) => Ok(Self::Collection(Collection::Set, of)),
+            ("map", Some(of)) => Ok(Self::Collection(Collection::Map, of)),
+            ("tuple", Some(Expression::Array(items))) => Ok(Self::Tuple(items)),
+            ("object", Some(Expression::Object(object))) => Ok(Self::Object(object)),
+            _ => {
+                let name_span = Span { end: span.end.min(span.start + name.len() as u32), ..span };
+                Err(invalid_type::word(name_span, name, true).into())
+            }
         }
     }
 }
@@ -59,44 +95,25 @@ impl ConstraintReader<'_> {
     }
 
     fn read(&mut self, expr: &Expression) -> Type {
-        let span = self.span(expr);
-        match expr {
-            Expression::Variable(word) => match Type::named(word.as_str()) {
-                Some(of) => of,
-                None => self.fail(invalid_type::word(span, word.as_str(), false)),
-            },
-            Expression::FuncCall(call) if call.name.namespace.is_empty() => self.call(call, span),
-            // In OpenTofu, `symbols::net::port()` is a type from a library.
-            Expression::FuncCall(call) if call.name.namespace[0].as_str() == "symbols" => {
-                Type::UNKNOWN
-            }
-            Expression::String(text) => self.fail(invalid_type::quoted(span, text.as_str())),
-            _ => self.fail(invalid_type::not_a_type(span)),
+        // In OpenTofu, `symbols::net::port()` is a type from a library.
+        let namespace = expr.as_func_call().and_then(|call| call.name.namespace.first());
+        if namespace.is_some_and(|name| name.as_str() == "symbols") {
+            return Type::UNKNOWN;
         }
-    }
 
-    /// Reads a type constructor such as `list(string)`.
-    fn call(&mut self, call: &FuncCall, span: Span) -> Type {
-        let name = call.name.name.as_str();
-        let only_argument = if call.args.len() == 1 { call.args.get(0) } else { None };
-
-        match (name, only_argument) {
-            ("list", Some(of)) => Type::collection(Collection::List, self.read(of)),
-            ("set", Some(of)) => Type::collection(Collection::Set, self.read(of)),
-            ("map", Some(of)) => Type::collection(Collection::Map, self.read(of)),
-            ("tuple", Some(Expression::Array(items))) => {
+        match Constructor::of(expr, self.span(expr)) {
+            Ok(Constructor::Keyword(of)) => of,
+            Ok(Constructor::Collection(kind, of)) => Type::collection(kind, self.read(of)),
+            Ok(Constructor::Tuple(items)) => {
                 Type::tuple(items.iter().map(|item| self.read(item))).or_null()
             }
-            ("object", Some(Expression::Object(object))) => {
+            Ok(Constructor::Object(object)) => {
                 let fields = object.iter().filter_map(|(key, of)| self.field(key, of.expr()));
                 let whole = Type::object(fields).or_null();
                 // An invalid or repeated name drops an attribute, so the intended type is not known.
                 if whole.length() == Some(object.len()) { whole } else { Type::UNKNOWN }
             }
-            _ => {
-                let name_span = Span { end: span.end.min(span.start + name.len() as u32), ..span };
-                self.fail(invalid_type::word(name_span, name, true))
-            }
+            Err(diagnostic) => self.fail(*diagnostic),
         }
     }
 

@@ -38,7 +38,7 @@ mod value;
 pub(crate) use budget::StepBudget;
 pub(crate) use causes::{Answering, Cause, Causes};
 pub(crate) use conditional::is_assertion;
-pub(crate) use constraint::declared_type;
+pub(crate) use constraint::{Constructor, declared_type};
 pub(crate) use convert::{Key, Mismatch, convert, is_known_to_fit};
 pub(crate) use functions::{
     Functions, Network, Property, STANDARD_FUNCTIONS, STANDARD_TABLE, Signature, TemplateSpans,

@@ -5,7 +5,7 @@ use super::body::{RawBody, same_group};
 use super::reading::Reading;
 use crate::diagnostic::Diagnostic;
 use crate::eval::{Number, Value};
-use crate::messages::invalid_schema;
+use crate::messages::{invalid_schema, invalid_type};
 use crate::schema::evaluate::{ExpressionText, place};
 use crate::schema::match_body::{BodyContents, Fault, check};
 use crate::schema::meta_schema::LANGUAGE;
@@ -85,7 +85,7 @@ impl Loader<'_> {
             let twice = source.and_then(|source| source.duplicate_key());
             let diagnostic = match &twice {
                 Some((name, place)) => invalid_schema::duplicate_in_type(*place, name),
-                None => invalid_schema::not_a_type(span),
+                None => invalid_schema::of_type(invalid_type::not_a_type(span)),
             };
             return self.fault(reading.file, diagnostic);
         };

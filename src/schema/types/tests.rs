@@ -42,9 +42,10 @@ fn invalid_types_are_reported() {
         ("list", "expected one type argument for `list`"),
         ("list(string, number)", "expected one type argument for `list`"),
         ("list(string...)", "expected one type argument for `list`"),
-        ("optional(string)", "`optional` is only allowed for attributes of an `object` type"),
+        ("object({ a = optional(bool, true) })", "expected one type argument for `optional`"),
+        ("optional(string)", "`optional(…)` is only allowed for attributes of an `object` type"),
         ("array(string)", "unknown type `array`"),
-        ("[string]", "invalid type"),
+        ("[string]", "expected a type"),
     ] {
         assert_eq!(read(text).unwrap_err().message, message, "{text}");
     }

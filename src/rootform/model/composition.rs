@@ -1,7 +1,8 @@
 //! Decoding of compositions. The order of members matters: a path can only start at a previous
 //! member.
 
-use super::decoder::{Decoder, is_count_of};
+use super::bodies::is_wrong_count_of;
+use super::decoder::Decoder;
 use super::{Composition, Member};
 use crate::edit::Edit;
 use crate::messages::invalid_composition::{self, Order as MemberOrder};
@@ -24,8 +25,8 @@ impl<'t> Decoder<'_, 't> {
         declared: &'static schema::Block,
         block: &Block<'t>,
     ) -> Composition<'t> {
-        let found = self.block(declared, block, |fault, diagnostic| {
-            Some(if is_count_of(fault, "member") {
+        let found = self.check_block(declared, block, |fault, diagnostic| {
+            Some(if is_wrong_count_of(fault, "member") {
                 diagnostic.under(invalid_composition::NAME, invalid_composition::CODE)
             } else {
                 diagnostic

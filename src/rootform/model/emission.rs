@@ -1,6 +1,7 @@
 //! Decoding of emissions: `context`, `relation` and `contribution` blocks.
 
-use super::decoder::{Decoder, as_is, missing};
+use super::bodies::{missing_name, unchanged};
+use super::decoder::Decoder;
 use super::fields::attribute_field;
 use super::{Emission, EmissionIdentity, EmissionKind, FactMatch, Field, Traversal};
 use crate::diagnostic::Diagnostic;
@@ -27,12 +28,15 @@ impl<'t> Decoder<'_, 't> {
         block: &Block<'t>,
     ) -> Emission<'t> {
         let label = self.label(block);
-        let found = self.block(declared, block, |fault, diagnostic| match missing(fault) {
-            Some("to" | "via") => Some(diagnostic.under(invalid_fact::NAME, invalid_fact::CODE)),
-            // Reported by `null_policies`, because the fix needs the other attributes.
-            Some("on_null" | "on_empty") => None,
-            _ => Some(diagnostic),
-        });
+        let found =
+            self.check_block(declared, block, |fault, diagnostic| match missing_name(fault) {
+                Some("to" | "via") => {
+                    Some(diagnostic.under(invalid_fact::NAME, invalid_fact::CODE))
+                }
+                // Reported by `null_policies`, because the fix needs the other attributes.
+                Some("on_null" | "on_empty") => None,
+                _ => Some(diagnostic),
+            });
         self.null_policies(block, &found);
         self.one_name(kind, block, &found);
 
@@ -89,7 +93,7 @@ impl<'t> Decoder<'_, 't> {
 
     fn null_policies(&mut self, block: &Block<'t>, found: &BodyContents<'t, 'static>) {
         let is_missing =
-            |name: &&str| found.faults.iter().any(|fault| missing(fault) == Some(*name));
+            |name: &&str| found.faults.iter().any(|fault| missing_name(fault) == Some(*name));
         let names: Vec<_> = ["on_null", "on_empty"].into_iter().filter(is_missing).collect();
         if !names.is_empty() {
             let addition = self.addition(found, &names);
@@ -177,7 +181,7 @@ impl<'t> Decoder<'_, 't> {
     ) -> Option<(FactMatch<'t>, Option<Field<Static<'t>>>)> {
         let mut first = None;
         for (declared, block) in &found.blocks {
-            let found = self.block(declared, block, as_is);
+            let found = self.check_block(declared, block, unchanged);
             let by = self.by(&found);
             let strategy = self.static_field(&found, "strategy");
             first.get_or_insert((FactMatch { by }, strategy));

@@ -1,5 +1,6 @@
 //! Decoding of the top level of a file, including recovery from syntax errors.
 
+use super::bodies::Parent;
 use super::decoder::Decoder;
 use super::{Broken, Definition, EmissionKeywords, EmissionKind, File};
 use crate::diagnostic::Diagnostic;
@@ -47,15 +48,15 @@ pub(crate) fn decode_with_keywords<'t>(
     let root = document.root();
     let id = decoder.structure.file;
     let end = document.text().len();
-    let first = Span::new(0, end.min(1));
+    let parent =
+        Parent { block_type: None, header: Span::new(0, end.min(1)), extent: Span::new(0, end) };
     let is_broken = |span: Span| broken.iter().any(|b: &Span| touches(*b, span));
-    let found =
-        decoder.body(root, id, (None, first, Span::new(0, end)), |fault, diagnostic| match fault {
-            // The number of manifests is checked for the whole root.
-            Fault::TooManyBlocks { .. } => None,
-            _ if is_broken(diagnostic.span) => None,
-            _ => Some(diagnostic),
-        });
+    let found = decoder.check_body(root, id, parent, |fault, diagnostic| match fault {
+        // The number of manifests is checked for the whole root.
+        Fault::TooManyBlocks { .. } => None,
+        _ if is_broken(diagnostic.span) => None,
+        _ => Some(diagnostic),
+    });
     if !found.faults.is_empty() {
         let declared = decoder.structure.schema.body(id);
         decoder.record_misread(&found, &names(declared, true));
@@ -70,7 +71,7 @@ pub(crate) fn decode_with_keywords<'t>(
 
     file.broken.append(&mut decoder.misread);
     file.unread_reference = decoder.unread_reference;
-    file.refused = decoder.refuse(start);
+    file.refused = decoder.report_excess_blocks(start);
     sort::by_key(&mut decoder.diagnostics[start..], |diagnostic| diagnostic.span);
     (file, decoder.keywords)
 }
@@ -210,7 +211,7 @@ impl<'t> Decoder<'_, 't> {
     ) -> Definition<'t> {
         let name = self.label(block);
         let mut legacy = Vec::new();
-        let found = self.block(declared, block, |fault, diagnostic| match fault {
+        let found = self.check_block(declared, block, |fault, diagnostic| match fault {
             Fault::UnknownAttribute(attribute)
                 if kind == SymbolKind::Concept && attribute.name.text == "kind" =>
             {

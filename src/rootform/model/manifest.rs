@@ -1,6 +1,7 @@
 //! Decoding of manifests: `dialect` blocks with their providers, and `policy_pack` blocks.
 
-use super::decoder::{Decoder, as_is};
+use super::bodies::unchanged;
+use super::decoder::Decoder;
 use super::{Field, Manifest};
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
@@ -33,7 +34,7 @@ impl<'t> Decoder<'_, 't> {
         }
 
         let mut legacy = Vec::new();
-        let found = self.block(declared, block, |fault, diagnostic| match fault {
+        let found = self.check_block(declared, block, |fault, diagnostic| match fault {
             Fault::UnknownBlock(block) if block.block_type.text == "requires" => {
                 legacy.push(block.clone());
                 None
@@ -70,7 +71,7 @@ impl<'t> Decoder<'_, 't> {
         let name = self.label(block);
         let mut requires = Vec::new();
         let mut policies = Vec::new();
-        let found = self.block(declared, block, |fault, diagnostic| {
+        let found = self.check_block(declared, block, |fault, diagnostic| {
             match fault {
                 Fault::UnknownBlock(old) if old.block_type.text == "requires" => {
                     requires.push(old.clone());
@@ -133,7 +134,7 @@ impl<'t> Decoder<'_, 't> {
             }
         }
 
-        let found = self.block(declared, block, as_is);
+        let found = self.check_block(declared, block, unchanged);
         if let Some(field) = self.static_field(&found, "version") {
             self.diagnostics.extend(check_constraint(&field.value));
         }

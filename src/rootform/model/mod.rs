@@ -4,6 +4,7 @@
 //! be found without other files. Names are resolved in [`crate::rootform::root`]. An invalid value
 //! is reported and left out of the model, so that it does not cause further diagnostics.
 
+mod bodies;
 mod composition;
 mod decoder;
 mod emission;

@@ -1,6 +1,7 @@
 //! Decoding of policies and their targets.
 
-use super::decoder::{Decoder, as_is, is_count_of};
+use super::bodies::{is_wrong_count_of, unchanged};
+use super::decoder::Decoder;
 use super::fields::attribute_field;
 use super::{Field, Policy, Reference, Target};
 use crate::edit::Edit;
@@ -27,12 +28,12 @@ impl<'t> Decoder<'_, 't> {
     ) -> Policy<'t> {
         let name = self.label(block);
         let mut attributes = Vec::new();
-        let found = self.block(declared, block, |fault, diagnostic| match fault {
+        let found = self.check_block(declared, block, |fault, diagnostic| match fault {
             Fault::NotAnAttribute(attribute, _) => {
                 attributes.push((attribute.clone(), diagnostic));
                 None
             }
-            Fault::TooFewBlocks(_) if is_count_of(fault, "target") => {
+            Fault::TooFewBlocks(_) if is_wrong_count_of(fault, "target") => {
                 Some(diagnostic.under(invalid_policy::NAME, invalid_policy::CODE))
             }
             _ => Some(diagnostic),
@@ -79,7 +80,7 @@ impl<'t> Decoder<'_, 't> {
     }
 
     fn target(&mut self, declared: &'static schema::Block, block: &Block<'t>) -> Target<'t> {
-        let found = self.block(declared, block, as_is);
+        let found = self.check_block(declared, block, unchanged);
         let concept = self.reference_field(&found, "concept", Position::TargetConcept);
         let rules = self.rules(&found);
 

@@ -1,7 +1,8 @@
 //! Decoding of rules, including `identity` and `endpoint`, and of the `match` blocks of rules and
 //! members.
 
-use super::decoder::{Decoder, as_is, is_count_of};
+use super::bodies::{is_wrong_count_of, unchanged};
+use super::decoder::Decoder;
 use super::{EmissionKind, Identity, Match, Rule, Unread};
 use crate::messages::{invalid_rule, invalid_value, rule_without_architecture, unknown_match_kind};
 use crate::rootform::typing::Position;
@@ -113,14 +114,14 @@ impl<'t> Decoder<'_, 't> {
         (lint, code): (&'static str, &'static str),
     ) -> BodyContents<'t, 'static> {
         let mut legacy = Vec::new();
-        let found = self.block(declared, block, |fault, diagnostic| match fault {
+        let found = self.check_block(declared, block, |fault, diagnostic| match fault {
             Fault::NotAnAttribute(attribute, declared)
                 if declared.block_type == "match" && is_string(attribute.value) =>
             {
                 legacy.push(attribute.clone());
                 None
             }
-            fault if is_count_of(fault, "match") => Some(diagnostic.under(lint, code)),
+            fault if is_wrong_count_of(fault, "match") => Some(diagnostic.under(lint, code)),
             _ => Some(diagnostic),
         });
 
@@ -144,7 +145,7 @@ impl<'t> Decoder<'_, 't> {
                 continue;
             }
 
-            let found = self.block(declared, block, as_is);
+            let found = self.check_block(declared, block, unchanged);
             let kind = self.enumerated(
                 &found,
                 "kind",
@@ -163,7 +164,7 @@ impl<'t> Decoder<'_, 't> {
     }
 
     fn identity(&mut self, declared: &'static schema::Block, block: &Block<'t>) -> Identity<'t> {
-        let found = self.block(declared, block, as_is);
+        let found = self.check_block(declared, block, unchanged);
         let attributes =
             self.static_list(&found, "attributes", (invalid_value::NAME, invalid_value::CODE));
         if let Some(field) = &attributes {

@@ -22,7 +22,6 @@ mod declarations;
 mod declared;
 pub(super) mod default_tags;
 mod defaults;
-mod entries;
 mod focus;
 mod instances;
 mod outputs;

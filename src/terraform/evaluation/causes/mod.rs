@@ -1,0 +1,82 @@
+//! Finds the inputs that cause a mistake in a scenario, for notes such as "`size` is set here".
+
+mod entries;
+mod notes;
+mod references;
+
+use super::scenario::Scenario;
+use crate::db::Files;
+use crate::diagnostic::Related;
+use crate::id::{DeclarationId, FileId};
+use crate::sort;
+use crate::span::Span;
+use crate::terraform::model::{Declaration, Sources, SymbolKind};
+use crate::terraform::typing::cycles::Graph;
+use crate::types::{StepBudget, Type};
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+
+/// Maximum number of variables that are shown for one mistake.
+const MAX_CAUSES: usize = 2;
+
+/// The inputs that cause a mistake in one scenario.
+#[derive(Default)]
+pub(crate) struct Cause {
+    pub(crate) places: Vec<Related>,
+    /// The name of the environment, if it gives one of the inputs.
+    pub(crate) environment: Option<String>,
+    /// See [`Scenario::input_files`].
+    pub(crate) input_files: BTreeSet<PathBuf>,
+}
+
+/// The search for the causes of mistakes in one instance of a block.
+pub(super) struct Causes<'a> {
+    pub(super) sources: &'a Sources<'a>,
+    pub(super) graph: &'a Graph,
+    pub(super) budget: &'a StepBudget,
+    pub(super) files: Files<'a>,
+    pub(super) scenario: &'a Scenario,
+    /// Checks whether the declaration with an id is [refined](super#terms) in the scenario.
+    pub(super) is_refined: &'a dyn Fn(DeclarationId) -> bool,
+    /// Whether the declaration handles a secret. Any of its inputs may then be secret, so the excerpts of
+    /// other files are shown without values.
+    pub(super) has_secret: bool,
+    /// The keys of the instance with the mistake.
+    pub(super) keys: &'a [Type],
+}
+
+impl Causes<'_> {
+    /// Returns the inputs from which the expression at `span` in `file` is computed.
+    pub(super) fn of(&self, declaration: &Declaration, file: FileId, span: Span) -> Cause {
+        // Each mistake needs a search of the references, of which one block can have thousands.
+        if self.budget.is_exhausted() {
+            return Cause::default();
+        }
+
+        let behind = self.declarations_behind(declaration, file, span);
+        let variables = self.variables_to_show(&behind);
+        let call = behind.iter().find(|found| found.symbol.kind == SymbolKind::Module);
+        let uses_workspace = !self.graph.workspace_uses(declaration.id).is_empty();
+
+        let mut places = self.notes_on_values(&variables, declaration, file, span);
+        places.extend(call.map(|call| self.note_on_call(call, file)));
+        places.extend(self.note_on_environment().filter(|_| uses_workspace || !behind.is_empty()));
+
+        let depends_on_environment = uses_workspace
+            || variables.iter().any(|variable| self.scenario.given(variable.id).is_some())
+            || (self.scenario.declared.is_some() && !behind.is_empty());
+        let environment =
+            self.scenario.environment_name(self.files).filter(|_| depends_on_environment);
+        Cause { places, environment, input_files: self.scenario.input_files().cloned().collect() }
+    }
+
+    fn variables_to_show<'d>(&self, behind: &[&'d Declaration]) -> Vec<&'d Declaration> {
+        let mut variables = behind.to_vec();
+        variables.retain(|found| found.symbol.kind == SymbolKind::Variable);
+
+        // A value that is written for this scenario explains more than a default.
+        sort::by_key(&mut variables, |variable| self.scenario.given(variable.id).is_none());
+        variables.truncate(MAX_CAUSES);
+        variables
+    }
+}

@@ -1,0 +1,145 @@
+//! Follows a value back to the places at which it is written: through local values, loops, and the inputs and outputs
+//! of modules.
+//!
+//! The evaluator says what a value is, and an ID is only known after an apply. This says which code it comes from, so
+//! that a migration can change that code.
+
+mod expressions;
+mod iterators;
+mod references;
+
+use super::model::{Declaration, Sources};
+use crate::db::Files;
+use crate::span::Span;
+use crate::syntax::document::{Node, ValueTree};
+use expressions::Search;
+use hcl_edit::Decorated;
+use hcl_edit::expr::{Expression, TraversalOperator};
+use std::path::PathBuf;
+
+/// A source of a value, or of one of its elements.
+pub(crate) enum Origin {
+    /// A written `null` that becomes the whole value.
+    Null,
+    Attribute(ResourceAttribute),
+    Other,
+}
+
+/// An attribute of a resource or a data source, such as `data.azuread_group.admins.id`.
+pub(crate) struct ResourceAttribute {
+    /// The directory of the module with the resource.
+    pub(crate) directory: PathBuf,
+    pub(crate) address: String,
+    /// The names after the address. Indexes are left out.
+    pub(crate) path: Vec<Selected>,
+}
+
+/// A name that is selected from a value, and the place at which that is written.
+#[derive(Clone)]
+pub(crate) struct Selected {
+    pub(crate) name: String,
+    pub(crate) file: PathBuf,
+    pub(crate) span: Span,
+    /// Whether the value comes from another module. It may then lack other attributes of its resource.
+    pub(crate) is_across_modules: bool,
+}
+
+impl ResourceAttribute {
+    /// Checks whether its resource has one of these types, such as `data.azuread_group`.
+    pub(crate) fn is_of(&self, types: &[String]) -> bool {
+        let (own, _) = self.address.rsplit_once('.').unwrap_or_default();
+        types.iter().any(|name| name == own)
+    }
+
+    /// Returns the place that selects it, if it is the attribute `name` itself, and not a part of one.
+    pub(crate) fn selected_as(&self, name: &str) -> Option<&Selected> {
+        let [selected] = &self.path[..] else { return None };
+        (selected.name == name).then_some(selected)
+    }
+}
+
+/// Returns the origins of the value of an attribute.
+pub(crate) fn origins(attribute: Node<'_>, sources: &Sources<'_>, files: Files<'_>) -> Vec<Origin> {
+    let mut search = Search::new(files);
+    search.enter(Instance { sources, call: None }, attribute, &Wanted::WHOLE);
+    search.found
+}
+
+/// Like [`origins`], for an expression in the `tree` of the attribute, followed by some `steps`.
+pub(crate) fn origins_of_part(
+    (attribute, tree): (Node<'_>, &ValueTree<'_>),
+    (start, steps): (&Expression, &[Decorated<TraversalOperator>]),
+    sources: &Sources<'_>,
+    files: Files<'_>,
+) -> Vec<Origin> {
+    let value = Value { module: Instance { sources, call: None }, attribute, tree };
+    let mut search = Search::new(files);
+    search.follow(value, start, &Wanted::WHOLE.after(value, steps));
+    search.found
+}
+
+/// A module, with the call through which the search has entered it.
+#[derive(Clone, Copy)]
+struct Instance<'a> {
+    sources: &'a Sources<'a>,
+    call: Option<(&'a Instance<'a>, &'a Declaration)>,
+}
+
+/// The attribute in which the search is.
+#[derive(Clone, Copy)]
+struct Value<'a> {
+    module: Instance<'a>,
+    attribute: Node<'a>,
+    tree: &'a ValueTree<'a>,
+}
+
+/// The part of an expression that is searched for.
+#[derive(Clone)]
+struct Wanted {
+    /// The names that are still to be selected.
+    path: Vec<Selected>,
+    /// Whether a `null` there becomes the whole result.
+    keeps_null: bool,
+}
+
+impl Wanted {
+    const WHOLE: Self = Self { path: Vec::new(), keeps_null: true };
+
+    /// Returns what is wanted of the value from which `steps` select.
+    fn after(&self, value: Value<'_>, steps: &[Decorated<TraversalOperator>]) -> Self {
+        let file = &value.module.sources.module.files[value.attribute.file].path;
+        let selected = steps.iter().filter_map(|step| {
+            let TraversalOperator::GetAttr(name) = step.value() else { return None };
+            let span = value.tree.span_of(name);
+            Some(Selected {
+                name: name.as_str().to_owned(),
+                file: file.clone(),
+                span,
+                is_across_modules: false,
+            })
+        });
+        Self { path: selected.chain(self.path.iter().cloned()).collect(), ..*self }
+    }
+
+    fn name(&self, index: usize) -> &str {
+        self.path.get(index).map_or("", |selected| &selected.name)
+    }
+
+    fn skipping(&self, count: usize) -> Self {
+        Self { path: self.path.iter().skip(count).cloned().collect(), ..*self }
+    }
+
+    fn without_null(&self) -> Self {
+        Self { keeps_null: false, ..self.clone() }
+    }
+
+    /// Returns what is wanted of each element of a collection.
+    fn in_element(&self) -> Self {
+        if self.path.is_empty() { self.without_null() } else { self.clone() }
+    }
+
+    fn in_other_module(mut self) -> Self {
+        self.path.iter_mut().for_each(|selected| selected.is_across_modules = true);
+        self
+    }
+}

@@ -1,191 +1,35 @@
-//! `rf lint` and `rf check`: report what the lints find, and fix it.
+//! Checks and fixes a project for `rf lint`, and prints and counts the results.
 
-use super::args::{LintArgs, levels_in_order};
-use super::diff::unified;
-use super::files::{self, Input, Paths, report_problems, report_skipped, with_progress};
-use super::output::Output;
-use super::reports::Reports;
-use super::statistics::Statistics;
-use super::status::Status;
-use super::summary::Summary;
-use super::{checkout, settings, tflint};
+use super::Mode;
+use crate::cli::args::LintArgs;
+use crate::cli::diff::unified;
+use crate::cli::files::{self, report_problems, report_skipped, with_progress};
+use crate::cli::output::Output;
+use crate::cli::reports::Reports;
+use crate::cli::statistics::Statistics;
+use crate::cli::status::Status;
+use crate::cli::summary::Summary;
 use crate::edit::Safety;
-use crate::lint::{Level, Selection, known_names};
+use crate::lint::Level;
 use crate::messages::skipped_file;
-use crate::project::{Change, FullDiagnostics, LintOverrides, Project, RunOptions};
+use crate::project::{Change, FullDiagnostics, Project};
 use crate::report::abridge::abridge;
 use crate::report::order::by_importance;
 use crate::report::unchecked::Unchecked;
 use crate::report::{FileReport, OutputFormat, Reporter, Root, unformatted};
+use crate::rules::custom::CustomLint;
 use crate::source::raw_bytes::encode;
-use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{counted, grouped};
-use clap::ArgMatches;
 use std::collections::HashSet;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::slice;
+use std::sync::Arc;
 
 /// Number of files whose diagnostics are rendered in parallel before they are printed.
 const BATCH: usize = 512;
 
 /// Maximum number of results in a SARIF report that GitHub accepts.
 const MAX_SARIF_RESULTS: usize = 25_000;
-
-/// What to do with fixes.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Mode {
-    /// Only report them.
-    Report,
-    /// Write the fixed files.
-    Write,
-    /// Print the fixed text to standard output.
-    Print,
-    /// Print the changes as a diff.
-    Diff,
-}
-
-/// Runs the command. `matches` has the order of its flags. `rf check` also `checks_format`.
-pub(super) fn run(args: &LintArgs, matches: &ArgMatches, checks_format: bool) -> Status {
-    let levels = levels_in_order(matches);
-    let mut output = Output::new(args.files.color);
-    let status = options(args, levels, checks_format, &mut output).and_then(|options| {
-        if let Some(path) = &args.show_settings {
-            return settings::show(path, options, &mut output);
-        }
-
-        let environment =
-            args.environment.environment(matches).map_err(|error| output.usage_error(&error))?;
-        let mut input = open(args, options, &mut output)?;
-        if let (Some(environment), Input::Files(project) | Input::Stdin(project)) =
-            (environment, &mut input)
-        {
-            project.set_environment(environment);
-        }
-        Ok(lint(args, input, &mut output))
-    });
-    output.finish(status.unwrap_or_else(|status| status))
-}
-
-fn options(
-    args: &LintArgs,
-    levels: Vec<(String, Level)>,
-    checks_format: bool,
-    output: &mut Output,
-) -> Result<RunOptions, Status> {
-    let mut options = RunOptions { checks_format, ..files::options(&args.files) };
-    options.overrides.lints =
-        LintOverrides::with_custom(levels, args.select.clone(), args.ignore.clone())
-            .map_err(|error| output.usage_error(&error.to_string()))?;
-    options.overrides.schema.clone_from(&args.schema);
-    options.overrides.strict_schemas = args.strict_schemas;
-    Ok(options)
-}
-
-/// Reports the first name on the command line that neither a built-in lint nor a custom one has.
-fn check_names(args: &LintArgs, input: &Input, output: &mut Output) -> Result<(), Status> {
-    let selected = args.select.iter().chain(&args.ignore).filter(|name| !Selection::is_known(name));
-    let leveled = args.allow.iter().chain(&args.warn).chain(&args.deny);
-    let mut others = selected
-        .chain(leveled.filter(|name| *name != "warnings" && !Selection::is_known(name)))
-        .peekable();
-    if others.peek().is_none() {
-        return Ok(());
-    }
-
-    let mut custom = files::custom_lints(files::options(&args.files), output)?;
-    if let Input::Files(project) | Input::Stdin(project) = input {
-        custom.extend(project.custom_lints());
-    }
-    let Some(name) = others.find(|name| custom.iter().all(|lint| lint.name != *name)) else {
-        return Ok(());
-    };
-
-    let known = known_names().chain(custom.iter().map(|lint| lint.name));
-    let known: Vec<&str> = known.filter(|known| known != name).collect();
-    let help = similar_name(name, &known)
-        .map_or("run `rf lints` to list all of them".to_owned(), did_you_mean);
-    Err(output.usage_error(&format!("unknown lint or group `{name}`; {help}")))
-}
-
-fn open(args: &LintArgs, options: RunOptions, output: &mut Output) -> Result<Input, Status> {
-    let paths = if args.affected { Paths::Changed } else { Paths::Requested };
-    let input = files::open(&args.files, paths, options, output)?;
-    check_names(args, &input, output)?;
-    let mut input = args.providers.apply(input, output)?;
-
-    if args.write_baseline && !matches!(input, Input::Files(_)) {
-        return Err(output.usage_error("`--write-baseline` cannot be combined with standard input"));
-    }
-    if !args.no_baseline
-        && let Input::Files(project) | Input::Stdin(project) = &mut input
-    {
-        if args.write_baseline {
-            project.read_or_start_baselines();
-        } else {
-            project.read_baselines();
-        }
-        if let Some(error) = project.baseline_errors().first() {
-            return Err(output.usage_error(error));
-        }
-    }
-
-    let uses_nearest = args.files.config.is_none() && !args.files.no_config;
-    if uses_nearest
-        && let Input::Files(project) = &input
-        && let Some(path) = tflint::only_config(project)
-    {
-        output.note(&tflint::not_used(&path));
-    }
-    Ok(input)
-}
-
-fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {
-    let mut unreadable = None;
-    let (mode, mut project) = match input {
-        Input::Unreadable(problem) => {
-            unreadable = Some(files::unchecked(&problem, Level::Deny));
-            (if args.fix { Mode::Print } else { Mode::Report }, None)
-        }
-        Input::Excluded(bytes) => {
-            if args.fix && !args.diff {
-                output.print_content(&bytes);
-            }
-            (Mode::Report, None)
-        }
-        Input::Files(project) if args.fix => (Mode::Write, Some(project)),
-        Input::Stdin(project) if args.fix => (Mode::Print, Some(project)),
-        Input::Files(project) | Input::Stdin(project) => (Mode::Report, Some(project)),
-    };
-    let mode = if args.diff { Mode::Diff } else { mode };
-
-    let paths = || project.iter().flat_map(|project| project.paths());
-    let formats = args.report.iter().map(|report| report.format).chain([args.format]);
-    let root =
-        checkout::root(formats, paths().chain(args.files.paths.iter().map(PathBuf::as_path)));
-    let custom = project.as_ref().map(|project| project.custom_lints()).unwrap_or_default();
-    let mut report = match Reports::begin(&args.report, paths(), &root, &custom, output) {
-        Ok(files) => Report::new(args, mode, files, root, output),
-        Err(status) => return status,
-    };
-    if report.shows_diagnostics() {
-        report.write(output, &report.reporter.begin_with(&custom));
-    }
-
-    let mut status = Status::Success;
-    if let Some(file) = unreadable {
-        report.unchecked(&file, output);
-        status = Status::Io;
-    }
-    if let Some(project) = &mut project {
-        status = report.project(project, args, output);
-    }
-
-    let status = status.max(report.end(output, args.max_warnings));
-    if let Some(project) = project {
-        project.close();
-    }
-    status
-}
 
 fn write_baselines(project: &mut Project, output: &mut Output) -> Status {
     let mut status = Status::Success;
@@ -202,7 +46,7 @@ fn write_baselines(project: &mut Project, output: &mut Output) -> Status {
 }
 
 /// Prints and counts the diagnostics of a run.
-struct Report {
+pub(super) struct Report {
     reporter: Reporter,
     format: OutputFormat,
     /// The files of `--report`.
@@ -216,7 +60,13 @@ struct Report {
 }
 
 impl Report {
-    fn new(args: &LintArgs, mode: Mode, files: Reports, root: Root, output: &Output) -> Self {
+    pub(super) fn new(
+        args: &LintArgs,
+        mode: Mode,
+        files: Reports,
+        root: Root,
+        output: &Output,
+    ) -> Self {
         // Standard output only contains the fixed text.
         let style = if mode == Mode::Print { output.error_style() } else { output.style };
         let is_for_people = matches!(args.format, OutputFormat::Text | OutputFormat::Concise);
@@ -236,8 +86,19 @@ impl Report {
         }
     }
 
+    pub(super) fn begin(&self, custom: &[Arc<CustomLint>], output: &mut Output) {
+        if self.shows_diagnostics() {
+            self.write(output, &self.reporter.begin_with(custom));
+        }
+    }
+
     /// Checks a project, applies fixes if requested, and reports the remaining diagnostics.
-    fn project(&mut self, project: &mut Project, args: &LintArgs, output: &mut Output) -> Status {
+    pub(super) fn project(
+        &mut self,
+        project: &mut Project,
+        args: &LintArgs,
+        output: &mut Output,
+    ) -> Status {
         let allowed = if args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe };
         let mut status = Status::Success;
         let already_reported = project.problems().len();
@@ -418,7 +279,7 @@ impl Report {
     }
 
     /// Adds a file that was not checked to all reports.
-    fn unchecked(&mut self, file: &Unchecked, output: &mut Output) {
+    pub(super) fn unchecked(&mut self, file: &Unchecked, output: &mut Output) {
         let report = file.report();
         self.summary.unchecked += report.counts();
         self.files.write(slice::from_ref(&report), output);
@@ -430,7 +291,7 @@ impl Report {
         }
     }
 
-    fn end(mut self, output: &mut Output, max_warnings: Option<usize>) -> Status {
+    pub(super) fn end(mut self, output: &mut Output, max_warnings: Option<usize>) -> Status {
         let mut total = self.summary.counts;
         total += self.summary.unchecked;
         match &self.statistics {

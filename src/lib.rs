@@ -8,7 +8,8 @@
 //!
 //! The other public modules are parts of the engine. Their items keep working, but new abilities only
 //! appear in [`project`].
-
+//!
+#![doc = include_str!("../docs/library.md")]
 #![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
 // Much of the engine is only used by the command line and the server.
 #![cfg_attr(target_family = "wasm", allow(dead_code, unused_imports))]
@@ -25,10 +26,6 @@ extern crate self as rf_lint;
 #[cfg(test)]
 #[path = "../tests/it/helpers/properties.rs"]
 mod properties;
-
-#[cfg(doctest)]
-#[doc = include_str!("../docs/library.md")]
-mod manual {}
 
 mod analysis;
 mod bake;

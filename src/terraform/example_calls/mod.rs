@@ -165,9 +165,8 @@ fn visit_arguments(
     let repository = files.repository(parent(path));
     let below = path.strip_prefix(&repository).unwrap_or(path).to_string_lossy().to_lowercase();
     // The README in `modules/helm-release` is about that module.
-    if HISTORIES.iter().any(|word| below.contains(word)) && !below.ends_with("readme.md") {
-        return skipped;
-    }
+    let is_history =
+        HISTORIES.iter().any(|word| below.contains(word)) && !below.ends_with("readme.md");
 
     let text = files.text(path).unwrap_or_default();
     let blocks = Markdown::parse(&text).blocks;
@@ -177,7 +176,9 @@ fn visit_arguments(
 
     for block in &blocks {
         for call in ShownCall::all(&block.code) {
-            if let Err(reason) = visit_call(&call, block, parent(path), files, visit) {
+            if is_history {
+                skip(&call, "the path of its file suggests that it shows an old version");
+            } else if let Err(reason) = visit_call(&call, block, parent(path), files, visit) {
                 skip(&call, reason);
             }
         }
@@ -207,13 +208,14 @@ fn visit_call(
 
     let source = call.attribute("source").and_then(Node::literal);
     let called = source.and_then(|source| called_directory(&source.text, directory, files));
-    let called =
-        called.ok_or("its `source` does not show that it calls a module of this repository")?;
+    let called = called.ok_or("its `source` does not lead to a module of this repository")?;
 
     let example = Example { block, start: shown.span.start, called: Interface::of(&called, files) };
     let is_input = |item: &Node<'_>| !item.is_block() && !META_ARGUMENTS.contains(&&*item.name());
     call.items().iter().filter(is_input).for_each(|argument| visit(argument, &example));
-    Ok(())
+
+    let has_block = call.items().iter().any(|item| item.is_block() && !item.is("lifecycle"));
+    if has_block { Err("it has a block where a call can only have arguments") } else { Ok(()) }
 }
 
 /// Blanks a line of dots, and turns a value such as `[...]` or `<VPC ID>` into a name. All offsets stay the same.

@@ -91,15 +91,16 @@ pub(super) fn bare_words(
 
 fn intended_literal(word: &str, target: &Type, permitted: &[&str]) -> Option<String> {
     let same = permitted.iter().find(|text| **text == word);
-    if let Some(text) =
-        same.or_else(|| permitted.iter().find(|text| text.eq_ignore_ascii_case(word)))
-    {
+    let in_other_case = || permitted.iter().find(|text| text.eq_ignore_ascii_case(word));
+    if let Some(text) = same.or_else(in_other_case) {
         return Some(format!("\"{text}\""));
     }
 
     let literal = match (&*word.to_lowercase(), *target == Type::BOOL) {
         ("true", _) | ("yes" | "on", true) => "true",
         ("false", _) | ("no" | "off", true) => "false",
+        // As a string, `None` is a usual value, as in the `SameSite` of a cookie.
+        ("none", _) if *target == Type::STRING => return Some(format!("\"{word}\"")),
         ("null" | "nil" | "none", _) => "null",
         _ => return None,
     };

@@ -69,7 +69,7 @@ impl<'t> Walk<'t, '_> {
 
         let known = value_of(self.document.text(), value);
         // A built-in language knows its variables, and checks its own objects.
-        if self.language.is_none() && !rules.sensitive && !rules.constant {
+        if self.language.is_none() && !rules.constant {
             self.check_spelling(&subject, known.as_ref(), out);
         }
 

@@ -9,6 +9,7 @@ use crate::schema::insertion::Position;
 use crate::span::Span;
 use crate::terraform::model::{Module, Pins};
 use crate::terraform::pass::{ModuleContext, ModulePass, OrReason, refuse_if};
+use crate::terraform::scripts::Scripts;
 use crate::version::Release;
 
 declare_lint! {
@@ -55,7 +56,9 @@ fn check(context: &ModuleContext<'_>) {
 
 /// Requires the release that the repository selects for the module.
 fn add_constraint(context: &ModuleContext<'_>) -> OrReason<(FileId, Fix)> {
-    let (module, files, toolchain) = (context.module, context.files(), context.toolchain());
+    let module = context.module;
+    let files = context.files();
+    let toolchain = context.toolchain();
     let pins = files.get::<Pins>(&module.directory);
     let has_version = pins.configured.iter().chain(&pins.in_files).any(|pin| pin.version.is_some());
     refuse_if(!has_version, "neither a version file nor the configuration has a version")?;
@@ -65,6 +68,12 @@ fn add_constraint(context: &ModuleContext<'_>) -> OrReason<(FileId, Fix)> {
     let release = version.map(Release::of).filter(|release| toolchain.is_at_least(*release));
     let release =
         release.ok_or("the module may also be run with another tool or an older release")?;
+
+    let scripts = Scripts::around(&module.directory, files);
+    if let Some((older, script)) = scripts.releases.iter().find(|(other, _)| *other < release) {
+        let script = files.shown(script).display();
+        return Err(format!("`{script}` names the older release {older}").into());
+    }
     if !module.has_backend() {
         context.refuse_if_published()?;
     }

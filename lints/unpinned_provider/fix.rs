@@ -2,6 +2,7 @@
 
 use crate::edit::Fix;
 use crate::id::FileId;
+use crate::providers::{is_built_in, main_address};
 use crate::schema::insertion::{Position, block_around, insert_into};
 use crate::span::Span;
 use crate::terraform::model::ModuleFile;
@@ -54,14 +55,16 @@ fn provider_at(file: &ModuleFile, span: Span) -> Option<&str> {
     entry.map(|entry| &*entry.name.name).or_else(of_use)
 }
 
-/// Returns the lock for the address of a provider. One that is not declared can also have the only lock with its name.
+/// Returns the lock for the address of a provider. One that is not declared, and that HashiCorp is not known to have,
+/// can also have the only lock with its name.
 fn lock_of<'l>(name: &str, locks: &'l Locks, context: &ModuleContext<'_>) -> Option<&'l Lock> {
     let requirements = &context.module.requirements;
     let address = requirements.address(name);
 
     let mut fitting: Vec<_> =
         locks.providers.iter().filter(|lock| lock.address == address).collect();
-    if fitting.is_empty() && !requirements.declared.contains_key(name) {
+    let is_of_hashicorp = is_built_in(&address) && main_address(&address) == address;
+    if fitting.is_empty() && !requirements.declared.contains_key(name) && !is_of_hashicorp {
         fitting.extend(
             locks.providers.iter().filter(|lock| lock.address.rsplit('/').next() == Some(name)),
         );

@@ -19,7 +19,8 @@ const TYPE_EXPRESSIONS: Release = Release::new(0, 12);
 const OTHER_INPUT: &str = "an input or an example may have another type";
 
 pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagnostic]) {
-    let (module, typing) = (context.module, context.typing());
+    let module = context.module;
+    let typing = context.typing();
     let is_known =
         !module.may_be_overridden() && typing.is_complete() && !typing.has_invalid_reference();
     let uses = if is_known { Uses::of(context) } else { None };
@@ -102,7 +103,11 @@ impl<'a> Proof<'a> {
         // A use that is turned off does not reject an input, but a type does.
         let shown = self.examples(variable);
         let mut values = self.inputs()?.of(variable).iter().chain(default).chain(&shown);
-        refuse_if(values.any(|value| convert(value, &common.constraint()).is_err()), OTHER_INPUT)?;
+        let may_be_rejected = |value: &Type| {
+            (value.is_unknown() && !value.is_null())
+                || convert(value, &common.constraint()).is_err()
+        };
+        refuse_if(values.any(may_be_rejected), OTHER_INPUT)?;
 
         // Without a type, text from the command line is not parsed.
         refuse_if(
@@ -125,8 +130,10 @@ impl<'a> Proof<'a> {
             "a use may depend on another type than that of its default",
         )?;
 
-        let (inputs, setters) = (self.inputs()?, self.setters());
-        let (name, values) = (variable.symbol.name(), inputs.of(variable));
+        let inputs = self.inputs()?;
+        let setters = self.setters();
+        let name = variable.symbol.name();
+        let values = inputs.of(variable);
         let has_unknown_input = if values.is_empty() {
             setters.may_set_in_code(name)
         } else {

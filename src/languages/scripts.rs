@@ -10,7 +10,8 @@ const EXTENSIONS: [&str; 25] = [
 ];
 
 /// The starts of the names of such files that can have any extension.
-const STEMS: [&str; 5] = [".env", "Dockerfile", "Jenkinsfile", "Makefile", "package.json"];
+const STEMS: [&str; 6] =
+    [".env", ".tool-versions", "Dockerfile", "Jenkinsfile", "Makefile", "package.json"];
 
 /// Checks whether the name of a file is that of a script, a workflow or a template, or is one such as
 /// `pool.tf.disabled`.

@@ -51,7 +51,7 @@ pub(super) fn copied_paths(text: &str) -> Vec<String> {
         let files = files.filter(|word| MODULE_FILE_SUFFIXES.iter().any(|end| word.ends_with(end)));
         paths.extend(files.map(str::to_owned));
 
-        let Some(command_index) = words.iter().position(|word| is_copy_command(word)) else {
+        let Some(command_index) = (0..words.len()).find(|at| starts_copy(&words[*at..])) else {
             continue;
         };
         has_command = true;
@@ -90,11 +90,15 @@ fn is_remote(path: &str) -> bool {
     })
 }
 
-/// Checks for a word such as `cp`, `@cp` or `shutil.copy(a.tf`.
-fn is_copy_command(word: &str) -> bool {
+/// Checks whether the first word is one such as `cp`, `@cp` or `shutil.copy(a.tf`.
+fn starts_copy(words: &[&str]) -> bool {
+    let word = words[0];
     let before_arguments = word.trim_start_matches(['$', '(']).split('(').next().unwrap_or(word);
     let name = before_arguments.rsplit(['.', '@', '/']).next().unwrap_or(word);
-    COPY_COMMANDS.contains(&name)
+
+    // Most uses of `install` are those of package managers, which name no module.
+    let names_code = |word: &&str| word.contains(".tf") || word.contains(['$', '*']);
+    COPY_COMMANDS.contains(&name) && (name != "install" || words.iter().any(names_code))
 }
 
 /// Returns the path in a word such as `copy(a.tf)`. A variable such as `$(DIR)` stays.

@@ -10,6 +10,7 @@ mod script;
 pub(crate) use copies::script_that_copies;
 
 use crate::db::{Derived, Files};
+use crate::version::Release;
 use script::{Names, Script};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -20,6 +21,8 @@ pub(crate) struct Scripts {
     names: Names,
     /// The paths in scripts that may be the sources of copies, each with the path of its script.
     copied: Vec<(PathBuf, String)>,
+    /// The releases of Terraform or OpenTofu that scripts name, each with the path of its script.
+    pub(crate) releases: Vec<(Release, PathBuf)>,
 }
 
 impl Derived for Scripts {
@@ -30,6 +33,7 @@ impl Derived for Scripts {
         let paths = files.scripts(root);
         for (path, script) in paths.iter().zip(files.get_all::<Script>(&paths)) {
             all.names.extend(&script.names);
+            all.releases.extend(script.release.map(|release| (release, path.clone())));
             all.copied.extend(script.copied.iter().map(|source| (path.clone(), source.clone())));
         }
         all

@@ -2,6 +2,7 @@
 
 use super::copy_commands::copied_paths;
 use crate::db::{Derived, Files};
+use crate::version::Release;
 use foldhash::HashSet;
 use regex::Regex;
 use std::path::Path;
@@ -37,6 +38,11 @@ static ASSIGNMENT: LazyLock<Regex> = LazyLock::new(|| ascii_regex(r#"([\w-]+)[\\
 /// `var.name`, `local.name` or `data.type.name`.
 static ADDRESS: LazyLock<Regex> =
     LazyLock::new(|| ascii_regex(r"\b(?:var|local|data\.[\w-]+)\.[\w-]+"));
+
+/// The release in `terraform_version: 1.5.7`, `terraform 1.5.7` or `hashicorp/terraform:1.5`.
+static RELEASE: LazyLock<Regex> = LazyLock::new(|| {
+    ascii_regex(r#"(?:erraform|ERRAFORM|tofu|TOFU|TF)(?i:[_-]?version)?[ "':=@]+v?([01])\.(\d+)"#)
+});
 
 /// The names in scripts that can be those of symbols.
 #[derive(Default, PartialEq, Eq)]
@@ -95,6 +101,8 @@ pub(super) struct Script {
     pub(super) names: Names,
     /// The paths of the files that it may copy, as they are written. They can have wildcards and variables.
     pub(super) copied: Vec<String>,
+    /// The oldest release of Terraform or OpenTofu that it names.
+    pub(super) release: Option<Release>,
 }
 
 impl Derived for Script {
@@ -111,6 +119,10 @@ impl Script {
 
         if TERRAFORM_MARKER.is_match(text) {
             script.names.add_variables(text);
+            let releases = RELEASE.captures_iter(text).filter_map(|found| {
+                Some(Release::new(found[1].parse().ok()?, found[2].parse().ok()?))
+            });
+            script.release = releases.min();
         }
         script.names.addresses.extend(ADDRESS.find_iter(text).map(|found| found.as_str().into()));
         if COPY_MARKER.is_match(text) {
@@ -160,6 +172,8 @@ mod tests {
             ("for f in ../shared/*.tf; do\n  ln -s $f .\ndone", &["../shared/*.tf"]),
             ("shutil.copy('parts/a.tf', target)", &["parts/a.tf"]),
             ("terraform fmt main.tf\n# cp a.tf b", &[]),
+            ("pip install checkov\nterraform fmt main.tf", &[]),
+            ("install -m 644 parts/a.tf stack", &["parts/a.tf"]),
         ] {
             assert_eq!(Script::search(text).copied, expected, "{text}");
         }

@@ -1,6 +1,7 @@
 //! Finds conditionals with constant conditions in an expression.
 
 use crate::eval::{Constant, Type, Value, evaluate};
+use crate::syntax::reach::visit_parts;
 use hcl_edit::expr::{BinaryOperator, Conditional as Node, Expression, ObjectKey, UnaryOperator};
 use hcl_edit::template::IfDirective;
 use hcl_edit::visit::{Visit, visit_conditional, visit_expr, visit_if_directive, visit_object_key};
@@ -109,18 +110,9 @@ impl Conditionals<'_> {
 
 /// Checks whether an expression contains a variable or a function call.
 fn has_names(expr: &Expression) -> bool {
-    struct Names(bool);
-    impl Visit for Names {
-        fn visit_expr(&mut self, expr: &Expression) {
-            self.0 |= matches!(expr, Expression::Variable(_) | Expression::FuncCall(_));
-            if !self.0 {
-                visit_expr(self, expr);
-            }
-        }
-    }
-    let mut names = Names(false);
-    names.visit_expr(expr);
-    names.0
+    let mut has_name = false;
+    visit_parts(expr, &mut |part, _| has_name |= part.is_variable() || part.is_func_call());
+    has_name
 }
 
 /// Returns the expression without surrounding parentheses.

@@ -8,9 +8,9 @@ use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
+use crate::syntax::reach::visit_parts;
 use crate::types::Collection;
-use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression};
-use hcl_edit::visit::{Visit, visit_binary_op};
+use hcl_edit::expr::{BinaryOperator, Expression};
 
 declare_lint! {
     name: "empty-collection-comparison",
@@ -101,31 +101,22 @@ pub(crate) struct Comparison<'e> {
 }
 
 /// Calls `found` for each comparison with `[]` or `{}` in an expression.
-pub(crate) fn find_comparisons(expression: &Expression, found: impl FnMut(Comparison<'_>)) {
-    Comparisons { found }.visit_expr(expression);
-}
+pub(crate) fn find_comparisons(expression: &Expression, mut found: impl FnMut(Comparison<'_>)) {
+    let is_empty = |side: &Expression| match unwrapped(side) {
+        Expression::Array(array) => array.is_empty(),
+        Expression::Object(object) => object.is_empty(),
+        _ => false,
+    };
 
-/// Visitor for [`find_comparisons`].
-struct Comparisons<F> {
-    found: F,
-}
-
-impl<F: FnMut(Comparison<'_>)> Visit for Comparisons<F> {
-    fn visit_binary_op(&mut self, node: &BinaryOp) {
-        let is_empty = |side: &Expression| match unwrapped(side) {
-            Expression::Array(array) => array.is_empty(),
-            Expression::Object(object) => object.is_empty(),
-            _ => false,
-        };
-
-        if matches!(node.operator.value(), BinaryOperator::Eq | BinaryOperator::NotEq) {
+    visit_parts(expression, &mut |part, _| {
+        if let Some(node) = part.as_binary_op()
+            && matches!(node.operator.value(), BinaryOperator::Eq | BinaryOperator::NotEq)
+        {
             if is_empty(&node.rhs_expr) {
-                (self.found)(Comparison { operand: &node.lhs_expr, literal: &node.rhs_expr });
+                found(Comparison { operand: &node.lhs_expr, literal: &node.rhs_expr });
             } else if is_empty(&node.lhs_expr) {
-                (self.found)(Comparison { operand: &node.rhs_expr, literal: &node.lhs_expr });
+                found(Comparison { operand: &node.rhs_expr, literal: &node.lhs_expr });
             }
         }
-
-        visit_binary_op(self, node);
-    }
+    });
 }

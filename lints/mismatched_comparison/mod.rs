@@ -8,9 +8,9 @@ use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
+use crate::syntax::reach::visit_parts;
 use crate::types::{Collection, Marks, Type};
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression};
-use hcl_edit::visit::{Visit, visit_binary_op};
 
 declare_lint! {
     name: "mismatched-comparison",
@@ -23,11 +23,16 @@ declare_lint! {
 
 fn check(context: &UnitContext<'_>) {
     context.visit_values(&["==", "!="], |file, tree| {
-        Comparisons { context, file, tree }.visit_expr(tree.expression());
+        let comparisons = Comparisons { context, file, tree };
+        visit_parts(tree.expression(), &mut |part, _| {
+            if let Some(diagnostic) = comparisons.check(part) {
+                context.report(file, diagnostic);
+            }
+        });
     });
 }
 
-/// A visitor that checks the comparisons in the value of one attribute.
+/// The checker of the comparisons in the value of one attribute.
 struct Comparisons<'a> {
     context: &'a UnitContext<'a>,
     file: FileId,
@@ -45,7 +50,8 @@ impl Comparisons<'_> {
         is_certain.then_some(operand_type)
     }
 
-    fn check(&self, comparison: &BinaryOp) -> Option<Diagnostic> {
+    fn check(&self, part: &Expression) -> Option<Diagnostic> {
+        let comparison = part.as_binary_op()?;
         let result = match comparison.operator.value() {
             BinaryOperator::Eq => "false",
             BinaryOperator::NotEq => "true",
@@ -131,14 +137,5 @@ impl Comparisons<'_> {
         let attribute = self.context.attribute_at(self.file, span);
         has_same_elements
             && attribute.is_some_and(|it| !it.is_json() && !it.is("count") && !it.is("for_each"))
-    }
-}
-
-impl Visit for Comparisons<'_> {
-    fn visit_binary_op(&mut self, node: &BinaryOp) {
-        if let Some(diagnostic) = self.check(node) {
-            self.context.report(self.file, diagnostic);
-        }
-        visit_binary_op(self, node);
     }
 }

@@ -9,13 +9,12 @@ use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
+use crate::syntax::reach::visit_parts;
 use crate::terraform::grammar::non_constant;
 use crate::terraform::model::{ModuleFile, Role, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::provider_functions::provider_calls;
 use crate::terraform::tool::features::{self, Kind, Row, Since};
-use hcl_edit::expr::FuncCall;
-use hcl_edit::visit::{Visit, visit_func_call};
 
 declare_lint! {
     name: "unsupported-feature",
@@ -227,24 +226,14 @@ fn check_calls(
 
     let names: Vec<&str> = missing.iter().map(|(_, name)| *name).collect();
     document.visit_trees_with(&names, |tree| {
-        let mut calls = Calls(|call: &FuncCall| {
-            let called = &call.name.name;
-            if let Some((since, name)) = missing.iter().find(|(_, name)| called.as_str() == *name) {
+        visit_parts(tree.expression(), &mut |part, _| {
+            if let Some(call) = part.as_func_call()
+                && !call.name.is_namespaced()
+                && let Some((since, name)) =
+                    missing.iter().find(|(_, name)| call.name.name.as_str() == *name)
+            {
                 require(*since, &format!("`{name}`"), file, tree.span_of(call), context);
             }
         });
-        calls.visit_expr(tree.expression());
     });
-}
-
-/// Visitor that passes each call without a namespace to a function.
-struct Calls<F>(F);
-
-impl<F: FnMut(&FuncCall)> Visit for Calls<F> {
-    fn visit_func_call(&mut self, call: &FuncCall) {
-        if call.name.namespace.is_empty() {
-            self.0(call);
-        }
-        visit_func_call(self, call);
-    }
 }

@@ -10,6 +10,7 @@ use crate::providers::Member;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::step_name;
+use crate::syntax::reach::visit_parts;
 use crate::terraform::origins::{Origin, origins_of_part};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::SchemaFit;
@@ -17,7 +18,6 @@ use crate::terraform::typing::Typing;
 use crate::terraform::upgrade::upgrades;
 use crate::version::Version;
 use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
-use hcl_edit::visit::{Visit, visit_expr, visit_traversal};
 use hcl_edit::{Decorated, Ident};
 use std::sync::Arc;
 
@@ -32,7 +32,8 @@ pub(super) fn check(context: &ModuleContext<'_>) {
         if item.is_block() {
             pending.extend(item.items().iter());
         } else if let Some(tree) = item.tree().filter(|_| !item.is_json()) {
-            Search { context, attribute: item, tree: &tree }.visit_expr(tree.expression());
+            let search = Search { context, attribute: item, tree: &tree };
+            visit_parts(tree.expression(), &mut |part, _| search.visit(part));
         }
     }
 }
@@ -43,41 +44,18 @@ struct Search<'a> {
     tree: &'a ValueTree<'a>,
 }
 
-impl Visit for Search<'_> {
-    fn visit_traversal(&mut self, node: &Traversal) {
-        for (at, step) in node.operators.iter().enumerate() {
-            let is_first = match step.value() {
-                TraversalOperator::Index(Expression::Number(index)) => index.as_u64() == Some(0),
-                TraversalOperator::LegacyIndex(index) => *index.value() == 0,
-                _ => false,
-            };
-            if is_first {
-                let span = self.tree.span_of(step);
-                self.check(
-                    &node.expr,
-                    &node.operators[..at],
-                    span,
-                    Fix::risky("remove the index", [Edit::delete(span)]),
-                );
-            }
-        }
-        visit_traversal(self, node);
-    }
-
-    fn visit_expr(&mut self, node: &Expression) {
-        match node {
+impl Search<'_> {
+    fn visit(&self, part: &Expression) {
+        match part {
+            Expression::Traversal(traversal) => self.check_indexes(traversal),
             Expression::FuncCall(call) => {
                 match (call.name.name.as_str(), call.args.get(0), call.args.get(1)) {
                     ("one", Some(argument @ Expression::Traversal(list)), None) => {
                         let span = self.tree.span_of(argument);
                         let edit =
-                            Edit::replace(self.tree.span_of(node), self.attribute.text(span));
-                        self.check(
-                            &list.expr,
-                            &list.operators,
-                            span,
-                            Fix::risky("remove `one`", [edit]),
-                        );
+                            Edit::replace(self.tree.span_of(part), self.attribute.text(span));
+                        let fix = Fix::risky("remove `one`", [edit]);
+                        self.check(&list.expr, &list.operators, span, fix);
                     }
                     ("lookup", Some(resource), Some(key)) => self.check_lookup(resource, key),
                     _ => {}
@@ -87,21 +65,30 @@ impl Visit for Search<'_> {
                 if let collection @ Expression::Traversal(list) = &each.intro.collection_expr {
                     let span = self.tree.span_of(collection);
                     let edit = Edit::replace(span, format!("[{}]", self.attribute.text(span)));
-                    self.check(
-                        &list.expr,
-                        &list.operators,
-                        span,
-                        Fix::risky("put it in a list", [edit]),
-                    );
+                    let fix = Fix::risky("put it in a list", [edit]);
+                    self.check(&list.expr, &list.operators, span, fix);
                 }
             }
             _ => {}
         }
-        visit_expr(self, node);
     }
-}
 
-impl Search<'_> {
+    /// Checks each `[0]` and `.0` in a traversal.
+    fn check_indexes(&self, traversal: &Traversal) {
+        for (at, step) in traversal.operators.iter().enumerate() {
+            let is_first = match step.value() {
+                TraversalOperator::Index(Expression::Number(index)) => index.as_u64() == Some(0),
+                TraversalOperator::LegacyIndex(index) => *index.value() == 0,
+                _ => false,
+            };
+            if is_first {
+                let span = self.tree.span_of(step);
+                let fix = Fix::risky("remove the index", [Edit::delete(span)]);
+                self.check(&traversal.expr, &traversal.operators[..at], span, fix);
+            }
+        }
+    }
+
     /// Reports the use of a list at `span`, if `start` with its `steps` is an object in the new version.
     fn check(
         &self,

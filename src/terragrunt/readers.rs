@@ -12,11 +12,11 @@ use super::{STACK_FILE, Stacks, Unit, Units};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::parse::unwrapped;
+use crate::syntax::reach::visit_parts;
 use crate::syntax::selections::Selections;
 use crate::types::UNKNOWN_GAP;
 use foldhash::{HashMap, HashSet};
-use hcl_edit::expr::{Expression, FuncCall};
-use hcl_edit::visit::{Visit, visit_func_call};
+use hcl_edit::expr::Expression;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -54,13 +54,6 @@ struct UnitConfig {
     unit: PathBuf,
 }
 
-/// Collects the paths in the calls of [`READ_CONFIG`] in one value.
-struct ReadCallVisitor<'a> {
-    config: Config<'a>,
-    tree: &'a ValueTree<'a>,
-    paths: &'a mut Texts,
-}
-
 /// Returns the name in `find_in_parent_folders("NAME")`.
 fn searched_name(path: &Expression) -> Option<&str> {
     let call = unwrapped(path).as_func_call()?;
@@ -70,31 +63,18 @@ fn searched_name(path: &Expression) -> Option<&str> {
     unwrapped(call.args.get(0)?).as_str()
 }
 
-impl ReadCallVisitor<'_> {
-    /// Adds the possible values of the first argument of a call.
-    fn add_argument(&mut self, path: &Expression) {
-        let texts = self.config.texts(self.tree, path);
-        // If the path depends on the environment, the defaults of `get_env` still select a likely file.
-        if texts.iter().any(|text| text.contains(UNKNOWN)) {
-            self.paths.extend(self.config.default_path(self.tree, path));
-        }
-
-        // A search that fails here can succeed where the unit is copied to.
-        match searched_name(path) {
-            Some(name) if texts == [UNKNOWN] => self.paths.push(format!("{UNKNOWN}{name}")),
-            _ => self.paths.extend(texts),
-        }
+/// Adds the possible values of the first argument of a call to `paths`.
+fn add_argument(path: &Expression, tree: &ValueTree<'_>, config: Config<'_>, paths: &mut Texts) {
+    let texts = config.texts(tree, path);
+    // If the path depends on the environment, the defaults of `get_env` still select a likely file.
+    if texts.iter().any(|text| text.contains(UNKNOWN)) {
+        paths.extend(config.default_path(tree, path));
     }
-}
 
-impl Visit for ReadCallVisitor<'_> {
-    fn visit_func_call(&mut self, call: &FuncCall) {
-        if call.name.name.as_str() == READ_CONFIG
-            && let Some(path) = call.args.get(0)
-        {
-            self.add_argument(path);
-        }
-        visit_func_call(self, call);
+    // A search that fails here can succeed where the unit is copied to.
+    match searched_name(path) {
+        Some(name) if texts == [UNKNOWN] => paths.push(format!("{UNKNOWN}{name}")),
+        _ => paths.extend(texts),
     }
 }
 
@@ -108,8 +88,14 @@ fn paths_in_read_calls(document: Document<'_>, config: Config<'_>) -> Texts {
         if item.is_block() {
             pending.extend(item.items().iter().filter(may_call));
         } else if let Some(tree) = tree_of(item) {
-            ReadCallVisitor { config, tree: &tree, paths: &mut paths }
-                .visit_expr(tree.expression());
+            visit_parts(tree.expression(), &mut |part, _| {
+                if let Some(call) = part.as_func_call()
+                    && call.name.name.as_str() == READ_CONFIG
+                    && let Some(path) = call.args.get(0)
+                {
+                    add_argument(path, &tree, config, &mut paths);
+                }
+            });
         } else {
             paths.extend(unknown_texts());
         }

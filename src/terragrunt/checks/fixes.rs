@@ -5,13 +5,13 @@ use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::unwrapped;
+use crate::syntax::reach::visit_parts;
 use crate::table_checker::Item;
 use crate::terragrunt::Readers;
 use crate::terragrunt::settings::may_merge_deeply;
 use crate::types::constant_bool;
 use hcl_edit::Span as _;
-use hcl_edit::expr::{Expression, ForIntro, FuncCall, TraversalOperator};
-use hcl_edit::visit::{Visit, visit_expr, visit_for_intro, visit_func_call};
+use hcl_edit::expr::{Expression, TraversalOperator};
 use std::path::Path;
 
 /// The deprecated boolean attribute of a `dependency` block.
@@ -96,7 +96,7 @@ fn reference_edits(
     let mut is_unfixable = false;
     document.visit_trees(may_use_include, |tree| {
         let mut uses = IncludeUses { is_only_include, ..IncludeUses::default() };
-        uses.visit_expr(tree.expression());
+        visit_parts(tree.expression(), &mut |part, _| uses.add(part));
 
         is_unfixable |= uses.is_unfixable;
         for span in uses.label_spans {
@@ -107,7 +107,7 @@ fn reference_edits(
     if is_unfixable { None } else { Some(edits) }
 }
 
-/// A visitor that finds the uses of the `include` without a label in an expression.
+/// The uses of the `include` without a label in an expression.
 #[derive(Default)]
 struct IncludeUses {
     /// Whether the file has no other `include` block. A reference is then written `include.locals`, and
@@ -120,8 +120,8 @@ struct IncludeUses {
     is_unfixable: bool,
 }
 
-impl Visit for IncludeUses {
-    fn visit_expr(&mut self, expression: &Expression) {
+impl IncludeUses {
+    fn add(&mut self, expression: &Expression) {
         let is_include =
             |root: &Expression| root.as_variable().is_some_and(|name| name.as_str() == "include");
 
@@ -137,22 +137,14 @@ impl Visit for IncludeUses {
                 Some(_) => {}
                 None => self.is_unfixable = true,
             }
+        } else if let Expression::FuncCall(call) = expression {
+            let name = call.name.name.as_str();
+            let takes_label = name.ends_with("_include") || name == "get_parent_terragrunt_dir";
+            self.is_unfixable |=
+                takes_label && call.args.iter().any(|label| unwrapped(label).as_str() == Some(""));
+        } else if let Expression::ForExpr(each) = expression {
+            let mut names = each.intro.key_var.iter().chain([&each.intro.value_var]);
+            self.is_unfixable |= names.any(|name| name.as_str() == "include");
         }
-
-        visit_expr(self, expression);
-    }
-
-    fn visit_func_call(&mut self, call: &FuncCall) {
-        let name = call.name.name.as_str();
-        let takes_label = name.ends_with("_include") || name == "get_parent_terragrunt_dir";
-        self.is_unfixable |=
-            takes_label && call.args.iter().any(|label| unwrapped(label).as_str() == Some(""));
-        visit_func_call(self, call);
-    }
-
-    fn visit_for_intro(&mut self, intro: &ForIntro) {
-        let mut names = intro.key_var.iter().chain([&intro.value_var]);
-        self.is_unfixable |= names.any(|name| name.as_str() == "include");
-        visit_for_intro(self, intro);
     }
 }

@@ -6,12 +6,12 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::{unknown_function, unknown_symbol, wrong_type};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::reach::visit_parts;
 use crate::types::{
     Access, Certainty, Collection, Functions, Inferred, Problem, Reference, Scope, StepBudget,
     Type, convert, infer, infer_tree,
 };
 use hcl_edit::expr::{Expression, FuncCall, TraversalOperator};
-use hcl_edit::visit::{Visit, visit_traversal_operator};
 use std::rc::Rc;
 
 const SELF: &str = "self";
@@ -45,14 +45,20 @@ impl Condition {
             errors.push(wrong_type::mismatch(span, "condition", &mismatches[0].reason, None));
         }
 
-        let mut attributes = AttributeNames(Vec::new());
-        attributes.visit_expr(tree.expression());
+        let mut attributes = Vec::new();
+        visit_parts(tree.expression(), &mut |part, _| {
+            for step in part.as_traversal().iter().flat_map(|traversal| &traversal.operators) {
+                if let TraversalOperator::GetAttr(name) = step.value() {
+                    attributes.push(name.as_str().to_owned());
+                }
+            }
+        });
 
         Self {
             expression: tree.expression().clone(),
             source: tree.source().to_owned(),
             functions,
-            attributes: attributes.0,
+            attributes,
             items: scope.items,
         }
     }
@@ -202,17 +208,5 @@ impl Scope for AnyBlock {
             problems.push(Problem::mistake(unknown_function::not_evaluated(span, name)));
         }
         is_never_known
-    }
-}
-
-/// A visitor that collects the names in all steps such as `.name`.
-struct AttributeNames(Vec<String>);
-
-impl Visit for AttributeNames {
-    fn visit_traversal_operator(&mut self, node: &TraversalOperator) {
-        if let TraversalOperator::GetAttr(name) = node {
-            self.0.push(name.as_str().to_owned());
-        }
-        visit_traversal_operator(self, node);
     }
 }

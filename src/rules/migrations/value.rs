@@ -5,13 +5,13 @@ use crate::edit::{Edit, apply};
 use crate::messages::unknown_symbol;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::reach::visit_parts;
 use crate::syntax::selections::selections;
 use crate::types::{
     Certainty, Functions, Problem, Reference, STANDARD_FUNCTIONS, Scope, Type, infer, infer_tree,
 };
 use hcl_edit::Span as _;
 use hcl_edit::expr::{Expression, UnaryOperator};
-use hcl_edit::visit::{Visit, visit_expr};
 
 const OLD: &str = "old";
 
@@ -42,7 +42,7 @@ impl NewValue {
         let expression = tree.expression().clone();
 
         let mut positions = Positions::default();
-        positions.visit_expr(&expression);
+        visit_parts(&expression, &mut |part, _| positions.add(part));
         Some(Self { expression, source, uses, positions })
     }
 
@@ -113,8 +113,8 @@ struct Positions {
     in_conditionals: Vec<Span>,
 }
 
-impl Visit for Positions {
-    fn visit_expr(&mut self, node: &Expression) {
+impl Positions {
+    fn add(&mut self, node: &Expression) {
         let span_of = |part: &Expression| Span::from(part.span().unwrap_or_default());
         match node {
             Expression::UnaryOp(operation) => self.operands.push(span_of(&operation.expr)),
@@ -128,7 +128,6 @@ impl Visit for Positions {
             }
             _ => {}
         }
-        visit_expr(self, node);
     }
 }
 

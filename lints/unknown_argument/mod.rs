@@ -2,13 +2,13 @@
 
 pub(crate) mod messages;
 
+use super::unknown_symbol::terraform::check_interface_name;
 use crate::diagnostic::Diagnostic;
 use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{FileId, Id};
 use crate::lint::declare_lint;
-use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::Budget;
-use crate::terraform::model::{Absence, Module, Place, SymbolKind};
+use crate::terraform::model::{Module, Place, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::purpose::Purpose;
 use crate::types::is_known_to_fit;
@@ -89,29 +89,8 @@ fn check_argument(
     message: impl Fn() -> String,
     budget: &mut Budget,
 ) -> Option<Diagnostic> {
-    let name = &argument.name;
-    if module.named(SymbolKind::Variable, &[name]).is_some() {
-        return None;
-    }
-
-    let diagnostic = Diagnostic::new(NAME, argument.span, message());
-    match module.absence(name) {
-        Absence::Certain | Absence::Probable => {}
-        // A part that cannot be read may define the variable, so only a typo is reported.
-        Absence::Possible if budget.spend() => {
-            let intended = module.name_correction(SymbolKind::Variable, name)?;
-            return Some(probable_typo(diagnostic, intended));
-        }
-        // The variable is probably in such a part, or the budget for the search for typos is spent.
-        Absence::Possible | Absence::Unlikely => return None,
-    }
-
-    let known = module.symbols(SymbolKind::Variable).map(|known| known.symbol.name());
-    let diagnostic = match budget.similar_name(name, known) {
-        Some(suggestion) => diagnostic.suggest(argument.span, suggestion),
-        None => diagnostic.help(format!("define `variable \"{name}\"` in the module")),
-    };
-    Some(diagnostic.doubted_if(module.absence(name) == Absence::Probable))
+    let describe = || Diagnostic::new(NAME, argument.span, message());
+    check_interface_name(module, SymbolKind::Variable, argument, budget, &describe)
 }
 
 /// Confirms each suggestion for an argument whose value fits the suggested variable.

@@ -2,7 +2,7 @@
 //! the engine reports it with the functions in `messages.rs`.
 
 pub(crate) mod messages;
-mod terraform;
+pub(super) mod terraform;
 
 use crate::lint::declare_lint;
 use crate::terraform::pass::ModulePass;

@@ -90,10 +90,15 @@ fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut Budget) {
         // Inference reports the outputs that an installed module does not have.
         let is_local = call.source().is_some_and(|source| source.local_path().is_some());
 
+        let output = required.output;
+        let describe = || {
+            let message = format!("module `{}` has no output `{}`", required.call, output.name);
+            Diagnostic::new(NAME, output.span, message)
+        };
         if is_local
             && let Some(called) = context.called(call)
             && let Some(diagnostic) =
-                unknown_output(&called, required.call, required.output, budget)
+                check_interface_name(&called, Kind::Output, output, budget, &describe)
         {
             // In `depends_on`, Terraform accepts an output that does not exist.
             let severity = Severity::warning_if(required.is_dependency);
@@ -201,34 +206,34 @@ fn out_of_scope(reference: &Reference) -> Diagnostic {
         .help("define the data source outside of the `check` block")
 }
 
-/// Returns a diagnostic if the `called` module of the block `module "call_name"` does not have `output`.
-fn unknown_output(
-    called: &Module,
-    call_name: &str,
-    output: &Place,
+/// Returns a diagnostic if `module` has no variable or output, as `kind` says, with the name at `place`.
+/// `describe` creates the diagnostic without a help.
+pub(crate) fn check_interface_name(
+    module: &Module,
+    kind: Kind,
+    place: &Place,
     budget: &mut Budget,
+    describe: &dyn Fn() -> Diagnostic,
 ) -> Option<Diagnostic> {
-    if called.named(Kind::Output, &[&output.name]).is_some() {
+    let name = &place.name;
+    if module.named(kind, &[name]).is_some() {
         return None;
     }
 
-    let name = &output.name;
-    let message = format!("module `{call_name}` has no output `{name}`");
-    let diagnostic = Diagnostic::new(NAME, output.span, message);
-    match called.absence(name) {
+    match module.absence(name) {
         Absence::Certain | Absence::Probable => {}
-        // A part that cannot be read may define the output, so only a typo is reported.
+        // A part that cannot be read may define the name, so only a typo is reported.
         Absence::Possible if budget.spend() => {
-            return Some(probable_typo(diagnostic, called.name_correction(Kind::Output, name)?));
+            return Some(probable_typo(describe(), module.name_correction(kind, name)?));
         }
-        // The output is probably in such a part, or the budget for the search for typos is spent.
+        // The name is probably in such a part, or the budget for the search for typos is spent.
         Absence::Possible | Absence::Unlikely => return None,
     }
 
-    let known = called.symbols(Kind::Output).map(|known| known.symbol.name());
+    let known = module.symbols(kind).map(|known| known.symbol.name());
     let diagnostic = match budget.similar_name(name, known) {
-        Some(suggestion) => diagnostic.suggest(output.span, suggestion),
-        None => diagnostic.help(format!("define `output \"{name}\"` in the module")),
+        Some(suggestion) => describe().suggest(place.span, suggestion),
+        None => describe().help(format!("define `{} \"{name}\"` in the module", kind.noun())),
     };
-    Some(diagnostic.doubted_if(called.absence(name) == Absence::Probable))
+    Some(diagnostic.doubted_if(module.absence(name) == Absence::Probable))
 }

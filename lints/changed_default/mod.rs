@@ -132,11 +132,7 @@ fn write_default(Match { migration, setting, .. }: &Match<'_>, default: &str) ->
         ([], Some((_, attribute))) => vec![setting.block_insertion(attribute, default)?],
         ([set, ..], _) if set.word() == "null" => vec![Edit::replace(set.value_span(), default)],
         ([set, ..], _) => {
-            let span = set.value_span();
-            vec![
-                Edit::insert(span.start as usize, "coalesce("),
-                Edit::insert(span.end as usize, format!(", {default})")),
-            ]
+            Edit::around(set.value_span(), "coalesce(", format!(", {default})")).into()
         }
     };
     Some(Fix::risky(format!("write `{path} = {default}`"), edits))

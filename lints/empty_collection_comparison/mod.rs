@@ -86,12 +86,9 @@ pub(crate) fn never_equal(
         return diagnostic.help("compare the length with 0, after a test for `null`");
     }
 
-    let edits = [
-        Edit::insert(operand.start as usize, "length("),
-        Edit::insert(operand.end as usize, ")"),
-        Edit::replace(literal, "0"),
-    ];
-    diagnostic.fix(Fix::risky("compare the length with 0", edits))
+    let [open, close] = Edit::around(operand, "length(", ")");
+    diagnostic
+        .fix(Fix::risky("compare the length with 0", [open, close, Edit::replace(literal, "0")]))
 }
 
 /// A comparison of an `operand` with the `literal` `[]` or `{}`.

@@ -62,8 +62,6 @@ fn diagnostic(groups: &[Span], room: bool) -> Diagnostic {
     if !room {
         return diagnostic.help("split the condition; parentheses would make it too long");
     }
-    let edits = groups.iter().flat_map(|group| {
-        [Edit::insert(group.start as usize, "("), Edit::insert(group.end as usize, ")")]
-    });
+    let edits = groups.iter().flat_map(|group| Edit::around(*group, "(", ")"));
     diagnostic.fix(Fix::safe("add parentheses around `&&`", edits.collect::<Vec<_>>()))
 }

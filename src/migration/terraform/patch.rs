@@ -293,11 +293,7 @@ impl<'a> Fixer<'a> {
                 for (file, span) in self.whole_references(source, &member.name)? {
                     if !self.context.sources().text(file)[..span.start as usize].ends_with("toset(")
                     {
-                        let around = [
-                            Edit::insert(span.start as usize, "toset("),
-                            Edit::insert(span.end as usize, ")"),
-                        ];
-                        self.add_edits(all, file, around)?;
+                        self.add_edits(all, file, Edit::around(span, "toset(", ")"))?;
                     }
                 }
             }

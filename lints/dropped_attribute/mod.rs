@@ -5,8 +5,7 @@ pub(crate) mod messages;
 
 use crate::lint::declare_lint;
 use crate::syntax::document::Node;
-use crate::syntax::parse::unwrapped;
-use crate::terraform::identifiers::reference_names;
+use crate::terraform::identifiers::plain_reference;
 use crate::terraform::model::{Declaration, Symbol, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::typing::inputs::dropped_attributes;
@@ -78,13 +77,7 @@ fn referenced_local<'a>(
     argument: Node<'_>,
 ) -> Option<&'a Declaration> {
     let tree = argument.tree().filter(|_| !argument.is_json())?;
-    let traversal = unwrapped(tree.expression()).as_traversal()?;
-    let ["local", name] = reference_names(tree.expression())?[..] else { return None };
-
-    // `reference_names` skips indexes, so `local.a[0]` has the same names.
-    if traversal.operators.len() > 1 {
-        return None;
-    }
+    let ["local", name] = plain_reference(tree.expression())?[..] else { return None };
     context.module.named(SymbolKind::Local, &[name])
 }
 

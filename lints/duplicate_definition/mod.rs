@@ -3,7 +3,7 @@
 
 pub(crate) mod messages;
 
-use crate::diagnostic::{Diagnostic, Location};
+use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 
@@ -21,12 +21,12 @@ declare_lint! {
 fn check(context: &ModuleContext<'_>) {
     for duplicate in context.module.duplicates() {
         let first = &context.module.declarations[duplicate.first];
-        let other_file = (first.file != duplicate.file).then(|| context.related(first.file));
+        let place = context.location(first.file, first.header, duplicate.file);
 
         let symbol = &duplicate.symbol;
         let message = format!("{} `{}` is already defined", symbol.kind.noun(), symbol.full_name());
         let diagnostic = Diagnostic::new(NAME, duplicate.header, message)
-            .related_at(Location { file: other_file, span: first.header }, "first defined here")
+            .related_at(place, "first defined here")
             .help("rename or remove one of them");
         context.report(duplicate.file, diagnostic);
     }

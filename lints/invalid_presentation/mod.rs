@@ -15,9 +15,9 @@ use crate::rootform::typing::SymbolKind;
 use crate::rootform::value::{MAX_PRESENTATION, identifier_fault};
 use crate::span::Span;
 use crate::suggest::similar_name;
+use crate::syntax::duplicates::for_each_twice;
 use crate::syntax::json::{JsonString, Property, Value, parse};
 use crate::text::{grouped, invalid, listed, quoted};
-use foldhash::{HashMap, HashMapExt};
 
 declare_lint! {
     name: "invalid-presentation",
@@ -117,17 +117,12 @@ impl Checker<'_> {
             return None;
         };
 
-        let mut seen = HashMap::new();
-        for property in properties {
-            let name = property.name.value(self.text);
-            let span = property.name.span;
-            if let Some(first) = seen.get(&name) {
-                let diagnostic = Diagnostic::new(NAME, span, format!("`{name}` is already set"));
-                self.out.push(diagnostic.related(*first, "first set here"));
-            } else {
-                seen.insert(name, span);
-            }
-        }
+        let names = properties.iter().map(|property| &property.name);
+        let names: Vec<_> = names.map(|name| (name.value(self.text), name.span)).collect();
+        for_each_twice(&names, |name, first, span| {
+            let diagnostic = Diagnostic::new(NAME, span, format!("`{name}` is already set"));
+            self.out.push(diagnostic.related(first, "first set here"));
+        });
         Some(properties)
     }
 

@@ -7,7 +7,7 @@ use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::{Reach, null_test, visit_parts};
-use crate::terraform::identifiers::reference_names;
+use crate::terraform::identifiers::plain_reference;
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::tool::features::SHORT_CIRCUIT;
 use crate::terraform::typing::OLDER_FUNCTIONS;
@@ -227,11 +227,8 @@ fn has_default_for(declared: &Type, name: &str) -> bool {
 
 /// Returns the names in a reference without indexes, such as `rule.port`.
 fn plain_names(expression: &Expression) -> Option<Vec<&str>> {
-    if let Some(name) = expression.as_variable() {
-        return Some(vec![name.as_str()]);
+    match expression.as_variable() {
+        Some(name) => Some(vec![name.as_str()]),
+        None => Some(plain_reference(expression)?.to_vec()),
     }
-
-    let names = reference_names(expression)?.to_vec();
-    let has_only_names = names.len() == 1 + expression.as_traversal()?.operators.len();
-    has_only_names.then_some(names)
 }

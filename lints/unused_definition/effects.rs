@@ -80,10 +80,6 @@ struct FailureSearch<'a> {
 }
 
 impl FailureSearch<'_> {
-    fn type_at(&self, span: Span) -> Type {
-        self.context.typing().types.get(self.file, span).unwrap_or(Type::UNKNOWN)
-    }
-
     fn may_fail(&self, expression: &Expression) -> bool {
         match unwrapped(expression) {
             Expression::Null(_)
@@ -129,7 +125,7 @@ impl FailureSearch<'_> {
                 || self.may_not_convert(&choice.false_expr, target);
         }
 
-        let value = self.type_at(self.tree.span_of(expression));
+        let value = self.context.type_at(self.file, self.tree.span_of(expression));
         // Whether a string converts to a bool or a number depends on its text.
         let depends_on_text = matches!(value.shape(), Shape::String(_))
             && matches!(target.shape(), Shape::Bool(_) | Shape::Number(_));
@@ -219,7 +215,7 @@ impl FailureSearch<'_> {
 
     /// Checks whether the value at `span` is an object that has an attribute, whatever the inputs are.
     fn always_has(&self, span: Span, attribute: &str) -> bool {
-        let value = self.type_at(span);
+        let value = self.context.type_at(self.file, span);
         // Terraform only learns a deferred type from the inputs.
         matches!(value.shape(), Shape::Object(_))
             && value.field(attribute).is_some()

@@ -18,7 +18,7 @@ use crate::types::Field;
 use crate::types::Type;
 use foldhash::HashMap;
 use hcl_edit::expr::Expression;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The objects that are merged into the inputs of the unit in a directory. A later one takes precedence.
@@ -32,11 +32,7 @@ impl Derived for UnitInputs {
 
 /// Evaluates the inputs of a unit. Terragrunt merges it with its last include first.
 fn read_inputs(unit: &Deployment, evaluator: &Evaluator<'_>) -> Vec<Inputs> {
-    let read = |path| {
-        let mut reader = InputReader { evaluator, objects: Vec::new() };
-        reader.add_config(evaluator.config(path, &unit.directory));
-        reader.objects
-    };
+    let read = |path| objects_in(evaluator.config(path, &unit.directory));
     let Some((own_config, included)) = unit.configs.split_first() else { return Vec::new() };
 
     let mut merged = read(own_config);
@@ -187,88 +183,66 @@ fn affects_variables(generated: &Generated, files: Files<'_>) -> bool {
     }
 }
 
-/// The collector of the objects in [`UnitInputs`].
-struct InputReader<'a> {
-    evaluator: &'a Evaluator<'a>,
-    objects: Vec<Inputs>,
+/// Returns the objects in the `inputs` of a file. Each argument of a `merge` is one, so that in
+/// `merge(local.unknown, { a = 1 })` the value of `a` is still known.
+fn objects_in(config: Config<'_>) -> Vec<Inputs> {
+    let file = config.files.get::<ParsedFile>(config.file);
+    let Some(document) = file.valid_document() else {
+        return vec![unknown_object(config, &Type::UNKNOWN)];
+    };
+
+    // A unit without inputs is a scenario too.
+    let Some(attribute) = document.top_level().find("inputs") else {
+        return vec![known_object(config.file.to_owned(), Vec::new())];
+    };
+    let Some(tree) = tree_of(attribute) else {
+        return vec![unknown_object(config, &Type::UNKNOWN)];
+    };
+    let parts = merged_parts(tree.expression());
+    parts.into_iter().map(|part| evaluate_object(config, &tree, part)).collect()
 }
 
-impl InputReader<'_> {
-    fn add_config(&mut self, config: Config<'_>) {
-        let file = config.files.get::<ParsedFile>(config.file);
-        let Some(document) = file.valid_document() else {
-            return self.add_unknown(config, &Type::UNKNOWN);
-        };
+fn known_object(path: PathBuf, values: Vec<Input>) -> Inputs {
+    Inputs { path, values, is_complete: true, other: Type::UNKNOWN }
+}
 
-        // A unit without inputs is a scenario too.
-        let Some(attribute) = document.top_level().find("inputs") else {
-            return self.objects.push(Inputs {
-                path: config.file.to_owned(),
-                values: Vec::new(),
-                is_complete: true,
-                other: Type::UNKNOWN,
-            });
-        };
-        match tree_of(attribute) {
-            Some(tree) => self.add_expression(config, &tree, tree.expression()),
-            None => self.add_unknown(config, &Type::UNKNOWN),
+/// Returns an object whose keys are not known, so that it may set any variable.
+fn unknown_object(config: Config<'_>, object: &Type) -> Inputs {
+    let other = Type::UNKNOWN.due_to(object.first_cause());
+    Inputs { path: config.file.to_owned(), values: Vec::new(), is_complete: false, other }
+}
+
+/// Evaluates an expression, and returns its attributes as inputs.
+fn evaluate_object(config: Config<'_>, tree: &ValueTree<'_>, part: &Expression) -> Inputs {
+    let value = config.value(tree, part);
+    let fields = match value.fields() {
+        Some(fields) if value.is_present() => fields,
+        _ => return unknown_object(config, &value),
+    };
+
+    // An input is shown where its key is written, or else at the whole expression. For
+    // `read_terragrunt_config(…).locals`, the keys are written in the file that is read.
+    let locals_file =
+        if part.is_object() { None } else { config.evaluator.file_with_locals(&value) };
+    let (path, spans_by_name) = match locals_file {
+        Some(path) => {
+            let spans_by_name = spans_of_locals(&path, config.files);
+            (path, spans_by_name)
         }
-    }
+        None => (config.file.to_owned(), spans_of_keys(tree, part)),
+    };
 
-    /// Adds an object whose keys are not known, so that it may set any variable.
-    fn add_unknown(&mut self, config: Config<'_>, object: &Type) {
-        self.objects.push(Inputs {
-            path: config.file.to_owned(),
-            values: Vec::new(),
-            is_complete: false,
-            other: Type::UNKNOWN.due_to(object.first_cause()),
-        });
-    }
-
-    /// Adds the value of `inputs`. Each argument of a `merge` is added separately, so that in
-    /// `merge(local.unknown, { a = 1 })` the value of `a` is still known.
-    fn add_expression(&mut self, config: Config<'_>, tree: &ValueTree<'_>, part: &Expression) {
-        for object in merged_parts(part) {
-            self.add_object(config, tree, object);
-        }
-    }
-
-    /// Evaluates an expression, and adds its attributes as inputs.
-    fn add_object(&mut self, config: Config<'_>, tree: &ValueTree<'_>, part: &Expression) {
-        let value = config.value(tree, part);
-        let fields = match value.fields() {
-            Some(fields) if value.is_present() => fields,
-            _ => return self.add_unknown(config, &value),
-        };
-
-        // An input is shown where its key is written, or else at the whole expression. For
-        // `read_terragrunt_config(…).locals`, the keys are written in the file that is read.
-        let locals_file =
-            if part.is_object() { None } else { self.evaluator.file_with_locals(&value) };
-        let (path, spans_by_name) = match locals_file {
-            Some(path) => {
-                let spans_by_name = spans_of_locals(&path, config.files);
-                (path, spans_by_name)
-            }
-            None => (config.file.to_owned(), spans_of_keys(tree, part)),
-        };
-
-        let whole_span = tree.span_of(part);
-        let fallback = InputSpans { name_span: whole_span, value_span: whole_span };
-        let input = |field: &Field| {
-            let InputSpans { name_span, value_span } =
-                spans_by_name.get(&*field.name).copied().unwrap_or(fallback);
-            let value = field.of.clone().marked(value.marks());
-            let value = if config.files.is_confidential(&path) { value.hidden() } else { value };
-            Input { name: field.name.clone(), value, name_span, value_span }
-        };
-        self.objects.push(Inputs {
-            values: fields.iter().map(input).collect(),
-            path,
-            is_complete: true,
-            other: Type::UNKNOWN,
-        });
-    }
+    let whole_span = tree.span_of(part);
+    let fallback = InputSpans { name_span: whole_span, value_span: whole_span };
+    let input = |field: &Field| {
+        let InputSpans { name_span, value_span } =
+            spans_by_name.get(&*field.name).copied().unwrap_or(fallback);
+        let value = field.of.clone().marked(value.marks());
+        let value = if config.files.is_confidential(&path) { value.hidden() } else { value };
+        Input { name: field.name.clone(), value, name_span, value_span }
+    };
+    let values = fields.iter().map(input).collect();
+    known_object(path, values)
 }
 
 /// The place where an input is written.

@@ -102,7 +102,7 @@ impl<'a> Evaluator<'a> {
 /// A configuration that is evaluated for a unit.
 #[derive(Clone, Copy)]
 pub(super) struct Config<'a> {
-    evaluator: &'a Evaluator<'a>,
+    pub(super) evaluator: &'a Evaluator<'a>,
     pub(super) files: Files<'a>,
     /// The directory of the unit, where relative paths start.
     pub(super) unit: &'a Path,

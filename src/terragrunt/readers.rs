@@ -103,6 +103,24 @@ fn paths_in_read_calls(document: Document<'_>, config: Config<'_>) -> Texts {
     paths
 }
 
+/// Returns the names that a file selects from a section of other configurations, such as `a` in `.locals.a`.
+/// Returns `None` if it may use any name.
+pub(super) fn names_read_from(
+    section: &str,
+    reader: &Path,
+    files: Files<'_>,
+) -> Option<Vec<String>> {
+    let file = files.get::<ParsedFile>(reader);
+    let selections = Selections::with_name(file.valid_document()?, section);
+    if !selections.is_complete {
+        return None;
+    }
+
+    // Without a name, the object is used as a whole or with a computed key.
+    let names = selections.found.iter().flat_map(|selection| selection.steps_after(section));
+    names.map(|name| Some(name?.text.to_string())).collect()
+}
+
 /// Returns the paths of the includes whose values a configuration may see.
 fn exposed_paths(document: Document<'_>, config: Config<'_>) -> Texts {
     let mut paths = Vec::new();

@@ -1,8 +1,7 @@
 //! Finds the local values of a file that other files may use, so that they are not reported as unused.
 
-use crate::db::{Derived, Files, ParsedFile};
-use crate::syntax::selections::Selections;
-use crate::terragrunt::readers::own_unit;
+use crate::db::{Derived, Files};
+use crate::terragrunt::readers::{names_read_from, own_unit};
 use crate::terragrunt::{Readers, STACK_FILE};
 use foldhash::HashSet;
 use std::path::Path;
@@ -29,9 +28,9 @@ impl Derived for ExportedLocals {
 
         let mut names = HashSet::default();
         for reader in readers.readers_of(path) {
-            match &*files.get::<UsedImports>(reader) {
-                UsedImports::Any => return Self::All,
-                UsedImports::Named(selected) => names.extend(selected.iter().cloned()),
+            match &files.get::<UsedImports>(reader).0 {
+                None => return Self::All,
+                Some(selected) => names.extend(selected.iter().cloned()),
             }
         }
         Self::Named(names)
@@ -47,28 +46,11 @@ impl ExportedLocals {
     }
 }
 
-/// The local values of other files that a file may use.
-enum UsedImports {
-    Any,
-    /// The names after `.locals.`.
-    Named(Vec<String>),
-}
+/// The local values of other files that a file may use, or `None` if it may use any.
+struct UsedImports(Option<Vec<String>>);
 
 impl Derived for UsedImports {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        let file = files.get::<ParsedFile>(path);
-        let Some(document) = file.valid_document() else { return Self::Any };
-        let Selections { found, is_complete: true } = Selections::with_name(document, "locals")
-        else {
-            return Self::Any;
-        };
-
-        let mut names = Vec::new();
-        for local in found.iter().flat_map(|selection| selection.steps_after("locals")) {
-            // Without a name, the object is used as a whole or with a computed key.
-            let Some(local) = local else { return Self::Any };
-            names.push(local.text.to_string());
-        }
-        Self::Named(names)
+        Self(names_read_from("locals", path, files))
     }
 }

@@ -5,17 +5,16 @@ use super::CHECKED_FILE;
 use super::passed_outputs;
 use super::read_inputs::misspellings;
 use super::unit_module::UnitModule;
-use crate::db::{Files, ParsedFile, parent};
+use crate::db::{Files, parent};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{missing_argument, unknown_argument};
 use crate::syntax::document::Document;
-use crate::syntax::selections::Selections;
 use crate::table_checker::{Checker, Item};
 use crate::terraform::model::module_paths;
 use crate::terraform::scripts::Scripts;
 use crate::terraform::typing::{Interface, Written};
 use crate::terragrunt::known_inputs::UnitInputs;
-use crate::terragrunt::readers::{is_template, runs_in_place};
+use crate::terragrunt::readers::{is_template, names_read_from, runs_in_place};
 use crate::terragrunt::settings::{may_merge_deeply, may_pass_variable};
 use crate::terragrunt::symbols::ModuleNames;
 use crate::terragrunt::{Readers, Unit};
@@ -155,14 +154,8 @@ fn check_names<'a>(
 /// Checks whether another configuration may read an input of the one at `path`.
 fn may_be_read(path: &Path, name: &str, files: Files<'_>) -> bool {
     let may_read = |reader: &Path| {
-        let file = files.get::<ParsedFile>(reader);
-        let Some(document) = file.valid_document() else { return true };
-
-        Selections::with_name(document, "inputs").may_have(|selection| {
-            selection
-                .steps_after("inputs")
-                .any(|input| input.is_none_or(|input| input.text == name))
-        })
+        names_read_from("inputs", reader, files)
+            .is_none_or(|names| names.iter().any(|read| read == name))
     };
 
     Readers::around(path, files).readers_of(path).into_iter().any(may_read)

@@ -1,7 +1,7 @@
 //! The values of the `inputs` of a unit, with which its module is evaluated.
 
 use super::Unit;
-use super::evaluation::{Config, Evaluator, tree_of};
+use super::evaluation::{Config, Evaluator, local_attributes, tree_of};
 use super::readers::is_template;
 use super::settings::{merge_strategies, value_sources};
 use super::unit::merged_parts;
@@ -267,8 +267,7 @@ fn spans_of_locals(path: &Path, files: Files<'_>) -> HashMap<String, InputSpans>
     let file = files.get::<ParsedFile>(path);
     let Some(document) = file.document() else { return HashMap::default() };
 
-    let locals = document.top_level().blocks("locals", 0).flat_map(|block| block.items().iter());
-    let entries = locals.map(|local| {
+    let entries = local_attributes(document).map(|local| {
         let spans = InputSpans { name_span: local.name_span(), value_span: local.value_span() };
         (local.name().into_owned(), spans)
     });

@@ -1,6 +1,7 @@
 //! Refuses to rename a local value or a block label of a configuration if a use of it may be missed.
 
 use super::Readers;
+use super::evaluation::local_attributes;
 use super::readers::READ_CONFIG;
 use crate::analysis::symbols::Rename;
 use crate::db::{Files, ParsedFile};
@@ -97,7 +98,7 @@ struct ConfigLocal<'t> {
 
 fn config_locals(document: Document<'_>) -> Vec<ConfigLocal<'_>> {
     let mut found = Vec::new();
-    for local in document.top_level().blocks("locals", 0).flat_map(|block| block.items().iter()) {
+    for local in local_attributes(document) {
         if let Some(tree) = local.tree()
             && let Some(call) = tree.expression().as_func_call()
             && call.name.name.as_str() == READ_CONFIG

@@ -1,6 +1,7 @@
 //! Finds the values that a configuration passes to secret variables of its modules.
 
 use super::Readers;
+use super::evaluation::local_attributes;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::span::Span;
 use crate::syntax::document::Node;
@@ -72,9 +73,8 @@ impl Secrets {
 
         // For `password = local.key`, the secret is written in the definition of `key`.
         let Some(document) = file.document() else { return secrets };
-        let locals =
-            document.top_level().blocks("locals", 0).flat_map(|block| block.items().iter());
-        let mut unvisited: HashMap<_, _> = locals.map(|local| (local.name(), local)).collect();
+        let mut unvisited: HashMap<_, _> =
+            local_attributes(document).map(|local| (local.name(), local)).collect();
         while let Some(name) = secrets.pending_locals.pop() {
             let Some(local) = unvisited.remove(name.as_str()) else { continue };
             // The arguments of a call, such as the path of a file, are not its result.

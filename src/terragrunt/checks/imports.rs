@@ -4,21 +4,17 @@
 use super::INCLUDE;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::messages::unknown_symbol;
-use crate::syntax::document::{Document, Node, ValueTree};
+use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::table_checker::{
     Checker, Item, LOCAL, Mention, failure, fits_step, named_step, unknown_name,
 };
-use crate::terragrunt::evaluation::{CertainText, tree_of};
+use crate::terragrunt::evaluation::{CertainText, local_attributes, tree_of};
 use crate::terragrunt::readers::{READ_CONFIG, config_at, own_unit, runs_in_place};
 use crate::types::{Field, Marks, Problem, Reference, Type, infer_constant};
 use foldhash::HashMap;
 use hcl_edit::expr::Expression;
 use std::path::{Path, PathBuf};
-
-fn local_attributes(document: Document<'_>) -> impl Iterator<Item = Node<'_>> {
-    document.top_level().blocks("locals", 0).flat_map(|block| block.items().iter())
-}
 
 /// Returns an object with an unknown attribute for each item.
 fn object_of<'t>(items: impl Iterator<Item = Node<'t>>) -> Type {

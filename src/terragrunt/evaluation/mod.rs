@@ -11,7 +11,7 @@ pub(super) use crate::path::{relative_path, with_slashes};
 
 use crate::analysis::{Edge, PathCollector};
 use crate::db::Files;
-use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::document::{Document, Node, ValueTree};
 use crate::table_checker::has_placeholder;
 use crate::types::{Causes, Field};
 use crate::types::{Marks, StepBudget, Type, convert};
@@ -39,6 +39,11 @@ pub(super) fn unknown_texts() -> Texts {
 /// Returns the tree of the value of an attribute. Those in JSON are not evaluated.
 pub(super) fn tree_of(attribute: Node<'_>) -> Option<ValueTree<'_>> {
     if attribute.is_json() { None } else { attribute.tree() }
+}
+
+/// Returns the items of all `locals` blocks.
+pub(super) fn local_attributes(document: Document<'_>) -> impl Iterator<Item = Node<'_>> {
+    document.top_level().blocks("locals", 0).flat_map(|block| block.items().iter())
 }
 
 /// The state that the evaluations for one unit share.

@@ -1,7 +1,7 @@
 //! The names that expressions can use: local values, and those of included and read configurations.
 
 use super::choices::Choices;
-use super::{Config, tree_of};
+use super::{Config, local_attributes, tree_of};
 use crate::db::{ParsedFile, parent};
 use crate::messages::missing_file;
 use crate::span::Span;
@@ -110,10 +110,8 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
         let parsed = self.config.files.get::<ParsedFile>(file);
 
         let mut fields = Vec::new();
-        for block in parsed.valid_document()?.top_level().blocks("locals", 0) {
-            for local in block.items().iter() {
-                fields.push(Field::new(local.name(), self.evaluate_local(file, &local.name())?));
-            }
+        for local in local_attributes(parsed.valid_document()?) {
+            fields.push(Field::new(local.name(), self.evaluate_local(file, &local.name())?));
         }
         Some(Type::object(fields))
     }

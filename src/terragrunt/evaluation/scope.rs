@@ -6,12 +6,13 @@ use crate::db::{ParsedFile, parent};
 use crate::messages::missing_file;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
+use crate::table_checker::named_step;
 use crate::terraform::deployment::orchestrator;
 use crate::terragrunt::TERRAGRUNT;
 use crate::terragrunt::secrets;
 use crate::types::Certainty;
-use crate::types::{Access, Field, Functions, Problem, Reference, Scope, StepBudget, Type, infer};
 use crate::types::{Answering, File, FileRequest};
+use crate::types::{Field, Functions, Problem, Reference, Scope, StepBudget, Type, infer};
 use foldhash::HashMap;
 use hcl_edit::expr::{Expression, FuncCall};
 use std::path::{Path, PathBuf};
@@ -187,11 +188,7 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
 
 /// Returns the name in a step such as `.name` or `["name"]`.
 fn step_name<'a>(reference: &Reference<'a>, step: usize) -> Option<&'a str> {
-    match reference.steps.get(step)?.access {
-        Access::Attribute(name) => Some(name),
-        Access::Index(key) => key.as_str(),
-        _ => None,
-    }
+    Some(named_step(reference, step)?.name)
 }
 
 impl Scope for ConfigScope<'_, '_> {

@@ -10,14 +10,14 @@
 
 use super::lexer::lex;
 use super::literal::is_trivia;
+use super::reach::visit_parts;
 use super::token::TokenKind;
 use crate::span::Span;
 use crate::text::contains_rare;
 use hcl_edit::Span as _;
-use hcl_edit::expr::{Expression, FuncName, ObjectKey, TraversalOperator};
+use hcl_edit::expr::{Expression, ObjectKey, TraversalOperator};
 use hcl_edit::parser::parse_expr;
 use hcl_edit::template::Element;
-use hcl_edit::visit::Visit;
 
 /// Maximum number of keys in a parsed object, since hcl-edit takes quadratic time for them.
 const MAX_KEYS: usize = 2_000;
@@ -53,20 +53,13 @@ pub(crate) fn key_name(key: &ObjectKey) -> Option<&str> {
 
 /// Checks whether `expr` contains a call of a built-in function whose name `is_wanted`.
 pub(crate) fn calls_any(expr: &Expression, is_wanted: &dyn Fn(&str) -> bool) -> bool {
-    struct Search<'a> {
-        is_wanted: &'a dyn Fn(&str) -> bool,
-        has_call: bool,
-    }
-
-    impl Visit for Search<'_> {
-        fn visit_func_name(&mut self, name: &FuncName) {
-            self.has_call |= !name.is_namespaced() && (self.is_wanted)(&name.name);
+    let mut has_call = false;
+    visit_parts(expr, &mut |part, _| {
+        if let Expression::FuncCall(call) = part {
+            has_call |= !call.name.is_namespaced() && is_wanted(&call.name.name);
         }
-    }
-
-    let mut search = Search { is_wanted, has_call: false };
-    search.visit_expr(expr);
-    search.has_call
+    });
+    has_call
 }
 
 /// A literal key of an object.

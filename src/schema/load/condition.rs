@@ -12,10 +12,10 @@ use crate::schema::rules::{Located, Validation};
 use crate::schema::types::Type;
 use crate::span::Span;
 use crate::syntax::document::Block as Written;
+use crate::syntax::reach::visit_parts;
 use crate::types::{STANDARD_FUNCTIONS, Signature};
 use hcl_edit::Span as _;
-use hcl_edit::expr::{BinaryOperator, Expression, ForExpr, FuncCall, UnaryOperator};
-use hcl_edit::visit::{Visit, visit_expr, visit_for_expr, visit_func_call};
+use hcl_edit::expr::{BinaryOperator, Expression, UnaryOperator};
 
 impl Loader<'_> {
     /// Reads the condition and the message of a `validation` block. `of` is the type of the
@@ -39,8 +39,7 @@ impl Loader<'_> {
             return None;
         };
 
-        let mut names = Names::default();
-        names.visit_expr(&condition);
+        let names = Names::of(&condition);
         if let Some((name, part)) = names.unknown_variable() {
             self.fault(reading.file, invalid_schema::unknown_variable(source.place(part), name));
             return None;
@@ -143,8 +142,7 @@ fn unfit(mut expr: &Expression, source: &str, of: &Type, expected: Operand) -> O
         return never.then(|| format!("expected {expected}, but `self` is {}", of.noun()));
     }
 
-    let mut names = Names::default();
-    names.visit_expr(expr);
+    let names = Names::of(expr);
     if names.uses_self || !names.variables.is_empty() || !names.functions.is_empty() {
         return None;
     }
@@ -166,37 +164,33 @@ struct Names {
 }
 
 impl Names {
+    fn of(expr: &Expression) -> Self {
+        let mut names = Self::default();
+        visit_parts(expr, &mut |part, _| names.add(part));
+        names
+    }
+
+    fn add(&mut self, part: &Expression) {
+        let span = part.span().map(Span::from);
+        match part {
+            Expression::Variable(name) if name.as_str() == "self" => self.uses_self = true,
+            Expression::Variable(name) => self.variables.push((name.as_str().to_owned(), span)),
+            Expression::FuncCall(call) => {
+                let parts = call.name.namespace.iter().chain([&call.name.name]);
+                let parts: Vec<&str> = parts.map(|part| part.as_str()).collect();
+                self.functions.push((parts.join("::"), span));
+            }
+            Expression::ForExpr(each) => {
+                let variables = each.intro.key_var.iter().chain([&each.intro.value_var]);
+                self.bound.extend(variables.map(|name| name.as_str().to_owned()));
+            }
+            _ => {}
+        }
+    }
+
     /// Returns the first undefined variable.
     fn unknown_variable(&self) -> Option<(&str, Option<Span>)> {
         let unbound = |(name, _): &&(String, _)| !self.bound.contains(name);
         self.variables.iter().find(unbound).map(|(name, span)| (name.as_str(), *span))
-    }
-}
-
-impl Visit for Names {
-    fn visit_expr(&mut self, expr: &Expression) {
-        if let Expression::Variable(name) = expr {
-            let span = hcl_edit::Span::span(expr).map(Span::from);
-            if name.as_str() == "self" {
-                self.uses_self = true;
-            } else {
-                self.variables.push((name.as_str().to_owned(), span));
-            }
-        }
-        visit_expr(self, expr);
-    }
-
-    fn visit_func_call(&mut self, call: &FuncCall) {
-        let span = hcl_edit::Span::span(call).map(Span::from);
-        let parts: Vec<&str> =
-            call.name.namespace.iter().chain([&call.name.name]).map(|part| part.as_str()).collect();
-        self.functions.push((parts.join("::"), span));
-        visit_func_call(self, call);
-    }
-
-    fn visit_for_expr(&mut self, expr: &ForExpr) {
-        self.bound.push(expr.intro.value_var.as_str().to_owned());
-        self.bound.extend(expr.intro.key_var.as_ref().map(|name| name.as_str().to_owned()));
-        visit_for_expr(self, expr);
     }
 }

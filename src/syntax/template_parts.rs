@@ -11,6 +11,7 @@ use hcl_edit::template::{
 };
 use smallvec::{SmallVec, smallvec};
 use std::borrow::Cow;
+use std::mem;
 use std::ops::Range;
 
 /// Part of a template, with unescaped and stripped literals.
@@ -72,9 +73,7 @@ pub(crate) fn heredoc_parts<'t>(heredoc: &'t HeredocTemplate, text: &'t str) -> 
 
     let mut parts =
         parts(&heredoc.template, Literals { source, form: Form::Indented }, Markers::NONE);
-    let mut found = Indent { line_start: true, least: None };
-    found.measure(&parts);
-    Indent { line_start: true, ..found }.remove(&mut parts);
+    unindent(&mut parts);
     parts
 }
 
@@ -186,80 +185,63 @@ fn unescape_heredoc(raw: &str) -> Cow<'_, str> {
     }
 }
 
-/// Common indentation of the lines of a `<<-` heredoc, in characters. Blank lines are ignored and
-/// not changed.
-struct Indent {
-    line_start: bool,
-    least: Option<usize>,
+/// Removes the common indentation, in characters, from the lines of a `<<-` heredoc. Blank lines are
+/// ignored and not changed.
+fn unindent(parts: &mut [Part<'_>]) {
+    let mut lines = LineStarts { literals: Vec::new(), has_tag: false, is_next: true };
+    lines.add(parts);
+    // A line that starts with a tag has no indentation.
+    if lines.has_tag {
+        return;
+    }
+
+    let indentation = |text: &str| text.chars().take_while(|c| c.is_whitespace()).count();
+    let least = lines.literals.iter().map(|text| indentation(text)).min().unwrap_or(0);
+    for text in lines.literals {
+        narrow(text, |line| without_first_chars(line, least));
+    }
 }
 
-impl Indent {
-    fn measure(&mut self, parts: &[Part<'_>]) {
+/// The parts that start the lines of a heredoc, except for blank lines.
+struct LineStarts<'p, 't> {
+    literals: Vec<&'p mut Cow<'t, str>>,
+    /// Whether one of them is an interpolation or the tag of a directive.
+    has_tag: bool,
+    /// Whether the next part starts a line.
+    is_next: bool,
+}
+
+impl<'p, 't> LineStarts<'p, 't> {
+    fn add(&mut self, parts: &'p mut [Part<'t>]) {
         for part in parts {
             match part {
                 Part::Literal(text) => {
-                    if self.line_start && !is_blank_line(text) {
-                        let own = text.chars().take_while(|c| c.is_whitespace()).count();
-                        self.least = Some(self.least.map_or(own, |least| least.min(own)));
+                    let starts_line = mem::replace(&mut self.is_next, text.ends_with('\n'));
+                    if starts_line && !is_blank_line(text) {
+                        self.literals.push(text);
                     }
-                    self.line_start = text.ends_with('\n');
                 }
-                Part::Interpolation(_) => self.tag(),
+                Part::Interpolation(_) => self.add_tag(),
                 Part::If { yes, no, .. } => {
-                    self.tag();
-                    self.measure(yes);
+                    self.add_tag();
+                    self.add(yes);
                     if let Some(no) = no {
-                        self.tag();
-                        self.measure(no);
+                        self.add_tag();
+                        self.add(no);
                     }
-                    self.tag();
+                    self.add_tag();
                 }
                 Part::For { body, .. } => {
-                    self.tag();
-                    self.measure(body);
-                    self.tag();
+                    self.add_tag();
+                    self.add(body);
+                    self.add_tag();
                 }
             }
         }
     }
 
-    /// Handles an interpolation or the tag of a directive. At the start of a line, it means that
-    /// the line has no indentation.
-    fn tag(&mut self) {
-        if self.line_start {
-            self.least = Some(0);
-        }
-        self.line_start = false;
-    }
-
-    fn remove(&mut self, parts: &mut [Part<'_>]) {
-        let least = self.least.unwrap_or(0);
-        for part in parts {
-            match part {
-                Part::Literal(text) => {
-                    let cut = self.line_start && !is_blank_line(text);
-                    self.line_start = text.ends_with('\n');
-                    if cut {
-                        narrow(text, |line| without_first_chars(line, least));
-                    }
-                }
-                Part::Interpolation(_) => self.line_start = false,
-                Part::If { yes, no, .. } => {
-                    self.line_start = false;
-                    self.remove(yes);
-                    if let Some(no) = no {
-                        self.line_start = false;
-                        self.remove(no);
-                    }
-                    self.line_start = false;
-                }
-                Part::For { body, .. } => {
-                    self.line_start = false;
-                    self.remove(body);
-                    self.line_start = false;
-                }
-            }
-        }
+    fn add_tag(&mut self) {
+        self.has_tag |= mem::take(&mut self.is_next);
     }
 }
 

@@ -2,13 +2,12 @@
 //! only values that cannot be the body of a block are checked. The schema decides whether a block
 //! can be repeated.
 
-use super::tree::{Document, Kind, Value};
+use super::tree::{Document, Kind, Property, Value};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{duplicate_attribute, duplicate_object_key};
 use crate::sort;
 use crate::span::Span;
-use std::borrow::Cow;
-use std::collections::HashMap;
+use crate::syntax::duplicates::for_each_twice;
 
 /// How a JSON text is interpreted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -24,14 +23,22 @@ pub enum Dialect {
 /// and `duplicate-object-key` in other objects.
 pub fn duplicates(text: &str, document: &Document, dialect: Dialect) -> Vec<Diagnostic> {
     let mut diagnostics = Vec::new();
-    let mut seen = HashMap::new();
+    let mut names = Vec::new();
     // Values that are still to be checked, and whether they are certainly bodies.
     let mut pending = vec![(&document.value, true)];
     while let Some((value, is_body)) = pending.pop() {
         match &value.kind {
-            Kind::Object(_) => {
-                object(text, value, is_body, &mut seen, &mut diagnostics);
-                let inside = value.as_object().unwrap_or_default().iter().map(|p| &p.value);
+            Kind::Object(properties) => {
+                names.clear();
+                for Property { name, .. } in properties.iter().filter(|p| is_attribute(&p.value)) {
+                    names.push((name.value(text), name.span));
+                }
+                names.retain(|(name, _)| name != "//");
+                for_each_twice(&names, |name, first, again| {
+                    diagnostics.push(duplicate(name, is_body, first, again));
+                });
+
+                let inside = properties.iter().map(|p| &p.value);
                 let bodies = dialect == Dialect::Rootform;
                 pending.extend(inside.filter(|v| !v.is_scalar()).map(|v| (v, bodies)));
             }
@@ -43,33 +50,6 @@ pub fn duplicates(text: &str, document: &Document, dialect: Dialect) -> Vec<Diag
     }
     sort::by_key(&mut diagnostics, |diagnostic| diagnostic.span);
     diagnostics
-}
-
-fn object<'t>(
-    text: &'t str,
-    value: &Value,
-    is_body: bool,
-    seen: &mut HashMap<Cow<'t, str>, Span>,
-    diagnostics: &mut Vec<Diagnostic>,
-) {
-    let properties = value.as_object().unwrap_or_default();
-    if properties.len() < 2 {
-        return;
-    }
-
-    seen.clear();
-    for property in properties.iter().filter(|property| is_attribute(&property.value)) {
-        let name = property.name.value(text);
-        if name == "//" {
-            continue;
-        }
-        match seen.get(&name) {
-            Some(&first) => diagnostics.push(duplicate(&name, is_body, first, property.name.span)),
-            None => {
-                seen.insert(name, property.name.span);
-            }
-        }
-    }
 }
 
 /// Whether a value certainly belongs to an attribute. A block is an object or an array of objects.

@@ -25,7 +25,6 @@ use crate::span::Span;
 use crate::syntax::outline::{Item, Outline};
 use crate::syntax::token::{Token, TokenKind};
 use std::cell::OnceCell;
-use std::cmp::Ordering;
 use std::ops::Range;
 
 /// Collects the suppressions in `text`. `custom_names` are those of the custom lints.
@@ -245,18 +244,8 @@ impl<'a> ItemCursor<'a> {
 
     /// Returns the item whose name is the token with the index `token`, by binary search.
     fn starting_at(&self, token: usize) -> Option<&'a Item> {
-        let mut low = 0;
-        let mut high = self.outline.len();
-        while low < high {
-            let middle = low.midpoint(high);
-            let item = self.outline.item(middle);
-            match item.name.cmp(&token) {
-                Ordering::Less => low = middle + 1,
-                Ordering::Equal => return Some(item),
-                Ordering::Greater => high = middle,
-            }
-        }
-        None
+        let item = self.outline.item(self.outline.last_starting_by(token)?);
+        (item.name == token).then_some(item)
     }
 }
 

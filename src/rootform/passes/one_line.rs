@@ -31,23 +31,13 @@ pub(super) fn mark_unsafe_fixes(
 /// Checks whether the attribute at the byte `at` is in a block and on the line of its opening
 /// brace.
 fn in_one_line(tokens: &[Token], outline: &Outline, at: u32) -> bool {
-    // Items are sorted by the position of their names, and a block comes directly before its first
-    // item.
-    let mut low = 0;
-    let mut high = outline.len();
-    while low < high {
-        let middle = low.midpoint(high);
-        if tokens[outline.item(middle).name].span.start <= at {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
+    let token = tokens.partition_point(|token| token.span.start <= at).checked_sub(1);
+    let item = token.and_then(|token| outline.last_starting_by(token));
+    // A block comes directly before its first item.
+    let Some(block) = item.and_then(|item| item.checked_sub(1)) else { return false };
+    let has_items = outline.after(block) > block + 1;
+    let Some(brace) = outline.item(block).brace.filter(|_| has_items) else { return false };
 
-    let Some(block) = low.checked_sub(2) else { return false };
-    let Some(brace) = outline.item(block).brace.filter(|_| outline.after(block) >= low) else {
-        return false;
-    };
     let first = tokens[brace + 1..].iter().find(|token| token.kind != TokenKind::BlockComment);
     first.is_some_and(|token| !token.kind.ends_line())
 }

@@ -63,8 +63,7 @@ impl<'t> Syntax<'t> {
     }
 
     pub(super) fn span(&self, item: &Item) -> Span {
-        let tokens = self.tokens();
-        tokens[item.name].span.to(tokens[item.end.max(item.name + 1) - 1].span)
+        item.span(self.tokens())
     }
 
     pub(super) fn name(&self, item: &Item) -> &'t str {
@@ -73,10 +72,7 @@ impl<'t> Syntax<'t> {
 
     /// Returns the span from the type of a block to its last label, or the name of an attribute.
     pub(super) fn header(&self, item: &Item) -> Span {
-        let labels = &self.tokens()[item.labels()];
-        let last = labels.iter().rfind(|token| !token.kind.is_comment());
-        let name = self.tokens()[item.name].span;
-        last.map_or(name, |last| name.to(last.span))
+        item.header(self.tokens())
     }
 
     /// Returns the items that contain the byte at `offset` or end there, from the outside to the

@@ -7,6 +7,7 @@ use super::literal::{is_trivia, span_of};
 use super::recent_trees;
 use super::token::{Token, TokenKind};
 use super::validator::Events;
+use crate::span::Span;
 use hcl_edit::expr::Expression;
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
@@ -64,6 +65,19 @@ impl Item {
     /// Returns the tokens of the labels of a block, with the comments between them.
     pub fn labels(&self) -> Range<usize> {
         self.name + 1..self.brace.unwrap_or(self.name + 1)
+    }
+
+    /// Returns the span of all its tokens.
+    #[inline]
+    pub(crate) fn span(&self, tokens: &[Token]) -> Span {
+        tokens[self.name].span.to(tokens[self.end.max(self.name + 1) - 1].span)
+    }
+
+    /// Returns the span from the type of a block to its last label, or the name of an attribute.
+    pub(crate) fn header(&self, tokens: &[Token]) -> Span {
+        let name = tokens[self.name].span;
+        let last = tokens[self.labels()].iter().rfind(|token| !token.kind.is_comment());
+        last.map_or(name, |last| name.to(last.span))
     }
 }
 

@@ -317,8 +317,7 @@ pub(crate) fn native_item<'t>(
     let item = outline.item(index);
     let token = tokens[item.name];
     let name = Name { text: Cow::Borrowed(token.text(text)), span: token.span };
-    let last = tokens[item.end.max(item.name + 1) - 1];
-    let span = token.span.to(last.span);
+    let span = item.span(tokens);
 
     if !item.is_block() {
         let value = ValueRef::Native(&tokens[item.inside(tokens)]);

@@ -247,10 +247,7 @@ impl<'t> Node<'t> {
     /// Returns the span of the whole item.
     pub(crate) fn extent(self) -> Span {
         match self.syntax {
-            Syntax::Native(node) => {
-                let item = node.item();
-                node.tokens[item.name].span.to(node.tokens[item.end.max(item.name + 1) - 1].span)
-            }
+            Syntax::Native(node) => node.item().span(node.tokens),
             Syntax::Json(node) if node.is_in_array() => node.value.span,
             Syntax::Json(node) => node.property.span(),
         }
@@ -381,12 +378,7 @@ impl<'t> Node<'t> {
     /// Returns the span that stands for a block in diagnostics; see [`Block::header`].
     pub(crate) fn header(self) -> Span {
         match self.syntax {
-            Syntax::Native(node) => {
-                let name = node.tokens[node.item().name].span;
-                let labels = &node.tokens[node.item().labels()];
-                let last = labels.iter().rfind(|token| !token.kind.is_comment());
-                last.map_or(name, |last| name.to(last.span))
-            }
+            Syntax::Native(node) => node.item().header(node.tokens),
             Syntax::Json(node) => match node.property.value.as_array() {
                 Some([_, _, ..]) if node.is_in_array() => {
                     Span::new(0, 1).shifted(node.value.span.start)

@@ -118,12 +118,10 @@ fn levels<'a>(text: &'a str, tokens: &[Token], start: usize) -> Vec<Level<'a>> {
                 level.commas += usize::from(kind == T::Comma);
                 level.earlier.extend(level.key.take());
             }
-            kind if kind.opens() || matches!(kind, T::OpenQuote | T::OpenHeredoc) => {
+            kind if kind.opens_group() => {
                 outer.push(std::mem::replace(&mut level, Level::new(at, kind)));
             }
-            kind if kind.closes() || matches!(kind, T::CloseQuote | T::CloseHeredoc) => {
-                level = outer.pop().unwrap_or(level);
-            }
+            kind if kind.closes_group() => level = outer.pop().unwrap_or(level),
             _ => {}
         }
     }

@@ -104,12 +104,9 @@ fn brackets(syntax: &Syntax<'_>) -> Vec<Span> {
     let mut open = Vec::new();
     let mut found = Vec::new();
     for token in syntax.tokens() {
-        if token.kind.opens() || matches!(token.kind, TokenKind::OpenQuote | TokenKind::OpenHeredoc)
-        {
+        if token.kind.opens_group() {
             open.push(token.span);
-        } else if token.kind.closes()
-            || matches!(token.kind, TokenKind::CloseQuote | TokenKind::CloseHeredoc)
-        {
+        } else if token.kind.closes_group() {
             found.extend(open.pop().map(|start: Span| start.to(token.span)));
         }
     }

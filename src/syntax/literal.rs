@@ -155,10 +155,8 @@ pub fn group(tokens: &[Token]) -> Option<usize> {
     let mut depth = 0_usize;
     for (n, token) in tokens.iter().enumerate() {
         match token.kind {
-            TokenKind::OpenQuote | TokenKind::OpenHeredoc => depth += 1,
-            TokenKind::CloseQuote | TokenKind::CloseHeredoc => depth = depth.checked_sub(1)?,
-            kind if kind.opens() => depth += 1,
-            kind if kind.closes() => depth = depth.checked_sub(1)?,
+            kind if kind.opens_group() => depth += 1,
+            kind if kind.closes_group() => depth = depth.checked_sub(1)?,
             _ => {}
         }
         if depth == 0 {
@@ -245,9 +243,9 @@ fn closing_delimiters(tokens: &[Token]) -> Vec<usize> {
     let mut closers = vec![usize::MAX; tokens.len()];
     let mut open = Vec::new();
     for (at, Token { kind, .. }) in tokens.iter().enumerate() {
-        if matches!(kind, TokenKind::OpenQuote | TokenKind::OpenHeredoc) || kind.opens() {
+        if kind.opens_group() {
             open.push(at);
-        } else if matches!(kind, TokenKind::CloseQuote | TokenKind::CloseHeredoc) || kind.closes() {
+        } else if kind.closes_group() {
             let Some(opened) = open.pop() else { break };
             closers[opened] = at;
         }

@@ -204,6 +204,16 @@ impl TokenKind {
         self.nesting() < 0
     }
 
+    /// Like [`Self::opens`], but also for the start of a string or a heredoc.
+    pub(crate) const fn opens_group(self) -> bool {
+        matches!(self, Self::OpenQuote | Self::OpenHeredoc) || self.opens()
+    }
+
+    /// Like [`Self::closes`], but also for the end of a string or a heredoc.
+    pub(crate) const fn closes_group(self) -> bool {
+        matches!(self, Self::CloseQuote | Self::CloseHeredoc) || self.closes()
+    }
+
     /// Returns the change in the number of open brackets and template sequences: 1, 0 or -1.
     #[inline]
     pub const fn nesting(self) -> i32 {

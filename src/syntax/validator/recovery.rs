@@ -17,17 +17,10 @@ impl<E: Events> Checker<'_, E> {
         let mut depth = 0_usize;
         while let Some(token) = self.tokens.get(self.at).copied() {
             match token.kind {
-                T::OpenQuote | T::OpenHeredoc => depth += 1,
-                kind if kind.opens() => depth += 1,
-                T::CloseQuote | T::CloseHeredoc if depth > 0 => depth -= 1,
-                kind if kind.closes() && depth > 0 => depth -= 1,
-                T::CloseQuote
-                | T::CloseHeredoc
-                | T::CloseSequence
-                | T::CloseBrace
-                | T::CloseBracket
-                | T::CloseParen => {
-                    if let Some(state) = self.close_at(token.kind) {
+                kind if kind.opens_group() => depth += 1,
+                kind if kind.closes_group() && depth > 0 => depth -= 1,
+                kind if kind.closes_group() => {
+                    if let Some(state) = self.close_at(kind) {
                         return state;
                     }
                 }
@@ -230,10 +223,8 @@ impl<E: Events> Checker<'_, E> {
                     return;
                 }
                 T::CloseQuote | T::CloseHeredoc if depth == 0 => return,
-                T::OpenQuote | T::OpenHeredoc => depth += 1,
-                T::CloseQuote | T::CloseHeredoc => depth -= 1,
-                _ if kind.opens() => depth += 1,
-                _ if kind.closes() => depth = depth.saturating_sub(1),
+                _ if kind.opens_group() => depth += 1,
+                _ if kind.closes_group() => depth = depth.saturating_sub(1),
                 _ => {}
             }
             self.at += 1;

@@ -199,7 +199,11 @@ impl<E: Events> Checker<'_, E> {
 
     /// Checks the part of a `for` expression after `for`, up to `in`.
     fn for_intro(&mut self, object: bool) -> Step {
-        self.turn_into_for(object);
+        if object {
+            // The brace was reported as the start of an object.
+            self.events.close_object();
+        }
+        self.turn_into(Frame::ForCollection(object));
         self.for_names()?;
         Ok(State::Operand)
     }
@@ -216,14 +220,6 @@ impl<E: Events> Checker<'_, E> {
             return Err(self.bad_for("expected `in` before the collection"));
         }
         Ok(())
-    }
-
-    /// Turns the object or tuple that was just opened into a `for` expression.
-    fn turn_into_for(&mut self, object: bool) {
-        if object {
-            self.events.close_object();
-        }
-        self.turn_into(Frame::ForCollection(object));
     }
 
     /// Checks what follows one of the expressions of a `for` expression.

@@ -221,10 +221,14 @@ impl<E: Events> Checker<'_, E> {
         match open.frame {
             Frame::Attribute => self.end_of_attribute(),
             Frame::OneLineAttribute => self.end_of_one_line_block(),
-            Frame::Paren => self.end_of_paren(),
+            Frame::Paren => {
+                self.end_of_enclosed(T::CloseParen, "write one expression in parentheses")
+            }
             Frame::Call => self.after_argument(),
             Frame::Tuple => self.after_element(),
-            Frame::Index => self.end_of_index(),
+            Frame::Index => {
+                self.end_of_enclosed(T::CloseBracket, "write one expression as the index")
+            }
             Frame::ObjectKey => self.after_key(),
             Frame::ObjectValue => self.after_value(),
             Frame::ForCollection(_)
@@ -251,26 +255,16 @@ impl<E: Events> Checker<'_, E> {
         }
     }
 
-    fn end_of_paren(&mut self) -> Step {
-        if self.eat(T::CloseParen) {
+    /// Checks for the bracket `close` after a single expression.
+    fn end_of_enclosed(&mut self, close: T, help: &str) -> Step {
+        if self.eat(close) {
             self.pop();
             return Ok(State::After);
         }
         if let Some(diagnostic) = self.unclosed_before(self.at) {
             return Err(diagnostic);
         }
-        Err(self.not_closed("write one expression in parentheses"))
-    }
-
-    fn end_of_index(&mut self) -> Step {
-        if self.eat(T::CloseBracket) {
-            self.pop();
-            return Ok(State::After);
-        }
-        if let Some(diagnostic) = self.unclosed_before(self.at) {
-            return Err(diagnostic);
-        }
-        Err(self.not_closed("write one expression as the index"))
+        Err(self.not_closed(help))
     }
 }
 

@@ -117,15 +117,8 @@ impl<'t> LineIndex<'t> {
     /// Returns the span of `line` (starting at 1) without its line break and byte order mark, or
     /// `None` if the line does not exist.
     pub fn line_span(&self, line: u32) -> Option<Span> {
-        let index = line.checked_sub(1)? as usize;
-        let mut start = *self.starts.get(index)? as usize;
-        let end = match self.starts.get(index + 1) {
-            Some(&next) => {
-                let end = next as usize - 1;
-                end - usize::from(self.text[start..end].ends_with('\r'))
-            }
-            None => self.text.len(),
-        };
+        let start = *self.starts.get(line.checked_sub(1)? as usize)?;
+        let Range { mut start, end } = self.line_around(start as usize);
         if start == 0 && has_bom(self.text) {
             start = BOM.len_utf8();
         }

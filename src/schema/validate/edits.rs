@@ -6,7 +6,7 @@ use crate::edit::{Edit, Fix};
 use crate::eval::Value as Constant;
 use crate::messages::missing_attribute;
 use crate::schema::Attribute as Declared;
-use crate::source::text::LineEnding;
+use crate::source::text::line_break;
 use crate::span::Span;
 use crate::syntax::document::{Block, BodyRef, Document};
 use crate::syntax::json::{self, Kind, Property, Value};
@@ -73,12 +73,6 @@ fn json_insertion(property: &str, body: BodyRef<'_>) -> Option<Edit> {
         Some(last) => Edit::insert(last.span().end as usize, format!(", {property}")),
         None => Edit::replace(object.span, format!("{{ {property} }}")),
     })
-}
-
-/// Returns the line ending of `text`.
-fn line_break(text: &str) -> &'static str {
-    let first = text.find('\n').map_or("", |at| &text[..at]);
-    if first.ends_with('\r') { LineEnding::CrLf.as_str() } else { LineEnding::Lf.as_str() }
 }
 
 /// Formats a value as an HCL literal. Returns `None` for `null`, infinite numbers and strings that

@@ -4,7 +4,7 @@
 
 use super::redact::masked_part;
 use crate::diagnostic::Diagnostic;
-use crate::source::text::LineIndex;
+use crate::source::text::{LineIndex, ceil_char_boundary, floor_char_boundary};
 use crate::span::{Span, overlapping};
 use std::borrow::Cow;
 use std::collections::HashMap;
@@ -51,14 +51,10 @@ impl<'t> Fingerprints<'t> {
         let line = self.index.position(diagnostic.span.start).line;
         let Some(span) = self.index.line_span(line) else { return "".into() };
         let at = diagnostic.span.start as usize;
-        let mut start = span.range().start.max(at.saturating_sub(REACH)).min(span.range().end);
-        let mut end = span.range().end.min(at + REACH).max(start);
-        while !self.text.is_char_boundary(start) {
-            start -= 1;
-        }
-        while !self.text.is_char_boundary(end) {
-            end += 1;
-        }
+        let start = span.range().start.max(at.saturating_sub(REACH)).min(span.range().end);
+        let end = span.range().end.min(at + REACH).max(start);
+        let start = floor_char_boundary(self.text, start);
+        let end = ceil_char_boundary(self.text, end);
         masked_part(self.text, overlapping(self.hidden, Span::new(start, end)), start..end)
     }
 }

@@ -4,7 +4,7 @@
 
 use super::escape::{ELLIPSIS, Shown, is_plain, shown};
 use crate::diagnostic::HIDDEN;
-use crate::source::text::LineIndex;
+use crate::source::text::{LineIndex, ceil_char_boundary, floor_char_boundary};
 use crate::span::{Span, overlapping};
 use std::ops::Range;
 
@@ -36,14 +36,8 @@ pub(super) struct Excerpt {
 /// Returns `range` limited to `text` and to character boundaries, without a line break at its end.
 /// If it has too many lines, only the first is included.
 pub(super) fn fitted(text: &str, range: Range<usize>) -> Range<usize> {
-    let mut start = range.start.min(text.len());
-    while !text.is_char_boundary(start) {
-        start -= 1;
-    }
-    let mut end = range.end.clamp(start, text.len());
-    while !text.is_char_boundary(end) {
-        end += 1;
-    }
+    let start = floor_char_boundary(text, range.start);
+    let end = ceil_char_boundary(text, range.end.max(start));
 
     let covered = &text[start..end];
     if covered.match_indices('\n').nth(MAX_LINES).is_some() {

@@ -2,6 +2,7 @@
 
 use crate::diff;
 use crate::edit::{Edit, apply};
+use crate::source::text::floor_char_boundary;
 use crate::span::Span;
 use gen_lsp_types::{Position, PositionEncodingKind, Range, TextEdit};
 use similar::DiffOp;
@@ -87,10 +88,7 @@ impl<'t> Positions<'t> {
     /// Returns the position of the byte at `offset`. An offset inside a character is treated as its
     /// first byte.
     pub(super) fn position(&self, offset: usize) -> Position {
-        let mut offset = offset.min(self.text.len());
-        while !self.text.is_char_boundary(offset) {
-            offset -= 1;
-        }
+        let offset = floor_char_boundary(self.text, offset);
         let line = self.starts.partition_point(|start| *start <= offset) - 1;
 
         let (known, known_line, column) = self.last.get();

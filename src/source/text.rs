@@ -18,6 +18,16 @@ pub fn strip_bom(text: &str) -> &str {
     text.strip_prefix(BOM).unwrap_or(text)
 }
 
+/// Like `str::floor_char_boundary`, which needs Rust 1.91.
+pub(crate) fn floor_char_boundary(text: &str, offset: usize) -> usize {
+    (0..=offset.min(text.len())).rfind(|at| text.is_char_boundary(*at)).unwrap_or(0)
+}
+
+/// Like `str::ceil_char_boundary`, which needs Rust 1.91.
+pub(crate) fn ceil_char_boundary(text: &str, offset: usize) -> usize {
+    (offset..text.len()).find(|at| text.is_char_boundary(*at)).unwrap_or(text.len())
+}
+
 /// A position in a text, as line and column.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Position {
@@ -66,10 +76,7 @@ impl<'t> LineIndex<'t> {
     ///
     /// An offset after the end is treated as the end, and one inside a character as its first byte.
     pub fn position(&self, offset: u32) -> Position {
-        let mut offset = self.text.len().min(offset as usize);
-        while !self.text.is_char_boundary(offset) {
-            offset -= 1;
-        }
+        let offset = floor_char_boundary(self.text, offset as usize);
         let after = self.starts.partition_point(|&start| start as usize <= offset);
         let start = self.starts[after - 1] as usize;
         let marked = start == 0 && offset > 0 && has_bom(self.text);

@@ -1,6 +1,7 @@
 //! Paths for tools that expect them relative to the root of a repository, with `/` as the separator
 //! or as a URI.
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use std::path::{Component, Path, PathBuf};
 
 /// The directory that paths of a run are relative to, and the one that paths for other tools are
@@ -110,18 +111,9 @@ fn joined(path: &Path) -> String {
 
 /// Percent-encodes every byte of `path` except for `/` and the unreserved characters of RFC 3986.
 fn encoded(path: &str) -> String {
-    let mut out = String::with_capacity(path.len());
-    for byte in path.bytes() {
-        if byte.is_ascii_alphanumeric() || b"-._~/".contains(&byte) {
-            out.push(char::from(byte));
-        } else {
-            out.push('%');
-            for digit in [byte >> 4, byte & 15] {
-                out.extend(char::from_digit(digit.into(), 16).map(|c| c.to_ascii_uppercase()));
-            }
-        }
-    }
-    out
+    const ESCAPED: &AsciiSet =
+        &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b'/');
+    utf8_percent_encode(path, ESCAPED).to_string()
 }
 
 #[cfg(all(test, unix))]

@@ -25,13 +25,13 @@ pub(super) fn begin(custom: &[Arc<CustomLint>]) -> String {
         (unchecked::NAME, "file that cannot be read", unchecked::PAGE),
         (unformatted::NAME, "file that is not formatted", unformatted::PAGE),
     ] {
-        rules.push(written(&other_rule(name, summary, page, Level::Deny)));
+        rules.push(written(&plain_rule(name, summary, page, Level::Deny)));
     }
 
     // Several configurations can define a name.
     let custom: BTreeMap<_, _> = custom.iter().map(|lint| (lint.name, lint)).collect();
     for (name, lint) in custom {
-        rules.push(written(&other_rule(name, &lint.message, &lint.page(), lint.level)));
+        rules.push(written(&plain_rule(name, &lint.message, &lint.page(), lint.level)));
     }
 
     let rules = rules.join(",\n");
@@ -244,24 +244,16 @@ fn description(lint: &Declaration) -> String {
 }
 
 fn rule(lint: &Declaration) -> Rule<'static> {
-    let level = lint.group.default_level();
+    let tags = std::iter::once(lint.group.name()).chain(lint.codes.iter().copied()).collect();
     Rule {
-        id: lint.name,
-        short_description: Text { text: lint.summary },
         full_description: Text { text: description(lint) },
-        help: Help { text: lint.page, markdown: lint.page },
-        default_configuration: Configuration {
-            enabled: level != Level::Allow,
-            level: level.word(),
-        },
-        properties: RuleProperties {
-            tags: std::iter::once(lint.group.name()).chain(lint.codes.iter().copied()).collect(),
-        },
+        properties: RuleProperties { tags },
+        ..plain_rule(lint.name, lint.summary, lint.page, lint.group.default_level())
     }
 }
 
-/// Returns the rule for a name that is not that of a built-in lint.
-fn other_rule<'a>(id: &'static str, summary: &'a str, page: &'a str, level: Level) -> Rule<'a> {
+/// Returns a rule without tags, whose description is its summary.
+fn plain_rule<'a>(id: &'static str, summary: &'a str, page: &'a str, level: Level) -> Rule<'a> {
     Rule {
         id,
         short_description: Text { text: summary },

@@ -2,8 +2,6 @@
 
 use super::{Decoder, Value};
 use crate::config::style::{DEFAULT_LINE_WIDTH, FmtTable, LINE_WIDTHS, STYLE_NAMES};
-use crate::suggest::{did_you_mean, similar_name};
-use crate::text::listed;
 use toml::de::DeValue;
 
 const KEYS: [&str; 7] = [
@@ -37,16 +35,12 @@ impl Decoder<'_> {
     }
 
     fn is_full_style(&mut self, value: &Value<'_>) -> Option<bool> {
-        let name = self.string("style", value)?.value;
-        if STYLE_NAMES.contains(&name.as_str()) {
-            return Some(name == "full");
+        let name = self.string("style", value)?;
+        if STYLE_NAMES.contains(&name.value.as_str()) {
+            return Some(name.value == "full");
         }
 
-        let help = match similar_name(&name, &STYLE_NAMES) {
-            Some(near) => did_you_mean(near),
-            None => format!("use {}", listed(&STYLE_NAMES, "or")),
-        };
-        self.errors.push(self.error(value, format!("unknown style `{name}`")).help(help));
+        self.unknown_word("style", &name.value, name.span, &STYLE_NAMES);
         None
     }
 

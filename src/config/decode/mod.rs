@@ -274,19 +274,11 @@ impl Decoder<'_> {
     }
 
     fn level(&mut self, value: &Value<'_>) -> Option<Level> {
-        let name = self.string("level", value)?.value;
-        let level = Level::from_name(&name);
+        let name = self.string("level", value)?;
+        let level = Level::from_name(&name.value);
         if level.is_none() {
-            let error = self.error(value, format!("unknown level `{name}`"));
-            self.errors.push(error.help(
-                match similar_name(
-                    &name,
-                    &[Level::Allow, Level::Warn, Level::Deny].map(Level::name),
-                ) {
-                    Some(near) => did_you_mean(near),
-                    None => "use `allow`, `warn` or `deny`".to_owned(),
-                },
-            ));
+            let known = [Level::Allow, Level::Warn, Level::Deny].map(Level::name);
+            self.unknown_word("level", &name.value, name.span, &known);
         }
         level
     }

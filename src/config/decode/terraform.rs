@@ -207,7 +207,7 @@ impl Decoder<'_> {
         }
     }
 
-    fn unknown_word(&mut self, noun: &str, word: &str, span: Span, known: &[&str]) {
+    pub(super) fn unknown_word(&mut self, noun: &str, word: &str, span: Span, known: &[&str]) {
         let help =
             similar_name(word, known).map_or(format!("use {}", listed(known, "or")), did_you_mean);
         self.report(span, format!("unknown {noun} `{word}`"), &help);

@@ -3,6 +3,7 @@
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Safety, apply};
 use crate::sort;
+use crate::span::Span;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -88,7 +89,7 @@ impl<'d, T> Candidate<'d, T> {
     /// Adds the edits in the file with this index and text.
     pub(crate) fn with_part(mut self, file: usize, text: &str, edits: &'d [Edit]) -> Self {
         if !edits.is_empty() {
-            self.parts.push(Part { file, edits, extent: Extent::of_fix(edits, text) });
+            self.parts.push(Part { file, edits, extent: extent(edits, text) });
         }
         self
     }
@@ -99,59 +100,42 @@ impl<'d, T> Candidate<'d, T> {
 pub(crate) struct Part<'d> {
     pub(crate) file: usize,
     pub(crate) edits: &'d [Edit],
-    extent: Extent,
+    extent: Span,
 }
 
 impl Part<'_> {
     /// Checks whether the two cannot be applied together.
     fn conflicts_with(&self, other: &Self, is_same_lint: bool) -> bool {
-        if !self.extent.touches(other.extent) {
+        if !touch(self.extent, other.extent) {
             return false;
         }
 
         // Fixes of the same lint may enclose each other, as long as their edits do not touch.
         !is_same_lint
-            || self.edits.iter().map(Extent::of_edit).any(|edit| {
-                other.edits.iter().any(|other_edit| edit.touches(Extent::of_edit(other_edit)))
-            })
+            || self.edits.iter().any(|a| other.edits.iter().any(|b| touch(a.span, b.span)))
     }
 }
 
-/// The bytes of an edit, or those from the first edit of a fix to the last.
-#[derive(Clone, Copy)]
-struct Extent {
-    start: u32,
-    end: u32,
+/// Returns the span from the first edit of a fix to the last.
+fn extent(edits: &[Edit], text: &str) -> Span {
+    // A fix that only changes line endings takes up the whole text, so that it is applied
+    // before any other text is inserted.
+    if edits.iter().all(|edit| matches!(edit.text.as_str(), "\n" | "\r\n")) {
+        return Span::new(0, text.len());
+    }
+
+    edits.iter().map(|edit| edit.span).reduce(Span::to).unwrap_or_default()
 }
 
-impl Extent {
-    fn of_edit(edit: &Edit) -> Self {
-        Self { start: edit.span.start, end: edit.span.end }
-    }
-
-    fn of_fix(edits: &[Edit], text: &str) -> Self {
-        // A fix that only changes line endings takes up the whole text, so that it is applied
-        // before any other text is inserted.
-        if edits.iter().all(|edit| matches!(edit.text.as_str(), "\n" | "\r\n")) {
-            return Self { start: 0, end: text.len() as u32 };
-        }
-
-        let start = edits.iter().map(|edit| edit.span.start).min().unwrap_or(0);
-        let end = edits.iter().map(|edit| edit.span.end).max().unwrap_or(0);
-        Self { start, end }
-    }
-
-    /// Checks whether the two overlap or are adjacent.
-    fn touches(self, other: Self) -> bool {
-        self.start <= other.end && other.start <= self.end
-    }
+/// Checks whether two spans overlap or are adjacent.
+fn touch(a: Span, b: Span) -> bool {
+    a.start <= b.end && b.start <= a.end
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::edit::Fix;
-    use crate::span::Span;
 
     /// Returns the text after fixes of these lints, each of which replaces one span.
     fn fixed(fixes: &[(&'static str, Safety, (usize, usize), &str)]) -> Option<String> {

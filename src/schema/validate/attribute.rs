@@ -259,30 +259,17 @@ pub(crate) fn broken_rule(rules: &AttributeRules, value: &Value) -> Option<&'sta
     let is_false = |validation| {
         matches!(evaluate_condition(validation, value), Constant::Known(Value::Bool(false)))
     };
+    let excludes = |all: &Located<Vec<Value>>| {
+        !all.value.is_empty() && !all.value.iter().any(|one| one.equals(value))
+    };
+    let is_below = |min: &Located<Number>| measured.as_ref().is_some_and(|own| *own < min.value);
+    let is_above = |max: &Located<Number>| measured.as_ref().is_some_and(|own| *own > max.value);
+
     let checks = [
-        (
-            "enum",
-            rules.permitted.as_ref().is_some_and(|all| {
-                !all.value.is_empty() && !all.value.iter().any(|one| one.equals(value))
-            }),
-        ),
+        ("enum", rules.permitted.as_ref().is_some_and(excludes)),
         ("pattern", failed_pattern(rules, value).is_some()),
-        (
-            "min",
-            rules
-                .min
-                .as_ref()
-                .zip(measured.as_ref())
-                .is_some_and(|(min, measured)| *measured < min.value),
-        ),
-        (
-            "max",
-            rules
-                .max
-                .as_ref()
-                .zip(measured.as_ref())
-                .is_some_and(|(max, measured)| *measured > max.value),
-        ),
+        ("min", rules.min.as_ref().is_some_and(is_below)),
+        ("max", rules.max.as_ref().is_some_and(is_above)),
         ("validation", rules.validations.iter().any(is_false)),
     ];
     checks.into_iter().find_map(|(rule, is_broken)| is_broken.then_some(rule))

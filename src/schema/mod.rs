@@ -271,6 +271,20 @@ impl Schema {
         ids.any(|id| declares(self.body(id)) && !self.blocks().any(|block| block.body == id))
     }
 
+    /// Returns a body, and those of its variants and nested blocks at any depth, each once.
+    fn reachable_from(&self, start: BodyId) -> impl Iterator<Item = BodyId> {
+        let mut seen = HashSet::from_iter([start]);
+        let mut pending = vec![start];
+        std::iter::from_fn(move || {
+            let id = pending.pop()?;
+            let body = self.body(id);
+            let variants = body.variants.iter().map(|variant| variant.body);
+            let blocks = body.items.iter().filter_map(Item::as_block).map(|block| block.body);
+            pending.extend(variants.chain(blocks).filter(|id| seen.insert(*id)));
+            Some(id)
+        })
+    }
+
     /// Returns the blocks declared in all bodies, starting with the last body.
     fn blocks(&self) -> impl Iterator<Item = &Block> {
         let items = self.index().blocks.iter().map(|(body, item)| &self.bodies[*body].items[*item]);

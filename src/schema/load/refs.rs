@@ -113,14 +113,7 @@ impl Loader<'_> {
     /// they do not appear in messages.
     pub(super) fn drop_unused(&mut self, first: usize) {
         let Some(root) = self.documents[first].root else { return };
-        let mut used = HashSet::from([root]);
-        let mut pending = vec![root];
-        while let Some(id) = pending.pop() {
-            let body = self.schema.body(id);
-            let variants = body.variants.iter().map(|variant| variant.body);
-            let blocks = body.items.iter().filter_map(Item::as_block).map(|block| block.body);
-            pending.extend(variants.chain(blocks).filter(|id| used.insert(*id)));
-        }
+        let used: HashSet<BodyId> = self.schema.reachable_from(root).collect();
 
         for (id, body) in self.schema.bodies_mut().enumerate() {
             if !used.contains(&BodyId(id)) {

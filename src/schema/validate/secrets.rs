@@ -10,7 +10,6 @@ use crate::suggest::similar_name;
 use crate::syntax::document::{Block, BodyRef, Document, ValueRef};
 use crate::syntax::json::Value;
 use crate::syntax::token::{Token, TokenKind as T};
-use std::collections::HashSet;
 
 impl<'t> Walk<'t, '_> {
     /// Records the sensitive values in a body, except those in declared blocks.
@@ -154,21 +153,8 @@ impl<'t> Walk<'t, '_> {
 
     /// Checks whether a body or its nested blocks declare a sensitive attribute.
     fn holds_secrets(&self, id: BodyId) -> bool {
-        let mut seen = HashSet::from([id]);
-        let mut pending = vec![id];
-        while let Some(id) = pending.pop() {
-            let body = self.schema.body(id);
-            let variants = body.variants.iter().map(|variant| variant.body);
-            pending.extend(variants.filter(|id| seen.insert(*id)));
-            for item in &body.items {
-                match item {
-                    Item::Attribute(attribute) if attribute.is_sensitive() => return true,
-                    Item::Block(block) if seen.insert(block.body) => pending.push(block.body),
-                    _ => {}
-                }
-            }
-        }
-        false
+        let items = self.schema.reachable_from(id).flat_map(|id| &self.schema.body(id).items);
+        items.filter_map(Item::as_attribute).any(Attribute::is_sensitive)
     }
 }
 

@@ -147,12 +147,7 @@ fn block(
     (min, max): (usize, Option<usize>),
     body: BodyId,
 ) -> Item {
-    let rule = |name: &&str| LabelRule {
-        name: (*name).to_owned(),
-        pattern: None,
-        permitted: None,
-        description: None,
-    };
+    let rule = |name: &&str| LabelRule::unconstrained((*name).to_owned());
     let rules = BlockRules { labels: labels.iter().map(rule).collect(), ..BlockRules::default() };
     Item::Block(Block {
         block_type: block_type.into(),

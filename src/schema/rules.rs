@@ -178,6 +178,13 @@ pub struct LabelRule {
     pub description: Option<String>,
 }
 
+impl LabelRule {
+    /// Returns the rule for a label that can have any value.
+    pub(super) const fn unconstrained(name: String) -> Self {
+        Self { name, pattern: None, permitted: None, description: None }
+    }
+}
+
 /// Group of siblings of which at least one must be set.
 #[derive(Clone, Debug)]
 pub struct Group {

@@ -159,13 +159,12 @@ impl Loader<'_> {
 
         let Some(names) = names.filter(|names| !names.value.is_empty()) else { return rules };
         let span = names.origin.map_or(block.header, |origin| origin.span);
-        if rules.is_empty() {
-            return names.value.into_iter().map(unconstrained).collect();
-        }
         if names.value.len() != rules.len() {
-            let diagnostic = invalid_schema::label_count(span, names.value.len(), rules.len());
-            self.fault(reading.file, diagnostic);
-            return names.value.into_iter().map(unconstrained).collect();
+            if !rules.is_empty() {
+                let diagnostic = invalid_schema::label_count(span, names.value.len(), rules.len());
+                self.fault(reading.file, diagnostic);
+            }
+            return names.value.into_iter().map(LabelRule::unconstrained).collect();
         }
 
         // Use the order of `label_names` if both contain the same names.
@@ -264,8 +263,4 @@ impl Loader<'_> {
         }
         Some(Located { value: count?, origin: number.origin })
     }
-}
-
-fn unconstrained(name: String) -> LabelRule {
-    LabelRule { name, pattern: None, permitted: None, description: None }
 }

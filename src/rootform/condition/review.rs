@@ -152,7 +152,7 @@ impl<'e, 't> Review<'e, 't> {
         // enough. `is_or` marks the cases that differ.
         let is_or = binary.operator == Operator::Or;
         let scope = if is_or { scope.negated() } else { scope.clone() };
-        let mut group = Group { expr, operator: binary.operator, is_or, part, entries: Vec::new() };
+        let mut entries = Vec::new();
         let mut nested = Vec::new();
         for member in parts {
             let found = verdict(member.core);
@@ -169,35 +169,34 @@ impl<'e, 't> Review<'e, 't> {
                 let is_negated = member.negated != is_or;
                 let verdict = if is_negated { verdict.negated() } else { verdict };
                 let term = Term { expr: member.core, negated: member.negated };
-                group.entries.push((Entry { subject, verdict, term, is_negated: is_or }, *member));
+                entries.push((Entry { subject, verdict, term, is_negated: is_or }, *member));
             }
             if member.is_compound() {
                 nested.push(*member);
             }
         }
 
-        let Some(reported) = group.compare(&scope, &mut self.found) else { return };
-        self.nested(&nested, &group, &reported, &scope);
+        let reported = vec![false; entries.len()];
+        let mut group =
+            Group { expr, operator: binary.operator, is_or, part, entries, scope, reported };
+        if !group.check_whole(&mut self.found) {
+            group.compare(&mut self.found);
+            self.nested(&nested, &group);
+        }
     }
 
     /// Checks the operands of `group` that are chains themselves, each with the other operands in
-    /// its scope. Skips the operands that are `reported`.
-    fn nested(
-        &mut self,
-        nested: &[Member<'e, 't>],
-        group: &Group<'e, 't>,
-        reported: &[bool],
-        scope: &Scope<'e, 't>,
-    ) {
+    /// its scope. Skips the operands that have been reported.
+    fn nested(&mut self, nested: &[Member<'e, 't>], group: &Group<'e, 't>) {
         for member in nested {
             let own = group.entries.iter().position(|(_, m)| std::ptr::eq(m.core, member.core));
-            if own.is_some_and(|at| reported[at]) {
+            if own.is_some_and(|at| group.reported[at]) {
                 continue;
             }
 
-            let mut inner = scope.clone();
+            let mut inner = group.scope.clone();
             for (at, (entry, _)) in group.entries.iter().enumerate() {
-                if !reported[at] && Some(at) != own {
+                if !group.reported[at] && Some(at) != own {
                     inner.holding.push(entry.clone());
                 }
             }
@@ -242,30 +241,29 @@ struct Group<'e, 't> {
     is_or: bool,
     part: Option<Part<'e, 't>>,
     entries: Vec<(Entry<'e, 't>, Member<'e, 't>)>,
+    scope: Scope<'e, 't>,
+    /// For each entry, whether it has been reported and must be ignored from then on.
+    reported: Vec<bool>,
 }
 
 impl<'e, 't> Group<'e, 't> {
-    /// Compares the operands with each other and with the scope. Returns for each operand whether
-    /// it has been reported and must be ignored from then on, or `None` if the whole expression can
-    /// be removed.
-    fn compare(
-        &self,
-        scope: &Scope<'e, 't>,
-        found: &mut Vec<Observation<'e, 't>>,
-    ) -> Option<Vec<bool>> {
-        let mut reported = vec![false; self.entries.len()];
-        let mut seen = vec![false; self.entries.len()];
-        if let Some(part) = self.part {
-            for (entry, _) in &self.entries {
-                if let Some(by) = scope.failing_about(entry).find(|by| by.absorbs(entry)) {
-                    // The two are joined by the other operator.
-                    let operator = if self.is_or { Operator::And } else { Operator::Or };
-                    found.push(Observation::Implied { part, by: by.term, operator });
-                    return None;
-                }
+    /// Reports the whole expression if it can be removed in its scope, and returns whether it can.
+    fn check_whole(&self, found: &mut Vec<Observation<'e, 't>>) -> bool {
+        let Some(part) = self.part else { return false };
+        for (entry, _) in &self.entries {
+            if let Some(by) = self.scope.failing_about(entry).find(|by| by.absorbs(entry)) {
+                // The two are joined by the other operator.
+                let operator = if self.is_or { Operator::And } else { Operator::Or };
+                found.push(Observation::Implied { part, by: by.term, operator });
+                return true;
             }
         }
+        false
+    }
 
+    /// Compares the operands with each other and with the scope.
+    fn compare(&mut self, found: &mut Vec<Observation<'e, 't>>) {
+        let mut seen = vec![false; self.entries.len()];
         for at in 0..self.entries.len() {
             if seen[at] {
                 continue;
@@ -280,29 +278,22 @@ impl<'e, 't> Group<'e, 't> {
                 seen[*n] = true;
             }
 
-            if !self.contradictions(&about, scope, found, &mut reported) {
-                self.implied(&about, scope, found, &mut reported);
+            if !self.contradictions(&about, found) {
+                self.implied(&about, found);
             }
         }
-        Some(reported)
     }
 
     /// Reports contradictions between the entries `about`, which have the same subject. Returns
     /// whether there are any.
-    fn contradictions(
-        &self,
-        about: &[usize],
-        scope: &Scope<'e, 't>,
-        found: &mut Vec<Observation<'e, 't>>,
-        reported: &mut [bool],
-    ) -> bool {
-        if self.is_or && self.never_true_in_scope(about, scope, found, reported) {
+    fn contradictions(&mut self, about: &[usize], found: &mut Vec<Observation<'e, 't>>) -> bool {
+        if self.is_or && self.never_true_in_scope(about, found) {
             return true;
         }
 
         let mut all: Vec<&Entry> = Vec::with_capacity(about.len());
         if !self.is_or {
-            let inherited = scope.holding_about(&self.entries[about[0]].0);
+            let inherited = self.scope.holding_about(&self.entries[about[0]].0);
             all.extend(inherited.filter(|entry| !entry.is_negated));
         }
         let inherited = all.len();
@@ -326,7 +317,7 @@ impl<'e, 't> Group<'e, 't> {
             Observation::Never { of }
         });
         for n in about {
-            reported[*n] = true;
+            self.reported[*n] = true;
         }
         true
     }
@@ -334,23 +325,21 @@ impl<'e, 't> Group<'e, 't> {
     /// Reports the operands of `||` among `about` that are never true in this scope. Returns whether
     /// there are any.
     fn never_true_in_scope(
-        &self,
+        &mut self,
         about: &[usize],
-        scope: &Scope<'e, 't>,
         found: &mut Vec<Observation<'e, 't>>,
-        reported: &mut [bool],
     ) -> bool {
         for &n in about {
             let entry = &self.entries[n].0;
-            let opposite = scope.failing_about(entry).find(|by| {
+            let opposite = self.scope.failing_about(entry).find(|by| {
                 by.is_negated && by.verdict.fails.intersection(&entry.verdict.fails).is_empty()
             });
             if let Some(by) = opposite {
-                reported[n] = true;
+                self.reported[n] = true;
                 found.push(Observation::Never { of: vec![by.term, entry.term] });
             }
         }
-        about.iter().any(|n| reported[*n])
+        about.iter().any(|n| self.reported[*n])
     }
 
     fn is_contradiction(&self, entries: &[&Entry]) -> bool {
@@ -369,16 +358,10 @@ impl<'e, 't> Group<'e, 't> {
     }
 
     /// Reports unnecessary entries among `about`, which have the same subject.
-    fn implied(
-        &self,
-        about: &[usize],
-        scope: &Scope<'e, 't>,
-        found: &mut Vec<Observation<'e, 't>>,
-        reported: &mut [bool],
-    ) {
+    fn implied(&mut self, about: &[usize], found: &mut Vec<Observation<'e, 't>>) {
         for &n in about {
             let (entry, member) = &self.entries[n];
-            let others = about.iter().filter(|m| **m != n && !reported[**m]);
+            let others = about.iter().filter(|m| **m != n && !self.reported[**m]);
             // Of two equivalent operands, the later one is reported.
             let mut others = others.filter(|m| {
                 let other = &self.entries[**m].0;
@@ -388,9 +371,9 @@ impl<'e, 't> Group<'e, 't> {
             let by = others.next().map(|m| &self.entries[*m].0);
 
             let inherited =
-                || scope.holding_about(entry).find(|by| by.verdict.implies(&entry.verdict));
+                || self.scope.holding_about(entry).find(|by| by.verdict.implies(&entry.verdict));
             if let Some(by) = by.or_else(inherited) {
-                reported[n] = true;
+                self.reported[n] = true;
                 let part = member.part;
                 found.push(Observation::Implied { part, by: by.term, operator: self.operator });
             }

@@ -14,7 +14,7 @@ use crate::messages::invalid_policy::{self, CODE};
 use crate::messages::unresolved_predicate;
 use crate::rootform::condition_syntax::{parentheses, without_parentheses};
 use crate::rootform::expression::{
-    Binary, Call, Expr, Form, Kind, ParsedExpr, Size, StepKind, Traversal,
+    Binary, Call, Expr, Kind, ParsedExpr, Size, StepKind, Traversal,
 };
 use crate::span::Span;
 
@@ -95,8 +95,10 @@ impl<'t> Typing<'_, '_, 't> {
                 is_valid.then_some(Type::Boolean)
             }
             Kind::Call(call) => self.call(expr, call),
-            Kind::Rejected(form) => self.form(*form, expr),
-            Kind::Wrapper(_) => self.form(Form::Template, expr),
+            Kind::Rejected(_) | Kind::Wrapper(_) => {
+                self.report.push_unsupported(expr, "assert");
+                None
+            }
             Kind::String(text) => {
                 self.report.push(invalid_policy::string(expr.span, text));
                 None
@@ -108,13 +110,6 @@ impl<'t> Typing<'_, '_, 't> {
                 None
             }
         }
-    }
-
-    /// Reports an unsupported form, and returns `None`.
-    fn form(&mut self, form: Form, expr: &Expr) -> Option<Type> {
-        let diagnostic = self.report.unsupported(form, expr.span, "assert");
-        self.report.push(diagnostic);
-        None
     }
 
     /// Checks that `expr` has the type `expected`, which `operator` requires.
@@ -215,13 +210,8 @@ impl<'t> Typing<'_, '_, 't> {
             Kind::Call(call) if !FUNCTIONS.contains(&&*call.name.text) => {
                 return self.unknown_function(call);
             }
-            Kind::Rejected(form) => {
-                self.form(*form, expr);
-                return;
-            }
-            Kind::Wrapper(_) => {
-                self.form(Form::Template, expr);
-                return;
+            Kind::Rejected(_) | Kind::Wrapper(_) => {
+                return self.report.push_unsupported(expr, "assert");
             }
             _ => return self.not_a_query(function, expr),
         };
@@ -286,12 +276,8 @@ impl<'t> Typing<'_, '_, 't> {
     fn symbol(&mut self, argument: &Expr<'t>, position: Position) -> Option<Symbol<'t>> {
         match &argument.kind {
             Kind::Traversal(traversal) => symbol(argument, traversal, position, self.report),
-            Kind::Rejected(form) => {
-                self.form(*form, argument);
-                None
-            }
-            Kind::Wrapper(_) => {
-                self.form(Form::Template, argument);
+            Kind::Rejected(_) | Kind::Wrapper(_) => {
+                self.report.push_unsupported(argument, "assert");
                 None
             }
             Kind::Paren(_) => {

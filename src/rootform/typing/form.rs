@@ -5,7 +5,7 @@ use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::messages::invalid_expression::{malformed, not_wrapped, plain_text, unsupported};
 use crate::messages::invalid_reference::mismatch;
-use crate::rootform::expression::{Form, ParsedExpr};
+use crate::rootform::expression::{Expr, Form, Kind, ParsedExpr};
 use crate::rootform::value::attribute_fault;
 use crate::span::Span;
 use crate::syntax::template::WrapperFault;
@@ -62,12 +62,14 @@ pub(super) fn syntax_error(parsed: &ParsedExpr, attribute: &str) -> Option<Diagn
 }
 
 impl Report<'_> {
-    /// Returns the diagnostic for a form that the condition in `attribute` cannot contain.
-    pub(super) fn unsupported(&self, form: Form, span: Span, attribute: &str) -> Diagnostic {
-        self.unreadable(form, span, attribute).unwrap_or_else(|| {
-            let diagnostic = unsupported(span, attribute, noun(form), help(form));
-            diagnostic.fix_if_any(self.string_index(form, span))
-        })
+    /// Reports a rejected form or a wrapper, which `attribute` cannot contain.
+    pub(super) fn push_unsupported(&mut self, expr: &Expr, attribute: &str) {
+        let form = if let Kind::Rejected(form) = expr.kind { form } else { Form::Template };
+        let diagnostic = self.unreadable(form, expr.span, attribute).unwrap_or_else(|| {
+            let diagnostic = unsupported(expr.span, attribute, noun(form), help(form));
+            diagnostic.fix_if_any(self.string_index(form, expr.span))
+        });
+        self.push(diagnostic);
     }
 
     /// Returns the diagnostic for a JSON string that does not contain exactly one valid expression, or

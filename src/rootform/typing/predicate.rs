@@ -9,7 +9,7 @@ use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Fix};
 use crate::messages::invalid_expression::{self, CODE};
 use crate::messages::unresolved_predicate;
-use crate::rootform::expression::{Binary, Expr, Form, Kind, Operator, ParsedExpr, Size};
+use crate::rootform::expression::{Binary, Expr, Kind, Operator, ParsedExpr, Size};
 use crate::span::Span;
 
 /// Reports errors in a condition. Returns its size if it is within the limits, and whether Rootform
@@ -95,16 +95,11 @@ impl Predicate<'_, '_> {
 
     /// Reports an expression that a condition cannot contain.
     fn form(&mut self, expr: &Expr) {
-        let form = match &expr.kind {
-            Kind::Rejected(form) => *form,
-            Kind::Call(call) => {
-                let is_query = FUNCTIONS.contains(&&*call.name.text);
-                return self.report.push(invalid_expression::call(expr.span, is_query));
-            }
-            _ => Form::Template,
-        };
-        let diagnostic = self.report.unsupported(form, expr.span, "where");
-        self.report.push(diagnostic);
+        if let Kind::Call(call) = &expr.kind {
+            let is_query = FUNCTIONS.contains(&&*call.name.text);
+            return self.report.push(invalid_expression::call(expr.span, is_query));
+        }
+        self.report.push_unsupported(expr, "where");
     }
 
     fn comparison(&mut self, expr: &Expr, binary: &Binary) {

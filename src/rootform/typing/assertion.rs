@@ -3,7 +3,7 @@
 //! Every subexpression is a Boolean or a number. Queries are only allowed as arguments of `exists`
 //! and `length`.
 
-use super::chain::{chained, unchained};
+use super::chain::{as_comparison, unchained};
 use super::operand::noun;
 use super::reference::{PATHS, Position, not_a_reference, symbol};
 use super::symbol::{Symbol, SymbolKind};
@@ -131,7 +131,7 @@ impl<'t> Typing<'_, '_, 't> {
             let left = self.typed(&binary.left, Type::Boolean, operator);
             self.typed(&binary.right, Type::Boolean, operator) && left
         } else if binary.operator.is_ordering() {
-            let left = match chained(binary) {
+            let left = match as_comparison(&binary.left) {
                 Some(inner) => self.chained(expr.span, binary, inner),
                 None => self.typed(&binary.left, Type::Number, operator),
             };

@@ -19,10 +19,10 @@ pub(super) fn unchained(outer: &Binary, inner: &Binary, report: &Report) -> Stri
     format!("{first} && {x} {} {b}", outer.operator.as_str())
 }
 
-/// Returns the left side of `outer` if it is a comparison without parentheses.
-pub(super) fn chained<'e, 't>(outer: &'e Binary<'t>) -> Option<&'e Binary<'t>> {
-    match &outer.left.kind {
-        Kind::Binary(inner) if !inner.operator.is_logical() => Some(inner),
+/// Returns `expr` if it is a comparison without parentheses.
+pub(super) fn as_comparison<'e, 't>(expr: &'e Expr<'t>) -> Option<&'e Binary<'t>> {
+    match &expr.kind {
+        Kind::Binary(binary) if !binary.operator.is_logical() => Some(binary),
         _ => None,
     }
 }

@@ -1,7 +1,7 @@
 //! Conditions of `where`.
 
 use super::assertion::FUNCTIONS;
-use super::chain::unchained;
+use super::chain::{as_comparison, unchained};
 use super::operand::noun;
 use super::path::{PathPosition, path_of};
 use super::{Report, fits, form, limits};
@@ -106,7 +106,7 @@ impl Predicate<'_, '_> {
         if let Some(diagnostic) = self.compared_with_boolean(expr.span, binary) {
             return self.report.push(diagnostic);
         }
-        if let Some(inner) = compared(&binary.left) {
+        if let Some(inner) = as_comparison(binary.left.inside_parentheses()) {
             return self.chained(expr.span, binary, inner);
         }
         self.operand(&binary.left, binary);
@@ -236,12 +236,4 @@ fn without_negations<'e, 't>(expr: &'e Expr<'t>) -> (bool, &'e Expr<'t>) {
 /// Checks whether `expr` is a comparison or a logical operation, possibly in parentheses.
 fn is_test(expr: &Expr) -> bool {
     matches!(expr.inside_parentheses().kind, Kind::Binary(_))
-}
-
-/// Returns the comparison in `expr`, ignoring parentheses.
-fn compared<'e, 't>(expr: &'e Expr<'t>) -> Option<&'e Binary<'t>> {
-    match &expr.inside_parentheses().kind {
-        Kind::Binary(binary) if !binary.operator.is_logical() => Some(binary),
-        _ => None,
-    }
 }

@@ -10,7 +10,7 @@ use crate::rootform::official_dialects::OFFICIAL_DIALECTS;
 use crate::rootform::typing::SymbolKind;
 use crate::source::text::line_break;
 use crate::span::Span;
-use foldhash::{HashMap, HashMapExt, HashSet, HashSetExt};
+use foldhash::{HashMap, HashMapExt};
 use std::cell::LazyCell;
 use std::sync::Arc;
 
@@ -20,7 +20,8 @@ const MAX_SHOWN: usize = 3;
 /// Rules that a symbol resolves to, and the identity attributes that they declare.
 struct Targets<'a> {
     rules: Vec<(usize, &'a RuleIndex)>,
-    declared: HashSet<&'a str>,
+    /// Sorted, without duplicates.
+    declared: Vec<&'a str>,
 }
 
 impl<'a> Check<'a> {
@@ -41,7 +42,8 @@ impl<'a> Check<'a> {
 
                 let targets = known.entry((to.kind, &to.name.name));
                 let Some(targets) = targets.or_insert_with(|| self.targets(to)) else { continue };
-                for path in by.iter().filter(|path| !targets.declared.contains(&*path.name)) {
+                let is_declared = |name: &str| targets.declared.binary_search(&name).is_ok();
+                for path in by.iter().filter(|path| !is_declared(&path.name)) {
                     let diagnostic = self.undeclared(file, to, path, targets);
                     self.push(file, diagnostic);
                 }
@@ -59,10 +61,7 @@ impl<'a> Check<'a> {
         }
 
         let rules = root.rules_of(to);
-        let mut declared = HashSet::new();
-        for (_, attributes) in rules.iter().filter_map(|(_, rule)| rule.identity.as_ref()) {
-            declared.extend(attributes.as_ref()?.iter().map(|name| &**name));
-        }
+        let declared = root.identities(to)?;
         (!rules.is_empty()).then_some(Targets { rules, declared })
     }
 
@@ -77,10 +76,8 @@ impl<'a> Check<'a> {
             SymbolKind::Rule => format!("rule `{}`", to.name.name),
             _ => format!("any rule with the concept `{}`", to.name.name),
         };
-        let mut known: Vec<&str> = targets.declared.iter().copied().collect();
-        known.sort_unstable();
         let mut diagnostic =
-            undeclared_identity::undeclared(path.span, &path.name, &target, &known);
+            undeclared_identity::undeclared(path.span, &path.name, &target, &targets.declared);
 
         if let [(target, rule)] = targets.rules[..]
             && target == file

@@ -2,13 +2,13 @@
 
 use super::args::{Color, TextOrJson};
 use super::environment_flags::EnvironmentFlags;
-use super::files::report_open_error;
+use super::files::report_config_errors;
 use super::output::Output;
 use super::status::Status;
 use crate::config::ConfigChoice;
 use crate::diagnostic::Diagnostic;
 use crate::lint::Level;
-use crate::project::{OpenError, Overrides, Project, RunOptions};
+use crate::project::{Overrides, Project, RunOptions};
 use crate::report::{self, LabeledSpan, logs};
 use crate::terraform::environments::declared::Environment;
 use crate::terraform::evaluation::question::{Answer, Subject, ask};
@@ -139,7 +139,7 @@ fn open(args: &EvalArgs, matches: &ArgMatches, output: &mut Output) -> Result<Pr
         ..RunOptions::default()
     };
     let mut project = Project::open_with(std::slice::from_ref(&args.directory), options)
-        .map_err(|errors| report_open_error(&OpenError::Config(errors), output))?;
+        .map_err(|errors| report_config_errors(&errors, output))?;
 
     // The user has just typed these values, and asks for the result.
     let added =

@@ -89,7 +89,7 @@ pub(super) fn open(
         Paths::Changed => Project::open_changed(&args.paths, options),
     };
     drop(progress);
-    let project = opened.map_err(|errors| report_open_error(&OpenError::Config(errors), output))?;
+    let project = opened.map_err(|errors| report_config_errors(&errors, output))?;
     report_problems(project.problems(), output);
     warn_of_misnamed_configs(&project, output);
 
@@ -121,8 +121,7 @@ pub(super) fn custom_lints(
     options: RunOptions,
     output: &mut Output,
 ) -> Result<Vec<Arc<CustomLint>>, Status> {
-    Project::custom_lints_here(options)
-        .map_err(|errors| report_open_error(&OpenError::Config(errors), output))
+    Project::custom_lints_here(options).map_err(|errors| report_config_errors(&errors, output))
 }
 
 /// Runs `work` on a project, and shows a progress bar if it takes long.
@@ -174,10 +173,7 @@ fn is_stdin(args: &FileArgs, output: &mut Output) -> Result<bool, Status> {
 /// Reports why a project cannot be opened.
 pub(super) fn report_open_error(error: &OpenError, output: &mut Output) -> Status {
     match error {
-        OpenError::Config(errors) => {
-            report_config_errors(errors, output);
-            Status::Usage
-        }
+        OpenError::Config(errors) => report_config_errors(errors, output),
         OpenError::Read(problem) => {
             output.error(&problem.to_string());
             Status::Io
@@ -185,7 +181,7 @@ pub(super) fn report_open_error(error: &OpenError, output: &mut Output) -> Statu
     }
 }
 
-fn report_config_errors(errors: &[ConfigError], output: &mut Output) {
+pub(super) fn report_config_errors(errors: &[ConfigError], output: &mut Output) -> Status {
     for error in errors.iter().take(MAX_CONFIG_ERRORS) {
         let path = error.path.display().to_string();
         match error.span {
@@ -209,6 +205,7 @@ fn report_config_errors(errors: &[ConfigError], output: &mut Output) {
     if errors.len() > MAX_CONFIG_ERRORS {
         output.note(&format!("{} more configuration errors", errors.len() - MAX_CONFIG_ERRORS));
     }
+    Status::Usage
 }
 
 /// Names the files that fixes have emptied, and the fixes that were left out because they caused errors.

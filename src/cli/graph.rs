@@ -1,10 +1,10 @@
 //! `rf graph`: draws a Rootform dialect.
 
 use super::args::Color;
-use super::files::{report_open_error, report_problems, with_progress};
+use super::files::{report_config_errors, report_problems, with_progress};
 use super::output::Output;
 use super::status::Status;
-use crate::project::{OpenError, Overrides, Project};
+use crate::project::{Overrides, Project};
 use crate::rootform::graph::{Graph, dot, mermaid};
 use crate::rootform::root::Root;
 use crate::rootform::typing::SymbolKind;
@@ -55,7 +55,7 @@ pub(super) fn run(args: &GraphArgs) -> Status {
     let mut output = Output::new(args.color);
     let status = match Project::open(&args.paths, Overrides::default()) {
         Ok(mut project) => graph(&mut project, args, &mut output),
-        Err(errors) => report_open_error(&OpenError::Config(errors), &mut output),
+        Err(errors) => report_config_errors(&errors, &mut output),
     };
     output.finish(status)
 }

@@ -2,13 +2,13 @@
 
 use super::args::TextOrJson;
 use super::diff::{listed_name, renamed, unified};
-use super::files::{report_open_error, report_problems, with_progress};
+use super::files::{report_config_errors, report_problems, with_progress};
 use super::output::Output;
 use super::status::Status;
 use super::upgrade::{Request, SharedArgs};
 use crate::languages::{FileType, Semantics};
 use crate::lint::Level;
-use crate::project::{Conflict, Migrated, OpenError, Overrides, Project};
+use crate::project::{Conflict, Migrated, Overrides, Project};
 use crate::providers::Upgrade;
 use crate::report::{Counts, FileReport, Format, Reporter};
 use crate::text::counted;
@@ -63,7 +63,7 @@ pub(super) fn run(args: &MigrateArgs) -> Status {
     let overrides = Overrides { no_ignore: true, ..Overrides::default() };
     let status = match Project::open(&args.paths, overrides) {
         Ok(mut project) => migrate(&mut project, args, &mut output),
-        Err(errors) => report_open_error(&OpenError::Config(errors), &mut output),
+        Err(errors) => report_config_errors(&errors, &mut output),
     };
     output.finish(status)
 }

@@ -41,8 +41,7 @@ impl SchemaOptions {
         if let Input::Files(project) | Input::Stdin(project) = &mut input
             && let Err(error) = project.load_providers(options)
         {
-            output.error(&error);
-            return Err(Status::Usage);
+            return Err(output.usage_error(&error));
         }
         Ok(input)
     }

@@ -2,10 +2,10 @@
 
 use super::args::FileArgs;
 use super::diff::listed_name;
-use super::files::{self, report_open_error};
+use super::files::{self, report_config_errors};
 use super::output::Output;
 use super::status::Status;
-use crate::project::{OpenError, Project};
+use crate::project::Project;
 use crate::providers::saved::split_export;
 use crate::source::{Source, sentence};
 use crate::text::{counted, on_one_line};
@@ -16,22 +16,16 @@ pub(super) fn run(export: &Path, args: &FileArgs, output: &mut Output) -> Status
     let directory = match &args.paths[..] {
         [] => PathBuf::from("."),
         [directory] if directory.is_dir() => directory.clone(),
-        _ => {
-            output.error("`--save` takes one directory, which has the lock file");
-            return Status::Usage;
-        }
+        _ => return output.usage_error("`--save` takes one directory, which has the lock file"),
     };
     let project = match Project::open_with(std::slice::from_ref(&directory), files::options(args)) {
         Ok(project) => project,
-        Err(errors) => return report_open_error(&OpenError::Config(errors), output),
+        Err(errors) => return report_config_errors(&errors, output),
     };
 
     let all = match read(export).and_then(|export| project.schema_files(export, &directory)) {
         Ok(all) => all,
-        Err(error) => {
-            output.error(&on_one_line(error));
-            return Status::Usage;
-        }
+        Err(error) => return output.usage_error(&on_one_line(error)),
     };
     for file in &all {
         if let Err(error) = file.write() {

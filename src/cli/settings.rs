@@ -1,10 +1,10 @@
 //! `--show-settings`: prints what applies to a file.
 
-use super::files::{report_open_error, report_problems};
+use super::files::{report_config_errors, report_problems};
 use super::output::Output;
 use super::status::Status;
 use super::table::{self, Align};
-use crate::project::{FileSettings, OpenError, Project, RunOptions};
+use crate::project::{FileSettings, Project, RunOptions};
 use crate::report::logs;
 use std::path::Path;
 
@@ -22,7 +22,7 @@ pub(super) fn show(
 
     options.overrides.force_exclude = false;
     let mut project = Project::open_with(&[path.to_owned()], options)
-        .map_err(|errors| report_open_error(&OpenError::Config(errors), output))?;
+        .map_err(|errors| report_config_errors(&errors, output))?;
     if !project.problems().is_empty() {
         return Err(report_problems(project.problems(), output));
     }

@@ -1,10 +1,11 @@
 //! Progress bar, which is drawn by a separate thread. It is only shown on a terminal, if a run
 //! takes longer than a second.
 
+use crate::db::lock;
 use indicatif::{ProgressBar, ProgressStyle};
 use std::io::{IsTerminal, stderr};
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Condvar, Mutex, PoisonError};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
@@ -91,8 +92,4 @@ fn draw(shared: &Shared) {
         state = wait(state, TICK);
     }
     state.clear();
-}
-
-fn lock(state: &Mutex<State>) -> MutexGuard<'_, State> {
-    state.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -12,7 +12,7 @@ use gen_lsp_types::{
     Definition, DefinitionParams, DefinitionResponse, DocumentHighlight, DocumentHighlightKind,
     DocumentHighlightParams, Location, PrepareRenameParams, PrepareRenamePlaceholder,
     PrepareRenameResult, Range, ReferenceParams, RenameParams, TextDocumentPositionParams,
-    TextEdit, WorkspaceEdit,
+    WorkspaceEdit,
 };
 use std::path::Path;
 
@@ -168,9 +168,7 @@ pub(super) fn rename(
             .uri(&path)
             .ok_or_else(|| Failure::new(format!("cannot edit `{}`", path.display())))?;
         let positions = view.positions(&text);
-        let convert =
-            |edit: Edit| TextEdit { range: positions.range(edit.span), new_text: edit.text };
-        changes.insert(uri, edits.into_iter().map(convert).collect());
+        changes.insert(uri, edits.iter().map(|edit| positions.edit(edit)).collect());
     }
     Ok(Some(WorkspaceEdit { changes: Some(changes), ..WorkspaceEdit::default() }))
 }

@@ -5,9 +5,10 @@
 
 use super::parse::Target;
 use super::spans::{InnerSpans, OuterSpans};
-use super::{Allow, Declaration, Directives, Name, tflint};
+use super::{Allow, Directives, Name, tflint};
 use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
+use crate::lint::is_syntax_error;
 use crate::messages::unused_allow::{self, Reason};
 use crate::span::Span;
 use std::borrow::Borrow;
@@ -46,9 +47,7 @@ impl Directives {
             return (diagnostics, Vec::new());
         }
 
-        let has_syntax_errors = diagnostics.iter().map(D::borrow).any(|diagnostic| {
-            Declaration::named(diagnostic.lint).is_some_and(|lint| lint.fixed_level)
-        });
+        let has_syntax_errors = diagnostics.iter().map(D::borrow).any(is_syntax_error);
         let mut used: Vec<UsedNames> =
             self.allows.iter().map(|allow| vec![false; allow.names.len()]).collect();
         let kept = self.remove_suppressed(diagnostics, &mut used);

@@ -61,10 +61,8 @@ fn is_json_for_hcl(entry: &FileEntry, parsed: &ParsedFile, workspace: &Workspace
 /// Checks whether a file is valid HCL, or starts like it and is not in the style of nginx.
 fn may_be_hcl(file: &ParsedFile) -> bool {
     let tokens = file.native.iter().flat_map(|reader| &reader.tokens).map(|token| token.kind);
-    let is_comment =
-        |kind: &TokenKind| matches!(kind, TokenKind::LineComment | TokenKind::BlockComment);
     let first_line: Vec<TokenKind> = tokens
-        .filter(|kind| !is_comment(kind))
+        .filter(|kind| !kind.is_comment())
         .skip_while(|kind| *kind == TokenKind::Newline)
         .take_while(|kind| *kind != TokenKind::Newline)
         .collect();

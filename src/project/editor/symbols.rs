@@ -43,9 +43,7 @@ impl Project {
 
     /// Returns the symbol at `offset` in the file at `path`, whose text is `text`.
     pub fn symbol_at(&self, path: &Path, text: &str, offset: usize) -> Option<Occurrence> {
-        let offset = offset as u32;
-        let is_here = |found: &Occurrence| found.name.start <= offset && offset <= found.name.end;
-        self.symbols_in(path, text).into_iter().find(is_here)
+        self.symbols_in(path, text).into_iter().find(|found| found.name.reaches(offset))
     }
 
     /// Returns the occurrences of a `symbol` in the file at `path`, whose text is `text`.

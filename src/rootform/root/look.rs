@@ -177,12 +177,10 @@ impl Root {
 
     /// Returns the rules that have a valid name and a valid `match`.
     pub fn rules(&self) -> impl Iterator<Item = RuleRef<'_>> {
-        self.files.iter().enumerate().flat_map(|(file, index)| {
-            index.rules.iter().filter_map(move |rule| {
-                let name = rule.name.as_ref()?;
-                let matching = rule.matching.as_ref()?;
-                Some(RuleRef { file, name, header: rule.header, matching })
-            })
+        self.all_rules().filter_map(|(file, rule)| {
+            let name = rule.name.as_ref()?;
+            let matching = rule.matching.as_ref()?;
+            Some(RuleRef { file, name, header: rule.header, matching })
         })
     }
 }

@@ -121,10 +121,8 @@ fn inapplicable_action(place: Place, action: &str, scope: Scope) -> Diagnostic {
 
 /// Returns the action that was probably meant by the unknown action `text`, which is `prefix:name`.
 fn suggest_action(text: &str, prefix: &str, name: &str) -> Option<String> {
-    for (operation, action) in OPERATIONS {
-        if operation.eq_ignore_ascii_case(text) {
-            return Some(action.to_owned());
-        }
+    if let Some((_, action)) = OPERATIONS.iter().find(|(api, _)| api.eq_ignore_ascii_case(text)) {
+        return Some((*action).to_owned());
     }
 
     match Service::get(prefix) {
@@ -135,10 +133,8 @@ fn suggest_action(text: &str, prefix: &str, name: &str) -> Option<String> {
 
 /// Returns the service that was probably meant by the unknown `prefix` of the action `name`.
 fn suggest_prefix(prefix: &str, name: &str) -> Option<&'static str> {
-    for (wrong, right) in WRONG_PREFIXES {
-        if wrong == prefix {
-            return Some(right);
-        }
+    if let Some((_, right)) = WRONG_PREFIXES.iter().find(|(wrong, _)| *wrong == prefix) {
+        return Some(right);
     }
 
     Service::prefixes()

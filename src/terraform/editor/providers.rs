@@ -60,11 +60,7 @@ impl ResourceSchema {
         let block_types = cursor.generated_block_types();
         let nested_types = block_types.get(resource_position(cursor) + 1..)?;
 
-        let mut member = &self.member;
-        for block_type in nested_types {
-            member = member.get(block_type)?;
-        }
-        Some(member)
+        Some(nested_types.iter().try_fold(&self.member, |member, name| member.get(name))?)
     }
 
     /// Returns `notes`, followed by the name of the schema with a link to the documentation.

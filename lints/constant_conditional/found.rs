@@ -1,8 +1,10 @@
 //! Finds conditionals with constant conditions in an expression.
 
 use crate::eval::{Constant, Type, Value, evaluate};
+use crate::syntax::reach::visit_for_template_expr;
 use crate::syntax::reach::visit_parts;
 use hcl_edit::expr::{BinaryOperator, Conditional as Node, Expression, ObjectKey, UnaryOperator};
+use hcl_edit::template::ForTemplateExpr;
 use hcl_edit::template::IfDirective;
 use hcl_edit::visit::{Visit, visit_conditional, visit_expr, visit_if_directive, visit_object_key};
 use std::ops::Range;
@@ -134,6 +136,10 @@ fn is_string(expr: &Expression) -> bool {
 }
 
 impl Visit for Conditionals<'_> {
+    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
+        visit_for_template_expr(self, node);
+    }
+
     fn visit_object_key(&mut self, key: &ObjectKey) {
         let is_bare = matches!(
             key,

@@ -7,13 +7,14 @@ use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
+use crate::syntax::reach::visit_for_template_expr;
 use crate::syntax::selections::Selections;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::types::{Marks, Shape, Type};
 use hcl_edit::expr::{Expression, ForIntro, FuncCall, Traversal, TraversalOperator};
 use hcl_edit::template::ForTemplateExpr;
-use hcl_edit::visit::{Visit, visit_for_intro, visit_for_template_expr, visit_func_call};
+use hcl_edit::visit::{Visit, visit_for_intro, visit_func_call};
 use hcl_edit::{Decorated, Ident};
 
 declare_lint! {

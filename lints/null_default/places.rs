@@ -5,6 +5,7 @@ use crate::messages::wrong_type;
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueTree};
 use crate::syntax::parse::unwrapped;
+use crate::syntax::reach;
 use crate::terraform::typing::FUNCTIONS;
 use hcl_edit::expr::{BinaryOp, Conditional, Expression, ForCond, ForIntro, FuncCall, UnaryOp};
 use hcl_edit::template::{ForTemplateExpr, IfTemplateExpr};
@@ -63,7 +64,7 @@ impl Visit for Search<'_> {
 
     fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
         self.consider(&node.collection_expr, "`for`");
-        visit::visit_for_template_expr(self, node);
+        reach::visit_for_template_expr(self, node);
     }
 
     fn visit_conditional(&mut self, node: &Conditional) {

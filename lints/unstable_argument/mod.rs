@@ -6,10 +6,12 @@ use crate::migration::name_of;
 use crate::span::Span;
 use crate::syntax::document::{Document, Node, ValueTree};
 use crate::syntax::parse::key_name;
+use crate::syntax::reach::visit_for_template_expr;
 use crate::terraform::ignore_changes::may_cover;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use hcl_edit::expr::{Expression, FuncCall, ObjectKey, ObjectValue};
+use hcl_edit::template::ForTemplateExpr;
 use hcl_edit::visit::{Visit, visit_expr, visit_object_item};
 
 declare_lint! {
@@ -111,6 +113,10 @@ struct CallFinder<'a> {
 }
 
 impl Visit for CallFinder<'_> {
+    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
+        visit_for_template_expr(self, node);
+    }
+
     fn visit_expr(&mut self, node: &Expression) {
         match node {
             // A branch may only be a fallback.

@@ -6,6 +6,7 @@ use crate::id::{DeclarationId, FileId};
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{step_name, unwrapped};
 use crate::syntax::reach::catches_failures;
+use crate::syntax::reach::visit_for_template_expr;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::typing::FUNCTIONS;
@@ -15,6 +16,7 @@ use hcl_edit::expr::{
     BinaryOp, BinaryOperator, Expression, FuncCall, ObjectKey, Traversal, TraversalOperator,
     UnaryOperator,
 };
+use hcl_edit::template::ForTemplateExpr;
 use hcl_edit::template::{IfTemplateExpr, Interpolation};
 use hcl_edit::visit::{Visit, visit_expr};
 
@@ -296,6 +298,10 @@ impl Search<'_> {
 }
 
 impl Visit for Search<'_> {
+    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
+        visit_for_template_expr(self, node);
+    }
+
     fn visit_expr(&mut self, node: &Expression) {
         let usage = self.usage;
         match unwrapped(node) {

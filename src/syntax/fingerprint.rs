@@ -3,9 +3,11 @@
 use super::lexer::lex;
 use super::literal::{decimal, is_trivia};
 use super::parse::unwrapped;
+use super::reach::visit_for_template_expr;
 use hcl_edit::expr::{
     BinaryOperator, Expression, ForExpr, FuncArgs, TraversalOperator, UnaryOperator,
 };
+use hcl_edit::template::ForTemplateExpr;
 use hcl_edit::template::{Directive, Element, Template};
 use hcl_edit::visit::{self, Visit};
 use hcl_edit::{Decorated, Formatted, Ident, Number, Span as _, Spanned};
@@ -57,6 +59,10 @@ impl Hasher for Writer<'_> {
 }
 
 impl Visit for Writer<'_> {
+    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
+        visit_for_template_expr(self, node);
+    }
+
     fn visit_expr(&mut self, node: &Expression) {
         let node = match node {
             _ if self.source.is_none() => unwrapped(node),
@@ -169,6 +175,7 @@ mod tests {
             ("[[a], b]", "[[a, b]]"),
             ("\"x${a}\"", "\"y${a}\""),
             ("{ a = 1 }", "{ b = 1 }"),
+            ("\"%{ for x in a }%{ endfor }\"", "\"%{ for x in b }%{ endfor }\""),
             ("\"%{ if a }x%{ else }%{ endif }\"", "\"%{ if a }%{ else }x%{ endif }\""),
         ] {
             assert!(!are_same(a, b), "{a} {b}");

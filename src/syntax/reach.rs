@@ -2,7 +2,7 @@
 
 use super::parse::unwrapped;
 use hcl_edit::expr::{BinaryOperator, Expression, FuncCall};
-use hcl_edit::template::Directive;
+use hcl_edit::template::{Directive, ForTemplateExpr};
 use hcl_edit::visit::{self, Visit};
 use std::iter;
 
@@ -51,6 +51,12 @@ pub(crate) fn visit_parts(expression: &Expression, visit: &mut dyn FnMut(&Expres
     Walk { reach: Reach::default(), visit }.visit_expr(expression);
 }
 
+/// Like the function of hcl-edit, which leaves out the collection in `%{ for name in collection }`.
+pub(crate) fn visit_for_template_expr(visitor: &mut impl Visit, node: &ForTemplateExpr) {
+    visitor.visit_expr(&node.collection_expr);
+    visit::visit_for_template_expr(visitor, node);
+}
+
 struct Walk<'a> {
     reach: Reach<'a>,
     visit: &'a mut dyn FnMut(&Expression, Reach<'_>),
@@ -65,6 +71,10 @@ impl Walk<'_> {
 }
 
 impl Visit for Walk<'_> {
+    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
+        visit_for_template_expr(self, node);
+    }
+
     fn visit_expr(&mut self, node: &Expression) {
         let outer = self.reach;
         (self.visit)(node, outer);

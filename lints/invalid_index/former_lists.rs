@@ -11,6 +11,7 @@ use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::step_name;
 use crate::syntax::reach::visit_parts;
+use crate::terraform::nested_blocks::attributes_in;
 use crate::terraform::origins::{Origin, origins_of_part};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::SchemaFit;
@@ -26,12 +27,9 @@ pub(super) fn check(context: &ModuleContext<'_>) {
         return;
     }
 
-    let mut pending: Vec<_> =
-        context.module.file_ids().flat_map(|file| context.sources().top_level(file)).collect();
-    while let Some(item) = pending.pop() {
-        if item.is_block() {
-            pending.extend(item.items().iter());
-        } else if let Some(tree) = item.tree().filter(|_| !item.is_json()) {
+    let items = context.module.file_ids().flat_map(|file| context.sources().top_level(file));
+    for item in attributes_in(items) {
+        if let Some(tree) = item.tree().filter(|_| !item.is_json()) {
             let search = Search { context, attribute: item, tree: &tree };
             visit_parts(tree.expression(), &mut |part, _| search.visit(part));
         }

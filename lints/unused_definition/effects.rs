@@ -8,6 +8,7 @@ use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
+use crate::terraform::nested_blocks::attributes_in;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::typing::FUNCTIONS;
@@ -48,16 +49,8 @@ pub(super) fn data_source_has_effect(
     }
 
     // `provider` is an address, and not a value.
-    let mut pending: Vec<Node<'_>> =
-        block.items().iter().filter(|item| !item.is("provider")).collect();
-    while let Some(item) = pending.pop() {
-        if item.is_block() {
-            pending.extend(item.items().iter());
-        } else if may_fail(item, context) {
-            return true;
-        }
-    }
-    false
+    let items = block.items().iter().filter(|item| !item.is("provider"));
+    attributes_in(items).any(|argument| may_fail(argument, context))
 }
 
 /// Checks whether evaluating an attribute may fail for some inputs.

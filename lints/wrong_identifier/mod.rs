@@ -9,6 +9,7 @@ use crate::providers::{Format, Member};
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
+use crate::terraform::nested_blocks::attributes_in;
 use crate::terraform::identifiers::reference_names;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
@@ -91,13 +92,8 @@ fn check(context: &ModuleContext<'_>) {
             continue;
         }
 
-        let mut pending = context.sources().items(declaration);
-        while let Some(item) = pending.pop() {
-            if item.is_block() {
-                pending.extend(item.items().iter());
-            } else {
-                check_argument(item, context);
-            }
+        for argument in attributes_in(context.sources().items(declaration)) {
+            check_argument(argument, context);
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The nested blocks of a resource, whether they are written out or a `dynamic` block generates them.
 
 use crate::syntax::document::Node;
+use std::iter;
 
 /// A nested block, or the content of a `dynamic` one.
 pub(crate) struct NestedBlock<'t> {
@@ -28,7 +29,7 @@ pub(crate) fn blocks_of_type<'t>(items: &[Node<'t>], block_type: &str) -> Vec<Ne
 /// with `**.` is a name at any depth.
 pub(crate) fn attributes_at<'t>(mut items: Vec<Node<'t>>, path: &str) -> Vec<Node<'t>> {
     if let Some(name) = path.strip_prefix("**.") {
-        return attributes_at_any_depth(items, name);
+        return attributes_in(items).filter(|item| item.is(name)).collect();
     }
 
     let mut steps = path.split('.');
@@ -42,14 +43,15 @@ pub(crate) fn attributes_at<'t>(mut items: Vec<Node<'t>>, path: &str) -> Vec<Nod
     items
 }
 
-fn attributes_at_any_depth<'t>(mut pending: Vec<Node<'t>>, name: &str) -> Vec<Node<'t>> {
-    let mut found = Vec::new();
-    while let Some(item) = pending.pop() {
-        if item.is_block() {
-            pending.extend(item.items().iter());
-        } else if item.is(name) {
-            found.push(item);
+/// Returns the attributes among some items and in their nested blocks, starting with the last.
+pub(crate) fn attributes_in<'t>(
+    items: impl IntoIterator<Item = Node<'t>>,
+) -> impl Iterator<Item = Node<'t>> {
+    let mut pending = Vec::from_iter(items);
+    iter::from_fn(move || {
+        while let Some(block) = pending.pop_if(|item| item.is_block()) {
+            pending.extend(block.items().iter());
         }
-    }
-    found
+        pending.pop()
+    })
 }

@@ -8,6 +8,7 @@ use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
+use crate::terraform::nested_blocks::attributes_in;
 use crate::terraform::evaluation::Evaluation;
 use crate::terraform::evaluation::{
     AnswerValues, MAX_EVALUATIONS, ScenarioValues, values_in_scenarios,
@@ -157,11 +158,8 @@ fn arguments(
             && module.is_reliable(declaration)
     };
     for declaration in module.declarations.iter().filter(has_arguments) {
-        let mut pending: Vec<_> = sources.nodes(declaration).collect();
-        while let Some(item) = pending.pop() {
-            if item.is_block() {
-                pending.extend(item.items().iter());
-            } else if is_wanted(item) && has_reference(item) {
+        for item in attributes_in(sources.nodes(declaration)) {
+            if is_wanted(item) && has_reference(item) {
                 let values = lookup.values(declaration, item);
                 found.push(Argument { name: item.name_span(), value: item.value_span(), values });
             }

@@ -22,7 +22,7 @@ declare_lint! {
     summary: "index that is written with a dot: `a.0.b`",
     languages: [All],
     fix: Safe,
-    no_fix: "brackets could change what the following steps apply to",
+    no_fix: "brackets could change what the following steps apply to, or displace a comment",
     passes: [SourcePass(in_rootform), DocumentPass(in_other)],
 }
 

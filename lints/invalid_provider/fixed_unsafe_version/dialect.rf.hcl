@@ -8,11 +8,11 @@ dialect "aws" {
   }
 
   provider "hashicorp/aws1" {
-    version = "~> 5.0"
+    version = ">= 5.0.0, < 6.0.0"
   }
 
   provider "hashicorp/aws2" {
-    version = ">= 5"
+    version = ">= 5.0.0"
   }
 
   provider "hashicorp/aws3" {
@@ -40,11 +40,11 @@ dialect "aws" {
   }
 
   provider "hashicorp/aws9" {
-    version = ">= 5.0.0, 6.0.0"
+    version = ">= 5.0.0, = 6.0.0"
   }
 
   provider "hashicorp/aws10" {
-    version = ">= 05.0.0"
+    version = ">= 5.0.0"
   }
 
   provider "hashicorp/aws11" {

@@ -4,6 +4,7 @@ use super::scenario::{Layer, Scenario, Unset, quoted_path};
 use super::value_files::ValueReader;
 use crate::config::terraform::InlineVariable;
 use crate::db::{Files, ParsedFile};
+use crate::id::DeclarationId;
 use crate::languages::FileType;
 use crate::messages::invalid_value;
 use crate::omission::{MAY_SET_ANY, NO_ENVIRONMENT, OmissionKind, Omissions};
@@ -58,8 +59,7 @@ impl ValueReader<'_> {
 
         // Terraform parses the text of `-var` for every type that is not primitive, including `any`.
         let sources = Sources::new(&interface.module, self.files);
-        let has_type =
-            find(&sources.items(&interface.module.declarations[variable]), "type").is_some();
+        let has_type = has_type(variable, &sources);
         let is_parsed = inline.is_expression || (has_type && !input.constraint.is_primitive());
         let parsed = is_parsed.then(|| parse_value(&inline.text)).flatten();
         let is_invalid_flag = is_parsed
@@ -83,6 +83,11 @@ impl ValueReader<'_> {
         }
         Some(Layer::inline(given))
     }
+}
+
+/// Checks whether a variable has a `type`, which may be `any`.
+pub(super) fn has_type(variable: DeclarationId, sources: &Sources<'_>) -> bool {
+    find(&sources.items(&sources.module.declarations[variable]), "type").is_some()
 }
 
 /// Returns the value of a text, if it is a constant expression.

@@ -1,5 +1,6 @@
 //! Turns the inputs of a Terragrunt unit into a scenario.
 
+use super::declared::{has_type, parse_value};
 use super::request::Request;
 use super::runs::Run;
 use super::scenario::{Layer, Scenario, Unset};
@@ -13,7 +14,6 @@ use crate::terraform::environments::declared::ValueSource;
 use crate::terraform::model::{Module, Sources, SymbolKind};
 use crate::terraform::model::{Reference, Symbol};
 use crate::terraform::typing::Written;
-use crate::terraform::typing::evaluator::find;
 use crate::terraform::typing::inputs::Given;
 use crate::types::Marks;
 use crate::types::{Causes, infer_constant};
@@ -65,9 +65,7 @@ fn layer_of(inputs: &Inputs, reader: &ValueReader<'_>) -> Layer {
         let Some(target) = interface.input(variable) else { continue };
 
         // A variable without a type gets the text of the environment variable as it is.
-        let has_type =
-            || find(&sources.items(&interface.module.declarations[variable]), "type").is_some();
-        let is_untyped = target.constraint.is_unknown() && !has_type();
+        let is_untyped = target.constraint.is_unknown() && !has_type(variable, &sources);
         let constraint = if is_untyped { &Type::STRING } else { &target.constraint };
 
         let value = convert_environment_value(&input.value, constraint)
@@ -94,9 +92,7 @@ fn layer_of(inputs: &Inputs, reader: &ValueReader<'_>) -> Layer {
 fn convert_environment_value(value: &Type, constraint: &Type) -> Option<Type> {
     let passed = match value.shape() {
         _ if !value.is_present() => return None,
-        Shape::String(_) if !constraint.is_primitive() => {
-            super::declared::parse_value(value.as_str()?)?
-        }
+        Shape::String(_) if !constraint.is_primitive() => parse_value(value.as_str()?)?,
         _ => return convert(value, constraint).ok(),
     };
     convert(&if value.marks().has(Marks::SECRET) { passed.hidden() } else { passed }, constraint)

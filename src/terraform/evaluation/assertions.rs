@@ -6,7 +6,6 @@ use super::question::Console;
 use super::test_runs::scenario_of_run;
 use super::value_files::ValueReader;
 use crate::db::Files;
-use crate::diagnostic::Diagnostic;
 use crate::messages::{failed_validation, invalid_call, invalid_index, missing_instance};
 use crate::omission::OmissionKind;
 use crate::syntax::document::Node;
@@ -64,15 +63,14 @@ pub(super) fn check(
         planner.run(&scenario_of_run(*run, typing, &automatic, &budget, files));
         planner.add_names_of_test(*run);
 
-        for condition in conditions
-            .into_iter()
-            .filter(|condition| !typing.has_mistake_at(condition.file, condition.value_span()))
-        {
-            results.findings.extend(
-                planner
-                    .refute(condition, *run)
-                    .map(|found| Finding::new(condition.file, found.warning())),
-            );
+        for condition in conditions {
+            let (file, span) = (condition.file, condition.value_span());
+            if !typing.has_mistake_at(file, span)
+                && let Some(reason) = planner.refute(condition, *run)
+            {
+                let diagnostic = failed_validation::assertion(span, &reason);
+                results.findings.push(Finding::new(file, diagnostic.warning()));
+            }
         }
     }
     if budget.is_exhausted() {
@@ -165,8 +163,8 @@ impl Planner<'_> {
         }
     }
 
-    /// Returns a diagnostic if a condition is false, or selects something that does not exist.
-    fn refute(&self, condition: Node<'_>, run: TestRun<'_>) -> Option<Diagnostic> {
+    /// Returns the reason why a condition fails, if it is false or selects something that does not exist.
+    fn refute(&self, condition: Node<'_>, run: TestRun<'_>) -> Option<String> {
         // An apply can write any file.
         let tree = condition.tree().filter(|tree| {
             !tree
@@ -189,20 +187,14 @@ impl Planner<'_> {
                     .contains(&problem.diagnostic.lint)
         };
         if let Some(failure) = result.problems.into_iter().find(is_failure) {
-            return Some(failed_validation::assertion(
-                condition.value_span(),
-                &failure.diagnostic.message,
-            ));
+            return Some(failure.diagnostic.message.clone());
         }
         if result.of.as_bool() != Some(false) {
             return None;
         }
 
         let Some(comparison) = unwrapped(tree.expression()).as_binary_op() else {
-            return Some(failed_validation::assertion(
-                condition.value_span(),
-                "its condition is false",
-            ));
+            return Some("its condition is false".to_owned());
         };
         let [left, right] =
             [&comparison.lhs_expr, &comparison.rhs_expr].map(|side| evaluate(side).of);
@@ -236,9 +228,6 @@ impl Planner<'_> {
         } else {
             [left, right].map(|side| side.written())
         };
-        Some(failed_validation::assertion(
-            condition.value_span(),
-            &format!("`{left:.80} {} {right:.80}` is false", comparison.operator.as_str()),
-        ))
+        Some(format!("`{left:.80} {} {right:.80}` is false", comparison.operator.as_str()))
     }
 }

@@ -35,15 +35,12 @@ pub(super) fn check(
     let automatic = ValueReader::new(typing, files).read_automatic(&Guess::of(module, files));
     let budget = Rc::new(StepBudget::with_steps(super::planner::ANSWER_STEPS));
     for (at, run) in runs.iter().enumerate() {
-        let conditions: Vec<_> = run
-            .block
-            .items()
-            .blocks("assert", 0)
-            .filter_map(|block| block.attribute("condition"))
-            .collect();
-        let is_partial = ["expect_failures", "plan_options"]
-            .iter()
-            .any(|name| run.block.items().find(name).is_some());
+        let items = run.block.items();
+        let assertions = items.blocks("assert", 0);
+        let conditions: Vec<_> =
+            assertions.filter_map(|block| block.attribute("condition")).collect();
+        let is_partial =
+            items.find("expect_failures").is_some() || items.find("plan_options").is_some();
         if conditions.is_empty() || is_partial || !is_of_own_module(run.block) {
             continue;
         }
@@ -74,11 +71,8 @@ pub(super) fn check(
         }
     }
     if budget.is_exhausted() {
-        results.omissions.add(
-            OmissionKind::Values,
-            "the assertions of its tests need too many steps",
-            None,
-        );
+        let reason = "the assertions of its tests need too many steps";
+        results.omissions.add(OmissionKind::Values, reason, None);
     }
 }
 
@@ -114,10 +108,8 @@ impl Planner<'_> {
         for declaration in &self.facts.module.declarations {
             let (symbol, address) = (&declaration.symbol, &*declaration.symbol.address);
             let target = |block: &Node<'_>| {
-                block
-                    .attribute("target")
-                    .map(|target| target.text(target.value_span()).to_owned())
-                    .unwrap_or_default()
+                let Some(target) = block.attribute("target") else { return String::new() };
+                target.text(target.value_span()).to_owned()
             };
             let is_override = |block: &&Node<'_>| {
                 target(block)
@@ -130,12 +122,9 @@ impl Planner<'_> {
             };
 
             let keeps_state = || {
+                let mut blocks = self.facts.sources.nodes(declaration);
                 declaration.call().is_some()
-                    || self
-                        .facts
-                        .sources
-                        .nodes(declaration)
-                        .any(|block| block.has_name_in_code("ignore_changes"))
+                    || blocks.any(|block| block.has_name_in_code("ignore_changes"))
             };
             if overrides().any(|block| block.is("override_module")) || (has_state && keeps_state())
             {
@@ -150,28 +139,22 @@ impl Planner<'_> {
             let mock = match overrides().next_back() {
                 Some(block) => value(block, "values")
                     .filter(|_| overrides().all(|block| target(block) == address)),
-                None => all
-                    .iter()
-                    .find(is_default)
-                    .and_then(|block| value(block, "defaults"))
-                    .filter(|_| !is_ambiguous),
+                None if is_ambiguous => None,
+                None => all.iter().find(is_default).and_then(|block| value(block, "defaults")),
             };
-            self.mocks.extend(
-                mock.filter(|_| !has_state || symbol.kind == SymbolKind::Data)
-                    .map(|mock| (declaration.id, mock)),
-            );
+            let mock = mock.filter(|_| !has_state || symbol.kind == SymbolKind::Data);
+            self.mocks.extend(mock.map(|mock| (declaration.id, mock)));
         }
     }
 
     /// Returns the reason why a condition fails, if it is false or selects something that does not exist.
     fn refute(&self, condition: Node<'_>, run: TestRun<'_>) -> Option<String> {
         // An apply can write any file.
-        let tree = condition.tree().filter(|tree| {
-            !tree
-                .source()
-                .split(|c: char| !c.is_alphanumeric() && !"._".contains(c))
-                .any(|word| word.starts_with("file"))
-        })?;
+        let tree = condition.tree()?;
+        let mut words = tree.source().split(|c: char| !c.is_alphanumeric() && !"._".contains(c));
+        if words.any(|word| word.starts_with("file")) {
+            return None;
+        }
         let evaluate = |part| {
             let walk = &mut Console { callers: &[] };
             Evaluator::run(&self.facts, &self.values, walk, None, |evaluator| {
@@ -204,21 +187,16 @@ impl Planner<'_> {
         let may_become_equal = left.text().zip(right.text()).is_some_and(|(a, b)| {
             a != b && (a.starts_with(['[', '{']) || letters(a) == letters(b))
         });
+        let mut resources = self.facts.module.symbols(SymbolKind::Resource);
         let has_real_provider = run.top_level.find("mock_provider").is_none()
-            && self
-                .facts
-                .module
-                .symbols(SymbolKind::Resource)
-                .any(|resource| resource.provider_name() != Some("terraform"));
+            && resources.any(|resource| resource.provider_name() != Some("terraform"));
         if has_real_provider && may_become_equal {
             return None;
         }
 
+        let mut variables = run.top_level.blocks("variable", 1);
         let is_secret = (left.all_marks() | right.all_marks()).has(Marks::CONFIDENTIAL)
-            || run
-                .top_level
-                .blocks("variable", 1)
-                .any(|block| block.attribute("sensitive").is_some());
+            || variables.any(|block| block.attribute("sensitive").is_some());
         let [left, right] = [left, right].map(|side| side.marked(Marks::HIDDEN.when(is_secret)));
         let [left, right] = if left.mask().is_none()
             && left.written() == right.written()

@@ -63,11 +63,8 @@ pub(super) fn check(
         search.check_optional_attributes(variable);
     }
     if search.budget.is_exhausted() {
-        results.omissions.add(
-            OmissionKind::Values,
-            "the module has too much code that no environment reaches",
-            None,
-        );
+        let reason = "the module has too much code that no environment reaches";
+        results.omissions.add(OmissionKind::Values, reason, None);
     }
 }
 
@@ -117,11 +114,8 @@ impl Search<'_> {
             && !has_run
             && !self.guards.typing.interface.variables_in_repetition(declaration).is_empty()
         {
-            self.check_guard(
-                declaration,
-                &guards.of_block(&guards.sources.items(declaration)),
-                declaration.span,
-            );
+            let guard = guards.of_block(&guards.sources.items(declaration));
+            self.check_guard(declaration, &guard, declaration.span);
         }
 
         let is_wanted =
@@ -134,9 +128,11 @@ impl Search<'_> {
                 if reach.is_caught || reach.is_in_loop {
                     return;
                 }
+                let guard_if = |condition: &Expression, holds| {
+                    guard.at(source, reach, guards).and(source, condition, holds, guards)
+                };
                 for (condition, holds) in branches_with_literal_argument(part) {
-                    let guard =
-                        guard.at(source, reach, guards).and(source, condition, holds, guards);
+                    let guard = guard_if(condition, holds);
                     self.check_guard(declaration, &guard, source.span_of(part));
                 }
 
@@ -148,13 +144,7 @@ impl Search<'_> {
                         || (attribute.text(span).contains("[var.") && !branch.is_array());
                     let is_optional = choice.true_expr.is_null() || choice.false_expr.is_null();
                     if selects || self.may_break_rule(declaration, attribute, span, is_optional) {
-                        let guard = guard.at(source, reach, guards).and(
-                            source,
-                            &choice.cond_expr,
-                            holds,
-                            guards,
-                        );
-                        self.check_guard(declaration, &guard, span);
+                        self.check_guard(declaration, &guard_if(&choice.cond_expr, holds), span);
                     }
                 }
             });
@@ -174,11 +164,8 @@ impl Search<'_> {
             return false;
         };
         let member = member.newest.as_deref().unwrap_or(member);
-        let constant = member
-            .rules()
-            .and_then(|_| typing.types.get(argument.file, branch))
-            .filter(Type::is_present);
-        constant.is_some_and(|value| {
+        let inferred = member.rules().and_then(|_| typing.types.get(argument.file, branch));
+        inferred.filter(Type::is_present).is_some_and(|value| {
             let broken = broken_rules(argument, &value, member, fit, &|| None);
             is_optional || broken.has_doubt || !broken.problems.is_empty()
         })
@@ -239,11 +226,9 @@ impl Search<'_> {
             .iter()
             .any(|id| interface.input(*id).is_some_and(|input| !input.validations.is_empty()));
         let variables: Vec<_> = inputs.iter().map(|(id, _)| *id).chain(behind).collect();
-        let selects_instances = variables.is_empty()
-            || interface
-                .variables_in_repetition(declaration)
-                .iter()
-                .any(|variable| variables.contains(&variable.id));
+        let in_repetition = || interface.variables_in_repetition(declaration);
+        let selects_instances =
+            variables.is_empty() || in_repetition().iter().any(|used| variables.contains(&used.id));
         if has_validation
             || (guard.is_partial && selects_instances && code != declaration.span)
             || self.are_restricted(&variables)
@@ -267,25 +252,15 @@ impl Search<'_> {
         let names = Some(optional_names(declared)).filter(|names| !names.is_empty())?;
 
         let is_user = |user: &&Declaration| {
-            user.id != variable.id
-                && typing
-                    .interface
-                    .variables_at(user, user.file, user.span)
-                    .iter()
-                    .any(|used| used.id == variable.id)
+            let variables = || typing.interface.variables_at(user, user.file, user.span);
+            user.id != variable.id && variables().iter().any(|used| used.id == variable.id)
         };
         let users =
             sources.module.declarations.iter().filter(is_user).map(|user| user.id).collect();
         let failures = |search: &Self, names: &[&str], is_omitted| {
             let change = format!("with `{}` left out in `{}`", names[0], variable.symbol.address);
-            search
-                .evaluate(
-                    &users,
-                    &vec![(variable.id, example(declared, names, is_omitted))],
-                    &Guard::default(),
-                    &change,
-                )
-                .findings
+            let inputs = vec![(variable.id, example(declared, names, is_omitted))];
+            search.evaluate(&users, &inputs, &Guard::default(), &change).findings
         };
 
         // If the shortest valid input passes, each attribute that fails alone is protected by a test of another.
@@ -301,10 +276,8 @@ impl Search<'_> {
             let mut found = failures(self, &[name], true);
             if !found.is_empty() {
                 let anyway = failures(self, &[name], false);
-                found.retain(|finding| {
-                    !anyway
-                        .iter()
-                        .any(|other| other.overlaps(finding.file, finding.diagnostic.span))
+                found.retain(|Finding { file, diagnostic, .. }| {
+                    !anyway.iter().any(|other| other.overlaps(*file, diagnostic.span))
                 });
                 self.report(found);
             }
@@ -349,29 +322,24 @@ impl Search<'_> {
 
     fn variables_at(&self, (file, span): (FileId, Span)) -> impl Iterator<Item = DeclarationId> {
         let interface = &self.guards.typing.interface;
-        let around = interface
-            .module
-            .declarations
-            .iter()
-            .filter(move |user| user.file == file && user.span.covers(span));
-        around
-            .flat_map(move |user| interface.variables_at(user, file, span))
-            .map(|variable| variable.id)
+        let declarations = interface.module.declarations.iter();
+        let around = declarations.filter(move |user| user.file == file && user.span.covers(span));
+        let variables = around.flat_map(move |user| interface.variables_at(user, file, span));
+        variables.map(|variable| variable.id)
     }
 
     /// Checks whether one of the variables is secret, or is used by code that may reject the witness: a precondition, the
     /// validation of another variable, or a branch that is written to fail.
     fn are_restricted(&self, variables: &[DeclarationId]) -> bool {
         let Guards { typing, sources } = self.guards;
+        let may_be_test =
+            |item: Node<'_>| has_conditional(item) || item.has_name_in_code("condition");
         let mut tests = Vec::new();
         for declaration in &sources.module.declarations {
-            tests.extend(
-                (declaration.variable().is_some() && !variables.contains(&declaration.id))
-                    .then_some((declaration.file, declaration.span)),
-            );
-            for (attribute, _) in self.guards.attributes(declaration, |item| {
-                has_conditional(item) || item.has_name_in_code("condition")
-            }) {
+            if declaration.variable().is_some() && !variables.contains(&declaration.id) {
+                tests.push((declaration.file, declaration.span));
+            }
+            for (attribute, _) in self.guards.attributes(declaration, may_be_test) {
                 let mut is_test = attribute.is("condition");
                 attribute.tree().inspect(|tree| {
                     visit_parts(tree.expression(), &mut |part, _| is_test |= is_assertion(part));
@@ -379,11 +347,9 @@ impl Search<'_> {
                 tests.extend(is_test.then_some((attribute.file, attribute.value_span())));
             }
         }
+        let mut tested = tests.into_iter().flat_map(|place| self.variables_at(place));
         variables.iter().any(|id| typing.interface.is_secret(*id))
-            || tests
-                .into_iter()
-                .flat_map(|place| self.variables_at(place))
-                .any(|id| variables.contains(&id))
+            || tested.any(|id| variables.contains(&id))
     }
 
     fn report(&mut self, findings: Vec<Finding>) {
@@ -407,12 +373,12 @@ fn optional_names(declared: &Type) -> Vec<&str> {
     if let Shape::Collection(_, elements) = declared.shape() {
         return optional_names(&elements.of);
     }
-    let fields = declared.fields().unwrap_or_default().iter();
-    fields
-        .flat_map(|field| {
-            optional_names(&field.of).into_iter().chain(is_optional(field).then_some(&*field.name))
-        })
-        .collect()
+    let mut names = Vec::new();
+    for field in declared.fields().unwrap_or_default() {
+        names.extend(optional_names(&field.of));
+        names.extend(is_optional(field).then_some(&*field.name));
+    }
+    names
 }
 
 /// Returns a value of a type that has one element on each way to the attributes with these `names`. Nothing else is known.

@@ -52,10 +52,8 @@ impl Subject {
             return Err("it has no Terraform module and no Terragrunt unit".to_owned());
         }
         if let Some((_, broken)) = module.configuration().find(|(_, file)| file.is_broken()) {
-            return Err(format!(
-                "`{}` cannot be read or has a syntax error",
-                files.shown(&broken.path).display()
-            ));
+            let path = files.shown(&broken.path).display();
+            return Err(format!("`{path}` cannot be read or has a syntax error"));
         }
         if is_untyped(&module, files) {
             return Err("the module is for Terraform 0.11".to_owned());
@@ -122,12 +120,10 @@ pub(crate) fn ask(
         return Err(undefined);
     }
 
+    let referenced = references.iter().filter_map(|used| module.symbol(&used.symbol.address));
     let question = Question {
         attribute,
-        referenced: references
-            .iter()
-            .filter_map(|reference| module.symbol(&reference.symbol.address))
-            .collect(),
+        referenced: referenced.collect(),
         selects_attribute: selects_attribute(&parsed.text, &references),
     };
     let sources = Sources::new(module, files);
@@ -145,18 +141,11 @@ pub(crate) fn ask(
             answer.notes = vec![format!("the inputs are not known, since {reason}")];
         }
         answer.notes.extend(planner.assumptions(run, scenario));
-        answer.notes.extend(
-            run.unit
-                .iter()
-                .flat_map(|unit| {
-                    references.iter().filter_map(|used| {
-                        unit.assumptions
-                            .get(&*used.symbol.address)
-                            .filter(|_| module.symbol(&used.symbol.address).is_none())
-                    })
-                })
-                .cloned(),
-        );
+        for Reference { symbol, .. } in &references {
+            if module.symbol(&symbol.address).is_none() {
+                answer.notes.extend(run.assumption_about(&symbol.address));
+            }
+        }
         if answer.value.all_marks().has(Marks::FROM_FILE)
             && files.option::<Request>().is_some_and(|request| !request.shows_files)
         {
@@ -175,14 +164,10 @@ fn only_attribute(parsed: &ParsedFile) -> Result<Node<'_>, Box<Diagnostic>> {
 
     let blocks = parsed.document().into_iter().flat_map(|document| document.top_level().iter());
     let mut items = blocks.flat_map(|block| block.items().iter());
+    let whole = Span::new(0, parsed.text.len());
     match (items.next(), items.next()) {
         (Some(attribute), None) if attribute.tree().is_some() => Ok(attribute),
-        _ => Err(Diagnostic::new(
-            syntax_error::NAME,
-            Span::new(0, parsed.text.len()),
-            "expected one expression",
-        )
-        .into()),
+        _ => Err(Diagnostic::new(syntax_error::NAME, whole, "expected one expression").into()),
     }
 }
 
@@ -221,11 +206,8 @@ impl Question<'_> {
         // A resource as a whole is shown with its written arguments alone. Other resources must not see that form.
         let arguments = Arguments { typing, is_complete: false, mock: None, is_for_test: false };
         let mut written = Vec::new();
-        for &resource in self
-            .referenced
-            .iter()
-            .filter(|found| found.resource().is_some() && !self.selects_attribute)
-        {
+        let resources = self.referenced.iter().filter(|found| found.resource().is_some());
+        for &resource in resources.filter(|_| !self.selects_attribute) {
             let walk = &mut Focus::on_all(scenario, planner.has_secret(resource), false);
             let (value, _) =
                 Evaluator::run(&facts, &planner.values, walk, Some(resource), |evaluator| {

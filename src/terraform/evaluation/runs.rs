@@ -70,11 +70,8 @@ impl Run {
         if let Some(declared) = reader.declared.clone() {
             for environment in &declared.present {
                 let scenario = reader.declared_scenario(environment, &automatic);
-                all.push(Self::new(
-                    &environment.name,
-                    "declared",
-                    Ok(with_added_inputs(scenario, &mut reader)),
-                ));
+                let scenario = with_added_inputs(scenario, &mut reader);
+                all.push(Self::new(&environment.name, "declared", Ok(scenario)));
             }
             for (name, missing) in &declared.absent {
                 let reason = format!("{} is missing", quoted_path(missing, files));
@@ -85,10 +82,8 @@ impl Run {
 
         if guess.is_plain_root(module, files) {
             for scenario in reader.scenarios(&guess, &automatic) {
-                let file = scenario
-                    .environment
-                    .as_deref()
-                    .and_then(|path| path.strip_prefix(directory).ok());
+                let path = scenario.environment.as_deref();
+                let file = path.and_then(|path| path.strip_prefix(directory).ok());
                 let name = file.map_or("default".into(), Path::to_string_lossy).into_owned();
                 let name = name.trim_end_matches(".json").trim_end_matches(".tfvars");
                 all.push(Self::new(name, "guessed", Ok(with_added_inputs(scenario, &mut reader))));
@@ -102,9 +97,8 @@ impl Run {
         let values = orchestrator(files).values_of(unit, purpose, files).map(Arc::new);
         let scenario = || {
             let values = values.clone()?;
-            let typing = Arc::clone(
-                &files.get::<DeployedTyping>(unit.modules.first().unwrap_or(&unit.directory)).0,
-            );
+            let directory = unit.modules.first().unwrap_or(&unit.directory);
+            let typing = Arc::clone(&files.get::<DeployedTyping>(directory).0);
             let mut reader = ValueReader::new(&typing, files);
             let automatic = reader.read_automatic(&Guess::of(&typing.interface.module, files));
             let scenario = Scenario {
@@ -113,11 +107,8 @@ impl Run {
             };
             Ok(with_added_inputs(scenario, &mut reader))
         };
-        let run = Self::new(
-            &unit.directory.file_name().unwrap_or_default().to_string_lossy(),
-            "terragrunt",
-            scenario(),
-        );
+        let name = unit.directory.file_name().unwrap_or_default().to_string_lossy();
+        let run = Self::new(&name, "terragrunt", scenario());
         Self { unit: values.ok(), ..run }
     }
 
@@ -125,6 +116,11 @@ impl Run {
     pub(crate) fn is_selected_by(&self, name: &str) -> bool {
         let root = self.caller.as_deref().and_then(|caller| caller.split(": ").next());
         self.environment == name || root == Some(name.trim_end_matches('/'))
+    }
+
+    /// Returns what its Terragrunt unit has assumed for the symbol at an address.
+    pub(super) fn assumption_about(&self, address: &str) -> Option<String> {
+        self.unit.as_ref()?.assumptions.get(address).cloned()
     }
 
     /// Returns the environment with the caller.
@@ -196,22 +192,16 @@ fn add_calls(caller: &Path, module: &Path, runs: &mut Vec<Run>, files: Files<'_>
     let is_to_module = |call: &&Declaration| {
         typing.interface.called(call).is_some_and(|called| called.directory() == module)
     };
-    let calls: Vec<_> = sources
-        .module
-        .symbols(SymbolKind::Module)
-        .filter(is_to_module)
-        .map(|call| call.id)
-        .collect();
+    let all_calls = sources.module.symbols(SymbolKind::Module);
+    let calls: Vec<_> = all_calls.filter(is_to_module).map(|call| call.id).collect();
 
     for outer in &files.get::<Runs>(caller).0 {
         if runs.iter().filter(is_selected).count() > MAX_RUNS {
             return;
         }
 
-        let path = outer
-            .caller
-            .clone()
-            .unwrap_or_else(|| files.shown_directory(caller).display().to_string());
+        let own_path = || files.shown_directory(caller).display().to_string();
+        let path = outer.caller.clone().unwrap_or_else(own_path);
         // A run that is not selected only has to keep its name.
         let unevaluated = Run { caller: Some(path.clone()), unit: None, ..outer.clone() };
         let (Ok(scenario), true) = (&outer.scenario, is_selected(&&unevaluated)) else {

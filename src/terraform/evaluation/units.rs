@@ -110,11 +110,10 @@ pub(super) fn values_of_unit(
     let value_of = |symbol: &Symbol| {
         let Some(unit) = &run.unit else { return Some(Type::UNKNOWN) };
         match symbol.kind {
-            SymbolKind::Local => unit
-                .locals
-                .iter()
-                .find(|local| local.name == symbol.name())
-                .map(|local| local.of.clone()),
+            SymbolKind::Local => {
+                let local = unit.locals.iter().find(|local| local.name == symbol.name())?;
+                Some(local.of.clone())
+            }
             SymbolKind::Variable => {
                 unconverted_input(unit, symbol.name(), &module.directory, files)
                     .or(is_remote.then_some(Type::UNKNOWN))
@@ -125,10 +124,8 @@ pub(super) fn values_of_unit(
 
     let causes = files.get::<Causes>(Path::new(""));
     let secrets = SecretNames::new(Vec::new(), &module.directory.join("terragrunt.hcl"), files);
-    let missing = references
-        .iter()
-        .map(|reference| &reference.symbol)
-        .filter(|symbol| module.symbol(&symbol.address).is_none());
+    let symbols = references.iter().map(|reference| &reference.symbol);
+    let missing = symbols.filter(|symbol| module.symbol(&symbol.address).is_none());
     let entry = |symbol: &Symbol| {
         let reason = || {
             format!(
@@ -136,13 +133,8 @@ pub(super) fn values_of_unit(
                 symbol.address
             )
         };
-        Some((
-            symbol.address.to_string(),
-            causes.explain(
-                without_named_secrets(symbol.name(), value_of(symbol)?, &secrets),
-                &reason,
-            ),
-        ))
+        let value = without_named_secrets(symbol.name(), value_of(symbol)?, &secrets);
+        Some((symbol.address.to_string(), causes.explain(value, &reason)))
     };
     missing.filter_map(entry).collect()
 }
@@ -161,10 +153,8 @@ fn unconverted_input(
         Some(ValueSource::Variable(inline)) if !inline.is_expression => Type::string(&*inline.text),
         Some(source) => {
             let path = files.file(directory, source.path()?)?;
-            let value = infer_constant(
-                files.get::<ParsedFile>(&path).valid_document()?.top_level().find(name)?,
-            )
-            .of;
+            let file = files.get::<ParsedFile>(&path);
+            let value = infer_constant(file.valid_document()?.top_level().find(name)?).of;
             if files.is_confidential(&path) { value.hidden() } else { value }
         }
         None => Inputs::last_value(&unit.inputs, name)?,

@@ -57,10 +57,8 @@ impl<'m> Planner<'m> {
                 "the file is a sample, is broken, or may be combined with another"
             }
             Some((_, layer)) => {
-                return Some(format!(
-                    "{} cannot be read",
-                    quoted_path(&layer.path, self.facts.files)
-                ));
+                let path = quoted_path(&layer.path, self.facts.files);
+                return Some(format!("{path} cannot be read"));
             }
             None if scenario.unset == Unset::Unknown => "some keys of `inputs` are not known",
             None => match self.typing.given.defaults.get(&variable.id) {
@@ -88,10 +86,8 @@ impl<'m> Planner<'m> {
                 None => value,
             };
             self.values.of[declaration.id] = Some(causes.explain(value, &|| {
-                format!(
-                    "{name} is unknown: {}",
-                    self.why_variable_is_unknown(declaration, scenario)
-                )
+                let reason = self.why_variable_is_unknown(declaration, scenario);
+                format!("{name} is unknown: {reason}")
             }));
         } else if let Some(repetition) = declaration.repetition.filter(|_| !value.is_present())
             && let Some(attribute) = self.facts.sources.argument(declaration, repetition.argument())
@@ -130,30 +126,16 @@ impl<'m> Planner<'m> {
         let is_guessed = run.origin == "guessed" && scenario.callers.is_empty();
         let stray = LazyCell::new(|| stray_files(module, files));
 
-        for variable in self
-            .order
-            .vertices
-            .iter()
-            .map(|id| &module.declarations[*id])
-            .filter(|found| found.variable().is_some())
-        {
+        let evaluated = self.order.vertices.iter().map(|id| &module.declarations[*id]);
+        for variable in evaluated.filter(|found| found.variable().is_some()) {
             let name = self.facts.name_of(variable);
-            notes.extend(
-                run.unit
-                    .iter()
-                    .filter_map(|unit| unit.assumptions.get(&*variable.symbol.address))
-                    .cloned(),
-            );
+            notes.extend(run.assumption_about(&variable.symbol.address));
             if !is_guessed || scenario.given(variable.id).is_some() {
                 continue;
             }
 
-            let is_empty = self
-                .typing
-                .given
-                .defaults
-                .get(&variable.id)
-                .is_some_and(|default| default.is_empty);
+            let default = self.typing.given.defaults.get(&variable.id);
+            let is_empty = default.is_some_and(|default| default.is_empty);
             let sets_it = |path: &&PathBuf| {
                 ValueSource::File((*path).clone()).may_set(variable.symbol.name(), files)
             };

@@ -82,15 +82,13 @@ impl Arguments<'_> {
             let name = item.name();
             if item.is("dynamic") {
                 for dynamic in item.dynamic_blocks() {
+                    let label = &dynamic.label.text;
                     let mut generated = Vec::new();
                     let is_complete = dynamic_elements(evaluator, &dynamic, |evaluator| {
-                        generated.extend(
-                            dynamic
-                                .generated()
-                                .map(|content| nested(content, &dynamic.label.text, evaluator)),
-                        );
+                        let contents = dynamic.generated();
+                        generated.extend(contents.map(|content| nested(content, label, evaluator)));
                     });
-                    add_blocks(&dynamic.label.text, is_complete.then_some(generated));
+                    add_blocks(label, is_complete.then_some(generated));
                 }
             } else if item.is_block() && !item.is_json() {
                 add_blocks(&name, Some(vec![nested(item, &name, evaluator)]));
@@ -119,11 +117,8 @@ impl Arguments<'_> {
             // A type that only allows one block has it as an object.
             (Some(_), Some([block])) => self.completed(block, declared),
             (Some(fields), _) => Type::object(fields.iter().map(|field| {
-                field.with(
-                    written
-                        .field(&field.name)
-                        .map_or_else(|| field.of.clone(), |part| self.completed(part, &field.of)),
-                )
+                let part = written.field(&field.name).map(|part| self.completed(part, &field.of));
+                field.with(part.unwrap_or_else(|| field.of.clone()))
             })),
             (None, Some(blocks)) if declared.element().fields().is_some() => {
                 Type::tuple(blocks.iter().map(|block| self.completed(block, &declared.element())))

@@ -45,11 +45,8 @@ impl Planner<'_> {
                 arguments =
                     self.evaluate(visit, |evaluator| check_arguments(evaluator, call, &items));
             }
-            assume_enabled(
-                &items,
-                &mut arguments,
-                Guards { typing: self.typing, sources: self.facts.sources },
-            );
+            let guards = Guards { typing: self.typing, sources: self.facts.sources };
+            assume_enabled(&items, &mut arguments, guards);
             let without_environment =
                 Scenario { environment: None, declared: None, workspace: None, ..scenario.clone() };
             let runs =
@@ -158,11 +155,8 @@ impl Planner<'_> {
 fn assume_enabled(items: &[Node<'_>], arguments: &mut [Given], context: Guards<'_>) {
     let guard = context.of_block(items);
     for Given { value, value_span, .. } in arguments.iter_mut().filter(|_| !guard.is_empty()) {
-        let Some(tree) =
-            items.iter().find(|item| item.value_span() == *value_span).and_then(|item| item.tree())
-        else {
-            continue;
-        };
+        let item = items.iter().find(|item| item.value_span() == *value_span);
+        let Some(tree) = item.and_then(|item| item.tree()) else { continue };
         let argument = Fingerprint::of(tree.expression());
         match guard.decided.iter().find(|(condition, _)| *condition == argument) {
             Some((_, holds)) if matches!(value.shape(), Shape::Bool(None)) => {

@@ -127,11 +127,8 @@ impl Planner<'_> {
         for (UnitDiagnostic { file, diagnostic }, cause) in all {
             let causes =
                 || self.causes(visit, &visit.instance.keys(), file, cause.unwrap_or_default());
-            custom.reporter.report_with_causes(
-                Finding::new(file, diagnostic),
-                Origin::Plan,
-                causes,
-            );
+            let finding = Finding::new(file, diagnostic);
+            custom.reporter.report_with_causes(finding, Origin::Plan, causes);
         }
         self.custom = Some(custom);
     }

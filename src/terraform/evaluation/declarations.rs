@@ -125,13 +125,8 @@ impl Planner<'_> {
         let is_guarded = |value: &Option<Type>| {
             value.as_ref().is_some_and(|value| value.marks().has(Marks::GUARD))
         };
-        let used = self
-            .typing
-            .interface
-            .graph
-            .references(block.id)
-            .iter()
-            .filter(|edge| edge.is_in_repetition());
+        let references = self.typing.interface.graph.references(block.id);
+        let used = references.iter().filter(|edge| edge.is_in_repetition());
         used.map(Edge::target).any(|id| {
             is_guarded(&self.values.of[id]) && !is_guarded(&self.typing.declaration_values[id])
         })

@@ -56,11 +56,9 @@ impl DefaultTags {
                 let mut passed = outer.0.clone();
                 match &block.call.providers {
                     Some(PassedProviders::Listed(entries)) => {
-                        passed.extend(
-                            entries.iter().map(|entry| {
-                                (entry.in_module.clone(), outer.get(&entry.in_caller))
-                            }),
-                        );
+                        for entry in entries {
+                            passed.insert(entry.in_module.clone(), outer.get(&entry.in_caller));
+                        }
                     }
                     Some(PassedProviders::Unknown) => passed.clear(),
                     None => {}
@@ -94,10 +92,8 @@ impl DefaultTags {
         for provider in module.declarations.iter().filter(is_configuration) {
             let name = provider.symbol.address.trim_start_matches("provider.");
             let items = sources.items(provider);
-            let is_dynamic = items
-                .iter()
-                .flat_map(|item| item.dynamic_blocks())
-                .any(|dynamic| dynamic.label.text == "default_tags");
+            let mut dynamic_blocks = items.iter().flat_map(|item| item.dynamic_blocks());
+            let is_dynamic = dynamic_blocks.any(|dynamic| dynamic.label.text == "default_tags");
             let Some(tags) = find(&items, "default_tags").and_then(|block| block.attribute("tags"))
             else {
                 all.add(name, [if is_dynamic { Type::UNKNOWN } else { Type::object([]) }]);
@@ -108,13 +104,10 @@ impl DefaultTags {
             for scenario in scenarios_of(&typing, Purpose::Mistakes, files).scenarios {
                 planner.run(&scenario);
                 let walk = &mut Console { callers: &scenario.callers };
-                let (value, _) = Evaluator::run(
-                    &planner.facts,
-                    &planner.values,
-                    walk,
-                    Some(provider),
-                    |evaluator| evaluator.infer(tags),
-                );
+                let Planner { facts, values, .. } = &planner;
+                let (value, _) = Evaluator::run(facts, values, walk, Some(provider), |evaluator| {
+                    evaluator.infer(tags)
+                });
                 all.add(name, [value]);
             }
             if !all.0.contains_key(name) {
@@ -128,9 +121,7 @@ impl DefaultTags {
             && with_added_files(module, files).is_none()
             && module.missing_files().is_empty()
         {
-            for name in
-                module.declarations.iter().filter_map(|declaration| declaration.provider_name())
-            {
+            for name in module.declarations.iter().filter_map(|found| found.provider_name()) {
                 all.0.entry(name.to_owned()).or_insert_with(|| vec![Type::object([])]);
             }
         }

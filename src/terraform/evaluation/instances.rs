@@ -114,10 +114,8 @@ pub(super) fn plan_instances(
         }
 
         if repetition.is("count") {
-            return check_count(evaluator, repetition)
-                .as_number()?
-                .as_index()
-                .map(Instances::Count);
+            let count = check_count(evaluator, repetition);
+            return count.as_number()?.as_index().map(Instances::Count);
         }
         let collection = check_for_each(evaluator, repetition);
         return collection.is_present().then_some(Instances::ForEach(collection));

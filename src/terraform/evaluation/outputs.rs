@@ -122,10 +122,8 @@ impl Planner<'_> {
         let Some(order) = order
             .filter(|order| self.is_asked() || has_workspace || depends_on_scenario(called, order))
         else {
-            return runs
-                .iter()
-                .map(|run| instance_value(called, used, &called.outputs, run))
-                .collect();
+            let without_evaluation = |run| instance_value(called, used, &called.outputs, run);
+            return runs.iter().map(without_evaluation).collect();
         };
 
         let files = self.facts.files;

@@ -183,12 +183,8 @@ impl Scenario {
     pub(super) fn environment_name(&self, files: Files<'_>) -> Option<String> {
         if let Some(declared) = &self.declared {
             // The command line has no name, but usually a file.
-            let file = declared
-                .sources
-                .iter()
-                .rev()
-                .find_map(|source| source.path())
-                .filter(|_| declared.location.is_none());
+            let last_file = declared.sources.iter().rev().find_map(|source| source.path());
+            let file = last_file.filter(|_| declared.location.is_none());
             return Some(file.map_or(declared.name.clone(), |path| {
                 from_repository(path, files).display().to_string()
             }));

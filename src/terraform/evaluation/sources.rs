@@ -108,11 +108,7 @@ impl FoundScenarios {
             let reason =
                 "some keys of the `inputs` of a unit are not known, so these may set any variable";
             let name = files.shown(&unit.directory).display().to_string();
-            self.omissions.add(
-                OmissionKind::Values,
-                reason,
-                Some(name).filter(|name| !name.is_empty()),
-            );
+            self.omissions.add(OmissionKind::Values, reason, (!name.is_empty()).then_some(name));
         }
         self.add(&Scenario { environment, ..scenario }, files);
     }
@@ -176,18 +172,12 @@ impl FoundScenarios {
                 }
             };
             if caller_scenarios.lacks_inputs {
-                self.omissions.add(
-                    OmissionKind::Values,
-                    "a caller or its inputs cannot be read completely",
-                    None,
-                );
+                let reason = "a caller or its inputs cannot be read completely";
+                self.omissions.add(OmissionKind::Values, reason, None);
             }
 
-            for call in caller_scenarios
-                .calls
-                .iter()
-                .filter(|call| is_same_path(&call.directory, &module.directory))
-            {
+            let calls = caller_scenarios.calls.iter();
+            for call in calls.filter(|call| is_same_path(&call.directory, &module.directory)) {
                 self.add(&call.scenario, files);
             }
         }

@@ -49,10 +49,8 @@ impl<'a> ValueReader<'a> {
     }
 
     fn read_all(&mut self, paths: &[PathBuf]) -> Vec<Layer> {
-        paths
-            .iter()
-            .map(|path| Layer::new(path.clone(), self.read(path, true), self.files))
-            .collect()
+        let read = |path: &PathBuf| Layer::new(path.clone(), self.read(path, true), self.files);
+        paths.iter().map(read).collect()
     }
 
     /// Reads the files that Terraform loads by itself, including those that a build still has to generate.
@@ -85,11 +83,8 @@ impl<'a> ValueReader<'a> {
             && let Some(input) = self.typing.interface.input(first.variable)
         {
             first.name_span = block.name_span();
-            let invalid = invalid_value::expected(
-                first.name_span,
-                &input.name,
-                "only assignments in the file of values, found a block",
-            );
+            let expected = "only assignments in the file of values, found a block";
+            let invalid = invalid_value::expected(first.name_span, &input.name, expected);
             first.rejection = Some(input.rejection(invalid.into()));
         }
         all

@@ -275,11 +275,8 @@ impl ScenarioValues {
             Some((id, format!("`{}`", run.label())))
         };
         let runs = files.get::<Runs>(directory);
-        runs.0
-            .iter()
-            .filter(|run| run.is_selected_by(environment))
-            .filter_map(with_inputs_of)
-            .collect()
+        let selected = runs.0.iter().filter(|run| run.is_selected_by(environment));
+        selected.filter_map(with_inputs_of).collect()
     }
 
     /// Returns the inputs from which an instance in a scenario computes the expression at a span.

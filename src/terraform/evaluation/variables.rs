@@ -31,10 +31,8 @@ impl Planner<'_> {
         let given = scenario.given(variable.id).map(|(given, _)| given);
         if let Some(rejection) = given.and_then(|given| given.rejection.as_deref()) {
             visit.focus.has_secret = self.typing.interface.is_secret(variable.id);
-            return visit
-                .problems
-                .findings
-                .push(Finding::new(rejection.file, rejection.diagnostic.clone()));
+            let finding = Finding::new(rejection.file, rejection.diagnostic.clone());
+            return visit.problems.findings.push(finding);
         }
 
         // A validation that refers to other values can fail because of them.
@@ -45,10 +43,8 @@ impl Planner<'_> {
             self.set_value(variable, assignment.value);
         }
         let has_validations = || {
-            self.typing
-                .interface
-                .input(variable.id)
-                .is_some_and(|input| !input.validations.is_empty())
+            let input = self.typing.interface.input(variable.id);
+            input.is_some_and(|input| !input.validations.is_empty())
         };
         if needs_validation && has_validations() && self.purpose != Purpose::Outputs {
             let items = self.facts.sources.items(variable);
@@ -65,12 +61,8 @@ impl Planner<'_> {
     pub(super) fn variable_values(&self) -> Vec<(DeclarationId, Type)> {
         let ids = self.facts.module.symbols(SymbolKind::Variable).map(|variable| variable.id);
         ids.filter_map(|id| {
-            Some((
-                id,
-                self.refined_value(id)
-                    .filter(|value| value.is_primitive() && value.is_constant())?
-                    .clone(),
-            ))
+            let value = self.refined_value(id)?;
+            (value.is_primitive() && value.is_constant()).then(|| (id, value.clone()))
         })
         .collect()
     }
@@ -161,9 +153,7 @@ impl Planner<'_> {
         }
 
         let search = || Scripts::around(&self.facts.module.directory, self.facts.files);
-        self.scripts
-            .get_or_init(search)
-            .passes(variable)
-            .then_some("a script may replace the default")
+        let scripts = self.scripts.get_or_init(search);
+        scripts.passes(variable).then_some("a script may replace the default")
     }
 }

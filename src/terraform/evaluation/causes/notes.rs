@@ -7,6 +7,7 @@ use crate::db::ParsedFile;
 use crate::diagnostic::{Location, Related, RelatedFile};
 use crate::id::FileId;
 use crate::span::Span;
+use crate::syntax::document::Node;
 use crate::terraform::evaluation::scenario::{Layer, quoted_path};
 use crate::terraform::model::{Declaration, Role, SymbolKind};
 use crate::terraform::typing::inputs::Given;
@@ -39,9 +40,7 @@ impl Causes<'_> {
         let mut steps = Steps::default();
         steps.add_keys(self.keys);
         steps.add_keys(self.scenario.workspace.clone().map(Type::string).as_slice());
-        if let Some(attribute) =
-            self.sources.valid_document(file).and_then(|document| document.attribute_at(span))
-        {
+        if let Some(attribute) = self.attribute_at(file, span) {
             steps.add_selected(attribute, span);
         }
         steps
@@ -50,9 +49,7 @@ impl Causes<'_> {
     /// Returns the entry of a given value that `steps` select, or else the name of the value.
     fn entry(&self, given: &Given, layer: &Layer, steps: &Steps) -> Span {
         let file = self.files.get::<ParsedFile>(&layer.path);
-        let Some(attribute) =
-            file.valid_document().and_then(|document| document.attribute_at(given.value_span))
-        else {
+        let Some(attribute) = attribute_with_value(given, &file) else {
             return given.name_span;
         };
 
@@ -153,10 +150,7 @@ impl Causes<'_> {
         {
             steps.add_keys(&call.keys);
             let caller = self.files.get::<ParsedFile>(path);
-            if let Some(attribute) = caller
-                .valid_document()
-                .and_then(|document| document.attribute_at(argument.value_span))
-            {
+            if let Some(attribute) = attribute_with_value(argument, &caller) {
                 steps.add_selected(attribute, argument.value_span);
             }
 
@@ -186,4 +180,8 @@ impl Causes<'_> {
             self.files.get(path)
         }
     }
+}
+
+fn attribute_with_value<'f>(given: &Given, file: &'f ParsedFile) -> Option<Node<'f>> {
+    file.valid_document()?.attribute_at(given.value_span)
 }

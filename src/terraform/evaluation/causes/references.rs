@@ -56,8 +56,8 @@ impl<'a> Causes<'a> {
         }
 
         let is_related = |edge: &&Edge| {
-            edge.is_in_repetition()
-                || self.attribute_around(edge).is_some_and(|around| around.extent().covers(span))
+            let around = || self.attribute_at(edge.file, edge.span);
+            edge.is_in_repetition() || around().is_some_and(|found| found.extent().covers(span))
         };
         let distance = |edge: &&Edge| edge.span.end.abs_diff(span.start);
         Vec::from_iter(references().filter(is_related).min_by_key(distance).map(Edge::target))
@@ -70,7 +70,7 @@ impl<'a> Causes<'a> {
         all.iter().filter(|edge| edge.uses_value() && (self.is_refined)(edge.target()))
     }
 
-    fn attribute_around(&self, edge: &Edge) -> Option<Node<'a>> {
-        self.sources.valid_document(edge.file)?.attribute_at(edge.span)
+    pub(super) fn attribute_at(&self, file: FileId, span: Span) -> Option<Node<'a>> {
+        self.sources.valid_document(file)?.attribute_at(span)
     }
 }

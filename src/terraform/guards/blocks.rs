@@ -28,11 +28,8 @@ impl<'a> Guards<'a> {
         let repetition = items.iter().find(|item| is_repetition(**item));
         let guard = repetition.map(|item| Guard::of_count(*item, self)).unwrap_or_default();
 
-        let Some(enabled) = items
-            .iter()
-            .find(|item| item.is("lifecycle"))
-            .and_then(|block| block.attribute("enabled"))
-        else {
+        let lifecycle = items.iter().find(|item| item.is("lifecycle"));
+        let Some(enabled) = lifecycle.and_then(|block| block.attribute("enabled")) else {
             return guard;
         };
         match enabled.tree() {
@@ -55,9 +52,8 @@ impl<'a> Guards<'a> {
 
         let mut pending = if declaration.symbol.kind == SymbolKind::Local {
             // The last definition overrides the others.
-            Vec::from_iter(
-                self.sources.nodes(declaration).last().map(|local| (local, Guard::default())),
-            )
+            let last = self.sources.nodes(declaration).last();
+            Vec::from_iter(last.map(|local| (local, Guard::default())))
         } else {
             self.in_repeated_block(self.sources.items(declaration), &Guard::default(), is_wanted)
         };
@@ -70,11 +66,8 @@ impl<'a> Guards<'a> {
                     name if item.is_json() || ADDRESS_LISTS.contains(&name) => {}
                     _ if !item.is_block() => found.push((item, guard)),
                     "dynamic" => {
-                        pending.extend(self.in_repeated_block(
-                            inner().collect(),
-                            &guard,
-                            is_wanted,
-                        ));
+                        let items = inner().collect();
+                        pending.extend(self.in_repeated_block(items, &guard, is_wanted));
                     }
                     _ => pending.extend(
                         inner().filter(|item| is_wanted(*item)).map(|item| (item, guard.clone())),

@@ -242,11 +242,8 @@ struct Reader<'a> {
 
 impl<'a> Reader<'a> {
     fn value(&self, source: Source<'_>, expression: &Expression) -> Type {
-        self.context
-            .typing
-            .types
-            .get(source.file, source.span_of(expression))
-            .unwrap_or(Type::UNKNOWN)
+        let types = &self.context.typing.types;
+        types.get(source.file, source.span_of(expression)).unwrap_or(Type::UNKNOWN)
     }
 
     /// If an expression is just `local.NAME`, returns the file and the tree of that local value. This counts
@@ -331,9 +328,8 @@ impl<'a> Reader<'a> {
         if let (BinaryOperator::NotEq | BinaryOperator::Greater, true)
         | (BinaryOperator::Eq, false) = (*operation.operator, holds)
         {
-            self.guard
-                .tested
-                .extend([left, right].map(|side| Fingerprint::of(without_length(side))));
+            let sides = [left, right].map(|side| Fingerprint::of(without_length(side)));
+            self.guard.tested.extend(sides);
         }
         match (*operation.operator.value(), holds) {
             (BinaryOperator::And, true) | (BinaryOperator::Or, false) => {

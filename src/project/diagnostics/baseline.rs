@@ -237,11 +237,8 @@ impl Baselines {
             let updated = result.updated.entry(root.clone()).or_default();
             for (name, entries) in &baseline.files {
                 let path = root.join(name);
-                let is_searched = project
-                    .scope
-                    .searched
-                    .iter()
-                    .any(|directory| path.starts_with(&directory.real));
+                let mut searched = project.scope.searched.iter();
+                let is_searched = searched.any(|directory| path.starts_with(&directory.real));
                 if is_searched && matches!(path.try_exists(), Ok(false)) {
                     result.fixed += entries.len();
                 } else {

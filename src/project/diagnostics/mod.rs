@@ -79,10 +79,8 @@ impl Project {
             let State::Skipped(mut skip) = file.state else { return None };
 
             // The skip is not reported if a baseline hides its `skipped-file` diagnostic.
-            if self
-                .reported_diagnostics(file, FixTexts::WithoutSecrets)
-                .is_none_or(|found| found.diagnostics.is_empty())
-            {
+            let found = self.reported_diagnostics(file, FixTexts::WithoutSecrets);
+            if found.is_none_or(|found| found.diagnostics.is_empty()) {
                 skip.level = Level::Allow;
             }
             Some(SkippedFile { path: file.entry.path.clone(), skip })
@@ -170,10 +168,8 @@ impl Project {
         let has_unrelated = self.map(&affected, |file| {
             let Some(mut found) = file.diagnostics(self) else { return false };
             self.baselines.hide(file, &mut found);
-            found
-                .diagnostics
-                .iter()
-                .any(|(level, found)| !self.concerns_change(*level, found, file))
+            let mut diagnostics = found.diagnostics.iter();
+            diagnostics.any(|(level, found)| !self.concerns_change(*level, found, file))
         });
         has_unrelated.into_iter().filter(|has_one| *has_one).count()
     }
@@ -193,11 +189,7 @@ impl Project {
     /// Returns the spans of the secrets in `text`, the content of the file at `path`, for quoting it in
     /// output about the file at `subject`.
     pub(crate) fn secrets_seen_from(&self, subject: &Path, path: &Path, text: &str) -> Vec<Span> {
-        spans_to_hide(
-            &self.workspace.key(subject),
-            &self.workspace.key(path),
-            text,
-            self.workspace.files(),
-        )
+        let Self { workspace, .. } = self;
+        spans_to_hide(&workspace.key(subject), &workspace.key(path), text, workspace.files())
     }
 }

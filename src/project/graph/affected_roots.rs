@@ -44,11 +44,8 @@ impl Affected {
         let links = files.symlinks_below(repository);
         let changes: Vec<_> =
             paths.into_iter().map(|path| ChangedFile::new(path, &links)).collect();
-        let entries = files
-            .entries_below(repository)
-            .into_iter()
-            .map(|(path, _)| path.to_string_lossy().into_owned())
-            .collect();
+        let below = files.entries_below(repository).into_iter();
+        let entries = below.map(|(path, _)| path.to_string_lossy().into_owned()).collect();
         let roots = find_roots(&entries, &changes, repository, files);
 
         let mut affected = Self::default();
@@ -150,12 +147,8 @@ impl Root<'_> {
         let is_only_loaded = edges().all(|edge| edge.reason == Reason::Loads);
         let loaded_as =
             edges().filter(|_| is_only_loaded).map(|edge| files.shown_name(&edge.to)).collect();
-        Some(Cause {
-            file: files.shown_name(&change.path),
-            reason,
-            is_certain: best.is_certain,
-            loaded_as,
-        })
+        let file = files.shown_name(&change.path);
+        Some(Cause { file, reason, is_certain: best.is_certain, loaded_as })
     }
 }
 

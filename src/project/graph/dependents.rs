@@ -147,11 +147,8 @@ impl Dependents {
             // A removed file is no longer a member of its unit.
             let own = analyzers::of(path, files).and_then(|analyzer| analyzer.unit_of(path, files));
             let users = files.aliases(path).into_iter().flat_map(|path| self.users_of(&path));
-            edges.extend(
-                users
-                    .chain(self.units_at(&own.into_iter().collect()))
-                    .flat_map(|sender| sender.edges.clone()),
-            );
+            let senders = users.chain(self.units_at(&own.into_iter().collect()));
+            edges.extend(senders.flat_map(|sender| sender.edges.clone()));
         }
 
         recipients.extend(modules_behind(edges, files).into_iter().map(|edge| edge.to));

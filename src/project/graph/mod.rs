@@ -24,11 +24,9 @@ pub(super) fn modules_behind(edges: Vec<Edge>, files: Files<'_>) -> IndexSet<Edg
     let mut found: IndexSet<_> = edges.into_iter().filter(Edge::passes_inputs).collect();
     let mut next = 0;
     while let Some(Edge { to, is_certain, .. }) = found.get_index(next).cloned() {
-        found.extend(
-            calls(&to, files)
-                .into_iter()
-                .map(|call| if is_certain { call } else { call.possible() }),
-        );
+        for call in calls(&to, files) {
+            found.insert(if is_certain { call } else { call.possible() });
+        }
         next += 1;
     }
     found

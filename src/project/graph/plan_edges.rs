@@ -25,11 +25,8 @@ pub(super) fn of_root(root: &Path, entries: &BTreeSet<String>, files: Files<'_>)
     for module in &modules {
         for edge in &files.get::<ModulePaths>(&module.to).0 {
             // A file at `path.module` can be one that Terragrunt copies from the unit.
-            let relative = edge
-                .to
-                .strip_prefix(&module.to)
-                .ok()
-                .filter(|_| module.reason == Reason::Runs && module.to != root);
+            let may_be_copied = module.reason == Reason::Runs && module.to != root;
+            let relative = edge.to.strip_prefix(&module.to).ok().filter(|_| may_be_copied);
             paths.extend(relative.map(|rest| Edge { to: root.join(rest), ..*edge }));
             paths.insert(edge.clone());
         }
@@ -102,10 +99,8 @@ fn anchored(edge: &Edge, start: &Path, repository: &Path) -> Edge {
     let end = path.rsplit("..").next().unwrap_or_default().trim_start_matches(is_gap);
     let has_known_name = end.split('/').skip(1).any(|name| !name.contains(is_gap));
     let start = if has_known_name { repository } else { start };
-    Edge::new(
-        Reason::Reads,
-        absolute(start, [UNKNOWN_TEXT, end.trim_start_matches('/')].concat().as_ref()),
-    )
+    let pattern = [UNKNOWN_TEXT, end.trim_start_matches('/')].concat();
+    Edge::new(Reason::Reads, absolute(start, pattern.as_ref()))
 }
 
 /// Returns the templates and data files whose text a function may read through an edge.

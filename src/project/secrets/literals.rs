@@ -52,10 +52,8 @@ pub(crate) struct CarriedSecrets(Mutex<HashMap<String, Vec<Span>>>);
 impl CarriedSecrets {
     pub(crate) fn insert(&self, text: &str, spans: &[Span]) {
         if !spans.is_empty() {
-            self.0
-                .lock()
-                .unwrap_or_else(PoisonError::into_inner)
-                .insert(text.to_owned(), spans.to_vec());
+            let mut by_text = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+            by_text.insert(text.to_owned(), spans.to_vec());
         }
     }
 
@@ -93,12 +91,8 @@ pub(crate) fn carried_secrets(
     for operation in diff::operations(&old_texts, &new_texts, None) {
         let (tag, old_range, new_range) = operation.as_tag_tuple();
         if tag == DiffTag::Equal {
-            carried.extend(
-                old_range
-                    .zip(new_range)
-                    .filter(|(old, _)| is_secret(old))
-                    .map(|(_, index)| new[index]),
-            );
+            let kept = old_range.zip(new_range).filter(|(old, _)| is_secret(old));
+            carried.extend(kept.map(|(_, index)| new[index]));
             continue;
         }
 

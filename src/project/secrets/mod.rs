@@ -131,10 +131,9 @@ pub(crate) fn in_configuration(text: &str) -> Vec<Span> {
             None => line.trim_start(),
         };
         let value_start = start + line.len() - value.len();
-        spans.extend(
-            (!value.is_empty())
-                .then(|| Span::new(value_start, value_start + value.trim_end().len())),
-        );
+        if !value.is_empty() {
+            spans.push(Span::new(value_start, value_start + value.trim_end().len()));
+        }
         start += line.len();
     }
     spans

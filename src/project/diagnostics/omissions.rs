@@ -34,13 +34,8 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
 
         all.extend(unchecked_inputs(file, project).map(|omission| (path.clone(), omission)));
         if file.entry.file_type.is_terraform_stack() {
-            all.push((
-                path.clone(),
-                Omission::new(
-                    OmissionKind::Stack,
-                    "only the syntax of Terraform Stacks is checked",
-                ),
-            ));
+            let reason = "only the syntax of Terraform Stacks is checked";
+            all.push((path.clone(), Omission::new(OmissionKind::Stack, reason)));
         }
 
         if checked.lacks_unit() {
@@ -76,10 +71,8 @@ fn removed_units(project: &Project) -> impl Iterator<Item = (PathBuf, Omission)>
     let reason = "it is removed, so its module is not known; run `rf lint` without `--affected`";
 
     project.scope.changed.iter().flatten().filter(is_removed_unit).map(move |path| {
-        (
-            project.workspace.files().shown(path).to_owned(),
-            Omission::new(OmissionKind::Names, reason),
-        )
+        let shown = project.workspace.files().shown(path);
+        (shown.to_owned(), Omission::new(OmissionKind::Names, reason))
     })
 }
 
@@ -131,11 +124,8 @@ fn unchecked_inputs(file: &File, project: &Project) -> Option<Omission> {
     }
 
     let users = modules_with_values_in(&file.key, files);
-    let is_checked = project
-        .files
-        .iter()
-        .filter_map(File::unit)
-        .any(|unit| users.iter().any(|user| user == unit));
+    let mut units = project.files.iter().filter_map(File::unit);
+    let is_checked = units.any(|unit| users.iter().any(|user| user == unit));
     let user = files.shown(users.first().filter(|_| !is_checked)?).display();
     let reason = format!("its values are only checked with their module; pass `./{user}` too");
     Some(Omission::new(OmissionKind::Values, reason))

@@ -37,10 +37,8 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
     for own in configs.iter().map(|config| CustomLints::of(config, files)) {
         let mut add = |owner: String, pattern: &BlockPattern| {
             let help = correction(pattern).map(|name| format!("; {}", did_you_mean(&name)));
-            let message = format!(
-                "no block can match `{pattern}` of the {owner}{}",
-                help.unwrap_or_default()
-            );
+            let help = help.unwrap_or_default();
+            let message = format!("no block can match `{pattern}` of the {owner}{help}");
             messages.insert((PathBuf::from("."), message));
         };
 
@@ -51,21 +49,18 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
             if lint.blocks.iter().all(|pattern| is_unmatched(&pattern)) {
                 unmatched_lints.insert(lint.name.to_owned());
             } else {
-                lint.blocks
-                    .iter()
-                    .filter(is_unmatched)
-                    .for_each(|pattern| add(format!("lint `{}`", lint.name), pattern));
+                for pattern in lint.blocks.iter().filter(is_unmatched) {
+                    add(format!("lint `{}`", lint.name), pattern);
+                }
             }
         }
         for migration in &own.migrations {
             let is_unmatched = |pattern: &&BlockPattern| {
                 !can_match(pattern, &|language| migration.is_for_language(language))
             };
-            migration
-                .blocks
-                .iter()
-                .filter(is_unmatched)
-                .for_each(|pattern| add(format!("migration `{}`", migration.name), pattern));
+            for pattern in migration.blocks.iter().filter(is_unmatched) {
+                add(format!("migration `{}`", migration.name), pattern);
+            }
         }
     }
 
@@ -76,10 +71,8 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
     if !unmatched_lints.is_empty() {
         let reason = "its `blocks` match no block that the language of any checked file has";
         let names = Arc::new(unmatched_lints.into_iter().collect());
-        all.push((
-            ".".into(),
-            Omission { names, ..Omission::new(OmissionKind::CustomLint, reason) },
-        ));
+        let omission = Omission { names, ..Omission::new(OmissionKind::CustomLint, reason) };
+        all.push((".".into(), omission));
     }
     all
 }

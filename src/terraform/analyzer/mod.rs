@@ -153,15 +153,12 @@ pub(crate) fn may_lack_values(path: &Path, has_broken_files: bool, files: Files<
     }
 
     // Outputs can come from a module that is not known, through other calls.
-    reachable(module_directory(path, files), |caller| local_calls(caller, files)).skip(1).any(
-        |directory| {
-            let module = files.get::<Module>(&directory);
-            !module.is_complete
-                || module
-                    .symbols(SymbolKind::Module)
-                    .any(|call| module.called(call, files).is_none())
-        },
-    )
+    let modules = reachable(module_directory(path, files), |caller| local_calls(caller, files));
+    modules.skip(1).any(|directory| {
+        let module = files.get::<Module>(&directory);
+        let mut calls = module.symbols(SymbolKind::Module);
+        !module.is_complete || calls.any(|call| module.called(call, files).is_none())
+    })
 }
 
 /// Checks whether other units may depend on a Terraform file that cannot be read.

@@ -65,9 +65,8 @@ impl<'a> ModuleCheck<'a> {
 
         if let Some(typing) = analysis.typing_if_inferred() {
             check.omissions.extend(&typing.omissions);
-            check
-                .omissions
-                .extend(&ScenarioResults::of(&analysis.module.directory, analysis.files).omissions);
+            let scenarios = ScenarioResults::of(&analysis.module.directory, analysis.files);
+            check.omissions.extend(&scenarios.omissions);
         }
 
         let mut found = check.found.into_diagnostics();
@@ -84,11 +83,8 @@ impl<'a> ModuleCheck<'a> {
         }
 
         if let Some(run) = analysis.files.option() {
-            let context = ModuleContext::new(
-                analysis.module,
-                &check.queries,
-                LintOptions::none(&passes.options),
-            );
+            let options = LintOptions::none(&passes.options);
+            let context = ModuleContext::new(analysis.module, &check.queries, options);
             upgrade::complete(run, &context, &mut found);
         }
         found

@@ -80,10 +80,8 @@ impl ModuleQueries for Queries<'_> {
     }
 
     fn callers(&self) -> Vec<Arc<Module>> {
-        crate::terraform::model::callers(&self.module.directory, self.files)
-            .iter()
-            .map(|caller| self.files.get(caller))
-            .collect()
+        let directories = crate::terraform::model::callers(&self.module.directory, self.files);
+        directories.iter().map(|caller| self.files.get(caller)).collect()
     }
 
     fn text(&self, file: FileId) -> Arc<str> {

@@ -53,10 +53,8 @@ impl<'a> Roots<'a> {
     /// Returns the module in a directory, if it is a root.
     pub(crate) fn root(&self, directory: PathBuf) -> Option<Arc<Module>> {
         let mut found = self.found.borrow_mut();
-        found
-            .entry(directory)
-            .or_insert_with_key(|directory| root_in(directory, self.files))
-            .clone()
+        let search = |directory: &PathBuf| root_in(directory, self.files);
+        found.entry(directory).or_insert_with_key(search).clone()
     }
 }
 

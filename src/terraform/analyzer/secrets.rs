@@ -82,11 +82,8 @@ fn in_test(path: &Path, files: Files<'_>) -> Vec<Span> {
     let values =
         named_values(&file.text, |name| names.contains(name) || is_named_like_secret(name));
     let literals = values.iter().filter(|value| value.has_literal).map(|value| value.span);
-    defaults
-        .map(Node::value_span)
-        .chain(literals)
-        .chain(in_providers_of_test(document, path, files))
-        .collect()
+    let in_providers = in_providers_of_test(document, path, files);
+    defaults.map(Node::value_span).chain(literals).chain(in_providers).collect()
 }
 
 /// Returns the values that the schemas of providers call sensitive, in the `provider` blocks of a test.

@@ -111,10 +111,8 @@ impl<'a> Analysis<'a> {
             for declaration in &self.module.declarations {
                 let overrides = declaration.overrides.iter().map(|other| (other.file, other.span));
                 for (file, span) in overrides.chain([(declaration.file, declaration.span)]) {
-                    blocks.insert(
-                        (file, span.start),
-                        IndexedBlock { end: span.end, declaration: declaration.id },
-                    );
+                    let block = IndexedBlock { end: span.end, declaration: declaration.id };
+                    blocks.insert((file, span.start), block);
                 }
             }
             blocks

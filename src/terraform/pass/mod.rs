@@ -163,10 +163,8 @@ impl<'a> ModuleContext<'a> {
 
     /// Returns an attribute in the `lifecycle` block of a declaration, such as `ignore_changes`.
     pub(crate) fn lifecycle(&self, declaration: &Declaration, name: &str) -> Option<Node<'a>> {
-        let blocks = self
-            .sources()
-            .nodes(declaration)
-            .flat_map(|block| block.items().blocks("lifecycle", 0));
+        let nodes = self.sources().nodes(declaration);
+        let blocks = nodes.flat_map(|block| block.items().blocks("lifecycle", 0));
         blocks.filter_map(|lifecycle| lifecycle.attribute(name)).last()
     }
 

@@ -92,7 +92,7 @@ impl<'a> ModuleContext<'a> {
     /// changes any of its values.
     pub(crate) fn instances(&self, declaration: &'a Declaration) -> Vec<Instance<'a>> {
         let mut instances = vec![self.for_all_inputs(declaration)];
-        instances.extend(self.planned_instances(declaration, self.scenario_values()));
+        instances.extend(self.planned_instances(declaration));
         instances
     }
 
@@ -160,7 +160,7 @@ impl<'a> ModuleContext<'a> {
         let mut values = vec![self.for_all_inputs(declaration).value_of(attribute)];
         // No scenario can change a constant.
         if !values[0].is_constant() {
-            for instance in self.planned_instances(declaration, self.scenario_values()) {
+            for instance in self.planned_instances(declaration) {
                 values.extend(instance.planned_values(attribute));
             }
         }
@@ -244,21 +244,14 @@ impl<'a> ModuleContext<'a> {
         self.queries.analysis().scenario_values()
     }
 
-    fn planned_instances(
-        &self,
-        declaration: &'a Declaration,
-        values: &'a ScenarioValues,
-    ) -> Vec<Instance<'a>> {
+    fn planned_instances(&self, declaration: &'a Declaration) -> Vec<Instance<'a>> {
         let mut instances = Vec::new();
-        for evaluation in values.evaluations(declaration) {
+        for evaluation in self.scenario_values().evaluations(declaration) {
             let scenario = Some(evaluation.scenario);
             for index in 0..evaluation.instance_count().unwrap_or(0) {
                 let id = InstanceId { declaration: declaration.id, scenario, index };
-                instances.push(Instance {
-                    id,
-                    evaluation: Some(evaluation),
-                    ..self.for_all_inputs(declaration)
-                });
+                let evaluation = Some(evaluation);
+                instances.push(Instance { declaration, id, evaluation, typing: self.typing() });
             }
         }
         instances

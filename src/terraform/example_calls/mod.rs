@@ -63,12 +63,9 @@ impl Analyzer for ExampleCalls {
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
         let mut spans = Vec::new();
         visit_arguments(path, files, &mut |argument, example| {
-            spans.extend(
-                example
-                    .called
-                    .may_mean_secret_variable(&argument.name())
-                    .then(|| example.in_file(argument.value_span())),
-            );
+            if example.called.may_mean_secret_variable(&argument.name()) {
+                spans.push(example.in_file(argument.value_span()));
+            }
         });
         spans
     }
@@ -145,13 +142,10 @@ fn check_argument(
     let value = if value.as_str() == Some("...") { Type::UNKNOWN } else { value };
     let value = if called.is_secret_variable(&name) { value.hidden() } else { value };
     let problems = input.check(&Written::of(argument), &value, budget).problems;
-    let rejected = problems
-        .into_iter()
-        .map(|problem| problem.diagnostic)
-        .filter(|found| LINTS.contains(&found.lint));
-    rejected
-        .chain(dropped_attributes(&name, argument, &input.constraint).into_iter().map(Into::into))
-        .collect()
+    let diagnostics = problems.into_iter().map(|problem| problem.diagnostic);
+    let rejected = diagnostics.filter(|found| LINTS.contains(&found.lint));
+    let dropped = dropped_attributes(&name, argument, &input.constraint);
+    rejected.chain(dropped.into_iter().map(Into::into)).collect()
 }
 
 /// Calls `visit` for each argument of each example in the file at `path` that calls a module of the repository. Returns

@@ -1,7 +1,7 @@
 //! Finds the module of the repository that the `source` of an example means.
 
 use crate::db::Files;
-use crate::terraform::model::{Module, SourceKind, has_finite_calls};
+use crate::terraform::model::{Declaration, Module, SourceKind, has_finite_calls};
 use std::path::{Path, PathBuf};
 
 /// Returns the module for a `source` in a Markdown file in `directory`.
@@ -34,11 +34,8 @@ pub(super) fn called_directory(
         let is_own = is_address_of(address, &repository, &remotes, is_own_page);
 
         // A wrapper can show the module that it calls itself.
-        let is_wrapped = files
-            .get::<Module>(&found)
-            .declarations
-            .iter()
-            .any(|call| call.source().is_some_and(|own| *own.text == *source));
+        let has_source = |call: &Declaration| call.source().is_some_and(|own| *own.text == *source);
+        let is_wrapped = files.get::<Module>(&found).declarations.iter().any(has_source);
         (is_own && !is_wrapped).then_some(found)
     };
     match location.split_once("//") {

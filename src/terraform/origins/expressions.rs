@@ -96,11 +96,8 @@ impl<'f> Search<'f> {
                     value.attribute.text(value.tree.span_of(&choice.cond_expr)).contains("null");
                 for branch in [&choice.true_expr, &choice.false_expr] {
                     let is_guarded = is_guard && !unwrapped(branch).is_null();
-                    self.follow(
-                        value,
-                        branch,
-                        &if is_guarded { wanted.without_null() } else { wanted.clone() },
-                    );
+                    let wanted = if is_guarded { &wanted.without_null() } else { wanted };
+                    self.follow(value, branch, wanted);
                 }
             }
             Expression::ForExpr(each) => self.follow(value, &each.value_expr, &wanted.in_element()),
@@ -126,18 +123,15 @@ impl<'f> Search<'f> {
     fn follow_call(&mut self, value: Value<'_>, call: &FuncCall, wanted: &Wanted) {
         let arguments: Vec<&Expression> = call.args.iter().collect();
         match (call.name.name.as_str(), &arguments[..]) {
-            ("try", _) => {
-                self.follow_all(value, &arguments, wanted);
-            }
+            ("try", _) => self.follow_all(value, &arguments, wanted),
             ("lookup", [map, key, defaults @ ..]) => {
                 let mut in_map = wanted.clone();
                 if let Some(name) = key.as_str() {
                     let (name, span) = (name.to_owned(), value.tree.span_of(*key));
                     // The span has quotes, so the name counts as one that cannot be changed.
-                    in_map.path.insert(
-                        0,
-                        Selected { name, file: PathBuf::new(), span, is_across_modules: true },
-                    );
+                    let key =
+                        Selected { name, file: PathBuf::new(), span, is_across_modules: true };
+                    in_map.path.insert(0, key);
                 }
                 self.follow(value, map, &in_map);
                 self.follow_all(value, defaults, wanted);

@@ -111,12 +111,8 @@ impl Wanted {
         let selected = steps.iter().filter_map(|step| {
             let TraversalOperator::GetAttr(name) = step.value() else { return None };
             let span = value.tree.span_of(name);
-            Some(Selected {
-                name: name.as_str().to_owned(),
-                file: file.clone(),
-                span,
-                is_across_modules: false,
-            })
+            let name = name.as_str().to_owned();
+            Some(Selected { name, file: file.clone(), span, is_across_modules: false })
         });
         Self { path: selected.chain(self.path.iter().cloned()).collect(), ..*self }
     }

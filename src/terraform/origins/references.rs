@@ -55,11 +55,8 @@ impl Search<'_> {
             SymbolKind::Module => self.follow_output(value.module, declaration, &rest),
             _ => {
                 let directory = module.directory.clone();
-                self.found.push(Origin::Attribute(ResourceAttribute {
-                    directory,
-                    address,
-                    path: rest.path,
-                }));
+                let attribute = ResourceAttribute { directory, address, path: rest.path };
+                self.found.push(Origin::Attribute(attribute));
             }
         }
     }
@@ -137,9 +134,8 @@ fn selects_optional(
         while of.kind().is_some() {
             of = of.element();
         }
-        let Some(field) =
-            of.fields().and_then(|fields| fields.iter().find(|field| *field.name == selected.name))
-        else {
+        let fields = of.fields().unwrap_or_default();
+        let Some(field) = fields.iter().find(|field| *field.name == selected.name) else {
             return false;
         };
         is_optional = field.default.as_ref().is_some_and(|default| default.is_null());

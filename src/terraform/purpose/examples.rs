@@ -44,18 +44,11 @@ impl Derived for Examples {
         let has_examples = |directory: &&Path| !files.get::<ExampleFiles>(directory).0.is_empty();
         for directory in files.ancestors(module).filter(has_examples) {
             // A README further up also shows other modules, so there the call has to name this one.
-            let below = module
-                .strip_prefix(directory)
-                .unwrap_or(module)
-                .to_string_lossy()
-                .replace('\\', "/");
+            let below = module.strip_prefix(directory).unwrap_or(module);
+            let below = below.to_string_lossy().replace('\\', "/");
             let has_samples = directory == module || !is_module(directory, files);
-            examples.add_directory(
-                directory,
-                has_samples,
-                &|source| source.contains(&below),
-                files,
-            );
+            let is_source = |source: &str| source.contains(&below);
+            examples.add_directory(directory, has_samples, &is_source, files);
         }
         examples.add_subdirectories(module, module, MAX_DEPTH, files);
 
@@ -133,11 +126,9 @@ impl Derived for ExampleFiles {
 }
 
 fn is_module(directory: &Path, files: Files<'_>) -> bool {
-    files
-        .get::<Listing>(directory)
-        .entries
-        .iter()
-        .any(|entry| entry.file_type.is_some() && Role::of_file(&entry.path).is_configuration())
+    let listing = files.get::<Listing>(directory);
+    let mut known = listing.entries.iter().filter(|entry| entry.file_type.is_some());
+    known.any(|entry| Role::of_file(&entry.path).is_configuration())
 }
 
 impl Examples {
@@ -147,10 +138,8 @@ impl Examples {
 
     /// Returns the type of each literal that an example gives to a variable.
     pub(crate) fn types_of(&self, variable: &str) -> impl Iterator<Item = Type> {
-        self.assignments
-            .iter()
-            .filter(move |assignment| assignment.name == variable)
-            .filter_map(Assignment::literal_type)
+        let own = self.assignments.iter().filter(move |assignment| assignment.name == variable);
+        own.filter_map(Assignment::literal_type)
     }
 
     /// Adds the examples in directories such as `env`, `docs` and `examples/basic`, down to `depth` levels.
@@ -164,12 +153,9 @@ impl Examples {
             // The examples next to another module are its own, unless they name this one.
             let is_own = !is_module(path, files);
             let names_module = |source: &str| absolute(path, source.as_ref()) == module;
-            self.add_directory(
-                path,
-                is_own,
-                &|source| names_module(source) || (is_own && !source.starts_with('.')),
-                files,
-            );
+            let is_source =
+                |source: &str| names_module(source) || (is_own && !source.starts_with('.'));
+            self.add_directory(path, is_own, &is_source, files);
 
             if is_own && depth > 1 {
                 self.add_subdirectories(module, path, depth - 1, files);
@@ -186,10 +172,8 @@ impl Examples {
     ) {
         for (path, name) in &files.get::<ExampleFiles>(directory).0 {
             if name.starts_with(README) {
-                self.add_calls(
-                    strip_bom(&files.text_up_to(path, SMALL_FILE).unwrap_or_default()),
-                    is_source,
-                );
+                let text = files.text_up_to(path, SMALL_FILE).unwrap_or_default();
+                self.add_calls(strip_bom(&text), is_source);
             } else if has_samples {
                 self.add_sample(path, files);
             }

@@ -32,11 +32,8 @@ impl ShownCall {
             let header = line.strip_prefix("module ").and_then(|rest| rest.split_once('{'));
             if let Some((label, _)) = header.filter(|(label, _)| depth == 0 && !label.contains('='))
             {
-                calls.push(Self {
-                    span,
-                    name: label.trim_matches([' ', '"']).to_owned(),
-                    arguments: Vec::new(),
-                });
+                let name = label.trim_matches([' ', '"']).to_owned();
+                calls.push(Self { span, name, arguments: Vec::new() });
             } else if depth > 0
                 && !line.starts_with("```")
                 && let Some(call) = calls.last_mut()

@@ -81,12 +81,10 @@ impl Derived for CopiedNames {
                 let defined = FileDefinitions::new(file.document(), path).definitions;
                 let used = FileReferences::new(file.document(), path).references;
 
-                let symbols = defined
-                    .iter()
-                    .map(|found| &found.symbol)
-                    .chain(used.iter().map(|found| &found.symbol));
-                addresses
-                    .extend(symbols.map(|symbol| (symbol.address.clone(), Arc::clone(script))));
+                let defined = defined.iter().map(|found| &found.symbol);
+                for symbol in defined.chain(used.iter().map(|found| &found.symbol)) {
+                    addresses.insert(symbol.address.clone(), Arc::clone(script));
+                }
             });
         }
         Self(addresses)

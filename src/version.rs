@@ -170,10 +170,8 @@ impl fmt::Display for Clause {
             .into_iter()
             .find(|(_, operator)| *operator == self.operator)
             .ok_or(fmt::Error)?;
-        let Version { major, minor, .. } = self.version;
         match self.precision {
-            1 => write!(f, "{sign} {major}"),
-            2 => write!(f, "{sign} {major}.{minor}"),
+            1 | 2 => write!(f, "{sign} {}", self.version.with_numbers(self.precision)),
             _ => write!(f, "{sign} {}", self.version),
         }
     }
@@ -195,13 +193,8 @@ pub(crate) struct Constraint {
 impl Constraint {
     /// Returns the constraint that only allows one version.
     pub(crate) fn exactly(version: &Version) -> Self {
-        Self {
-            clauses: vec![Clause {
-                operator: Operator::Equal,
-                version: version.clone(),
-                precision: 3,
-            }],
-        }
+        let clause = Clause { operator: Operator::Equal, version: version.clone(), precision: 3 };
+        Self { clauses: vec![clause] }
     }
 
     /// Parses clauses that are separated by commas. The error is the first invalid one.
@@ -263,12 +256,6 @@ impl Constraint {
             return false;
         }
         // The lowest allowed version is 0, one that is written, or the one after that.
-        let candidates = self.clauses.iter().flat_map(|Clause { version, .. }| {
-            [0, 1].map(|step| Version {
-                patch: version.patch.saturating_add(step),
-                ..version.clone()
-            })
-        });
-        !candidates.chain([Version::default()]).any(|version| self.allows(&version))
+        self.lowest_from(&Version::default()).is_none()
     }
 }

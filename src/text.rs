@@ -93,27 +93,24 @@ pub fn grouped(number: usize) -> String {
 
 /// Returns `text` on one line for a message, truncated after about 60 characters.
 pub fn shorten(text: &str) -> String {
-    let mut out = String::new();
-    for (n, c) in text.split_whitespace().collect::<Vec<_>>().join(" ").chars().enumerate() {
-        if n == 60 {
-            out.push('…');
-            break;
-        }
-        out.push(if c == '`' { '\'' } else { c });
-    }
-    out
+    excerpt(&text.split_whitespace().collect::<Vec<_>>().join(" "))
 }
 
 /// Returns a value for a message, with its whitespace preserved and invisible characters escaped,
 /// truncated after about 60 characters.
 pub fn spelled(text: &str) -> String {
+    on_one_line(excerpt(text))
+}
+
+/// Returns at most 60 characters of `text`, without backticks, which would end the quotation.
+fn excerpt(text: &str) -> String {
     let mut out = String::new();
     for (n, c) in text.chars().enumerate() {
         if n == 60 {
             out.push('…');
             break;
         }
-        push_on_line(&mut out, if c == '`' { '\'' } else { c });
+        out.push(if c == '`' { '\'' } else { c });
     }
     out
 }
@@ -125,12 +122,10 @@ pub fn on_one_line(text: String) -> String {
         return text;
     }
     let mut out = String::with_capacity(text.len() + 8);
-    text.chars().for_each(|c| push_on_line(&mut out, c));
+    for c in text.chars() {
+        if leaves_line(c) { out.extend(c.escape_default()) } else { out.push(c) }
+    }
     out
-}
-
-fn push_on_line(out: &mut String, c: char) {
-    if leaves_line(c) { out.extend(c.escape_default()) } else { out.push(c) }
 }
 
 /// Checks whether a character is a control character or a line break.

@@ -99,9 +99,7 @@ impl<'a> SecretSource<'a> {
 
     /// Returns the secrets that overlap a span, or that start at an empty one.
     fn touched(self, span: Span) -> impl Iterator<Item = Span> {
-        overlapping(self.secrets, Span { end: span.end.max(span.start + 1), ..span })
-            .iter()
-            .copied()
+        overlapping(self.secrets, span).iter().copied()
     }
 }
 

@@ -159,8 +159,7 @@ impl<'a> Evaluator<'a> {
                 return Err(broken.typed(Type::Dynamic));
             }
         }
-        let whole = record(items);
-        match (whole, first) {
+        match (record(items), first) {
             (Err(broken), Some(first)) => Err(first.typed(broken.of)),
             (Ok(_), Some(first)) => Err(first),
             (whole, None) => whole,
@@ -217,10 +216,8 @@ impl<'a> Evaluator<'a> {
         span: Option<Span>,
     ) -> Evaluated {
         for broken in [condition.as_ref().err(), yes.as_ref().err(), no.as_ref().err()] {
-            if let Some(Broken { fault: Fault::OverBudget(_), .. }) = broken {
-                return Err(broken
-                    .cloned()
-                    .unwrap_or_else(|| error("too large to evaluate", span)));
+            if let Some(broken @ Broken { fault: Fault::OverBudget(_), .. }) = broken {
+                return Err(broken.clone());
             }
         }
         self.pay(weight_of(&yes) + weight_of(&no), span)?;
@@ -244,16 +241,8 @@ impl<'a> Evaluator<'a> {
             let reason = "the branches of a conditional must have the same type";
             return Err(first.map_or_else(|| error(reason, span), |b| b.typed(Type::Dynamic)));
         };
-        let taken = match condition {
-            Err(broken) => return Err(broken.typed(of)),
-            Ok(condition) => {
-                if condition {
-                    yes
-                } else {
-                    no
-                }
-            }
-        };
+        let holds = condition.map_err(|broken| broken.typed(of.clone()))?;
+        let taken = if holds { yes } else { no };
         let settle =
             |broken: Broken| if of == Type::Dynamic { broken } else { broken.typed(of.clone()) };
         taken.map_err(settle)?.convert(&of).map_err(|unfit| {
@@ -264,27 +253,20 @@ impl<'a> Evaluator<'a> {
 
 /// Returns a tuple of the items, or the first error.
 pub(super) fn tuple(items: Vec<Evaluated>) -> Evaluated {
-    if items.iter().all(Result::is_ok) {
-        return Ok(Value::Tuple(items.into_iter().flatten().collect()));
+    if let Some(broken) = items.iter().find_map(|item| item.as_ref().err()) {
+        return Err(broken.clone().typed(Type::Tuple(items.iter().map(type_of).collect())));
     }
-    let of = Type::Tuple(items.iter().map(type_of).collect());
-    match items.into_iter().find_map(Result::err) {
-        Some(broken) => Err(broken.typed(of)),
-        None => Ok(Value::Tuple(Vec::new())),
-    }
+    Ok(Value::Tuple(items.into_iter().flatten().collect()))
 }
 
 /// Returns an object with the items, or the first error.
 pub(super) fn record(items: BTreeMap<String, Evaluated>) -> Evaluated {
-    if items.values().all(Result::is_ok) {
-        let known = items.into_iter().filter_map(|(name, item)| Some((name, item.ok()?)));
-        return Ok(Value::Object(known.collect()));
+    if let Some(broken) = items.values().find_map(|item| item.as_ref().err()) {
+        let of = items.iter().map(|(name, item)| (name.clone(), type_of(item))).collect();
+        return Err(broken.clone().typed(Type::Object(of)));
     }
-    let of = items.iter().map(|(name, item)| (name.clone(), type_of(item))).collect();
-    match items.into_values().find_map(Result::err) {
-        Some(broken) => Err(broken.typed(Type::Object(of))),
-        None => Ok(Value::Object(BTreeMap::new())),
-    }
+    let known = items.into_iter().filter_map(|(name, item)| Some((name, item.ok()?)));
+    Ok(Value::Object(known.collect()))
 }
 
 /// Returns the text of a string value, or an empty string for other values.

@@ -170,11 +170,8 @@ fn index(value: Value, key: Value, span: Option<Span>) -> Evaluated {
                 error(format!("the list has only {}", counted(length, "element")), span)
             })
         }
-        Value::Object(mut items) | Value::Map(_, mut items) => {
-            let name = text_of(&key.to_string_value().map_err(unusable)?);
-            items
-                .remove(&name)
-                .ok_or_else(|| error(format!("unknown attribute `{}`", shorten(&name)), span))
+        Value::Object(_) | Value::Map(..) => {
+            attribute(value, &text_of(&key.to_string_value().map_err(unusable)?), span)
         }
         other => Err(error(format!("expected a list or an object, found {}", other.noun()), span)),
     }

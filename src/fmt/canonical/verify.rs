@@ -43,7 +43,7 @@ pub(super) fn check(
     schema: &Schema,
     file: BodyId,
 ) -> Result<(), Rejection> {
-    same_file(&shape(before, schema, file, None), &shape(after, schema, file, None))
+    same_body(&shape(before, schema, file, None), &shape(after, schema, file, None), &[])
 }
 
 /// Like [`check`], for Rootform sources in JSON.
@@ -52,15 +52,16 @@ pub(super) fn check_json(
     after: document::Document<'_>,
 ) -> Result<(), Rejection> {
     let [old, new] = [before, after].map(|json| json_shape(json, json.root(), STRUCTURE.file));
-    same_file(&old, &new)
+    same_body(&old, &new, &[])
 }
 
-fn same_file(old: &BodyShape, new: &BodyShape) -> Result<(), Rejection> {
+/// Compares the bodies of the block with this header, which is empty for the file.
+fn same_body(old: &BodyShape, new: &BodyShape, header: &[String]) -> Result<(), Rejection> {
     if old.items.len() != new.items.len() {
-        return Err(Rejection::Meaning { item: String::new() });
+        return Err(Rejection::Meaning { item: header.join(" ") });
     }
     if old.comments != new.comments {
-        return Err(Rejection::Comments { item: String::new() });
+        return Err(Rejection::Comments { item: header.join(" ") });
     }
     old.items.iter().zip(&new.items).try_for_each(|(old, new)| same(old, new))
 }
@@ -75,12 +76,7 @@ fn same(old: &ItemShape, new: &ItemShape) -> Result<(), Rejection> {
     }
     match (&old.body, &new.body) {
         (None, None) => Ok(()),
-        (Some(before), Some(after)) if before.items.len() == after.items.len() => {
-            if before.comments != after.comments {
-                return Err(Rejection::Comments { item: name() });
-            }
-            before.items.iter().zip(&after.items).try_for_each(|(old, new)| same(old, new))
-        }
+        (Some(before), Some(after)) => same_body(before, after, &old.header),
         _ => Err(Rejection::Meaning { item: name() }),
     }
 }

@@ -132,15 +132,14 @@ pub(super) fn format_in_style(
     }
     let mut original = Reader::default();
     original.read(text);
-    let Structure { schema, file } = &*STRUCTURE;
     let before = Document::new(text, &original.tokens, &original.outline);
     let after = Document::new(&out, &reader.tokens, &reader.outline);
-    verify::check(&before, &after, schema, *file)?;
+    verify::check(&before, &after)?;
     let Some(out) = length::restored(&before, &after) else { return Ok(Some(out)) };
     if !reader.read(&out).is_empty() {
         return Err(Rejection::Syntax);
     }
-    verify::check(&before, &Document::new(&out, &reader.tokens, &reader.outline), schema, *file)?;
+    verify::check(&before, &Document::new(&out, &reader.tokens, &reader.outline))?;
     Ok((out != text).then_some(out))
 }
 

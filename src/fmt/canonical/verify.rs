@@ -7,7 +7,7 @@ use super::meaning::{Meaning, meaning};
 use super::{Document, Rejection};
 use crate::fmt::skip::is_skipped;
 use crate::rootform::grammar::STRUCTURE;
-use crate::schema::{Body, BodyId, Schema, Value};
+use crate::schema::{Body, BodyId, Value};
 use crate::sort;
 use crate::syntax::document::{self, BodyRef, Item};
 use crate::syntax::token::{Token, TokenKind as T};
@@ -37,13 +37,8 @@ struct ItemShape {
 }
 
 /// Checks that `after` has the same comments and meaning as `before`.
-pub(super) fn check(
-    before: &Document,
-    after: &Document,
-    schema: &Schema,
-    file: BodyId,
-) -> Result<(), Rejection> {
-    same_body(&shape(before, schema, file, None), &shape(after, schema, file, None), &[])
+pub(super) fn check(before: &Document, after: &Document) -> Result<(), Rejection> {
+    same_body(&shape(before, STRUCTURE.file, None), &shape(after, STRUCTURE.file, None), &[])
 }
 
 /// Like [`check`], for Rootform sources in JSON.
@@ -81,8 +76,8 @@ fn same(old: &ItemShape, new: &ItemShape) -> Result<(), Rejection> {
     }
 }
 
-fn shape(doc: &Document, schema: &Schema, body: BodyId, block: Option<usize>) -> BodyShape {
-    let known = schema.body(body);
+fn shape(doc: &Document, body: BodyId, block: Option<usize>) -> BodyShape {
+    let known = STRUCTURE.schema.body(body);
     let mut gaps = Gaps::new(doc, block);
     let mut items = Vec::new();
     let mut comments = Vec::new();
@@ -111,7 +106,7 @@ fn shape(doc: &Document, schema: &Schema, body: BodyId, block: Option<usize>) ->
             }
             (None, None) => {}
         }
-        items.push(item_shape(doc, schema, known, index, own, last));
+        items.push(item_shape(doc, known, index, own, last));
     }
     match (&gaps, block) {
         (Some(gaps), _) => collect(doc, gaps.tail(), &mut comments),
@@ -131,7 +126,6 @@ fn shape(doc: &Document, schema: &Schema, body: BodyId, block: Option<usize>) ->
 /// line.
 fn item_shape(
     doc: &Document,
-    schema: &Schema,
     known: &Body,
     index: usize,
     mut comments: Vec<String>,
@@ -150,7 +144,7 @@ fn item_shape(
         header.extend(words(doc, item.labels(), true));
         if let Some(block) = block {
             collect(doc, item.labels(), &mut comments);
-            body = Some(shape(doc, schema, block.body, Some(index)));
+            body = Some(shape(doc, block.body, Some(index)));
         } else {
             collect(doc, item.tokens(), &mut comments);
             value.push(Meaning::Code(unknown_block(doc, index)));
@@ -270,7 +264,6 @@ fn collect(doc: &Document, range: Range<usize>, out: &mut Vec<String>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rootform::grammar::STRUCTURE;
     use crate::syntax::native::Reader;
 
     fn compared(before: &str, after: &str) -> Result<(), Rejection> {
@@ -280,7 +273,7 @@ mod tests {
         assert_eq!(new.read(after), []);
         let old = Document::new(before, &old.tokens, &old.outline);
         let new = Document::new(after, &new.tokens, &new.outline);
-        check(&old, &new, &STRUCTURE.schema, STRUCTURE.file)
+        check(&old, &new)
     }
 
     const RULE: &str = "rule \"a\" {\n  # m\n  match {\n    type = \"t\" # x\n    kind = \"data\"\n  }\n\n  composition {\n    member \"b\" {}\n    member \"c\" {}\n  }\n\n  other {\n    one = 1\n    two = 2\n  }\n}\n";

@@ -126,7 +126,7 @@ impl Formatter {
         for _ in 0..MAX_ROUNDS {
             // The steps measure lines, so they need the layout.
             if let Some(standard) = self.format_standard(&current, form, style)? {
-                self.read_result(&standard)?;
+                read_result(&mut self.reader, &standard)?;
                 current = Cow::Owned(standard);
             }
 
@@ -136,16 +136,11 @@ impl Formatter {
             };
 
             let before = full::Contents::of(&current, &self.reader);
-            self.read_result(&next)?;
+            read_result(&mut self.reader, &next)?;
             before.check(&full::Contents::of(&next, &self.reader))?;
             current = Cow::Owned(next);
         }
         Err(Rejection::Unstable)
-    }
-
-    /// Reads a text that a step has written.
-    fn read_result(&mut self, text: &str) -> Result<(), Rejection> {
-        if self.reader.read(text).is_empty() { Ok(()) } else { Err(Rejection::Syntax) }
     }
 
     /// Applies what `terraform fmt` does to files of this form, and `terraform-order`.
@@ -189,6 +184,11 @@ impl Formatted {
             Err(failure) => Self::Rejected(failure),
         }
     }
+}
+
+/// Reads the result of a step, and rejects it if it has syntax errors.
+fn read_result(reader: &mut Reader, text: &str) -> Result<(), Rejection> {
+    if reader.read(text).is_empty() { Ok(()) } else { Err(Rejection::Syntax) }
 }
 
 /// Checks that `out` has the same tokens as `text`. Removing spaces can join two: `a.1 .5`.

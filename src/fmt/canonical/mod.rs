@@ -33,6 +33,7 @@ use super::document::Document;
 use super::{MAX_ROUNDS, gap, layout, skip};
 use crate::config::{BlankLines, Style};
 use crate::edit::apply;
+use crate::fmt::read_result;
 use crate::rootform::grammar::{STRUCTURE, Structure};
 use crate::syntax::native::Reader;
 use order::RootformOrder;
@@ -117,9 +118,7 @@ pub(super) fn format_in_style(
     let Some(mut out) = steps.next(&doc) else { return Ok(None) };
     let mut rounds = 0;
     loop {
-        if !reader.read(&out).is_empty() {
-            return Err(Rejection::Syntax);
-        }
+        read_result(reader, &out)?;
         match steps.next(&Document::new(&out, &reader.tokens, &reader.outline)) {
             None => break,
             Some(_) if rounds == MAX_ROUNDS => return Err(Rejection::Unstable),
@@ -136,9 +135,7 @@ pub(super) fn format_in_style(
     let after = Document::new(&out, &reader.tokens, &reader.outline);
     verify::check(&before, &after)?;
     let Some(out) = length::restored(&before, &after) else { return Ok(Some(out)) };
-    if !reader.read(&out).is_empty() {
-        return Err(Rejection::Syntax);
-    }
+    read_result(reader, &out)?;
     verify::check(&before, &Document::new(&out, &reader.tokens, &reader.outline))?;
     Ok((out != text).then_some(out))
 }

@@ -10,6 +10,7 @@ use super::suppressed::Suppressed;
 use super::value::{Field, spans_lines};
 use super::{Document, Rejection, label};
 use crate::edit::{Edit, apply};
+use crate::fmt::read_result;
 use crate::schema::Value;
 use crate::syntax::lexer::lex;
 use crate::syntax::native::Reader;
@@ -24,9 +25,7 @@ use std::cell::LazyCell;
 pub(crate) fn format(text: &str, reader: &mut Reader) -> Result<Option<String>, Rejection> {
     let edits = edits(&Document::new(text, &reader.tokens, &reader.outline));
     let Some(out) = apply(text, &edits).filter(|_| !edits.is_empty()) else { return Ok(None) };
-    if !reader.read(&out).is_empty() {
-        return Err(Rejection::Syntax);
-    }
+    read_result(reader, &out)?;
     let again = self::edits(&Document::new(&out, &reader.tokens, &reader.outline));
     if again.is_empty() { Ok(Some(out)) } else { Err(Rejection::Unstable) }
 }
@@ -39,9 +38,7 @@ pub(crate) fn sort(text: &str, reader: &mut Reader) -> Result<Option<String>, Re
     };
     let Some(out) = sorted(text, reader) else { return Ok(None) };
     let item_count = reader.outline.len();
-    if !reader.read(&out).is_empty() {
-        return Err(Rejection::Syntax);
-    }
+    read_result(reader, &out)?;
     if reader.outline.len() != item_count || sorted_lines(&out) != sorted_lines(text) {
         return Err(Rejection::Meaning { item: String::new() });
     }

@@ -25,6 +25,11 @@ impl<'a> Document<'a> {
         self.text.len() - strip_bom(self.text).len()
     }
 
+    /// Returns the start of the line that begins with this token, in bytes.
+    pub(super) fn line_start(&self, token: usize) -> usize {
+        self.tokens[..token].last().map_or_else(|| self.start(), |before| before.span.end as usize)
+    }
+
     /// Returns the name or the type of the item of this index.
     pub(super) fn name(&self, index: usize) -> &'a str {
         self.tokens[self.outline.item(index).name].text(self.text)

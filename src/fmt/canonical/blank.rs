@@ -42,7 +42,7 @@ fn body(doc: &Document, block: Option<usize>, out: &mut Vec<Edit>) {
             blank_lines(doc.tokens, gap.clone()).next().is_some()
         };
         if wanted && !found {
-            out.push(Edit::insert(line_start(doc, gap.start), doc.line_break));
+            out.push(Edit::insert(doc.line_start(gap.start), doc.line_break));
         }
         surplus(doc, gap, first, false, out);
         first = false;
@@ -51,7 +51,7 @@ fn body(doc: &Document, block: Option<usize>, out: &mut Vec<Edit>) {
     let tail = gaps.tail();
     let comments = tail.clone().any(|n| doc.tokens[n].kind.is_comment());
     if after_block && comments && !begins_blank(doc.tokens, &tail) {
-        out.push(Edit::insert(line_start(doc, tail.start), doc.line_break));
+        out.push(Edit::insert(doc.line_start(tail.start), doc.line_break));
     }
     surplus(doc, tail, first, true, out);
 }
@@ -71,17 +71,9 @@ fn surplus(doc: &Document, gap: Range<usize>, head: bool, foot: bool, out: &mut 
         let doubled = last.is_some_and(|last| last + 1 == n);
         let at_edge = (head && n < first) || (foot && last_comment.is_none_or(|last| n > last));
         if doubled || at_edge {
-            let start = line_start(doc, n);
+            let start = doc.line_start(n);
             out.push(Edit::delete(Span::new(start, doc.tokens[n].span.end as usize)));
         }
         last = Some(n);
-    }
-}
-
-/// Returns the start of the line of token `n`, the first token of its line, in bytes.
-fn line_start(doc: &Document, n: usize) -> usize {
-    match n.checked_sub(1) {
-        Some(before) => doc.tokens[before].span.end as usize,
-        None => doc.start(),
     }
 }

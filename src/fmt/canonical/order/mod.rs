@@ -163,8 +163,8 @@ impl Writer<'_> {
     fn body(&mut self, order: impl Order, mut pieces: Vec<Piece>) {
         let doc = self.doc;
         let (Some(first), Some(last)) = (pieces.first(), pieces.last()) else { return };
-        let end = self.line_start(last.tokens.end);
-        self.copy(self.line_start(first.tokens.start));
+        let end = doc.line_start(last.tokens.end);
+        self.copy(doc.line_start(first.tokens.start));
         for run in pieces.split_mut(|piece| piece.is_pinned) {
             sort::by_key(run, |piece| piece.position);
         }
@@ -176,24 +176,16 @@ impl Writer<'_> {
                 Some(_) => 1,
             };
             self.out.push_str(&doc.line_break.repeat(blank_lines));
-            self.at = self.line_start(piece.tokens.start);
+            self.at = doc.line_start(piece.tokens.start);
             if !piece.is_pinned
                 && doc.outline.item(piece.index).is_block()
                 && let Some(inner) = order.inside(doc, piece.index)
             {
                 self.items(inner, piece.index);
             }
-            self.copy(self.line_start(piece.tokens.end));
+            self.copy(doc.line_start(piece.tokens.end));
         }
         self.at = end;
-    }
-
-    /// Returns the start of the line that begins with this token, in bytes.
-    fn line_start(&self, token: usize) -> usize {
-        match token.checked_sub(1) {
-            Some(before) => self.doc.tokens[before].span.end as usize,
-            None => self.doc.start(),
-        }
     }
 }
 

@@ -37,11 +37,7 @@ pub(super) fn begins_blank(tokens: &[Token], gap: &Range<usize>) -> bool {
 
 /// Returns the start of the comments that end the gap, without a blank line after them.
 pub(super) fn near(tokens: &[Token], gap: Range<usize>) -> usize {
-    let mut last = gap.start;
-    for n in blank_lines(tokens, gap) {
-        last = n + 1;
-    }
-    last
+    blank_lines(tokens, gap.clone()).last().map_or(gap.start, |blank| blank + 1)
 }
 
 /// Iterates over the items of a body with the gap before each.

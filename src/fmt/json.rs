@@ -2,16 +2,14 @@
 //! never changed.
 
 use crate::diagnostic::Diagnostic;
+use crate::source::text::line_break;
 use crate::syntax::json::visit_tokens;
 
 /// Formats `text`. Returns `None` if that changes nothing, or the first error of the text.
 ///
 /// All line breaks become the same as the first one.
 pub fn format(text: &str) -> Result<Option<String>, Vec<Diagnostic>> {
-    let line_break = match text.find('\n') {
-        Some(at) if text[..at].ends_with('\r') => "\r\n",
-        _ => "\n",
-    };
+    let line_break = line_break(text);
     let mut out = Output { text, same: 0, changed: None };
     // A line break and the indentation after it.
     let mut line = line_break.to_owned();

@@ -36,7 +36,7 @@ pub(super) fn unwrap<'e>(
     // The line break after a heredoc belongs to it.
     let last = last + usize::from(inside[last].kind == TokenKind::CloseHeredoc);
     let kept = inside[first].span.to(inside.get(last)?.span);
-    keep(wrapper, Span { start: wrapper.start + kept.start, end: wrapper.start + kept.end }, edits);
+    keep(wrapper, kept.shifted(wrapper.start), edits);
     Some(&part.expr)
 }
 

@@ -45,8 +45,7 @@ impl Suppressed {
 /// Checks the comments above an item, in its value, and at the end of its first and its last line.
 fn has_suppression(doc: &Document, index: usize) -> bool {
     let item = doc.outline.item(index);
-    let extent = doc.tokens[item.name].span.to(doc.tokens[item.end - 1].span);
-    let end = with_comments(doc.tokens, extent).end;
+    let end = with_comments(doc.tokens, item.span(doc.tokens)).end;
 
     // A suppression can be followed by blank lines. One after code belongs to that code.
     let code_before = doc.tokens[..item.name].iter().rposition(|token| !is_trivia(token.kind));

@@ -36,9 +36,8 @@ impl Field<'_> {
         if meaning(self.kind, &after) != Some(tree.meaning(self.kind)) {
             return;
         }
-        out.extend(edits.into_iter().map(|Edit { span: Span { start, end }, text }| {
-            Edit::replace(Span { start: span.start + start, end: span.start + end }, text)
-        }));
+        let in_document = |edit: Edit| Edit::replace(edit.span.shifted(span.start), edit.text);
+        out.extend(edits.into_iter().map(in_document));
         let tokens = lex(&after);
         // A comment or a heredoc at the end takes the rest of the line.
         let ends_line = after.ends_with('\n');
@@ -47,8 +46,7 @@ impl Field<'_> {
             || breaks_line(&tokens[..tokens.len() - usize::from(ends_line)])
             || (self.as_terraform && spans_lines(&tokens))
         {
-            out.push(Edit::insert(span.start as usize, "("));
-            out.push(Edit::insert(span.end as usize, ")"));
+            out.extend(Edit::around(span, "(", ")"));
         } else if let (true, Some(next), Some(last)) = (ends_line, next, tokens.last())
             && !(self.as_terraform && last.kind.is_comment())
         {

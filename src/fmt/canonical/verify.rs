@@ -138,8 +138,7 @@ fn item_shape(
     let mut value = Vec::new();
     let block = if item.is_block() { known.block(doc.name(index)) } else { None };
     if is_skipped(doc.text, doc.tokens, doc.outline, index) {
-        let span = doc.tokens[item.name].span.to(doc.tokens[item.end - 1].span);
-        value.push(Meaning::Code(doc.text[span.range()].to_owned()));
+        value.push(Meaning::Code(doc.text[item.span(doc.tokens).range()].to_owned()));
     } else if item.is_block() {
         header.extend(words(doc, item.labels(), true));
         if let Some(block) = block {

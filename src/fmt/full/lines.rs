@@ -59,9 +59,8 @@ fn read_line(doc: &Document, start: usize) -> Line {
         let next = skip_template(doc.tokens, end);
         if token.kind.is_comment() {
             is_pinned = true;
-            pins_next |= NEXT_LINE_DIRECTIVES
-                .iter()
-                .any(|directive| token.text(doc.text).contains(directive));
+            let comment = token.text(doc.text);
+            pins_next |= NEXT_LINE_DIRECTIVES.iter().any(|directive| comment.contains(directive));
         } else if next > end + 1 {
             let mut kinds = doc.tokens[end..next].iter().map(|token| token.kind);
             is_pinned |=

@@ -17,11 +17,8 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 pub(super) fn edits(attribute: &Attribute, line_width: usize) -> Vec<Edit> {
-    let long_lines: Vec<(Row, Columns)> = attribute
-        .lines
-        .iter()
-        .filter_map(|line| measure_if_long(attribute, line, line_width))
-        .collect();
+    let measure = |line| measure_if_long(attribute, line, line_width);
+    let long_lines: Vec<(Row, Columns)> = attribute.lines.iter().filter_map(measure).collect();
     if long_lines.is_empty() {
         return Vec::new();
     }

@@ -44,11 +44,8 @@ pub(super) fn edits(attribute: &Attribute) -> Vec<Edit> {
 
         let first = doc.next_code(bracket.open).filter(|first| *first != bracket.close);
         let item_starts = later_items.iter().map(|item| item.tokens.start);
-        start_lines(
-            attribute,
-            first.into_iter().chain(item_starts).chain([bracket.close]),
-            &mut edits,
-        );
+        let starts = first.into_iter().chain(item_starts).chain([bracket.close]);
+        start_lines(attribute, starts, &mut edits);
     }
     edits
 }

@@ -139,15 +139,6 @@ pub(super) fn unchanged(_: &Fault, diagnostic: Diagnostic) -> Option<Diagnostic>
     Some(diagnostic)
 }
 
-/// Returns the name of the attribute or block that a fault reports as missing.
-pub(super) fn missing_name<'f>(fault: &'f Fault) -> Option<&'f str> {
-    match fault {
-        Fault::MissingAttribute(declared) => Some(&declared.name),
-        Fault::TooFewBlocks(declared) => Some(&declared.block_type),
-        _ => None,
-    }
-}
-
 /// Checks whether the fault is a wrong number of blocks of this type.
 pub(super) fn is_wrong_count_of(fault: &Fault, block_type: &str) -> bool {
     match fault {

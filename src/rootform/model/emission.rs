@@ -1,8 +1,9 @@
 //! Decoding of emissions: `context`, `relation` and `contribution` blocks.
 
-use super::bodies::{missing_name, unchanged};
+use super::bodies::unchanged;
 use super::decoder::Decoder;
 use super::fields::attribute_field;
+use super::misplaced_items::missing_item;
 use super::{Emission, EmissionIdentity, EmissionKind, FactMatch, Field, Traversal};
 use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
@@ -29,12 +30,12 @@ impl<'t> Decoder<'_, 't> {
     ) -> Emission<'t> {
         let label = self.label(block);
         let found =
-            self.check_block(declared, block, |fault, diagnostic| match missing_name(fault) {
-                Some("to" | "via") => {
+            self.check_block(declared, block, |fault, diagnostic| match missing_item(fault) {
+                Some(("to" | "via", _)) => {
                     Some(diagnostic.under(invalid_fact::NAME, invalid_fact::CODE))
                 }
                 // Reported by `null_policies`, because the fix needs the other attributes.
-                Some("on_null" | "on_empty") => None,
+                Some(("on_null" | "on_empty", _)) => None,
                 _ => Some(diagnostic),
             });
         self.null_policies(block, &found);
@@ -92,8 +93,8 @@ impl<'t> Decoder<'_, 't> {
     }
 
     fn null_policies(&mut self, block: &Block<'t>, found: &BodyContents<'t, 'static>) {
-        let is_missing =
-            |name: &&str| found.faults.iter().any(|fault| missing_name(fault) == Some(*name));
+        let missing = || found.faults.iter().filter_map(missing_item);
+        let is_missing = |name: &&str| missing().any(|(other, _)| other == *name);
         let names: Vec<_> = ["on_null", "on_empty"].into_iter().filter(is_missing).collect();
         if !names.is_empty() {
             let addition = self.addition(found, &names);

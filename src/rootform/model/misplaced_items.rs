@@ -181,7 +181,7 @@ impl<'t> Decoder<'_, 't> {
 }
 
 /// Returns the name of the missing item, and whether it is a block.
-fn missing_item(fault: &Fault<'_, 'static>) -> Option<(&'static str, bool)> {
+pub(super) fn missing_item(fault: &Fault<'_, 'static>) -> Option<(&'static str, bool)> {
     match fault {
         Fault::MissingAttribute(declared) => Some((&declared.name, false)),
         Fault::TooFewBlocks(declared) => Some((&declared.block_type, true)),

@@ -9,7 +9,7 @@ use crate::rootform::typing::SymbolKind;
 use crate::schema::match_body::{BodyContents, Fault};
 use crate::schema::{Body, Value};
 use crate::span::Span;
-use crate::syntax::document::{Block, BodyRef, Item, ValueRef};
+use crate::syntax::document::{BodyRef, Item, ValueRef};
 
 /// Enclosing body that contains misplaced items.
 pub(super) struct Enclosing {
@@ -92,11 +92,7 @@ impl<'t> Decoder<'_, 't> {
     /// Returns the number of items with this name in a body.
     fn count_items(&self, body: BodyRef<'t>, of: &Body, name: &str) -> usize {
         let items = self.document.items(body, &self.structure.schema, of);
-        let named = |item: &&Item| match item {
-            Item::Attribute(attribute) => attribute.name.text == name,
-            Item::Block(Block { block_type, .. }) => block_type.text == name,
-        };
-        items.iter().filter(named).count()
+        items.iter().filter(|item| item.name().text == name).count()
     }
 
     /// Returns the spans of unknown names that may be meant as `name`: they are not similar to a

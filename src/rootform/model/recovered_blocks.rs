@@ -32,12 +32,9 @@ fn intended_block<'f, 't>(
     fault: &'f Fault<'t, 'static>,
 ) -> Option<IntendedBlock<'f, 't>> {
     Some(match fault {
-        Fault::UnknownBlock(block) => IntendedBlock {
-            name: &block.block_type,
-            labels: &block.labels,
-            span: block.span,
-            body: Some(block.body),
-        },
+        Fault::UnknownBlock(block) => {
+            IntendedBlock { body: Some(block.body), ..without_body(block) }
+        }
         Fault::NotABody(block) => without_body(block),
         Fault::WrongLabels(block, _) if block.is_bare(text) => without_body(block),
         Fault::UnknownAttribute(attribute) | Fault::NotAnAttribute(attribute, _) => {

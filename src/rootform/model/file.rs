@@ -221,8 +221,7 @@ impl<'t> Decoder<'_, 't> {
             _ => Some(diagnostic),
         });
         for attribute in &legacy {
-            let diagnostic = self.legacy_kind(attribute);
-            self.push(diagnostic);
+            self.push(self.legacy_kind(attribute));
         }
 
         let description = self.static_field(&found, "description");

@@ -18,7 +18,6 @@ use crate::span::{Name, Span};
 use crate::syntax::document::Block;
 use crate::version::{Clause, Constraint, Operator};
 use std::collections::HashMap;
-use std::collections::hash_map::Entry;
 
 impl<'t> Decoder<'_, 't> {
     pub(super) fn dialect(
@@ -45,8 +44,7 @@ impl<'t> Decoder<'_, 't> {
             _ => Some(diagnostic),
         });
         for block in &legacy {
-            let diagnostic = self.legacy_requires(block);
-            self.push(diagnostic);
+            self.push(self.legacy_requires(block));
         }
 
         let version = self.version(&found);
@@ -144,16 +142,12 @@ impl<'t> Decoder<'_, 't> {
     fn unique_providers(&mut self, providers: &[(Name<'t>, Span)]) {
         let mut seen = HashMap::new();
         for (source, header) in providers {
-            match seen.entry(address(&source.text)) {
-                Entry::Occupied(first) => {
-                    let span = *header;
-                    let name = &source.text;
-                    let first = *first.get();
-                    self.push(duplicate_definition::duplicate(span, "provider", name, first));
-                }
-                Entry::Vacant(entry) => {
-                    entry.insert(*header);
-                }
+            let key = address(&source.text);
+            if let Some(&first) = seen.get(&key) {
+                let name = &source.text;
+                self.push(duplicate_definition::duplicate(*header, "provider", name, first));
+            } else {
+                seen.insert(key, *header);
             }
         }
     }

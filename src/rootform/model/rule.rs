@@ -127,8 +127,7 @@ impl<'t> Decoder<'_, 't> {
 
         let alone = legacy.len() == 1 && found.blocks("match").next().is_none();
         for attribute in &legacy {
-            let diagnostic = self.legacy_match(attribute, alone);
-            self.push(diagnostic);
+            self.push(self.legacy_match(attribute, alone));
         }
         found
     }

@@ -114,10 +114,8 @@ impl<'t> Decoder<'_, 't> {
             Document::Json { .. } => {
                 let line_break = line_break(text);
                 let property = |name| format!(",{line_break}{indent}\"{name}\": \"indeterminate\"");
-                Some(Edit::insert(
-                    before.span.end as usize,
-                    names.iter().map(property).collect::<String>(),
-                ))
+                let properties: String = names.iter().map(property).collect();
+                Some(Edit::insert(before.span.end as usize, properties))
             }
             Document::Native { tokens, .. } => {
                 // A single-line block cannot have a second attribute.

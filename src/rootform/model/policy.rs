@@ -111,12 +111,9 @@ impl<'t> Decoder<'_, 't> {
                 let key = (owner, symbol.name.text.clone());
                 if let Some(&first) = seen.get(&key) {
                     let removal = element_removal(&elements, symbol.span);
-                    let diagnostic = invalid_value::duplicate_item(
-                        symbol.span,
-                        &symbol.written(),
-                        first,
-                        removal,
-                    );
+                    let item = symbol.written();
+                    let diagnostic =
+                        invalid_value::duplicate_item(symbol.span, &item, first, removal);
                     self.report().push(diagnostic.under(LINT.0, LINT.1));
                 } else {
                     seen.insert(key, symbol.span);

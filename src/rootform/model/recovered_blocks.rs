@@ -109,14 +109,10 @@ impl<'t> Decoder<'_, 't> {
                 if let Some(declared) = file.block(&block.block_type.text)
                     && let Some(label) = block.labels.first()
                 {
-                    self.misread.push(Broken {
-                        block_type: Name {
-                            text: Cow::Borrowed(declared.block_type.as_ref()),
-                            span: block.block_type.span,
-                        },
-                        label: Some(label.clone()),
-                        span: block.span,
-                    });
+                    let text = Cow::Borrowed(declared.block_type.as_ref());
+                    let block_type = Name { text, span: block.block_type.span };
+                    let label = Some(label.clone());
+                    self.misread.push(Broken { block_type, label, span: block.span });
                 }
             }
         }

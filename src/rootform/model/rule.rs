@@ -145,11 +145,8 @@ impl<'t> Decoder<'_, 't> {
             }
 
             let found = self.check_block(declared, block, unchanged);
-            let kind = self.enumerated(
-                &found,
-                "kind",
-                (unknown_match_kind::NAME, unknown_match_kind::CODE),
-            );
+            let lint_of_kind = (unknown_match_kind::NAME, unknown_match_kind::CODE);
+            let kind = self.enumerated(&found, "kind", lint_of_kind);
             let of_type = self.static_field(&found, "type");
             if let Some(field) = of_type.as_ref().filter(|field| field.value.value.is_empty()) {
                 self.push(invalid_rule::empty_type(field.value.span).under(lint, code));

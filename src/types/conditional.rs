@@ -60,10 +60,8 @@ impl<'a> Inference<'a> {
             let span = self.span(&expr.true_expr).to(self.span(&expr.false_expr));
             let branch_marks = yes.all_marks() | no.all_marks();
             let visible_types = (!branch_marks.has(Marks::HIDDEN)).then_some([&yes, &no]);
-            return self.fail(
-                Certainty::of_marks(branch_marks),
-                wrong_type::branches(span, visible_types),
-            );
+            let diagnostic = wrong_type::branches(span, visible_types);
+            return self.fail(Certainty::of_marks(branch_marks), diagnostic);
         };
 
         self.result_of_branches(&condition, &yes, &no, unified)

@@ -120,12 +120,10 @@ impl Type {
             Shape::Number(_) => eval::Type::Number,
             Shape::String(_) => eval::Type::String,
             Shape::Tuple(items) => eval::Type::Tuple(items.iter().map(Self::value_type).collect()),
-            Shape::Object(fields) => eval::Type::Object(
-                fields
-                    .iter()
-                    .map(|field| (field.name.to_string(), field.of.value_type()))
-                    .collect(),
-            ),
+            Shape::Object(fields) => {
+                let entry = |field: &Field| (field.name.to_string(), field.of.value_type());
+                eval::Type::Object(fields.iter().map(entry).collect())
+            }
             Shape::Collection(kind, all) if kind.is_keyed() => {
                 eval::Type::Map(all.of.value_type().into())
             }

@@ -239,11 +239,9 @@ impl Conversion {
     fn convert_object(&mut self, value: &Type, fields: &[Field]) -> Type {
         // If the keys of a map are unknown, any attribute can be one of its elements.
         let any_element = if value.fields().is_none() { Some(value.element()) } else { None };
-        Type::object(
-            fields.iter().map(|field| {
-                field.with(self.convert_attribute(value, any_element.as_ref(), field))
-            }),
-        )
+        let convert =
+            |field: &Field| field.with(self.convert_attribute(value, any_element.as_ref(), field));
+        Type::object(fields.iter().map(convert))
     }
 
     /// Returns the attribute `field` of the converted `value`.

@@ -96,10 +96,8 @@ impl Type {
 
         let indented = |lines: Vec<String>| format!("\n{}", lines.join("\n")).replace('\n', "\n  ");
         let Some(fields) = self.fields() else {
-            return format!(
-                "[{}\n]",
-                indented(self.parts().map(|item| item.formatted() + ",").collect())
-            );
+            let items = self.parts().map(|item| item.formatted() + ",").collect();
+            return format!("[{}\n]", indented(items));
         };
 
         // As in `terraform fmt`, a value with several lines interrupts the alignment.

@@ -36,12 +36,8 @@ fn compare_bounds(a: &Type, b: &Type, holds: fn(&Number, &Number) -> bool) -> Ty
 impl<'a> Inference<'a> {
     /// Infers an operand of `operator`, and converts it to `target`.
     fn infer_operand(&mut self, expr: &'a Expression, target: &Type, operator: &str) -> Type {
-        self.infer_and_convert(
-            expr,
-            target,
-            &format_args!("the operand of `{operator}`"),
-            Certainty::Always,
-        )
+        let subject = format_args!("the operand of `{operator}`");
+        self.infer_and_convert(expr, target, &subject, Certainty::Always)
     }
 
     pub(super) fn infer_unary(&mut self, operation: &'a UnaryOp) -> Type {
@@ -88,10 +84,8 @@ impl<'a> Inference<'a> {
         let is_partly_known = |operand: &Type| {
             operand.as_partial().is_some() || (operand.is_never_null() && !operand.is_present())
         };
-        derived(
-            result,
-            marks | late | Marks::DEFERRED.when(is_partly_known(&left) || is_partly_known(&right)),
-        )
+        let deferred = Marks::DEFERRED.when(is_partly_known(&left) || is_partly_known(&right));
+        derived(result, marks | late | deferred)
     }
 
     /// Infers `&&` or `||`. An operand that decides the result hides failures inside of the other.

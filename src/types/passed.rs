@@ -55,11 +55,8 @@ pub(crate) fn passed_references<'e>(
                 call.args.iter().flat_map(wanted_in).collect()
             } else if has(Property::Selecting) {
                 // The second argument is the key.
-                [call.args.get(0), call.args.get(2)]
-                    .into_iter()
-                    .flatten()
-                    .flat_map(all_in)
-                    .collect()
+                let candidates = [call.args.get(0), call.args.get(2)];
+                candidates.into_iter().flatten().flat_map(all_in).collect()
             } else {
                 Vec::new()
             }

@@ -70,13 +70,8 @@ impl TypeTable {
 
     /// Returns the smallest expression around an offset, with the last type recorded for it.
     pub(crate) fn innermost(&self, file: FileId, offset: usize) -> Option<(Span, &Type)> {
-        let around = self
-            .files
-            .get(file.index())?
-            .recorded
-            .iter()
-            .rev()
-            .filter(|(span, _)| span.contains(offset));
+        let recorded = &self.files.get(file.index())?.recorded;
+        let around = recorded.iter().rev().filter(|(span, _)| span.contains(offset));
         around.min_by_key(|(span, _)| span.len()).map(|(span, of)| (*span, of))
     }
 }

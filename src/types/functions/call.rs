@@ -24,13 +24,8 @@ fn check_argument_count(signature: &Signature, found: usize, span: Span) -> Opti
     if found >= minimum && maximum.is_none_or(|maximum| found <= maximum) {
         return None;
     }
-    Some(invalid_call::argument_count(
-        span,
-        signature.name,
-        signature.label,
-        (minimum, maximum),
-        found,
-    ))
+    let expected = (minimum, maximum);
+    Some(invalid_call::argument_count(span, signature.name, signature.label, expected, found))
 }
 
 /// Returns whether an argument has an unknown type. The tool does not check such a call.
@@ -147,11 +142,8 @@ impl<'a> Inference<'a> {
         span: Span,
     ) -> Type {
         let start = self.problems.len();
-        let mut arguments: Vec<Type> = call
-            .args
-            .iter()
-            .map(|argument| self.infer_expression(argument).without_alternatives())
-            .collect();
+        let infer = |argument| self.infer_expression(argument).without_alternatives();
+        let mut arguments: Vec<Type> = call.args.iter().map(infer).collect();
 
         // The call is not checked if an argument already fails, so that the mistake is reported once.
         let argument_fails =

@@ -157,10 +157,8 @@ impl Inference<'_> {
                 } else {
                     Certainty::Possible
                 };
-                self.fail(
-                    certainty,
-                    missing_file::missing(self.argument_span(call, 0), display_name(path)),
-                );
+                let span = self.argument_span(call, 0);
+                self.fail(certainty, missing_file::missing(span, display_name(path)));
                 None
             }
             File::Text(text, marks) => {
@@ -234,10 +232,8 @@ impl Inference<'_> {
         let inferred = template.render(tree, &mut scope);
 
         for (_, span) in scope.missing {
-            self.fail(
-                certainty,
-                invalid_template::missing_variable(spans.variables, &position(span)),
-            );
+            let diagnostic = invalid_template::missing_variable(spans.variables, &position(span));
+            self.fail(certainty, diagnostic);
         }
 
         // Only the lint and the position are passed on, since a message can quote the file.
@@ -246,10 +242,8 @@ impl Inference<'_> {
         for problem in failures.take(MAX_PROBLEMS) {
             let lint = problem.diagnostic.lint;
             let at = position(problem.diagnostic.span);
-            self.fail(
-                certainty.min(problem.certainty),
-                invalid_template::fails(spans.path, &at, lint),
-            );
+            let diagnostic = invalid_template::fails(spans.path, &at, lint);
+            self.fail(certainty.min(problem.certainty), diagnostic);
         }
 
         // The result of a single interpolation is its value, which need not be a string.

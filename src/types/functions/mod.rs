@@ -141,26 +141,14 @@ impl Signature {
             required += usize::from(name == written);
             is_variadic = written.ends_with("...");
             let is_nullable = of.ends_with('?');
-            parameters.push(Parameter {
-                name,
-                of: parse_type(of.trim_end_matches('?'))?,
-                is_nullable,
-            });
+            let of = parse_type(of.trim_end_matches('?'))?;
+            parameters.push(Parameter { name, of, is_nullable });
         }
 
-        Some(Self {
-            name,
-            label,
-            parameters,
-            result: parse_type(result)?,
-            rule,
-            required,
-            is_variadic,
-            properties: properties
-                .split_ascii_whitespace()
-                .map(Property::named)
-                .collect::<Option<_>>()?,
-        })
+        let result = parse_type(result)?;
+        let properties = properties.split_ascii_whitespace().map(Property::named);
+        let properties = properties.collect::<Option<_>>()?;
+        Some(Self { name, label, parameters, result, rule, required, is_variadic, properties })
     }
 
     /// Checks whether the result of a call can be known.

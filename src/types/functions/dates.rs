@@ -22,10 +22,8 @@ pub(super) fn apply(rule: &str, arguments: &[Type]) -> Outcome {
         ("formatdate", [pattern, time]) => {
             // The pattern is checked even if the time is not known.
             let time = expect_time(1, time)?;
-            match pattern
-                .as_str()
-                .map(|pattern| format(pattern, time.unwrap_or(OffsetDateTime::UNIX_EPOCH)))
-            {
+            let time_or_epoch = time.unwrap_or(OffsetDateTime::UNIX_EPOCH);
+            match pattern.as_str().map(|pattern| format(pattern, time_or_epoch)) {
                 Some(None) => invalid(0, "unknown sequence of letters"),
                 text => Ok(time.and(text.flatten()).map(Type::string)),
             }
@@ -85,9 +83,8 @@ fn parse_duration(text: &str) -> Option<Duration> {
         total = total.checked_add(scaled / 10_i128.pow(fraction.len() as u32))?;
         rest = after;
     }
-    Some(Duration::nanoseconds(
-        (if text.starts_with('-') { -total } else { total }).try_into().ok()?,
-    ))
+    let signed = if text.starts_with('-') { -total } else { total };
+    Some(Duration::nanoseconds(signed.try_into().ok()?))
 }
 
 /// Applies `formatdate`. Text in single quotes is literal, and two of them stand for one.

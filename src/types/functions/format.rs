@@ -53,13 +53,8 @@ impl<'t> Verb<'t> {
 
     /// Returns the text for a value of the right type, if that is known.
     fn text(&self, value: &Type) -> Option<String> {
-        let shortened = || {
-            Some(
-                characters(value.as_str()?)
-                    .take(self.precision.filter(|most| *most > 0).unwrap_or(usize::MAX))
-                    .collect::<String>(),
-            )
-        };
+        let limit = self.precision.filter(|most| *most > 0).unwrap_or(usize::MAX);
+        let shortened = || Some(characters(value.as_str()?).take(limit).collect::<String>());
         let text = match (self.letter, value.as_number()) {
             ('t', _) => return encode_json(value),
             ('s', _) => shortened()?,
@@ -85,11 +80,10 @@ impl<'t> Verb<'t> {
             'o' => ("0", integer(8)?),
             'd' => ("", integer(10)?),
             'x' => ("0x", integer(16)?),
-            'e' => (
-                "",
-                scientific(number, places)
-                    .map(|(digits, exponent)| format!("{digits}e{exponent:+03}"))?,
-            ),
+            'e' => {
+                let (digits, exponent) = scientific(number, places)?;
+                ("", format!("{digits}e{exponent:+03}"))
+            }
             'f' => ("", with_point(&number.scaled(places.try_into().ok()?)?.to_string(), places)),
             _ => ("", general(number, self.precision)?),
         };
@@ -108,11 +102,8 @@ impl<'t> Verb<'t> {
             return None;
         }
 
-        let text = self.padded(
-            &start,
-            &digits,
-            self.flags.contains('0') && !(is_integer && self.precision.is_some()),
-        );
+        let has_zeros = self.flags.contains('0') && !(is_integer && self.precision.is_some());
+        let text = self.padded(&start, &digits, has_zeros);
         Some(if self.letter.is_uppercase() { text.to_uppercase() } else { text })
     }
 
@@ -145,10 +136,8 @@ fn scientific(number: &Number, places: usize) -> Option<(String, i64)> {
 
     // Rounding can add a digit.
     let digits = number.scaled(i64::try_from(places).ok()? - exponent)?.to_string();
-    Some((
-        with_point(&digits[..digits.len().min(places + 1)], places),
-        exponent + i64::from(digits.len() > places + 1),
-    ))
+    let mantissa = with_point(&digits[..digits.len().min(places + 1)], places);
+    Some((mantissa, exponent + i64::from(digits.len() > places + 1)))
 }
 
 /// Returns the size of a number for `%g`, which only uses an exponent that is far from zero.
@@ -179,12 +168,10 @@ pub(super) fn apply(rule: &str, format: &Type, values: &[Type]) -> Outcome {
     let mut texts = Vec::new();
     let mut weight = 0;
     for at in 0..length {
-        let row: Vec<_> = values
-            .iter()
-            .map(|value| {
-                value.items().filter(|_| is_list(&value)).map_or(value, |items| &items[at]).clone()
-            })
-            .collect();
+        let in_row = |value: &Type| {
+            value.items().filter(|_| is_list(&value)).map_or(value, |items| &items[at]).clone()
+        };
+        let row: Vec<_> = values.iter().map(in_row).collect();
         texts.push(render(format, &row)?);
         weight += texts[at].weight();
         if weight > Type::MAX_WEIGHT {

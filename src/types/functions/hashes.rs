@@ -30,19 +30,13 @@ pub(super) fn digest(function: &str, text: &str) -> Option<Type> {
         "sha512" => Sha512::digest(text).to_vec(),
         _ => return None,
     };
-    Some(Type::string(if in_base64.is_some() {
-        BASE64_STANDARD.encode(bytes)
-    } else {
-        hex(&bytes)
-    }))
+    let encoded = if in_base64.is_some() { BASE64_STANDARD.encode(bytes) } else { hex(&bytes) };
+    Some(Type::string(encoded))
 }
 
 fn hex(bytes: &[u8]) -> String {
-    bytes
-        .iter()
-        .flat_map(|byte| [byte >> 4, byte & 15])
-        .filter_map(|digit| char::from_digit(digit.into(), 16))
-        .collect()
+    let digits = bytes.iter().flat_map(|byte| [byte >> 4, byte & 15]);
+    digits.filter_map(|digit| char::from_digit(digit.into(), 16)).collect()
 }
 
 fn uuid(namespace: &str, name: &str) -> Outcome {
@@ -62,7 +56,6 @@ fn uuid(namespace: &str, name: &str) -> Outcome {
     let mut bytes = Sha1::digest([&namespace.to_be_bytes(), name.as_bytes()].concat());
     bytes[6] = bytes[6] & 0x0f | 0x50;
     bytes[8] = bytes[8] & 0x3f | 0x80;
-    Ok(Some(Type::string(
-        [0..4, 4..6, 6..8, 8..10, 10..16].map(|group| hex(&bytes[group])).join("-"),
-    )))
+    let groups = [0..4, 4..6, 6..8, 8..10, 10..16].map(|group| hex(&bytes[group]));
+    Ok(Some(Type::string(groups.join("-"))))
 }

@@ -36,11 +36,8 @@ impl Network {
         }
         let octets: Vec<u8> =
             text.split('.').map(|octet| octet.parse().ok()).collect::<Option<_>>()?;
-        Some(Self {
-            address: u32::from_be_bytes(octets.try_into().ok()?).into(),
-            bits: 32,
-            host_bits: 0,
-        })
+        let address = u32::from_be_bytes(octets.try_into().ok()?);
+        Some(Self { address: address.into(), bits: 32, host_bits: 0 })
     }
 
     /// Reads the first argument of a call, if it is known. IPv6 addresses with an IPv4 part follow other rules.
@@ -61,10 +58,8 @@ impl Network {
         let inner = Self::parse(text)
             .or_else(|| Self::of_address(text))
             .filter(|inner| inner.bits == self.bits)?;
-        Some(
-            (inner.address ^ self.address) <= ones(self.host_bits)
-                && inner.host_bits <= self.host_bits,
-        )
+        let has_same_prefix = (inner.address ^ self.address) <= ones(self.host_bits);
+        Some(has_same_prefix && inner.host_bits <= self.host_bits)
     }
 
     /// Returns the address at `offset` from its start.
@@ -79,11 +74,8 @@ impl Network {
 
     fn subnet(self, new_bits: u32, number: u128) -> Type {
         let host_bits = self.host_bits - new_bits;
-        Type::string(format!(
-            "{}/{}",
-            self.host(number.unbounded_shl(host_bits)),
-            self.bits - host_bits
-        ))
+        let address = self.host(number.unbounded_shl(host_bits));
+        Type::string(format!("{address}/{}", self.bits - host_bits))
     }
 }
 

@@ -75,11 +75,8 @@ fn parse_integer(text: &Type, base: &Type) -> Outcome {
     let value_of = |digit: char| {
         Some(digit.to_digit(36)? + if base > 36 && digit.is_uppercase() { 26 } else { 0 })
     };
-    let digits = text
-        .strip_prefix(['+', '-'])
-        .unwrap_or(text)
-        .chars()
-        .map(|digit| value_of(digit).filter(|value| *value < base));
+    let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
+    let digits = unsigned.chars().map(|digit| value_of(digit).filter(|value| *value < base));
     let Some(digits) = digits.collect::<Option<Vec<_>>>().filter(|digits| !digits.is_empty())
     else {
         return invalid(0, "expected an integer in this base");

@@ -104,10 +104,8 @@ fn apply_chunk_list(items: &Type, size: &Type) -> Outcome {
         Some(size) if items.is_present() => {
             let size = if size == 0 { usize::MAX } else { size.unsigned_abs() as usize };
             let chunks = items.items().unwrap_or_default().chunks(size);
-            Ok(Some(list(
-                items.erased(),
-                chunks.map(|chunk| list(items.element(), chunk.to_vec())),
-            )))
+            let lists = chunks.map(|chunk| list(items.element(), chunk.to_vec()));
+            Ok(Some(list(items.erased(), lists)))
         }
         _ => Ok(Some(Type::collection(Collection::List, items.erased()))),
     }
@@ -119,19 +117,14 @@ fn apply_match_keys(values: &Type, keys: &Type, wanted: &Type) -> Outcome {
         return invalid(1, "expected as many keys as values");
     }
 
-    let known = |items| {
-        convert(items, &of)
-            .ok()
-            .filter(|items| items.is_constant() && values.is_present() && !of.is_open())
-    };
+    let is_known = |items: &Type| items.is_constant() && values.is_present() && !of.is_open();
+    let known = |items| convert(items, &of).ok().filter(is_known);
     let selected = known(keys).zip(known(wanted)).map(|(keys, wanted)| {
         let mut wanted: Vec<_> = wanted.parts().collect();
         sort::by(&mut wanted, |a, b| compare(a, b));
+        let is_wanted = |key: &Type| wanted.binary_search_by(|other| compare(other, key)).is_ok();
         let pairs = keys.parts().zip(values.parts());
-        pairs
-            .filter(|(key, _)| wanted.binary_search_by(|other| compare(other, key)).is_ok())
-            .map(|(_, value)| value.clone())
-            .collect()
+        pairs.filter(|(key, _)| is_wanted(key)).map(|(_, value)| value.clone()).collect()
     });
     Ok(Some(with_selected_items(values, selected)))
 }

@@ -52,10 +52,8 @@ fn apply_set_product(sets: &[Type]) -> Outcome {
 /// Returns all combinations of the elements of known collections.
 fn product(sets: &[Type], kind: Collection) -> Option<Type> {
     let any_list = Type::collection(Collection::List, Type::UNKNOWN);
-    let lists: Vec<_> = sets
-        .iter()
-        .map(|set| convert(set, &any_list).ok().filter(Type::is_present))
-        .collect::<Option<_>>()?;
+    let to_list = |set| convert(set, &any_list).ok().filter(Type::is_present);
+    let lists: Vec<_> = sets.iter().map(to_list).collect::<Option<_>>()?;
     let lengths: Vec<_> = lists.iter().map(Type::length).collect::<Option<_>>()?;
     let count = lengths.iter().copied().fold(1, usize::saturating_mul);
     if count.saturating_mul(sets.len()) > Type::MAX_WEIGHT {

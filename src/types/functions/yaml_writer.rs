@@ -61,10 +61,8 @@ impl Writer {
                 continue;
             };
 
-            self.string(
-                Some(key).filter(|key| key.len() <= MAX_KEY && !key.contains('\n'))?,
-                None,
-            )?;
+            let is_simple = key.len() <= MAX_KEY && !key.contains('\n');
+            self.string(is_simple.then_some(key)?, None)?;
             self.push(":");
             let inner = if is_block(part) && part.is_sequence() { indent } else { indent + 2 };
             if is_block(part) {

@@ -61,10 +61,8 @@ pub(crate) fn main_address(address: &str) -> &str {
 /// Returns the provider whose schemas are used for one.
 pub(crate) fn original(address: &str) -> &str {
     let address = main_address(address);
-    VARIANTS
-        .iter()
-        .find(|(variant, _)| *variant == address)
-        .map_or(address, |(_, original)| original)
+    let entry = VARIANTS.iter().find(|(variant, _)| *variant == address);
+    entry.map_or(address, |(_, original)| original)
 }
 
 pub(super) fn is_variant(address: &str) -> bool {

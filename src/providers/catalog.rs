@@ -71,13 +71,10 @@ impl Derived for Export {
         };
 
         let mut writer = Writer::new();
-        let bytes = writer.add(text, "", None).and_then(|()| writer.finish()).map_err(|reason| {
-            ExportError {
-                message: format!(
-                    "`{shown}` is not the output of `terraform providers schema -json`"
-                ),
-                details: Some(reason),
-            }
+        let bytes = writer.add(text, "", None).and_then(|()| writer.finish());
+        let bytes = bytes.map_err(|reason| ExportError {
+            message: format!("`{shown}` is not the output of `terraform providers schema -json`"),
+            details: Some(reason),
         });
 
         let provider = |release: Stored| {
@@ -183,10 +180,8 @@ impl Catalog {
             None if saved.0.is_empty() => {
                 let key = (address.to_owned(), uses());
                 let mut choices = self.choices.lock().unwrap_or_else(PoisonError::into_inner);
-                choices
-                    .entry(key)
-                    .or_insert_with_key(|(_, uses)| choose(address, &candidates, uses))
-                    .clone()
+                let entry = choices.entry(key);
+                entry.or_insert_with_key(|(_, uses)| choose(address, &candidates, uses)).clone()
             }
             None => choose(address, &candidates, &uses()),
         }

@@ -53,11 +53,9 @@ impl Member {
             Some(text) => Some(Value::String(text.to_owned())),
             None => Number::parse(&value.to_string()).map(Value::Number),
         };
-        let values = &self
-            .rules()
-            .filter(|rules| !rules.values.is_empty() && self.layers.is_empty())?
-            .values;
-        Some(Located { value: values.iter().filter_map(value).collect(), origin: None })
+        let rules =
+            self.rules().filter(|rules| !rules.values.is_empty() && self.layers.is_empty())?;
+        Some(Located { value: rules.values.iter().filter_map(value).collect(), origin: None })
     }
 
     /// Returns the members that can be set in its body, with their types and notes.

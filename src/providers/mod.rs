@@ -192,11 +192,9 @@ impl Provider {
 
     /// Checks whether it is only of versions that a module without constraints is hardly written for.
     pub(crate) fn is_outdated(&self) -> bool {
-        !self.is_export()
-            && self
-                .releases
-                .iter()
-                .all(|release| builtin::is_outdated(&release.address, release.version.major))
+        let is_outdated =
+            |release: &Arc<Release>| builtin::is_outdated(&release.address, release.version.major);
+        !self.is_export() && self.releases.iter().all(is_outdated)
     }
 
     /// Returns how well the learned rules describe the version in use. Only built-in exports have their own.

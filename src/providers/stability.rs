@@ -34,11 +34,9 @@ impl Provider {
         let previous = all().rfind(|release| release.version.major < *majors.start());
         let in_use = all().filter(|release| majors.contains(&release.version.major));
 
-        let members: Vec<_> = previous
-            .into_iter()
-            .chain(in_use)
-            .filter_map(|release| release.member_at(kind, path))
-            .collect();
+        let compared = previous.into_iter().chain(in_use);
+        let members: Vec<_> =
+            compared.filter_map(|release| release.member_at(kind, path)).collect();
 
         // Only releases with the rule are compared: the others predate it, or their rules were not learned.
         let has_rule = |rules: &&Rules| match rule {

@@ -79,10 +79,8 @@ fn write(source: &str, schemas: &Value) -> String {
         sections.push(if kind == Kind::Configuration {
             format!("\"{key}\":{}", schemas[key])
         } else {
-            let lines: Vec<_> = definitions
-                .iter()
-                .map(|(name, definition)| format!("{}:{definition}", json!(name)))
-                .collect();
+            let line = |(name, definition)| format!("{}:{definition}", json!(name));
+            let lines: Vec<_> = definitions.iter().map(line).collect();
             format!("\"{key}\":{{\n{}\n}}", lines.join(",\n"))
         });
     }
@@ -130,10 +128,8 @@ impl Index {
                     if section.is_none() && value == ":{" {
                         section = Some(kind);
                     } else {
-                        places
-                            .entry(kind)
-                            .or_default()
-                            .insert(name.to_owned(), start..start + line.len());
+                        let of_kind = places.entry(kind).or_default();
+                        of_kind.insert(name.to_owned(), start..start + line.len());
                     }
                 }
             }

@@ -128,13 +128,8 @@ struct Loaded(Option<Arc<Release>>);
 impl Derived for Loaded {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let all = files.get::<SavedFiles>(&files.repository(parent(path)));
-        Self(
-            all.0
-                .iter()
-                .find(|file| file.path == path)
-                .and_then(|file| file.read(files))
-                .map(Arc::new),
-        )
+        let file = all.0.iter().find(|file| file.path == path);
+        Self(file.and_then(|file| file.read(files)).map(Arc::new))
     }
 }
 

@@ -43,9 +43,7 @@ impl Files<'_> {
         let new_group =
             |_: &str| Some(Arc::new(Group { name: name.into(), values: Mutex::default() }));
         let Text { text, hash, .. } = &*self.get(path);
-        self.workspace
-            .equal_files
-            .get_hashed(text.as_ref()?, hash, new_group)
-            .filter(|group| group.name == name)
+        let group = self.workspace.equal_files.get_hashed(text.as_ref()?, hash, new_group);
+        group.filter(|group| group.name == name)
     }
 }

@@ -43,11 +43,8 @@ impl Derived for GitConfig {
 
         let mut settings = Settings { git_directory: own.clone(), ..Settings::default() };
         let of_user = ["~/.config/git/config", "~/.gitconfig"].map(path_in);
-        for config in of_user
-            .into_iter()
-            .filter(|path| path.is_absolute())
-            .chain([common.join("config"), own.join("config.worktree")])
-        {
+        let of_repository = [common.join("config"), own.join("config.worktree")];
+        for config in of_user.into_iter().filter(|path| path.is_absolute()).chain(of_repository) {
             settings.read(&config, files);
         }
 

@@ -96,10 +96,8 @@ impl Derived for Tree {
         }
 
         let entries = directories.iter().flat_map(|(_, listing)| &listing.entries);
-        let with_derived_names = entries
-            .filter(|entry| entry.is_derived_name())
-            .map(|entry| entry.path.clone())
-            .collect();
+        let derived = entries.filter(|entry| entry.is_derived_name());
+        let with_derived_names = derived.map(|entry| entry.path.clone()).collect();
 
         directories
             .retain(|(_, listing)| listing.entries.iter().any(|entry| entry.file_type.is_some()));
@@ -211,11 +209,8 @@ impl Files<'_> {
     pub(crate) fn symlinks_below(self, root: &Path) -> Vec<(PathBuf, PathBuf)> {
         let entries = self.entries_below(root).into_iter();
         let links = entries.filter(|(_, kind)| *kind == EntryKind::Unreadable);
-        links
-            .filter_map(|(link, _)| {
-                Some((link.clone(), absolute(parent(&link), &link.read_link().ok()?)))
-            })
-            .collect()
+        let target = |link: &Path| Some(absolute(parent(link), &link.read_link().ok()?));
+        links.filter_map(|(link, _)| Some((link.clone(), target(&link)?))).collect()
     }
 
     /// Checks whether symlinks point to the file at `path`. Searches the repository.

@@ -1,7 +1,6 @@
 //! Operations on single files that editors need: opening a file while the project is open, and getting its
-//! diagnostics, fixes, formatted text and schema.
+//! diagnostics, fixes, formatted text, schema and symbols.
 
-pub(super) mod symbols;
 mod watch;
 
 use super::analyzers::main_file;
@@ -13,7 +12,9 @@ use super::fix::{FixSelection, FixSource, format_fixed};
 use super::{Project, analyzers};
 use crate::analysis::Analyzer;
 use crate::analysis::editor::{Basic, Cursor, Editor, Header};
+use crate::analysis::symbols::{Rename, Uses, home, occurrences};
 use crate::config::{FILE_NAME, FmtSettings, Style};
+use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::edit::{Edit, Safety};
 use crate::fmt::{Formatted, Formatter};
@@ -22,9 +23,11 @@ use crate::lint::fix::apply_fixes;
 use crate::lint::{custom, is_syntax_error, suppress_any};
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
+use crate::symbol::{Occurrence, Role, Symbol};
 use crate::syntax::document::Document;
 use std::mem;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 impl Project {
     /// Checks the file at `path` from now on as if it was requested, even if its name is not that
@@ -204,5 +207,150 @@ impl Project {
         let file = &self.files[self.position(path)?];
         let (span, schema) = file.subject(&self.workspace.schemas).schema_link(document)?;
         Some((span, self.workspace.finder.absolute(&schema)))
+    }
+}
+
+/// The occurrences of a symbol in one file.
+#[derive(Debug)]
+pub struct FileOccurrences {
+    /// The path of the file.
+    pub path: PathBuf,
+    /// Its text.
+    pub text: String,
+    /// The occurrences, in the order of the text.
+    pub occurrences: Vec<Occurrence>,
+}
+
+/// The edits of a rename in one file.
+pub(crate) struct FileEdits {
+    pub(crate) path: PathBuf,
+    pub(crate) text: Arc<str>,
+    pub(crate) edits: Vec<Edit>,
+}
+
+impl Project {
+    /// Returns all names that define or refer to a symbol in the file at `path`, whose text is
+    /// `text`.
+    pub fn symbols_in(&self, path: &Path, text: &str) -> Vec<Occurrence> {
+        let path = &self.workspace.key(path);
+        let files = self.workspace.files();
+        let Some(analyzer) = analyzers::of(path, files) else { return Vec::new() };
+
+        let mut file = files.get::<ParsedFile>(path);
+        if *file.text != *text {
+            file = Arc::new(ParsedFile::new(text.into(), file.file_type));
+        }
+        analyzer.occurrences(path, &file, files)
+    }
+
+    /// Returns the symbol at `offset` in the file at `path`, whose text is `text`.
+    pub fn symbol_at(&self, path: &Path, text: &str, offset: usize) -> Option<Occurrence> {
+        self.symbols_in(path, text).into_iter().find(|found| found.name.reaches(offset))
+    }
+
+    /// Returns the occurrences of a `symbol` in the file at `path`, whose text is `text`.
+    pub fn occurrences_in(&self, path: &Path, text: &str, symbol: &Symbol) -> Vec<Occurrence> {
+        let home_of =
+            |symbol: &Symbol| home(&self.workspace.key(path), symbol, self.workspace.files());
+        let own_home = home_of(symbol);
+
+        // The home of a symbol is the unit that defines it. Symbols that are written differently are the
+        // same if they have the same name and the same home.
+        let is_same = |found: &Occurrence| {
+            found.symbol == *symbol
+                || (found.symbol.has_same_name(symbol)
+                    && own_home.is_some()
+                    && home_of(&found.symbol) == own_home)
+        };
+        self.symbols_in(path, text).into_iter().filter(is_same).collect()
+    }
+
+    /// Checks whether a `symbol` of the file at `path` can be renamed to `name`. Returns the reason
+    /// if not.
+    pub fn check_new_name(&self, path: &Path, symbol: &Symbol, name: &str) -> Result<(), String> {
+        Rename::new(&self.workspace.key(path), symbol, name, self.workspace.files()).map(drop)
+    }
+
+    /// Returns the edits that rename a `symbol` of the file at `path`, or the reason why that could
+    /// change what the configuration does.
+    pub(crate) fn rename(
+        &self,
+        path: &Path,
+        symbol: &Symbol,
+        name: &str,
+    ) -> Result<Vec<FileEdits>, String> {
+        let files = self.workspace.files();
+        let rename = Rename::new(&self.workspace.key(path), symbol, name, files)?;
+
+        let mut all = Vec::new();
+        for (path, edits) in rename.finish(files)? {
+            let text = files.text(&path).unwrap_or_default();
+            all.push(FileEdits { path: self.display_path(&path), text, edits });
+        }
+        Ok(all)
+    }
+
+    /// Returns all occurrences of a `symbol` of the file at `path`, in all files of the project.
+    /// Returns `None` if it is not known which files define it, because it is built in or because
+    /// several dialects have the same name.
+    pub fn occurrences(&self, path: &Path, symbol: &Symbol) -> Option<Vec<FileOccurrences>> {
+        Some(self.by_file(Uses::find(&self.workspace.key(path), symbol, self.workspace.files())?))
+    }
+
+    /// Like [`Self::occurrences`], but it is quicker and may leave out those that are not definitions.
+    pub(crate) fn definitions_of(
+        &self,
+        path: &Path,
+        symbol: &Symbol,
+    ) -> Option<Vec<FileOccurrences>> {
+        let key = self.workspace.key(path);
+        Some(self.by_file(Uses::find_definitions(&key, symbol, self.workspace.files())?))
+    }
+
+    fn by_file(&self, uses: Uses) -> Vec<FileOccurrences> {
+        let all = uses.by_file(self.workspace.files()).into_iter();
+        all.filter_map(|(path, found)| self.in_file(&path, found)).collect()
+    }
+
+    /// Returns the definitions of all symbols whose names contain `query`, ignoring case.
+    pub fn definitions(&self, query: &str) -> Vec<FileOccurrences> {
+        let query = query.to_lowercase();
+        let requested: Vec<_> = self.files.requested().collect();
+        let found = self.map(&requested, |file| {
+            let mut found = occurrences(&file.key, self.workspace.files());
+            found.retain(|found| {
+                matches!(found.role, Role::Definition(_))
+                    && found.symbol.name.to_lowercase().contains(&query)
+            });
+            self.in_file(&file.key, found)
+        });
+        found.into_iter().flatten().collect()
+    }
+
+    /// Returns the references that an attribute can have in a block of this type in the file at
+    /// `path`, such as `concept.subnet` or `var.region`.
+    pub fn references_for(&self, path: &Path, block_type: &str, attribute: &str) -> Vec<String> {
+        let path = &self.workspace.key(path);
+        let files = self.workspace.files();
+        let Some(analyzer) = analyzers::of(path, files) else { return Vec::new() };
+        analyzer.references(path, block_type, attribute, files)
+    }
+
+    /// Combines `occurrences` with the text of their file. Returns `None` if there are none.
+    fn in_file(&self, path: &Path, occurrences: Vec<Occurrence>) -> Option<FileOccurrences> {
+        let text = self.workspace.files().text(path)?;
+        if occurrences.is_empty() {
+            return None;
+        }
+        Some(FileOccurrences { path: self.display_path(path), text: text.to_string(), occurrences })
+    }
+
+    /// Returns the path under which the user sees the file at `real`, a path without symlinks. If an editor
+    /// has opened the file through a symlink, this is the path that the editor uses.
+    fn display_path(&self, real: &Path) -> PathBuf {
+        match self.opened_as.get(real) {
+            Some(path) => path.clone(),
+            None => self.workspace.files().shown(real).to_owned(),
+        }
     }
 }

@@ -8,7 +8,6 @@ use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
-use crate::terraform::nested_blocks::attributes_in;
 use crate::terraform::evaluation::Evaluation;
 use crate::terraform::evaluation::{
     AnswerValues, MAX_EVALUATIONS, ScenarioValues, values_in_scenarios,
@@ -16,6 +15,7 @@ use crate::terraform::evaluation::{
 use crate::terraform::model::{
     Declaration, FileDefinitions, FileReferences, Role, Sources, SymbolKind, module_directory,
 };
+use crate::terraform::nested_blocks::attributes_in;
 use crate::terraform::typing::Typing;
 use crate::text::counted;
 use crate::types::Type;

@@ -1,11 +1,9 @@
 //! Finds conditionals with constant conditions in an expression.
 
 use crate::eval::{Constant, Type, Value, evaluate};
-use crate::syntax::reach::visit_for_template_expr;
-use crate::syntax::reach::visit_parts;
+use crate::syntax::reach::{visit_for_template_expr, visit_parts};
 use hcl_edit::expr::{BinaryOperator, Conditional as Node, Expression, ObjectKey, UnaryOperator};
-use hcl_edit::template::ForTemplateExpr;
-use hcl_edit::template::IfDirective;
+use hcl_edit::template::{ForTemplateExpr, IfDirective};
 use hcl_edit::visit::{Visit, visit_conditional, visit_expr, visit_if_directive, visit_object_key};
 use std::ops::Range;
 

@@ -6,8 +6,7 @@ use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
 use crate::terraform::guards::{Guard, Source};
-use crate::terraform::model::Module;
-use crate::terraform::model::{Declaration, Repetition, SymbolKind};
+use crate::terraform::model::{Declaration, Module, Repetition, SymbolKind};
 use crate::terraform::pass::ModuleContext;
 use hcl_edit::expr::{Traversal, TraversalOperator};
 

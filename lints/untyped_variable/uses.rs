@@ -5,8 +5,7 @@
 use crate::id::{DeclarationId, FileId};
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{step_name, unwrapped};
-use crate::syntax::reach::catches_failures;
-use crate::syntax::reach::visit_for_template_expr;
+use crate::syntax::reach::{catches_failures, visit_for_template_expr};
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::typing::FUNCTIONS;
@@ -16,8 +15,7 @@ use hcl_edit::expr::{
     BinaryOp, BinaryOperator, Expression, FuncCall, ObjectKey, Traversal, TraversalOperator,
     UnaryOperator,
 };
-use hcl_edit::template::ForTemplateExpr;
-use hcl_edit::template::{IfTemplateExpr, Interpolation};
+use hcl_edit::template::{ForTemplateExpr, IfTemplateExpr, Interpolation};
 use hcl_edit::visit::{Visit, visit_expr};
 
 #[derive(Clone, Copy, PartialEq, Eq)]

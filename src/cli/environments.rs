@@ -1,7 +1,6 @@
 //! `rf environments`: lists the inputs with which root modules are evaluated.
 
-use super::args::FileArgs;
-use super::args::TextOrJson;
+use super::args::{FileArgs, TextOrJson};
 use super::files::{self, Input, Paths};
 use super::output::Output;
 use super::status::Status;

@@ -7,9 +7,9 @@ use super::status::Status;
 use crate::config::{ConfigChoice, ConfigError, FILE_NAME, Globs};
 use crate::languages::FileType;
 use crate::lint::Level;
-use crate::project::secrets_in_configuration;
 use crate::project::{
     Fixes, OpenError, Overrides, Problem, Project, RunOptions, SkippedFile, Stdin, Text,
+    secrets_in_configuration,
 };
 use crate::report::unchecked::Unchecked;
 use crate::report::{self, LabeledSpan};

@@ -1,7 +1,6 @@
 //! `rf providers`: lists the providers in use, and the options that select their schemas.
 
-use super::args::FileArgs;
-use super::args::TextOrJson;
+use super::args::{FileArgs, TextOrJson};
 use super::files::{self, Input};
 use super::output::Output;
 use super::status::Status;

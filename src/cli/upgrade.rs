@@ -1,7 +1,6 @@
 //! `rf upgrade`: updates Terraform modules for a new version of a provider.
 
-use super::args::TextOrJson;
-use super::args::{Color, FileArgs, glob};
+use super::args::{Color, FileArgs, TextOrJson, glob};
 use super::diff::{listed_name, unified};
 use super::files::{
     self, Input, Paths, report_leftovers, report_problems, report_skipped, with_progress,

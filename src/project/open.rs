@@ -2,8 +2,7 @@
 
 use super::diagnostics::baseline::Baselines;
 use super::discovery::affected::Change;
-use super::discovery::discover;
-use super::discovery::{FileList, Scope};
+use super::discovery::{FileList, Scope, discover};
 use super::file::File;
 use super::fix::write::WriteGroups;
 use super::threads::Threads;

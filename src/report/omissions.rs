@@ -1,7 +1,6 @@
 //! The list and the summary of what a run has not checked.
 
-use crate::omission::Totals;
-use crate::omission::{NOT_CHECKED_OUT, NOT_INSTALLED, Omission, OmissionKind};
+use crate::omission::{NOT_CHECKED_OUT, NOT_INSTALLED, Omission, OmissionKind, Totals};
 use crate::sort;
 use crate::text::{counted, on_one_line};
 use serde::Serialize;

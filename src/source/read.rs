@@ -2,8 +2,7 @@
 
 use super::raw_bytes::{self, Escapes};
 use super::text::{LineIndex, Position};
-use crate::languages::is_markdown;
-use crate::languages::{FileType, Semantics};
+use crate::languages::{FileType, Semantics, is_markdown};
 use std::fmt;
 use std::fs::{self, OpenOptions};
 use std::io::{self, Read};

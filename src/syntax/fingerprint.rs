@@ -7,8 +7,7 @@ use super::reach::visit_for_template_expr;
 use hcl_edit::expr::{
     BinaryOperator, Expression, ForExpr, FuncArgs, TraversalOperator, UnaryOperator,
 };
-use hcl_edit::template::ForTemplateExpr;
-use hcl_edit::template::{Directive, Element, Template};
+use hcl_edit::template::{Directive, Element, ForTemplateExpr, Template};
 use hcl_edit::visit::{self, Visit};
 use hcl_edit::{Decorated, Formatted, Ident, Number, Span as _, Spanned};
 use std::hash::{Hash, Hasher};

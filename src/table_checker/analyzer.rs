@@ -4,9 +4,8 @@
 
 use super::Tool;
 use super::checker::Analysis;
-use crate::analysis::Edge;
 use crate::analysis::editor::Editor;
-use crate::analysis::{Analyzer, TypedUnit, UnitFile, UnitReport};
+use crate::analysis::{Analyzer, Edge, TypedUnit, UnitFile, UnitReport};
 use crate::db::{Derived, Files, Listing, ParsedFile, Storage, parent};
 use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::{FileId, Id};

@@ -5,10 +5,9 @@ use crate::db::EntryKind;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{non_constant_value, unknown_symbol};
 use crate::span::Span;
-use crate::types::Marks;
 use crate::types::{
-    Access, Certainty, Field, File, FileRequest, Functions, Problem, Reference, Scope, StepBudget,
-    Type,
+    Access, Certainty, Field, File, FileRequest, Functions, Marks, Problem, Reference, Scope,
+    StepBudget, Type,
 };
 use hcl_edit::expr::FuncCall;
 use std::rc::Rc;

@@ -1,8 +1,7 @@
 //! The way from a mistake in a module to its report: this file decides the level, merges repeats, and adds
 //! the inputs that cause it.
 
-use super::evaluation::Cause;
-use super::evaluation::ScenarioResults;
+use super::evaluation::{Cause, ScenarioResults};
 use super::typing::context::Occasions;
 use super::typing::{Typing, legacy};
 use crate::db::Files;

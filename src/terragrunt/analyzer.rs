@@ -4,9 +4,8 @@
 use super::checks::reason_for_unchecked_inputs;
 use super::components::copied_configurations;
 use super::{Readers, TERRAGRUNT, Unit};
-use crate::analysis::Edge;
 use crate::analysis::editor::Editor;
-use crate::analysis::{Analyzer, UnitReport};
+use crate::analysis::{Analyzer, Edge, UnitReport};
 use crate::db::{Files, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
 use crate::omission::OmissionKind;

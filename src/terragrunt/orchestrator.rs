@@ -3,13 +3,11 @@
 use super::components::ReadValues;
 use super::settings::may_pass_variable;
 use super::symbols::ModuleNames;
-use super::unit::config_in;
-use super::unit::mentions_directory;
+use super::unit::{config_in, mentions_directory};
 use super::{Readers, STACK_FILE, Stacks};
 use super::{Terragrunt, Unit, Units, known_inputs, module_rename};
 use crate::db::{Derived, Files, ParsedFile, parent};
-use crate::terraform::deployment::UnitValues;
-use crate::terraform::deployment::{Deployment, Orchestrator};
+use crate::terraform::deployment::{Deployment, Orchestrator, UnitValues};
 use crate::terraform::editor::{UseSearch, Verdict};
 use crate::terraform::evaluation::Purpose;
 use crate::terraform::model::{Declaration, Module};

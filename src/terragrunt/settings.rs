@@ -4,12 +4,10 @@ use super::evaluation::{Config, Evaluator, UNKNOWN};
 use crate::config::terraform::InlineVariable;
 use crate::db::{Files, ParsedFile};
 use crate::syntax::document::Node;
-use crate::terraform::deployment::Deployment;
-use crate::terraform::deployment::UNKNOWN_NAME;
+use crate::terraform::deployment::{Deployment, UNKNOWN_NAME};
 use crate::terraform::environments::declared::ValueSource;
 use crate::terraform::environments::guess::Guess;
-use crate::types::Marks;
-use crate::types::{Type, constant_bool, infer_constant};
+use crate::types::{Marks, Type, constant_bool, infer_constant};
 use indexmap::IndexMap;
 use std::path::Path;
 

@@ -3,8 +3,7 @@
 
 use super::Unit;
 use super::evaluation::{Evaluator, tree_of};
-use super::unit::has_only_literal_keys;
-use super::unit::merged_parts;
+use super::unit::{has_only_literal_keys, merged_parts};
 use crate::db::{Files, ParsedFile};
 use crate::sort;
 use crate::span::Span;

@@ -10,8 +10,7 @@ mod unused_settings;
 use super::Project;
 use super::discovery::affected;
 use super::discovery::discover::by_path;
-use super::file::State;
-use super::file::{File, FileDiagnostics, FullDiagnostics, Purpose, into_public};
+use super::file::{File, FileDiagnostics, FullDiagnostics, Purpose, State, into_public};
 use super::secrets::{CarriedSecrets, Redactor, Secrets, spans_to_hide};
 use super::skipped::SkippedFile;
 use crate::full_diagnostic::FullDiagnostic;
@@ -21,8 +20,7 @@ use crate::sort;
 use crate::span::Span;
 use baseline::{Baselines, Comparison, MissingBaseline};
 use foldhash::HashSet;
-use std::path::Path;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// The fixes that diagnostics keep.
 #[derive(Clone, Copy, PartialEq, Eq)]

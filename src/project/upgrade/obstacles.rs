@@ -15,8 +15,9 @@ use crate::terraform::deployment::{Generated, orchestrator};
 use crate::terraform::model::{
     Declaration, Demand, Module, Role, Sources, SymbolKind, called_directories, reachable,
 };
-use crate::terraform::upgrade::is_about_upgrade;
-use crate::terraform::upgrade::{UpgradeRun, check_generated, excludes, upgrades};
+use crate::terraform::upgrade::{
+    UpgradeRun, check_generated, excludes, is_about_upgrade, upgrades,
+};
 use crate::text::{counted, find_word};
 use foldhash::HashSet;
 use std::collections::BTreeSet;

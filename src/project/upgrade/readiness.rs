@@ -10,8 +10,7 @@ use crate::project::file::Purpose;
 use crate::providers::Upgrade;
 use crate::terraform::edges::calls;
 use crate::terraform::model::{Module, SymbolKind};
-use crate::terraform::upgrade::is_about_upgrade;
-use crate::terraform::upgrade::{UpgradeRun, roots_before};
+use crate::terraform::upgrade::{UpgradeRun, is_about_upgrade, roots_before};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 

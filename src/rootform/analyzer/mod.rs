@@ -11,8 +11,7 @@ mod unread_files;
 pub(crate) use unread_files::check_file_name;
 
 use crate::analysis::editor::Editor;
-use crate::analysis::{Analyzer, FileReport, SingleFile, UnitReport};
-use crate::analysis::{Edge, Reason};
+use crate::analysis::{Analyzer, Edge, FileReport, Reason, SingleFile, UnitReport};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::{Assumptions, FileDiagnostic, Location};
 use crate::languages::{FileType, Semantics};

@@ -2,8 +2,7 @@
 
 use super::Draft;
 use crate::eval::{Number, Value};
-use crate::schema::evaluate::ExpressionText;
-use crate::schema::evaluate::value_of;
+use crate::schema::evaluate::{ExpressionText, value_of};
 use crate::schema::match_body::BodyContents;
 use crate::schema::rules::{Located, Origin};
 use crate::span::Span;

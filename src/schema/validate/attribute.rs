@@ -20,8 +20,10 @@ use crate::syntax::json::JsonString;
 use crate::syntax::literal::trimmed;
 use crate::syntax::token::TokenKind;
 use crate::text::spelled;
-use crate::types::{Certainty, Inferred, STANDARD_FUNCTIONS, StepBudget, ValidationScope, infer};
-use crate::types::{convert, misspelled_attributes};
+use crate::types::{
+    Certainty, Inferred, STANDARD_FUNCTIONS, StepBudget, ValidationScope, convert, infer,
+    misspelled_attributes,
+};
 use std::rc::Rc;
 
 /// Attribute whose value is checked.

@@ -20,9 +20,8 @@ use super::model::{
     local_calls, module_directory, module_paths, reachable,
 };
 use super::providers::{self, LOCK_FILE, Locks};
-use crate::analysis::Edge;
 use crate::analysis::editor::Editor;
-use crate::analysis::{Analyzer, FileReport, SingleFile, UnitReport};
+use crate::analysis::{Analyzer, Edge, FileReport, SingleFile, UnitReport};
 use crate::db::{Files, parent};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::full_diagnostic::FullDiagnostic;

@@ -2,17 +2,14 @@
 
 use crate::db::Files;
 use crate::eval;
-use crate::schema::rules::AttributeRules;
-use crate::schema::rules::Located;
+use crate::schema::rules::{AttributeRules, Located};
 use crate::schema::{self, Attribute, Value};
 use crate::syntax::document::Node;
-use crate::syntax::parse::expression;
-use crate::syntax::parse::unwrapped;
+use crate::syntax::parse::{expression, unwrapped};
 use crate::terraform::identifiers::plain_reference;
 use crate::terraform::model::{Declaration, Module, Sources, SymbolKind};
 use crate::text::shorten;
-use crate::types::constant_bool;
-use crate::types::{declared_type, infer_constant};
+use crate::types::{constant_bool, declared_type, infer_constant};
 use std::path::Path;
 
 /// Returns the variables of the module in `directory`, as the attributes that set them.

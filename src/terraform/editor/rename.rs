@@ -5,8 +5,7 @@
 
 use super::symbols::{follow, owning_module};
 use crate::analysis::symbols::Rename;
-use crate::db::Files;
-use crate::db::ParsedFile;
+use crate::db::{Files, ParsedFile};
 use crate::languages::{FileType, Semantics};
 use crate::span::Span;
 use crate::syntax::selections::Selections;

@@ -8,9 +8,8 @@ use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::token::TokenKind;
-use crate::terraform::evaluation::Evaluation;
 use crate::terraform::evaluation::{
-    AnswerValues, MAX_EVALUATIONS, ScenarioValues, values_in_scenarios,
+    AnswerValues, Evaluation, MAX_EVALUATIONS, ScenarioValues, values_in_scenarios,
 };
 use crate::terraform::model::{
     Declaration, FileDefinitions, FileReferences, Role, Sources, SymbolKind, module_directory,

@@ -7,9 +7,7 @@ use crate::terraform::model::Declaration;
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::bodies::MAX_DEPTH;
 use crate::terraform::typing::evaluator::Evaluator;
-use crate::types::Collection;
-use crate::types::{Field, Type};
-use crate::types::{Marks, convert};
+use crate::types::{Collection, Field, Marks, Type, convert};
 use std::collections::BTreeMap;
 
 /// The items of a resource that are for Terraform, and not for the provider.

@@ -3,8 +3,7 @@
 
 use super::MAX_EVALUATIONS;
 use super::arguments::Arguments;
-use super::focus::Focus;
-use super::focus::Visit;
+use super::focus::{Focus, Visit};
 use super::instances::{Instances, plan_body, plan_conditions, plan_instances};
 use super::planner::Planner;
 use super::scenario::Scenario;

@@ -6,8 +6,7 @@
 use super::calls::Call;
 use super::causes::{Cause, Causes};
 use super::custom::CustomRun;
-use super::focus::Focus;
-use super::focus::Visit;
+use super::focus::{Focus, Visit};
 use super::outputs::UsedOutputs;
 use super::places::ReportedPlaces;
 use super::scenario::{Layer, Scenario};

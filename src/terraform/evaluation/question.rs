@@ -12,8 +12,9 @@ use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
 use crate::languages::FileType;
-use crate::messages::invalid_value;
-use crate::messages::{deprecated_attribute, deprecated_block, syntax_error, unknown_symbol};
+use crate::messages::{
+    deprecated_attribute, deprecated_block, invalid_value, syntax_error, unknown_symbol,
+};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::deployment::orchestrator;
@@ -23,8 +24,7 @@ use crate::terraform::typing::context::Occasions;
 use crate::terraform::typing::evaluator::Evaluator;
 use crate::terraform::typing::legacy::is_untyped;
 use crate::terraform::typing::walk::{Note, Walk};
-use crate::types::{Cause, Marks};
-use crate::types::{Certainty, Problem, Type};
+use crate::types::{Cause, Certainty, Marks, Problem, Type};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

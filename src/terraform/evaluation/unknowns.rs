@@ -10,12 +10,10 @@ use crate::db::Files;
 use crate::id::DeclarationId;
 use crate::terraform::environments::declared::ValueSource;
 use crate::terraform::environments::guess::stray_files;
-use crate::terraform::model::Declaration;
-use crate::terraform::model::Sources;
+use crate::terraform::model::{Declaration, Sources};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::facts::Facts;
-use crate::types::Cause;
-use crate::types::Type;
+use crate::types::{Cause, Type};
 use std::cell::LazyCell;
 use std::path::PathBuf;
 

@@ -3,8 +3,7 @@
 use super::focus::Visit;
 use super::instances::plan_conditions;
 use super::planner::Planner;
-use super::scenario::Scenario;
-use super::scenario::Unset;
+use super::scenario::{Scenario, Unset};
 use super::values::Purpose;
 use crate::id::DeclarationId;
 use crate::terraform::model::{Declaration, SymbolKind};

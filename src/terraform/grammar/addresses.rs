@@ -9,8 +9,7 @@ use crate::messages::{
 };
 use crate::schema::match_body::BodyContents;
 use crate::span::Name;
-use crate::syntax::document::ValueTree;
-use crate::syntax::document::{Attribute, ValueRef};
+use crate::syntax::document::{Attribute, ValueRef, ValueTree};
 use crate::syntax::lexer::lex;
 use crate::syntax::selections::selections;
 use crate::syntax::token::TokenKind;

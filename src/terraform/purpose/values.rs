@@ -8,8 +8,7 @@ use crate::terraform::editor::nearest_module;
 use crate::terraform::environments::declared::users_of;
 use crate::terraform::environments::value_files::is_loaded_automatically;
 use crate::terraform::grammar::{is_backend_setting, non_constant};
-use crate::terraform::model::FileDefinitions;
-use crate::terraform::model::{Module, SymbolKind};
+use crate::terraform::model::{FileDefinitions, Module, SymbolKind};
 use crate::types::Type;
 use std::path::Path;
 

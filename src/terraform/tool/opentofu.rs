@@ -3,8 +3,7 @@
 use crate::config::terraform::Tool;
 use crate::db::{Derived, Files, ParsedFile, SMALL_FILE};
 use crate::terraform::deployment::orchestrator;
-use crate::terraform::model::label_count;
-use crate::terraform::model::{Module, Role, callers, module_paths, reachable};
+use crate::terraform::model::{Module, Role, callers, label_count, module_paths, reachable};
 use crate::terraform::providers::LOCK_FILE;
 use std::path::Path;
 

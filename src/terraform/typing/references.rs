@@ -16,15 +16,14 @@ use crate::messages::unknown_attribute;
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::fingerprint::Fingerprint;
-use crate::terraform::identifiers;
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::providers;
 use crate::terraform::providers::Providers;
 use crate::terraform::tool::Toolchain;
 use crate::terraform::tool::features::{MARKED_CONDITIONALS, MARKED_KNOWN_CONDITIONALS};
-use crate::types::Answering;
+use crate::terraform::{identifiers, providers};
 use crate::types::{
-    File, FileRequest, Functions, Marks, Problem, Reference, Scope, Step, StepBudget, Type,
+    Answering, File, FileRequest, Functions, Marks, Problem, Reference, Scope, Step, StepBudget,
+    Type,
 };
 use hcl_edit::expr::{Expression, FuncCall};
 use std::rc::Rc;

@@ -9,8 +9,7 @@ use crate::terragrunt::Unit;
 use crate::terragrunt::evaluation::{CertainText, tree_of};
 use crate::terragrunt::readers::{config_at, own_unit};
 use crate::terragrunt::settings::may_skip_merge;
-use crate::types::Type;
-use crate::types::constant_bool;
+use crate::types::{Type, constant_bool};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 

@@ -2,17 +2,16 @@
 
 use super::Config;
 use super::scope::{ConfigScope, Run};
-use crate::db::ParsedFile;
-use crate::db::{Derived, Files, parent};
+use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::path::{relative_path, with_slashes};
 use crate::source::absolute;
 use crate::syntax::parse::expression;
 use crate::syntax::template::JsonTemplate;
 use crate::terraform::evaluation::request::Request;
 use crate::terragrunt::readers::{READ_CONFIG, config_at};
-use crate::types::{Field, encode_json, infer_constant};
-use crate::types::{File, Marks, Type, decode_yaml};
-use crate::types::{FileRequest, Scope};
+use crate::types::{
+    Field, File, FileRequest, Marks, Scope, Type, decode_yaml, encode_json, infer_constant,
+};
 use hcl_edit::expr::FuncCall;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;

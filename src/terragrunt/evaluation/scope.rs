@@ -8,11 +8,11 @@ use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::table_checker::named_step;
 use crate::terraform::deployment::orchestrator;
-use crate::terragrunt::TERRAGRUNT;
-use crate::terragrunt::secrets;
-use crate::types::Certainty;
-use crate::types::{Answering, File, FileRequest};
-use crate::types::{Field, Functions, Problem, Reference, Scope, StepBudget, Type, infer};
+use crate::terragrunt::{TERRAGRUNT, secrets};
+use crate::types::{
+    Answering, Certainty, Field, File, FileRequest, Functions, Problem, Reference, Scope,
+    StepBudget, Type, infer,
+};
 use foldhash::HashMap;
 use hcl_edit::expr::{Expression, FuncCall};
 use std::path::{Path, PathBuf};

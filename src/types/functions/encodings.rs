@@ -1,7 +1,6 @@
 //! Rules of the functions that encode and decode JSON, YAML, CSV, Base64 and URLs.
 
-use super::rule::list;
-use super::rule::{Failure, Outcome, invalid};
+use super::rule::{Failure, Outcome, invalid, list};
 use super::yaml;
 use crate::syntax::json;
 use crate::syntax::recent::Recent;

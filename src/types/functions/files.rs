@@ -5,13 +5,12 @@
 use super::{Functions, Signature};
 use crate::messages::{invalid_template, missing_file};
 use crate::span::Span;
-use crate::types::Answering;
-use crate::types::StepBudget;
 use crate::types::infer::Inference;
 use crate::types::marks::Marks;
 use crate::types::scope::{Certainty, File, FileRequest, Problem, Reference, Scope};
 use crate::types::template_file::TemplateFile;
 use crate::types::value::Type;
+use crate::types::{Answering, StepBudget};
 use hcl_edit::expr::FuncCall;
 use std::rc::Rc;
 

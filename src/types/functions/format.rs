@@ -1,8 +1,7 @@
 //! Rules of `format` and `formatlist`, which check the verbs of the format against the values.
 
 use super::encodings::encode_json;
-use super::rule::list;
-use super::rule::{Failure, Outcome, expect_integer, invalid};
+use super::rule::{Failure, Outcome, expect_integer, invalid, list};
 use super::strings::characters;
 use crate::eval::Number;
 use crate::text::counted;

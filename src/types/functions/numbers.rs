@@ -3,8 +3,7 @@
 //! The first parameter of [`invalid`], [`expect_type`] and [`expect_integer`] is the index of the argument
 //! that a failure is reported at.
 
-use super::rule::integer_constant;
-use super::rule::{Outcome, expect_integer, expect_type, invalid, list};
+use super::rule::{Outcome, expect_integer, expect_type, integer_constant, invalid, list};
 use crate::eval::Number;
 use crate::types::constant::compare;
 use crate::types::convert::convert;

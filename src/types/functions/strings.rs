@@ -2,8 +2,7 @@
 
 use super::format::MAX_WIDTH;
 use super::patterns::{GroupNames, Pattern};
-use super::rule::constant_texts;
-use super::rule::{Failure, Outcome, expect_integer, invalid, list};
+use super::rule::{Failure, Outcome, constant_texts, expect_integer, invalid, list};
 use crate::types::partial::{Concatenation, MAX_LENGTH, known_parts};
 use crate::types::value::{Collection, Field, Type};
 use foldhash::HashSet;

@@ -28,7 +28,7 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     context.fix_with(|context, found| {
-        context.fix_each(found, &|file, span| fix::pin(context, file, span))
+        context.fix_each(found, &|file, span| fix::pin(context, file, span));
     });
 
     let module = context.module;

@@ -97,7 +97,7 @@ impl Settings {
                 "excludesfile" if is_core => self.excludes_file = Some(path_in(value)),
                 "ignorecase" if is_core => self.ignores_case = value.trim() == "true",
                 "url" if section.starts_with("remote") && value.contains(':') => {
-                    self.remotes.push(value.trim().to_owned())
+                    self.remotes.push(value.trim().to_owned());
                 }
                 "path" if self.includes(section) => {
                     self.read(&config.with_file_name(path_in(value)), files);

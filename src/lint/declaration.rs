@@ -182,7 +182,8 @@ impl Declaration {
             Some(reason) => diagnostic.set_reason_for_no_fix(reason),
             None if is_housekeeping => {}
             None => {
-                diagnostic.set_reason_for_no_fix("no edit is known to give the code that was meant")
+                diagnostic
+                    .set_reason_for_no_fix("no edit is known to give the code that was meant");
             }
         }
     }

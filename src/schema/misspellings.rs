@@ -71,7 +71,7 @@ pub(super) fn bare_words(
     while let Some((part, target)) = pending.pop() {
         match part {
             Expression::Array(items) => {
-                pending.extend(items.iter().map(|item| (item, target.element())))
+                pending.extend(items.iter().map(|item| (item, target.element())));
             }
             Expression::Object(items) => pending.extend(items.iter().map(|(key, item)| {
                 let field = key_name(key).and_then(|name| target.field(name));

@@ -120,10 +120,10 @@ pub(crate) fn ask(
         return Err(undefined);
     }
 
-    let referenced = references.iter().filter_map(|used| module.symbol(&used.symbol.address));
+    let declarations = references.iter().filter_map(|used| module.symbol(&used.symbol.address));
     let question = Question {
         attribute,
-        referenced: referenced.collect(),
+        referenced: declarations.collect(),
         selects_attribute: selects_attribute(&parsed.text, &references),
     };
     let sources = Sources::new(module, files);

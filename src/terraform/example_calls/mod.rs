@@ -53,7 +53,7 @@ impl Analyzer for ExampleCalls {
     fn edges(&self, unit: &Path, files: Files<'_>) -> Vec<Edge> {
         let mut modules = Vec::new();
         visit_arguments(unit, files, &mut |_, example| {
-            modules.push(example.called.directory().to_owned())
+            modules.push(example.called.directory().to_owned());
         });
         modules.dedup();
         Edge::all(Reason::Uses, modules)
@@ -164,7 +164,7 @@ fn visit_arguments(
     let text = files.text(path).unwrap_or_default();
     let blocks = Markdown::parse(&text).blocks;
     let mut skip = |call: &ShownCall, reason| {
-        skipped.add(OmissionKind::Example, reason, [format!("module.{}", call.name)])
+        skipped.add(OmissionKind::Example, reason, [format!("module.{}", call.name)]);
     };
 
     for block in &blocks {

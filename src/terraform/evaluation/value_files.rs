@@ -145,8 +145,9 @@ impl<'a> ValueReader<'a> {
         }
 
         // A search skips hidden and ignored files, so their mistakes are reported at the variables.
+        let may_be_outside = self.declared.is_some() || !is_known;
         let is_confidential = files.is_confidential(path)
-            || (self.declared.is_some() && is_outside(path, &files.repository(&module.directory)));
+            || (may_be_outside && is_outside(path, &files.repository(&module.directory)));
         let is_shown = is_known
             && (!is_confidential || files.is_requested(path))
             && parent(path) != module.directory

@@ -346,3 +346,16 @@ fn a_diff_shows_that_a_secret_changes() {
     assert!(out.contains("\n-  password") && out.contains("\n+  password"), "{out}");
     assert!(!out.contains("hunter2"), "{out}");
 }
+
+#[test]
+fn a_file_outside_of_the_repository_is_hidden_on_top_of_an_environment() {
+    let dir = TestDir::new(&[
+        ("repository/.git/HEAD", ""),
+        ("repository/main.tf", "variable \"a\" {}\n"),
+        ("repository/dev.tfvars", "a = \"public\"\n"),
+        ("outside.tfvars", &format!("a = \"{MARKER}\"\n")),
+    ]);
+    let args = ["eval", "--environment", "dev", "--var-file", "../outside.tfvars", "var.a"];
+    let run = run_with_summary(&dir.path("repository"), &args);
+    assert_eq!(run.out, "(sensitive value)\n");
+}

@@ -16,7 +16,7 @@ use crate::terraform::reporter::Finding;
 use crate::terraform::test_run::{TestRun, is_of_own_module};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::evaluator::Evaluator;
-use crate::types::{Certainty, Marks, Problem, StepBudget, Type, infer};
+use crate::types::{Certainty, Marks, Problem, StepBudget, Type, convert, infer};
 use std::rc::Rc;
 
 /// Adds the assertions that cannot pass.
@@ -171,6 +171,9 @@ impl Planner<'_> {
         };
         if let Some(failure) = result.problems.into_iter().find(is_failure) {
             return Some(failure.diagnostic.message.clone());
+        }
+        if result.of.is_present() && convert(&result.of, &Type::BOOL).is_err() {
+            return Some("its condition is not a boolean".to_owned());
         }
         if result.of.as_bool() != Some(false) {
             return None;

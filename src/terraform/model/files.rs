@@ -218,13 +218,22 @@ fn is_run_from_above(path: &Path, files: Files<'_>) -> bool {
         let runs = &files.get::<FileReferences>(path).runs;
         runs.iter().any(|run| files.directory(directory, &*run.source).is_some())
     };
-    !has_configuration(directory, files)
-        && !has_configuration(tests, files)
+    // Tests often have a file that only sets up the providers.
+    let is_module = |directory: &Path| {
+        terraform_files(&files.get::<Listing>(directory)).any(|path| {
+            let defines = |file: &FileDefinitions| {
+                file.is_broken() || file.definitions.iter().any(|found| found.provider().is_none())
+            };
+            Role::of_file(path).is_configuration() && defines(&files.get(path))
+        })
+    };
+    !is_module(directory)
+        && !is_module(tests)
         && has_configuration(parent(tests), files)
         && !runs_in_place()
 }
 
-/// Returns the paths of the files of the module in `directory`, without reading its configuration.
+/// Returns the paths of the files of the module in `directory`.
 pub(crate) fn module_paths(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
     let is_directory = |entry: &&Entry| entry.kind == EntryKind::Directory;
     let listing_of = |entry: &Entry| files.get::<Listing>(&entry.path);

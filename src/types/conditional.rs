@@ -43,11 +43,13 @@ impl<'a> Inference<'a> {
         let no = self.infer_branch(&expr.false_expr, &condition, false);
         let (yes, no) = match (yes, no) {
             (Some(yes), Some(no)) => (yes, no),
-            // One branch fails but is not taken, so the result is the other branch as it is.
+            // One branch fails but is not taken, so the result is the other branch.
             (yes, no) => {
                 let marks =
                     self.marks_in_release(condition.marks(), &condition, [&Type::UNKNOWN; 2]);
-                return yes.or(no).unwrap_or(Type::UNKNOWN).marked(marks);
+                let failed = if yes.is_none() { &expr.true_expr } else { &expr.false_expr };
+                let taken = yes.or(no).unwrap_or(Type::UNKNOWN);
+                return beside_failed_branch(taken, failed).marked(marks);
             }
         };
 
@@ -228,4 +230,18 @@ pub(crate) fn is_assertion(expr: &Expression) -> bool {
     };
     operands.iter().any(|operand| is_message(operand))
         && operands.iter().all(|operand| is_message(operand) || is_filler(operand))
+}
+
+/// Returns the result of a conditional whose other branch has `failed`. Brackets and braces keep their length even if an
+/// item fails, so with another length the result becomes a list or a map.
+fn beside_failed_branch(taken: Type, failed: &Expression) -> Type {
+    let (kind, length) = match (unwrapped(failed), taken.shape()) {
+        (Expression::Array(items), Shape::Tuple(_)) => (Collection::List, items.len()),
+        (Expression::Object(items), Shape::Object(_)) => (Collection::Map, items.len()),
+        _ => return taken,
+    };
+    if taken.length().is_none_or(|own| own == 0 || own == length) {
+        return taken;
+    }
+    convert(&taken, &Type::collection(kind, Type::UNKNOWN)).unwrap_or(taken)
 }

@@ -113,6 +113,7 @@ impl Arguments<'_> {
             _ if written.is_null() => return declared.clone(),
             _ if !written.is_present() => written.clone(),
             // A type that only allows one block has it as an object.
+            (Some(_), Some([])) => return declared.clone(),
             (Some(_), Some([block])) => self.completed(block, declared),
             (Some(fields), _) => Type::object(fields.iter().map(|field| {
                 let part = written.field(&field.name).map(|part| self.completed(part, &field.of));

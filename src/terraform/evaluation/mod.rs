@@ -24,6 +24,7 @@ pub(super) mod default_tags;
 mod defaults;
 mod focus;
 mod instances;
+mod optional_inputs;
 mod outputs;
 mod places;
 pub(super) mod planner;

@@ -4,6 +4,7 @@
 //! whenever it is turned on.
 
 use super::calls::Call;
+use super::optional_inputs::{example, optional_names};
 use super::outputs::needed_declarations;
 use super::planner::Planner;
 use super::scenario::{Layer, Scenario};
@@ -16,17 +17,17 @@ use crate::messages::{
 };
 use crate::omission::OmissionKind;
 use crate::span::Span;
-use crate::syntax::document::Node;
+use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
 use crate::terraform::guards::{Guard, Guards, Source};
 use crate::terraform::model::{Declaration, SymbolKind};
+use crate::terraform::nested_blocks::attributes_in;
 use crate::terraform::reporter::Finding;
 use crate::terraform::typing::inputs::Given;
 use crate::terraform::typing::{FUNCTIONS, broken_rules};
 use crate::text::find_word;
-use crate::types::partial::UNKNOWN_TEXT;
-use crate::types::{Field, Property, Shape, StepBudget, Type, convert, is_assertion};
+use crate::types::{Property, StepBudget, Type, is_assertion};
 use hcl_edit::expr::Expression;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -85,8 +86,15 @@ fn has_index(text: &str) -> bool {
     text.split('[').skip(1).any(|index| index.starts_with(|c| matches!(c, '1'..='9')))
 }
 
-/// Returns the conditions under which a call gets a literal that its function may reject.
-fn branches_with_literal_argument(part: &Expression) -> Vec<(&Expression, bool)> {
+/// Code that may fail if a condition has the value `holds`.
+struct Suspect<'e> {
+    code: Span,
+    condition: &'e Expression,
+    holds: bool,
+}
+
+/// Returns the conditions under which the call at `code` gets a literal that its function may reject.
+fn calls_with_literal_branch(part: &Expression, code: Span) -> Vec<Suspect<'_>> {
     let may_fail =
         |name: &str| !FUNCTIONS.is(name, Property::Total) && !FUNCTIONS.is(name, Property::Passing);
     let Some(call) = part.as_func_call().filter(|call| may_fail(&call.name.name)) else {
@@ -100,7 +108,11 @@ fn branches_with_literal_argument(part: &Expression) -> Vec<(&Expression, bool)>
         let literals = branches.filter(|(branch, _)| {
             branch.is_number() || branch.as_str().is_some_and(|text| !text.contains(' '))
         });
-        found.extend(literals.map(|(_, holds)| (&choice.cond_expr, holds)));
+        found.extend(literals.map(|(_, holds)| Suspect {
+            code,
+            condition: &choice.cond_expr,
+            holds,
+        }));
     }
     found
 }
@@ -118,8 +130,21 @@ impl Search<'_> {
             self.check_guard(declaration, &guard, declaration.span);
         }
 
+        // Guards are costly, and few blocks have a branch that needs one.
         let is_wanted =
             |item: Node<'_>| has_conditional(item) && !item.is("count") && !item.is("for_each");
+        let mut has_suspect = false;
+        let blocks = guards.sources.nodes(declaration).filter(|block| has_conditional(*block));
+        for attribute in attributes_in(blocks).filter(|attribute| is_wanted(*attribute)) {
+            let Some(tree) = attribute.tree() else { continue };
+            visit_parts(tree.expression(), &mut |part, _| {
+                has_suspect |= !self.suspects(declaration, attribute, &tree, part).is_empty();
+            });
+        }
+        if !has_suspect {
+            return;
+        }
+
         for (attribute, guard) in guards.attributes(declaration, is_wanted) {
             let Some(tree) = attribute.tree() else { continue };
             let source = Source { file: attribute.file, tree: &tree };
@@ -128,27 +153,39 @@ impl Search<'_> {
                 if reach.is_caught || reach.is_in_loop {
                     return;
                 }
-                let guard_if = |condition: &Expression, holds| {
-                    guard.at(source, reach, guards).and(source, condition, holds, guards)
-                };
-                for (condition, holds) in branches_with_literal_argument(part) {
-                    let guard = guard_if(condition, holds);
-                    self.check_guard(declaration, &guard, source.span_of(part));
-                }
-
-                let Some(choice) = part.as_conditional() else { return };
-                for (branch, holds) in [(&choice.true_expr, true), (&choice.false_expr, false)] {
-                    let span = source.span_of(branch);
-                    // Whether the first instance exists is the subject of `missing-instance`.
-                    let selects = has_index(attribute.text(span))
-                        || (attribute.text(span).contains("[var.") && !branch.is_array());
-                    let is_optional = choice.true_expr.is_null() || choice.false_expr.is_null();
-                    if selects || self.may_break_rule(declaration, attribute, span, is_optional) {
-                        self.check_guard(declaration, &guard_if(&choice.cond_expr, holds), span);
-                    }
+                for suspect in self.suspects(declaration, attribute, &tree, part) {
+                    let around = guard.at(source, reach, guards);
+                    let guard = around.and(source, suspect.condition, suspect.holds, guards);
+                    self.check_guard(declaration, &guard, suspect.code);
                 }
             });
         }
+    }
+
+    /// Returns the code in a part of an argument that may fail with one value of a condition.
+    fn suspects<'e>(
+        &self,
+        block: &Declaration,
+        argument: Node<'_>,
+        tree: &ValueTree<'_>,
+        part: &'e Expression,
+    ) -> Vec<Suspect<'e>> {
+        let Some(choice) = part.as_conditional() else {
+            return calls_with_literal_branch(part, tree.span_of(part));
+        };
+
+        let is_optional = choice.true_expr.is_null() || choice.false_expr.is_null();
+        let mut found = Vec::new();
+        for (branch, holds) in [(&choice.true_expr, true), (&choice.false_expr, false)] {
+            let code = tree.span_of(branch);
+            // Whether the first instance exists is the subject of `missing-instance`.
+            let selects = has_index(argument.text(code))
+                || (argument.text(code).contains("[var.") && !branch.is_array());
+            if selects || self.may_break_rule(block, argument, code, is_optional) {
+                found.push(Suspect { code, condition: &choice.cond_expr, holds });
+            }
+        }
+        found
     }
 
     /// Checks whether a branch is a constant that its argument may reject, or that can conflict with another argument.
@@ -333,13 +370,17 @@ impl Search<'_> {
     fn are_restricted(&self, variables: &[DeclarationId]) -> bool {
         let Guards { typing, sources } = self.guards;
         let may_be_test =
-            |item: Node<'_>| has_conditional(item) || item.has_name_in_code("condition");
+            |item: &Node<'_>| has_conditional(*item) || item.has_name_in_code("condition");
         let mut tests = Vec::new();
         for declaration in &sources.module.declarations {
-            if declaration.variable().is_some() && !variables.contains(&declaration.id) {
-                tests.push((declaration.file, declaration.span));
+            if declaration.variable().is_some() {
+                let is_other = !variables.contains(&declaration.id);
+                tests.extend(is_other.then_some((declaration.file, declaration.span)));
+                continue;
             }
-            for (attribute, _) in self.guards.attributes(declaration, may_be_test) {
+
+            let blocks = sources.nodes(declaration).filter(may_be_test);
+            for attribute in attributes_in(blocks).filter(may_be_test) {
                 let mut is_test = attribute.is("condition");
                 attribute.tree().inspect(|tree| {
                     visit_parts(tree.expression(), &mut |part, _| is_test |= is_assertion(part));
@@ -362,43 +403,4 @@ impl Search<'_> {
             }
         }
     }
-}
-
-fn is_optional(field: &Field) -> bool {
-    field.default.as_ref().is_some_and(|default| default.is_null())
-}
-
-/// Returns the names of the optional attributes without a default, at any level of a type.
-fn optional_names(declared: &Type) -> Vec<&str> {
-    if let Shape::Collection(_, elements) = declared.shape() {
-        return optional_names(&elements.of);
-    }
-    let mut names = Vec::new();
-    for field in declared.fields().unwrap_or_default() {
-        names.extend(optional_names(&field.of));
-        names.extend(is_optional(field).then_some(&*field.name));
-    }
-    names
-}
-
-/// Returns a value of a type that has one element on each way to the attributes with these `names`. Nothing else is known.
-fn example(declared: &Type, names: &[&str], is_omitted: bool) -> Type {
-    let inner = |of| example(of, names, is_omitted);
-    let value = match declared.shape() {
-        _ if !optional_names(declared).iter().any(|name| names.contains(name)) => {
-            return declared.without_defaults();
-        }
-        Shape::Collection(kind, elements) if kind.is_keyed() => {
-            Type::object([Field::new(UNKNOWN_TEXT, inner(&elements.of))])
-        }
-        Shape::Collection(_, elements) => Type::tuple([inner(&elements.of)]),
-        _ => Type::object(declared.fields().unwrap_or_default().iter().map(|field| {
-            field.with(if is_omitted && is_optional(field) && names.contains(&&*field.name) {
-                field.of.null()
-            } else {
-                inner(&field.of)
-            })
-        })),
-    };
-    convert(&value, &declared.without_defaults()).unwrap_or(value)
 }

@@ -97,10 +97,8 @@ impl Guess {
             .filter(|file| file.fits && !file.is_sample)
             .map(|file| file.path.clone())
             .collect();
-        candidates.retain(|file| {
-            let is_among_others = || fitting.iter().any(|other| is_sibling(&file.path, other));
-            file.fits || (is_among_others() && !fits_module_below(&file.path, module, files))
-        });
+        candidates
+            .retain(|file| file.fits || fitting.iter().any(|other| is_sibling(&file.path, other)));
         found.select(candidates);
         found
     }
@@ -230,16 +228,6 @@ pub(crate) fn stray_files(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
         .filter(is_stray)
         .cloned()
         .collect()
-}
-
-/// Checks whether a file such as `env/dev-cluster.tfvars` is meant for a module in a subdirectory, such as `cluster`.
-fn fits_module_below(path: &Path, module: &Module, files: Files<'_>) -> bool {
-    let listing = files.get::<Listing>(&module.directory);
-    let mut below = listing.entries.iter().filter(|entry| entry.kind == EntryKind::Directory);
-    below.any(|entry| {
-        let candidate = Candidate::new(path.to_owned(), &files.get(path), &files.get(&entry.path));
-        candidate.is_some_and(|candidate| candidate.fits)
-    })
 }
 
 /// Checks for `env/dev.tfvars` and `env/prod.tfvars`, or for `dev/main.tfvars` and `prod/main.tfvars`.

@@ -52,6 +52,8 @@ pub(crate) struct GuessedEnvironment {
     pub(crate) path: PathBuf,
     /// Whether users copy the file and fill it in, so that its values are not the real ones.
     pub(crate) is_sample: bool,
+    /// Whether it mostly sets names that the module lacks: it is stale, or meant for another module.
+    pub(crate) is_doubtful: bool,
     variables: BTreeSet<DeclarationId>,
 }
 
@@ -60,6 +62,7 @@ struct Candidate {
     path: PathBuf,
     variables: BTreeSet<DeclarationId>,
     is_sample: bool,
+    is_empty: bool,
     /// Whether most of its names are meant for variables of the module.
     fits: bool,
 }
@@ -91,7 +94,7 @@ impl Guess {
 
         sort::by(&mut found.automatic, |a, b| load_order(a).cmp(&load_order(b)));
 
-        // A file that is empty or mostly stale is still deployed, if it is where the other environments are.
+        // A file that is empty or mostly stale may still be deployed, if it is where the other environments are.
         let fitting: Vec<_> = candidates
             .iter()
             .filter(|file| file.fits && !file.is_sample)
@@ -124,6 +127,7 @@ impl Guess {
             self.selected.push(GuessedEnvironment {
                 path: file.path.clone(),
                 is_sample: file.is_sample,
+                is_doubtful: !file.fits && !file.is_empty,
                 variables: file.variables.clone(),
             });
         }
@@ -187,7 +191,13 @@ impl Candidate {
         let is_sample = purpose == Purpose::Sample;
         let is_backend =
             purpose == Purpose::BackendSettings || (!fits && file.stem.contains("backend"));
-        (!is_backend).then_some(Self { path, variables, is_sample, fits })
+        (!is_backend).then_some(Self {
+            path,
+            variables,
+            is_sample,
+            is_empty: names.is_empty(),
+            fits,
+        })
     }
 
     /// Checks whether a file is used together with others, as `common.tfvars` is. A name such as

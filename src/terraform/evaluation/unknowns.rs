@@ -52,7 +52,7 @@ impl<'m> Planner<'m> {
                 "the value is invalid, computed, too large or a placeholder"
             }
             Some((_, layer)) if scenario.environment.as_ref() == Some(&layer.path) => {
-                "the file is a sample, is broken, or may be combined with another"
+                "the file is a sample, is broken, mostly sets other names, or may be combined with another"
             }
             Some((_, layer)) => {
                 let path = quoted_path(&layer.path, self.facts.files);

@@ -105,8 +105,9 @@ impl<'a> ValueReader<'a> {
 
         let mut scenarios = Vec::new();
         for environment in &environments.selected {
-            let GuessedEnvironment { path, is_sample, .. } = environment;
-            let mut given = self.read(path, true);
+            let GuessedEnvironment { path, is_sample, is_doubtful, .. } = environment;
+            let mut given =
+                if *is_doubtful { self.unknown_values() } else { self.read(path, true) };
             if *is_sample {
                 self.checked_files.insert(path.clone(), Vec::new());
                 given = self.without_sample_values(&given);

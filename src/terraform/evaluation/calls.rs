@@ -6,7 +6,6 @@ use super::instances::Instances;
 use super::planner::Planner;
 use super::scenario::{CallSite, Layer, Scenario, Unset};
 use super::values::{Observed, Purpose};
-use crate::path::is_same_path;
 use crate::syntax::document::Node;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::terraform::guards::Guards;
@@ -128,24 +127,14 @@ impl Planner<'_> {
             return;
         }
 
-        let directory = &called.module.directory;
+        let is_asked = self.is_asked();
+        let known = self.calls.entry(&called.module.directory).or_default();
+        if is_asked {
+            return known.all.extend(runs);
+        }
         for scenario in runs {
-            let is_to_module = |other: &Call| is_same_path(&other.directory, directory);
-            let is_equal = |other: &&mut Call| {
-                is_to_module(other) && other.scenario.has_same_inputs(&scenario)
-            };
-
-            if !self.is_asked() {
-                if let Some(equal) = self.calls.iter_mut().find(is_equal) {
-                    equal.scenario.merge(&scenario, self.facts.files);
-                    continue;
-                }
-                // Keep one scenario beyond the limit, so that the called module notices that there are too many.
-                if self.calls.iter().filter(|other| is_to_module(other)).count() > MAX_EVALUATIONS {
-                    continue;
-                }
-            }
-            self.calls.push(Call { directory: directory.clone(), scenario });
+            // Keep one scenario beyond the limit, so that the called module notices that there are too many.
+            known.add(scenario, MAX_EVALUATIONS + 1, self.facts.files);
         }
     }
 }

@@ -101,7 +101,7 @@ impl DefaultTags {
             };
 
             let mut planner = Planner::new(&typing, &sources, Purpose::Mistakes, files);
-            for scenario in scenarios_of(&typing, Purpose::Mistakes, files).scenarios {
+            for scenario in scenarios_of(&typing, Purpose::Mistakes, files).scenarios.all {
                 planner.run(&scenario);
                 let walk = &mut Console { callers: &scenario.callers };
                 let Planner { facts, values, .. } = &planner;

@@ -22,6 +22,7 @@ mod declarations;
 mod declared;
 pub(super) mod default_tags;
 mod defaults;
+mod distinct;
 mod focus;
 mod instances;
 mod optional_inputs;
@@ -162,7 +163,7 @@ pub(crate) fn values_in_scenarios(
     let mut planner = Planner::for_answer(&[declaration.id], &typing, &sources, files);
 
     let mut values = Vec::new();
-    for scenario in sources::scenarios_of(&typing, Purpose::Answer, files).scenarios {
+    for scenario in sources::scenarios_of(&typing, Purpose::Answer, files).scenarios.all {
         planner.run(&scenario);
         if let Some(value) = planner.refined_value(declaration.id) {
             values.push((scenario.name(files), value.clone()));
@@ -193,7 +194,7 @@ pub(crate) fn known_inputs(typing: &Typing, files: Files<'_>) -> Option<KnownInp
     }
 
     let mut inputs = KnownInputs::default();
-    for layer in found.scenarios.iter().flat_map(|scenario| &scenario.layers) {
+    for layer in found.scenarios.all.iter().flat_map(|scenario| &scenario.layers) {
         inputs.paths.insert(layer.path.clone());
         for given in layer.given.iter() {
             inputs.values.entry(given.variable).or_default().push(given.value.clone());

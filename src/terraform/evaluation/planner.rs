@@ -6,6 +6,7 @@
 use super::calls::Call;
 use super::causes::{Cause, Causes};
 use super::custom::CustomRun;
+use super::distinct::DistinctScenarios;
 use super::focus::{Focus, Visit};
 use super::outputs::UsedOutputs;
 use super::places::ReportedPlaces;
@@ -28,6 +29,7 @@ use crate::terraform::typing::evaluator::Evaluator;
 use crate::terraform::typing::facts::{Facts, Values};
 use crate::types::{StepBudget, Type};
 use foldhash::HashMap;
+use indexmap::IndexMap;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::mem;
@@ -70,7 +72,8 @@ pub(crate) struct Planner<'m> {
     read_files: BTreeSet<(DeclarationId, PathBuf)>,
     /// The places of its reports, and of the mistakes that show without a scenario.
     reported: ReportedPlaces,
-    pub(super) calls: Vec<Call>,
+    /// The scenarios that it gives to each local module.
+    pub(super) calls: IndexMap<&'m Path, DistinctScenarios>,
     evaluations: HashMap<DeclarationId, Vec<Evaluation>>,
     /// The addresses of the blocks with more instances than are evaluated.
     pub(super) with_skipped_instances: BTreeSet<&'m str>,
@@ -137,7 +140,7 @@ impl<'m> Planner<'m> {
             omissions: Omissions::default(),
             read_files: typing.read_files.iter().cloned().collect(),
             reported: ReportedPlaces::of(&typing.findings),
-            calls: Vec::new(),
+            calls: IndexMap::new(),
             evaluations: HashMap::default(),
             with_skipped_instances: BTreeSet::new(),
         }
@@ -250,7 +253,10 @@ impl<'m> Planner<'m> {
         results.findings = self.reporter.into_findings();
         sort::by_key(&mut results.findings, |finding| (finding.file, finding.diagnostic.span));
         results.read_files = self.read_files;
-        results.calls = self.calls;
+        for (directory, scenarios) in self.calls {
+            let call = |scenario| Call { directory: directory.to_owned(), scenario };
+            results.calls.extend(scenarios.all.into_iter().map(call));
+        }
         results.custom_diagnostics =
             self.custom.map(|run| run.reporter.into_diagnostics()).unwrap_or_default();
         self.evaluations

@@ -10,7 +10,6 @@ use super::sources::evaluated_callers;
 use super::units::scenario_of_unit;
 use super::value_files::ValueReader;
 use crate::db::{Derived, Files};
-use crate::path::is_same_path;
 use crate::terraform::deployed::with_added_files;
 use crate::terraform::deployment::{Deployment, UnitValues, orchestrator};
 use crate::terraform::environments::declared::Flags;
@@ -211,17 +210,11 @@ fn add_calls(caller: &Path, module: &Path, runs: &mut Vec<Run>, files: Files<'_>
         let mut planner = Planner::for_answer(&calls, &typing, &sources, files);
         planner.run(scenario);
         let notes = planner.assumptions(outer, scenario);
-        for call in planner.calls {
-            if is_same_path(&call.directory, module)
-                && let Some(site) = call.scenario.call_site()
-            {
-                let caller = Some(format!("{path}{separator}{}", site.address()));
-                runs.push(Run {
-                    caller,
-                    notes: notes.clone(),
-                    ..Run::new(&outer.environment, outer.origin, Ok(call.scenario))
-                });
-            }
+        for called in planner.calls.swap_remove(module).unwrap_or_default().all {
+            let Some(site) = called.call_site() else { continue };
+            let caller = Some(format!("{path}{separator}{}", site.address()));
+            let run = Run::new(&outer.environment, outer.origin, Ok(called));
+            runs.push(Run { caller, notes: notes.clone(), ..run });
         }
     }
 }

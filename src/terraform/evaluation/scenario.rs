@@ -161,14 +161,6 @@ impl Scenario {
         self.input_files().any(|path| files.engine().has_changed_inputs(path, files))
     }
 
-    /// Keeps one of two scenarios with the same inputs, so a report does not name the other. It is the first, unless
-    /// the second is changed: `--affected` only shows the warnings that name the change.
-    pub(super) fn merge(&mut self, equal: &Self, files: Files<'_>) {
-        if equal.is_changed(files) && !self.is_changed(files) {
-            self.clone_from(equal);
-        }
-    }
-
     /// Checks whether both have the same values, wherever these are written.
     pub(super) fn has_same_inputs(&self, other: &Self) -> bool {
         let [own, others] = [self, other].map(|scenario| {

@@ -1,6 +1,7 @@
 //! Where the scenarios of a module come from: its callers, Terragrunt units, files of values, and tests.
 
 use super::declared::add_declared_omissions;
+use super::distinct::DistinctScenarios;
 use super::runs::Runs;
 use super::scenario::{Layer, Scenario, Unset};
 use super::test_runs::test_scenarios;
@@ -37,9 +38,9 @@ pub(crate) fn evaluated_callers(module: &Module, files: Files<'_>) -> Vec<PathBu
 #[derive(Default)]
 pub(super) struct FoundScenarios {
     /// There is at least one.
-    pub(super) scenarios: Vec<Scenario>,
+    pub(super) scenarios: DistinctScenarios,
     /// Those that come from tests. They have a limit of their own, so that they do not displace the others.
-    pub(super) tests: Vec<Scenario>,
+    pub(super) tests: DistinctScenarios,
     /// Whether the list is complete. It is `false` if a limit has left out a scenario.
     pub(super) is_complete: bool,
     pub(super) omissions: Omissions,
@@ -51,13 +52,7 @@ pub(super) struct FoundScenarios {
 impl FoundScenarios {
     fn add(&mut self, scenario: &Scenario, files: Files<'_>) {
         let list = if scenario.is_test { &mut self.tests } else { &mut self.scenarios };
-        if let Some(equal) = list.iter_mut().find(|other| other.has_same_inputs(scenario)) {
-            equal.merge(scenario, files);
-        } else if list.len() == MAX_EVALUATIONS {
-            self.is_complete = false;
-        } else {
-            list.push(scenario.clone());
-        }
+        self.is_complete &= list.add(scenario.clone(), MAX_EVALUATIONS, files);
     }
 
     fn add_declared(
@@ -217,7 +212,7 @@ pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) 
         found.add_calls(module, purpose, files);
     }
 
-    if found.scenarios.is_empty() {
+    if found.scenarios.all.is_empty() {
         found.add(&Scenario::default(), files);
     }
     found

@@ -94,7 +94,15 @@ impl Observed {
         if self.values.is_empty() {
             self.values.reserve(16);
         }
-        self.values.push(((file, span), value.clone()));
+
+        // A traversal is observed twice in a row: after its last step, and as an expression.
+        if self
+            .values
+            .last()
+            .is_none_or(|(last, earlier)| *last != (file, span) || earlier != value)
+        {
+            self.values.push(((file, span), value.clone()));
+        }
     }
 
     /// Returns the values of an expression. It has several in a loop or in a `dynamic` block.
@@ -200,7 +208,7 @@ impl ScenarioValues {
         };
         let mut scenarios = Vec::new();
         let mut known_values = Vec::new();
-        for inputs in found.scenarios {
+        for inputs in found.scenarios.all {
             planner.run(&inputs);
             known_values.push(planner.variable_values());
 
@@ -218,7 +226,7 @@ impl ScenarioValues {
         }
 
         // Tests come last, since the values of a declaration are not recorded for them.
-        for inputs in &found.tests {
+        for inputs in &found.tests.all {
             planner.run(inputs);
         }
 

@@ -99,7 +99,7 @@ impl Node {
     }
 
     fn value(self: &Arc<Self>, workspace: &Workspace) -> Arc<Value> {
-        let files = Files { workspace, reader: Some(self) };
+        let files = Files { workspace, reader: workspace.records_readers.then_some(self) };
         let mut value = lock(&self.value);
         Arc::clone(value.get_or_insert_with(|| {
             if self.kind.is_shared {
@@ -263,6 +263,10 @@ impl Workspace {
     /// type `T`.
     pub(crate) fn apply_changes<T: Derived>(&mut self) -> Vec<SharedPath> {
         let mut outdated = mem::take(&mut self.outdated.0);
+        if !self.records_readers && !outdated.is_empty() {
+            outdated = self.cache.filter(|_| true);
+        }
+
         let mut discarded = Vec::new();
         let mut unconfirmed = Vec::new();
         while !outdated.is_empty() {

@@ -71,6 +71,8 @@ pub(crate) struct Workspace {
     pub(crate) stamps: Option<Stamps>,
     /// Whether [`Files::release`] frees anything.
     pub(crate) frees_units: bool,
+    /// Whether values record their readers. A run that changes nothing does not need that.
+    pub(crate) records_readers: bool,
     /// The number of threads; 0 uses all cores.
     pub(crate) threads: usize,
     /// Options of the run, at most one of each type.
@@ -115,6 +117,7 @@ impl Workspace {
             named_exclusions: Vec::new(),
             stamps: None,
             frees_units: false,
+            records_readers: true,
             threads: 0,
             options: AssertUnwindSafe::default(),
             requested: IndexMap::default(),

@@ -159,6 +159,9 @@ fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {
         status = Status::Io;
     }
     if let Some(project) = &mut project {
+        if mode == Mode::Report && !args.affected {
+            project.expect_no_changes();
+        }
         status = report.project(project, args, output);
     }
 

@@ -33,6 +33,12 @@ impl Project {
         self.check_at_most(usize::MAX);
     }
 
+    /// Makes the next check faster, for a run that changes no file. After a change, everything is checked again.
+    pub(crate) fn expect_no_changes(&mut self) {
+        self.mark_outdated_files();
+        self.workspace.records_readers = false;
+    }
+
     /// Like [`Self::check`], for the next few files. Returns whether none is left.
     pub(crate) fn check_step(&mut self) -> bool {
         self.check_at_most(STEP)

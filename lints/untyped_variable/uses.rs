@@ -6,7 +6,7 @@ use crate::id::{DeclarationId, FileId};
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{step_name, unwrapped};
 use crate::syntax::reach::{catches_failures, visit_for_template_expr};
-use crate::terraform::model::SymbolKind;
+use crate::terraform::model::{FileReferences, Reference, SymbolKind};
 use crate::terraform::pass::ModuleContext;
 use crate::terraform::typing::FUNCTIONS;
 use crate::types::{Collection, Property, Shape, Type};
@@ -119,7 +119,7 @@ impl Usage {
     }
 }
 
-/// The usages of each variable and local value of a module.
+/// The usages of each local value of a module, and of each variable without a type.
 #[derive(Default)]
 pub(super) struct Uses(HashMap<DeclarationId, Vec<Usage>>);
 
@@ -128,16 +128,11 @@ impl Uses {
     pub(super) fn of(context: &ModuleContext<'_>) -> Option<Self> {
         let mut uses = Self::default();
         for (file, _) in context.module.configuration() {
-            let mut pending: Vec<Node<'_>> = context.sources().top_level(file).collect();
-            while let Some(item) = pending.pop() {
-                if item.is_block() && !item.is_json() {
-                    pending.extend(item.items().iter());
-                } else if item.has_name_in_code("var") || item.has_name_in_code("local") {
-                    let tree = &item.tree().filter(|_| !item.is_json())?;
-                    let usage = usage_of_attribute(item, context);
-                    Search { context, file, tree, usage, is_caught: false, uses: &mut uses }
-                        .visit_expr(tree.expression());
-                }
+            for attribute in attributes_with_uses(file, context)? {
+                let tree = &attribute.tree().filter(|_| !attribute.is_json())?;
+                let usage = usage_of_attribute(attribute, context);
+                Search { context, file, tree, usage, is_caught: false, uses: &mut uses }
+                    .visit_expr(tree.expression());
             }
         }
         Some(uses)
@@ -205,6 +200,26 @@ impl Uses {
         }
         all
     }
+}
+
+/// Returns the attributes in a file that may use a local value, or a variable without a type.
+fn attributes_with_uses<'a>(file: FileId, context: &ModuleContext<'a>) -> Option<Vec<Node<'a>>> {
+    let is_wanted = |used: &&Reference| match used.symbol.kind {
+        SymbolKind::Variable => {
+            let variable =
+                context.module.symbol(&used.symbol.address).and_then(|own| own.variable());
+            variable.is_some_and(|variable| !variable.has_type)
+        }
+        kind => kind == SymbolKind::Local,
+    };
+    let FileReferences { references, unread, .. } = &*context.references().files[file];
+    let spans = references.iter().filter(is_wanted).map(|used| &used.span).chain(unread);
+
+    let mut attributes: Vec<Node<'_>> =
+        spans.map(|span| context.sources().attribute_at(file, *span)).collect::<Option<_>>()?;
+    attributes.dedup_by_key(|attribute| attribute.name_span());
+    attributes.retain(|item| item.has_name_in_code("var") || item.has_name_in_code("local"));
+    Some(attributes)
 }
 
 fn usage_of_attribute(attribute: Node<'_>, context: &ModuleContext<'_>) -> Usage {

@@ -4,6 +4,7 @@ use super::file_definitions::label_count;
 use super::{Declaration, Module, ModuleFile};
 use crate::db::{Files, ParsedFile};
 use crate::id::{FileId, Id};
+use crate::span::Span;
 use crate::syntax::document::{Document, Items, Node, NodeId};
 use std::cell::OnceCell;
 use std::sync::Arc;
@@ -79,6 +80,11 @@ impl<'m> Sources<'m> {
 
     pub(crate) fn node(&self, file: FileId, id: Option<NodeId>) -> Option<Node<'_>> {
         self.parsed[file].document()?.node(file, id?)
+    }
+
+    /// Returns the attribute at any depth that contains a span.
+    pub(crate) fn attribute_at(&self, file: FileId, span: Span) -> Option<Node<'_>> {
+        self.node(file, Some(self.parsed[file].document()?.attribute_at(span)?.id()))
     }
 
     /// Returns the node of a declaration, followed by the nodes that override it. The node is a block, or an

@@ -100,22 +100,20 @@ impl<'t> Document<'t> {
     }
 }
 
-/// Iterator over the items of a body in either syntax.
-enum Either<N, J> {
+/// Iterator over the items of a body. The part for JSON is boxed, so that the rest is small enough to be inlined.
+enum EitherSyntax<'t, N> {
     Native(N),
-    Json(J),
-    Empty,
+    Json(Box<dyn Iterator<Item = Node<'t>> + 't>),
 }
 
-impl<T, N: Iterator<Item = T>, J: Iterator<Item = T>> Iterator for Either<N, J> {
-    type Item = T;
+impl<'t, N: Iterator<Item = Node<'t>>> Iterator for EitherSyntax<'t, N> {
+    type Item = Node<'t>;
 
     #[inline]
-    fn next(&mut self) -> Option<T> {
+    fn next(&mut self) -> Option<Node<'t>> {
         match self {
             Self::Native(items) => items.next(),
             Self::Json(items) => items.next(),
-            Self::Empty => None,
         }
     }
 }
@@ -126,23 +124,24 @@ impl<'t> Items<'t> {
         let file = self.file;
         match (self.document, self.body) {
             (Document::Native { text, tokens, outline }, BodyRef::Native(block)) => {
-                Either::Native(outline.body(block).map(move |index| Node {
+                EitherSyntax::Native(outline.body(block).map(move |index| Node {
                     file,
                     text,
                     syntax: Syntax::Native(NativeNode::new(tokens, outline, index)),
                 }))
             }
-            (Document::Json { text, value: root }, BodyRef::Json(body)) => {
-                // The iterator is boxed, so that the one for native syntax is small.
-                let items = Box::new(json::items(text, body));
-                Either::Json(items.map(move |property| Node {
-                    file,
-                    text,
-                    syntax: Syntax::Json(JsonNode::new(root, property)),
-                }))
-            }
-            _ => Either::Empty,
+            _ => EitherSyntax::Json(self.properties()),
         }
+    }
+
+    fn properties(self) -> Box<dyn Iterator<Item = Node<'t>> + 't> {
+        let (Document::Json { text, value: root }, BodyRef::Json(body)) =
+            (self.document, self.body)
+        else {
+            return Box::new(std::iter::empty());
+        };
+        let node = move |node| Node { file: self.file, text, syntax: Syntax::Json(node) };
+        Box::new(json::items(text, body).map(move |property| node(JsonNode::new(root, property))))
     }
 
     /// Returns the first attribute or block with this name.
@@ -224,7 +223,7 @@ impl<'t> Node<'t> {
                 node.key.len() == name.len()
                     && self.text.as_bytes()[node.key.range()] == *name.as_bytes()
             }
-            Syntax::Json(node) => node.key.name.value(self.text) == name,
+            Syntax::Json(node) => node.is(self.text, name),
         }
     }
 

@@ -25,6 +25,12 @@ impl<'t> JsonNode<'t> {
         Self { root, key: property, labels: [None; MAX_LABELS], property, value: &property.value }
     }
 
+    /// Checks whether it has this name. It is rare, and would keep [`Node::is`](super::Node::is) from being inlined.
+    #[cold]
+    pub(super) fn is(&self, text: &str, name: &str) -> bool {
+        self.key.name.value(text) == name
+    }
+
     /// Finds the value that starts at `offset`.
     pub(super) fn at(root: &'t Value, offset: usize, label_count: usize) -> Option<Self> {
         let is_before = |value: &Value| value.span.end as usize <= offset;

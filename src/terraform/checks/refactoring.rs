@@ -5,7 +5,7 @@ use crate::diagnostic::Location;
 use crate::messages::invalid_address;
 use crate::syntax::document::Node;
 use crate::terraform::address::{Address, Step, lacks_key};
-use crate::terraform::model::{Module, ModuleFile};
+use crate::terraform::model::Module;
 use crate::types::Marks;
 use foldhash::HashMap;
 use std::iter::successors;
@@ -55,7 +55,7 @@ impl<'a> Checker<'a> {
     }
 
     pub(super) fn primary_blocks(&self, block_type: &str) -> Vec<Node<'a>> {
-        self.sources.blocks(block_type, ModuleFile::is_primary)
+        self.sources.blocks(block_type, |file| file.has_other_blocks && file.is_primary())
     }
 
     /// Reports the `from` of a block if the module, or a module that it calls, still defines it.

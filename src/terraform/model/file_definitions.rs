@@ -43,6 +43,8 @@ pub(crate) struct FileDefinitions {
     pub(crate) backend: Option<Span>,
     /// The labels of the `check` blocks.
     pub(crate) checks: Vec<Place>,
+    /// Whether it has a block that nothing above is read from, such as `moved`. Few files do.
+    pub(crate) has_other_blocks: bool,
     /// Whether a variable has a type in quotes, as in `type = "string"`.
     pub(crate) has_quoted_type: bool,
     /// The text, if definitions may be missing because it cannot be read or has syntax errors.
@@ -160,7 +162,7 @@ impl FileDefinitions {
             "provider" => self.definitions.extend(read_provider_block(block).map(Arc::new)),
             "terraform" => self.add_terraform_block(block),
             "check" => self.add_check(block),
-            _ => {}
+            _ => self.has_other_blocks = true,
         }
     }
 

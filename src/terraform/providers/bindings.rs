@@ -169,7 +169,7 @@ impl<'m> Bindings<'m> {
         }
 
         for block_type in ["action", "list"] {
-            for block in sources.blocks(block_type, |_| true) {
+            for block in sources.blocks(block_type, |file| file.has_other_blocks) {
                 bindings.bind_action_or_list(block);
             }
         }

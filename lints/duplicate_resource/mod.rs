@@ -67,12 +67,8 @@ fn report(pair: &EqualPair<'_>, identity: &Identity, context: &ModuleContext<'_>
     let (first, second) = (pair.first.declaration, pair.second.declaration);
     let place = |argument: Node<'_>| (argument.file, argument.value_span());
     let places_of_names = |resource: &Declaration| -> Vec<_> {
-        identity
-            .names
-            .iter()
-            .filter_map(|name| context.argument(resource, name))
-            .map(place)
-            .collect()
+        let arguments = identity.names.iter().filter_map(|name| context.argument(resource, name));
+        arguments.map(place).collect()
     };
 
     let mut causes = places_of_names(second);

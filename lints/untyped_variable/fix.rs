@@ -81,17 +81,12 @@ impl<'a> Proof<'a> {
         variable: &Declaration,
         default: Option<&Type>,
     ) -> OrReason<SimpleType> {
-        let common = self
-            .uses
-            .common_type(variable.id)
-            .ok_or("its uses do not all convert it to one type")?;
+        let common = self.uses.common_type(variable.id);
+        let common = common.ok_or("its uses do not all convert it to one type")?;
 
         let module = self.context.module;
-        let tests = module
-            .files
-            .iter()
-            .zip(&self.context.references().files)
-            .filter(|(file, _)| file.role == Role::Test);
+        let files = module.files.iter().zip(&self.context.references().files);
+        let tests = files.filter(|(file, _)| file.role == Role::Test);
         let is_tested = tests
             .flat_map(|(_, found)| &found.references)
             .any(|used| used.symbol == variable.symbol);

@@ -103,11 +103,8 @@ impl Passes {
 
     /// Returns the names of the lints whose diagnostics do not depend on any file outside of the unit.
     pub(crate) fn self_contained(&self) -> Vec<&'static str> {
-        self.enabled
-            .iter()
-            .filter(|enabled| enabled.is_self_contained)
-            .map(|enabled| enabled.lint)
-            .collect()
+        let self_contained = self.enabled.iter().filter(|enabled| enabled.is_self_contained);
+        self_contained.map(|enabled| enabled.lint).collect()
     }
 
     /// Returns the options of the lint of a pass.

@@ -85,10 +85,8 @@ fn custom_page(name: &str, output: &mut Output) -> Result<String, Status> {
 
 /// Returns the codes that belong to no lint, with their pages.
 fn code_pages() -> impl Iterator<Item = (&'static str, String)> {
-    CODE_PAGES
-        .into_iter()
-        .map(|(code, page)| (code, page.to_owned()))
-        .chain(run_time_codes::pages())
+    let written = CODE_PAGES.into_iter().map(|(code, page)| (code, page.to_owned()));
+    written.chain(run_time_codes::pages())
 }
 
 fn unknown(name: &str, custom: impl Iterator<Item = &'static str>) -> String {

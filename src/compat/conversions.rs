@@ -93,10 +93,8 @@ impl FileIndex {
 }
 
 fn comparisons(document: Document<'_>, references: &FileReferences) -> Vec<EmptyComparison> {
-    let variables = references
-        .references
-        .iter()
-        .filter(|reference| reference.symbol.kind == SymbolKind::Variable);
+    let all = references.references.iter();
+    let variables = all.filter(|reference| reference.symbol.kind == SymbolKind::Variable);
     let variables: HashMap<_, _> =
         variables.map(|reference| (reference.span, &reference.symbol.address)).collect();
     let mut found = Vec::new();

@@ -160,10 +160,8 @@ impl<'a> Module<'a> {
         let model = self.to_model();
         let context = ModuleContext::new(&model, &queries, options);
         (pass.0)(&context);
-        let shown = context
-            .into_diagnostics()
-            .into_iter()
-            .filter(|found| !found.diagnostic.is_superseded());
+        let all = context.into_diagnostics().into_iter();
+        let shown = all.filter(|found| !found.diagnostic.is_superseded());
         shown.map(Into::into).collect()
     }
 

@@ -216,10 +216,8 @@ impl Config {
     /// wrong type.
     pub fn check_options(&self, name: &str, known: &[(&str, OptionKind)]) -> Vec<ConfigError> {
         let settings = self.all_lints().filter(|lint| lint.name.value == name);
-        settings
-            .flat_map(|lint| &lint.options)
-            .filter_map(|option| self.check_option(name, option, known))
-            .collect()
+        let options = settings.flat_map(|lint| &lint.options);
+        options.filter_map(|option| self.check_option(name, option, known)).collect()
     }
 
     fn check_option(

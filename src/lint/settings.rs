@@ -71,12 +71,8 @@ impl LintOverrides {
                 selection: Selection::ignoring_unknown(&[], &self.ignore).unwrap_or_default(),
                 ..self.clone()
             };
-            let built_in = full
-                .selection
-                .lints()
-                .iter()
-                .map(|lint| lint.name)
-                .filter(|name| !reported.has(name));
+            let selected = full.selection.lints().iter().map(|lint| lint.name);
+            let built_in = selected.filter(|name| !reported.has(name));
             let own = custom
                 .iter()
                 .map(|lint| lint.name)

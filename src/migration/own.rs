@@ -242,11 +242,8 @@ pub(crate) fn check_file(
 }
 
 fn for_language<'a>(migrations: &'a [Arc<Migration>], language: &str) -> Vec<&'a Migration> {
-    migrations
-        .iter()
-        .map(Arc::as_ref)
-        .filter(|migration| migration.is_for_language(language))
-        .collect()
+    let all = migrations.iter().map(Arc::as_ref);
+    all.filter(|migration| migration.is_for_language(language)).collect()
 }
 
 fn first_for_each_setting(mut matches: Vec<Match<'_>>) -> Vec<Match<'_>> {

@@ -87,9 +87,7 @@ fn fault_of_source(source: &str) -> Option<&'static str> {
     if parts.len() < 3 || parts.contains(&"") {
         Some("an address such as `github.com/hashicorp/qemu`")
     } else {
-        parts
-            .last()?
-            .starts_with("packer-")
-            .then_some("an address without the prefix `packer-plugin-`")
+        let has_prefix = parts.last()?.starts_with("packer-");
+        has_prefix.then_some("an address without the prefix `packer-plugin-`")
     }
 }

@@ -228,11 +228,8 @@ impl File {
         let is_writable = |path| {
             project.position(path).is_some_and(|at| project.files[at].purpose == Purpose::Requested)
         };
-        let other = diagnostic
-            .other_edits()
-            .iter()
-            .map(|other| &*other.file.path)
-            .find(|path| !is_writable(path));
+        let mut edited = diagnostic.other_edits().iter().map(|other| &*other.file.path);
+        let other = edited.find(|path| !is_writable(path));
         let reason = if self.purpose == Purpose::ReadOnly {
             "the file is a symlink that leaves the checked directories".to_owned()
         } else if self.purpose == Purpose::Dependency

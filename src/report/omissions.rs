@@ -75,10 +75,8 @@ fn largest_causes(omissions: &[&Omission]) -> String {
     }
 
     let largest = causes.iter().take(MAX_CAUSES).map(|(cause, count)| format!("{cause}: {count}"));
-    largest
-        .chain((causes.len() > MAX_CAUSES).then(|| "…".to_owned()))
-        .collect::<Vec<_>>()
-        .join("; ")
+    let ellipsis = (causes.len() > MAX_CAUSES).then(|| "…".to_owned());
+    largest.chain(ellipsis).collect::<Vec<_>>().join("; ")
 }
 
 /// Returns what users can do about some omissions, each after a semicolon.

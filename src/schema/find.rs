@@ -242,11 +242,8 @@ impl Subject<'_> {
     /// Returns the schemas that the command line or the configuration sets for the file. URLs
     /// without a local copy are returned as errors.
     fn given(&self) -> impl Iterator<Item = Result<PathBuf, String>> {
-        let by_flag = self
-            .schemas
-            .given
-            .clone()
-            .filter(|_| self.file_type.semantics() != Semantics::Rootform);
+        let is_rootform = self.file_type.semantics() == Semantics::Rootform;
+        let by_flag = self.schemas.given.clone().filter(|_| !is_rootform);
         let mut by_config = Vec::new();
         if by_flag.is_none() && !self.config.settings.schemas.is_empty() {
             let path = in_current_directory(self.path);
@@ -259,11 +256,8 @@ impl Subject<'_> {
         };
         // Several entries can select the same schema.
         let mut seen = HashSet::new();
-        by_flag
-            .into_iter()
-            .chain(by_config)
-            .map(local)
-            .filter(move |path| seen.insert(path.clone()))
+        let paths = by_flag.into_iter().chain(by_config).map(local);
+        paths.filter(move |path| seen.insert(path.clone()))
     }
 
     /// Returns the schemas that the document must be checked against.

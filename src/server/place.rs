@@ -58,11 +58,8 @@ impl<'a> Place<'a> {
 
         let before = syntax.before(offset);
         // Starting at the last item keeps earlier mistakes out.
-        let last = syntax
-            .items(block)
-            .map(|index| syntax.item(index).name)
-            .take_while(|at| *at < before.len())
-            .last();
+        let names = syntax.items(block).map(|index| syntax.item(index).name);
+        let last = names.take_while(|at| *at < before.len()).last();
         let start = last.or_else(|| Some(syntax.item(block?).brace? + 1)).unwrap_or(0);
         Self { opened, syntax, editor, cursor, block, levels: levels(syntax.text, before, start) }
     }

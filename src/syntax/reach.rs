@@ -98,11 +98,8 @@ impl Visit for Walk<'_> {
                 self.visit_expr(&each.intro.collection_expr);
                 self.reach.is_in_loop = true;
                 let filter = each.cond.as_ref().map(|filter| &filter.expr);
-                each.key_expr
-                    .iter()
-                    .chain([&each.value_expr])
-                    .chain(filter)
-                    .for_each(|part| self.visit_expr(part));
+                let parts = each.key_expr.iter().chain([&each.value_expr]).chain(filter);
+                parts.for_each(|part| self.visit_expr(part));
             }
             _ => {
                 self.reach.is_caught |= node.as_func_call().is_some_and(catches_failures);

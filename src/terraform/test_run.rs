@@ -76,10 +76,8 @@ impl<'a> TestRun<'a> {
     /// Returns the addresses to which `plan_options` limits the plan.
     pub(super) fn targets(self) -> Vec<(String, Span)> {
         let options = self.block.items().find("plan_options");
-        options
-            .and_then(|options| options.attribute("target"))
-            .map(addresses_in)
-            .unwrap_or_default()
+        let target = options.and_then(|options| options.attribute("target"));
+        target.map(addresses_in).unwrap_or_default()
     }
 
     /// Checks whether something besides its [values](Self::values) and the files of `owner` may set a variable:

@@ -36,10 +36,8 @@ fn read_inputs(unit: &Deployment, evaluator: &Evaluator<'_>) -> Vec<Inputs> {
     let mut merged = read(own_config);
     let strategies = merge_strategies(own_config, evaluator.files);
     for (at, path) in included.iter().enumerate().rev() {
-        let strategy = strategies
-            .get(at)
-            .and_then(Type::as_str)
-            .filter(|_| strategies.len() == included.len());
+        let has_one_each = strategies.len() == included.len();
+        let strategy = strategies.get(at).and_then(Type::as_str).filter(|_| has_one_each);
         let parent = if strategy == Some("no_merge") { Vec::new() } else { read(path) };
 
         for input in merged
@@ -74,10 +72,8 @@ fn merge_deeply(parent: &Type, child: &Type) -> Type {
         }
         _ => Type::UNKNOWN,
     };
-    merged
-        .marked(parent.marks() | child.marks())
-        .due_to(child.first_cause())
-        .due_to(parent.first_cause())
+    let marks = parent.marks() | child.marks();
+    merged.marked(marks).due_to(child.first_cause()).due_to(parent.first_cause())
 }
 
 /// Returns the values of a unit, or the reason why something else may replace any of its inputs.
@@ -134,20 +130,13 @@ fn values_for_answer(unit: &Deployment, with_defaults: &Evaluator<'_>) -> UnitVa
             }
         });
 
-    let locals = assumed
-        .locals
-        .iter()
-        .filter(|local| !certain.locals.contains(local))
-        .map(|local| format!("local.{}", local.name));
+    let uncertain = assumed.locals.iter().filter(|local| !certain.locals.contains(local));
+    let locals = uncertain.map(|local| format!("local.{}", local.name));
     let differs = |name: &&str| {
         Inputs::last_value(&assumed.inputs, name) != Inputs::last_value(&certain.inputs, name)
     };
-    let inputs = assumed
-        .inputs
-        .iter()
-        .flat_map(|inputs| &inputs.values)
-        .map(|input| &*input.name)
-        .filter(differs);
+    let values = assumed.inputs.iter().flat_map(|inputs| &inputs.values);
+    let inputs = values.map(|input| &*input.name).filter(differs);
     for address in locals.chain(inputs.map(|name| format!("var.{name}"))) {
         let note = format!(
             "`{address}` uses the default of `get_env`, which an environment variable can replace"

@@ -252,10 +252,8 @@ impl Derived for Readers {
             }
         }
 
-        let stacks = tree
-            .files()
-            .filter(|entry| entry.path.ends_with(STACK_FILE))
-            .map(|entry| parent(&entry.path));
+        let stack_files = tree.files().filter(|entry| entry.path.ends_with(STACK_FILE));
+        let stacks = stack_files.map(|entry| parent(&entry.path));
         for directory in units.all.iter().map(|unit| &*unit.directory).chain(stacks) {
             let reads = files.get::<Reads>(directory);
             for Read { file, reader } in &reads.known {

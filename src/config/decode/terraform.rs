@@ -30,10 +30,8 @@ impl Decoder<'_> {
             match name {
                 "tool" | "version" => {}
                 "generated-files" => {
-                    more.terraform
-                        .generated_files
-                        .get_or_insert_default()
-                        .extend(self.generated_files(value));
+                    let generated = self.generated_files(value);
+                    more.terraform.generated_files.get_or_insert_default().extend(generated);
                 }
                 "environments" => {
                     for entry in self.array_of_tables("terraform.environments", value) {

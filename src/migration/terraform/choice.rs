@@ -150,10 +150,8 @@ impl<'a> Fixer<'a> {
             }
         }
 
-        let is_required = schema
-            .schema_fit
-            .former(&target.schema_path())
-            .is_some_and(|former| former.is(flag::REQUIRED));
+        let former = schema.schema_fit.former(&target.schema_path());
+        let is_required = former.is_some_and(|former| former.is(flag::REQUIRED));
         let mut edits = rewriter.in_place(setting, Rule { change, is_required })?;
         edits.extend(self.drop_arguments(target, setting, &migration.drops)?);
         Ok(edits)

@@ -144,11 +144,8 @@ impl Fixer<'_> {
                 continue;
             }
 
-            let document = file
-                .parsed
-                .valid_document()
-                .filter(|document| !document.is_json())
-                .ok_or_else(unreadable)?;
+            let native = file.parsed.valid_document().filter(|document| !document.is_json());
+            let document = native.ok_or_else(unreadable)?;
             for block in mock_blocks(document.top_level(), resource.symbol.kind) {
                 match block.label() {
                     Some(label) if label.text == type_name => {

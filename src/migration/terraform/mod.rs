@@ -200,11 +200,8 @@ impl<'a> Target<'a> {
             bodies =
                 bodies.iter().flat_map(|body| Setting::of(*body, block_type).bodies()).collect();
         }
-        bodies
-            .iter()
-            .map(|body| Setting::of(*body, self.name()))
-            .filter(Setting::is_written)
-            .collect()
+        let settings = bodies.iter().map(|body| Setting::of(*body, self.name()));
+        settings.filter(Setting::is_written).collect()
     }
 }
 

@@ -103,10 +103,8 @@ impl<'a> Dependents<'a> {
     }
 
     fn has_block(&self, resource: &Declaration, block_type: &str) -> bool {
-        self.context
-            .sources()
-            .nodes(resource)
-            .any(|block| Setting::of(block, block_type).is_written())
+        let mut blocks = self.context.sources().nodes(resource);
+        blocks.any(|block| Setting::of(block, block_type).is_written())
     }
 
     /// Returns whether `other` configures the old resource, as `aws_s3_bucket_acl` does a bucket.

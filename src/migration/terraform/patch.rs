@@ -130,10 +130,8 @@ impl<'a> Fixer<'a> {
 
     /// Returns the patch for blocks that are an attribute in the schema. That needs no migration.
     fn patch_from_schema(&self, target: &Target<'a>, settings: &[Setting<'a>]) -> Attempt<Patch> {
-        let member = target
-            .parent_member()
-            .and_then(|parent| parent.get(target.name()))
-            .ok_or(Refusal::NoMigration)?;
+        let parent = target.parent_member().ok_or(Refusal::NoMigration)?;
+        let member = parent.get(target.name()).ok_or(Refusal::NoMigration)?;
         let rewriter = Rewriter::new(target.block, Some(self.context));
 
         let mut all = Edits::new();
@@ -145,10 +143,8 @@ impl<'a> Fixer<'a> {
 
     /// Returns the patch for an attribute that is only read.
     fn patch_references(&self, target: &Target<'a>) -> Attempt<Patch> {
-        let resource = target
-            .resource()
-            .filter(|_| !target.built_in.is_empty())
-            .ok_or(Refusal::NoMigration)?;
+        let has_migration = !target.built_in.is_empty();
+        let resource = target.resource().filter(|_| has_migration).ok_or(Refusal::NoMigration)?;
         let no_new_name = || {
             Refusal::new(format!(
                 "no attribute of this resource has the value of `{}`",
@@ -156,11 +152,8 @@ impl<'a> Fixer<'a> {
             ))
         };
 
-        let candidates = target
-            .built_in
-            .iter()
-            .copied()
-            .filter(|migration| migration.condition.is_none() && migration.companion.is_none());
+        let is_plain = |row: &&Migration| row.condition.is_none() && row.companion.is_none();
+        let candidates = target.built_in.iter().copied().filter(is_plain);
         let migration = self
             .first_available(target, candidates)
             .map_err(|refusal| refusal.or(no_new_name()))?;
@@ -236,19 +229,14 @@ impl<'a> Fixer<'a> {
     fn rename_type(&self, target: &Target<'a>) -> Attempt<Patch> {
         let source = target.resource().ok_or(Refusal::NoMigration)?;
         let migration = self.first_available(target, target.built_in.iter().copied())?;
-        let new_type = source
-            .symbol
-            .type_name()
-            .and_then(|old| migration.replacement(old))
-            .ok_or(Refusal::NoMigration)?;
+        let old_type = source.symbol.type_name().ok_or(Refusal::NoMigration)?;
+        let new_type = migration.replacement(old_type).ok_or(Refusal::NoMigration)?;
         self.check_new_type(source, &new_type)?;
 
         let mut all = self.edits_of_mocked_type(source, &new_type)?;
         self.add_changes_of_type(target, migration, &new_type, &mut all)?;
-        let label = target
-            .block
-            .document()
-            .without_quotes(target.block.label().or_refuse(target.block)?.span);
+        let quoted_label = target.block.label().or_refuse(target.block)?.span;
+        let label = target.block.document().without_quotes(quoted_label);
         for (file, span) in self.type_names(source)?.into_iter().chain([(source.file, label)]) {
             self.add_edits(&mut all, file, [Edit::replace(span, &new_type)])?;
         }
@@ -282,10 +270,8 @@ impl<'a> Fixer<'a> {
 
         // A set is sorted and can be a `for_each`, so the references must still get one.
         let schema_fit = self.context.typing().schema_fit(source).ok_or(Refusal::NoMigration)?;
-        let old = target
-            .schema
-            .map(|schema| Arc::clone(schema.member))
-            .or_else(|| schema_fit.former(&target.schema_path()));
+        let current = target.schema.map(|schema| Arc::clone(schema.member));
+        let old = current.or_else(|| schema_fit.former(&target.schema_path()));
         let (old, new) =
             old.zip(schema_fit.provider.get(Kind::Data, new_type)).or_refuse(target.block)?;
         for member in old.members().iter().filter(|member| *member.layers == [Collection::Set]) {

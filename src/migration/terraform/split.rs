@@ -96,10 +96,8 @@ impl<'a> Fixer<'a> {
             return Err(Refusal::of(list, &format!("covers `{name}`")));
         }
         self.check_not_read(split.resource, &[name])?;
-        migration
-            .derived
-            .chunks(1)
-            .try_for_each(|derived| self.check_not_read(split.resource, derived))
+        let mut paths = migration.derived.chunks(1);
+        paths.try_for_each(|derived| self.check_not_read(split.resource, derived))
     }
 
     /// Refuses if the companion could conflict with other code.
@@ -149,10 +147,8 @@ impl<'a> Fixer<'a> {
 
 impl Split<'_> {
     fn is_goal_of(self, migration: &Migration) -> bool {
-        migration
-            .companion
-            .as_ref()
-            .is_some_and(|other| other.resource_type == self.companion.resource_type)
+        let companion = migration.companion.as_ref();
+        companion.is_some_and(|other| other.resource_type == self.companion.resource_type)
     }
 
     /// Returns the address of the new resource, which has the name of the old one.

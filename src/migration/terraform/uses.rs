@@ -142,10 +142,8 @@ impl Fixer<'_> {
             return Vec::new();
         };
         let entries = entries_of(list);
-        entries
-            .iter()
-            .filter_map(|entry| Some((list.file, end_of_path(&relative_names(entry), path)?)))
-            .collect()
+        let ends = entries.iter().filter_map(|entry| end_of_path(&relative_names(entry), path));
+        ends.map(|end| (list.file, end)).collect()
     }
 
     /// Returns the places of the type in all references to a data source.
@@ -262,10 +260,8 @@ fn selected_from_values(selection: &Selection) -> impl Iterator<Item = &Name<'st
 /// Returns the entries of `ignore_changes`, which can be quoted.
 fn entries_of(list: Node<'_>) -> Vec<Selection> {
     let entries = list.elements().unwrap_or_default().into_iter();
-    entries
-        .filter_map(|entry| list.document().unquoted_tree(entry))
-        .flat_map(|tree| selections(&tree))
-        .collect()
+    let trees = entries.filter_map(|entry| list.document().unquoted_tree(entry));
+    trees.flat_map(|tree| selections(&tree)).collect()
 }
 
 /// Returns the names in an entry of `ignore_changes`.

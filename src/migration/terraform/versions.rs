@@ -42,11 +42,8 @@ impl Fixer<'_> {
         let oldest = if target.is_deprecated() {
             oldest_allowed(module, &address, files)
         } else {
-            let in_use = self
-                .versions
-                .get_or_init(|| usage(module, files))
-                .iter()
-                .find(|used| used.address == address)?;
+            let providers = self.versions.get_or_init(|| usage(module, files));
+            let in_use = providers.iter().find(|used| used.address == address)?;
             in_use.versions.iter().filter_map(Constraint::oldest).min().cloned()
         };
         oldest.or_else(|| schema_fit.provider.oldest_release().cloned())

@@ -105,10 +105,8 @@ impl Guard {
             let before = self.before.get(&key).map_or(&[][..], Vec::as_slice);
             if after.len() > before.len() {
                 let known: HashSet<_> = before.iter().map(Counted::message).collect();
-                let new = after
-                    .iter()
-                    .find(|error| !known.contains(&error.message()))
-                    .unwrap_or(&after[after.len() - 1]);
+                let unknown = after.iter().find(|error| !known.contains(&error.message()));
+                let new = unknown.unwrap_or(&after[after.len() - 1]);
                 regressions.0.entry(key.0).or_default().push((key.1, new.describe(project)));
             }
         }
@@ -174,10 +172,8 @@ fn count(units: &BTreeMap<PathBuf, WatchedUnit>, project: &Project) -> Counts {
     let mut counts = Counts::default();
     for ((unit, member), counters) in members.into_iter().zip(found) {
         for (counter, diagnostic) in counters {
-            counts
-                .entry((unit.clone(), counter))
-                .or_default()
-                .push(Counted { file: member.clone(), diagnostic });
+            let counted = Counted { file: member.clone(), diagnostic };
+            counts.entry((unit.clone(), counter)).or_default().push(counted);
         }
     }
     counts

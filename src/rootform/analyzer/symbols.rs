@@ -46,10 +46,8 @@ impl Symbols for Rootform {
         let mut roots = dialects(path, Some(owner), files);
         roots.retain(|(name, _)| name == owner && name != builtins::OWNER);
         // The own dialect comes first if there are others with its name.
-        roots
-            .iter()
-            .find(|(_, root)| *root == own || roots.len() == 1)
-            .map(|(_, root)| root.clone())
+        let (_, root) = roots.iter().find(|(_, root)| *root == own || roots.len() == 1)?;
+        Some(root.clone())
     }
 
     fn references(

@@ -27,9 +27,6 @@ pub(crate) fn check_file_name(
 
     let document = if file.file_type == FileType::HCL { file.document()? } else { return None };
     let block = document.top_level().iter().find(has_sign)?;
-    files
-        .get::<RootOf>(parent(path))
-        .0
-        .is_some()
-        .then(|| legacy_file_name::unread(block.header(), &block.name()))
+    let is_in_root = files.get::<RootOf>(parent(path)).0.is_some();
+    is_in_root.then(|| legacy_file_name::unread(block.header(), &block.name()))
 }

@@ -136,10 +136,8 @@ impl<'t> Decoder<'_, 't> {
             None => true,
             Some(reason) => {
                 let example = to_identifier(&item.value).filter(|name| name != builtins::OWNER);
-                let edits = example
-                    .as_ref()
-                    .filter(|_| item.written == Written::Quoted)
-                    .map(|name| [Edit::replace(item.inner(), name)]);
+                let quoted = example.as_ref().filter(|_| item.written == Written::Quoted);
+                let edits = quoted.map(|name| [Edit::replace(item.inner(), name)]);
                 let example = example.as_deref().unwrap_or("aws");
                 let diagnostic = invalid_policy::dialect(item.span, &item.value, &reason, example);
                 self.diagnostics.push(diagnostic.fix_from_help(edits));

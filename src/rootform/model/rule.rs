@@ -44,10 +44,8 @@ impl<'t> Decoder<'_, 't> {
             || [false, true].iter().any(|form| found.foreign_names(*form).next().is_some());
         self.unread_reference |= unread.concept || has_unknown_items;
 
-        let emissions = found
-            .blocks
-            .iter()
-            .filter_map(|(declared, _)| EmissionKind::from_word(&declared.block_type));
+        let block_types = found.blocks.iter().map(|(declared, _)| &declared.block_type);
+        let emissions = block_types.filter_map(|name| EmissionKind::from_word(name));
         let mut rule = Rule {
             header: block.header,
             span: block.span,

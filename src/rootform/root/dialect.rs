@@ -129,10 +129,8 @@ impl Key {
             Some(written) => Edit::replace(written.span, owner),
             None => Edit::insert(self.span.start as usize, format!("{owner}.")),
         };
-        self.kind
-            .built_in()
-            .contains(&name)
-            .then(|| Fix::risky(format!("use the built-in `{owner}.{kind}.{name}`"), [edit]))
+        let is_built_in = self.kind.built_in().contains(&name);
+        is_built_in.then(|| Fix::risky(format!("use the built-in `{owner}.{kind}.{name}`"), [edit]))
     }
 }
 

@@ -77,18 +77,13 @@ impl<'a> Linked<'a> {
         for (file, index) in pack.files.iter().enumerate() {
             for target in &index.targets {
                 let before = out.len();
-                let unlinked = target
-                    .references()
-                    .filter_map(|key| self.unlinked(key))
-                    .chain(self.unknown_filters(target));
+                let references = target.references().filter_map(|key| self.unlinked(key));
+                let unlinked = references.chain(self.unknown_filters(target));
                 out.extend(unlinked.map(|diagnostic| FileDiagnostic { file, diagnostic }));
 
                 if out.len() == before {
-                    let diagnostic = self
-                        .contradiction(target)
-                        .or_else(|| self.empty_target(target))
-                        .into_iter()
-                        .chain(self.undecidable(target));
+                    let mistake = self.contradiction(target).or_else(|| self.empty_target(target));
+                    let diagnostic = mistake.into_iter().chain(self.undecidable(target));
                     out.extend(diagnostic.map(|diagnostic| FileDiagnostic { file, diagnostic }));
                 }
             }

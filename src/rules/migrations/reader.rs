@@ -55,11 +55,8 @@ impl Reader {
         }
 
         let migration = Arc::new(migration);
-        earlier
-            .by_old_name
-            .entry(migration.from.concat())
-            .or_default()
-            .push(Arc::clone(&migration));
+        let with_same_name = earlier.by_old_name.entry(migration.from.concat()).or_default();
+        with_same_name.push(Arc::clone(&migration));
         Some(migration)
     }
 

@@ -46,10 +46,8 @@ fn of_attribute(attribute: &Attribute, body: &Body) -> Option<(Origin, Diagnosti
     }
 
     let is_required = |other: &str| {
-        body.items
-            .iter()
-            .filter_map(Item::as_attribute)
-            .any(|sibling| sibling.required && sibling.name == other)
+        let mut siblings = body.items.iter().filter_map(Item::as_attribute);
+        siblings.any(|sibling| sibling.required && sibling.name == other)
     };
     let is_needed = |other: &str| {
         (attribute.required && is_required(other))

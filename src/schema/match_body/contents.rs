@@ -138,11 +138,8 @@ impl<'t, 's> BodyContents<'t, 's> {
     #[inline]
     pub fn is_misread(&self, name: &str) -> bool {
         let find_all = || {
-            self.faults
-                .iter()
-                .filter_map(|fault| self.intended_name(fault))
-                .map(str::to_owned)
-                .collect()
+            let intended = self.faults.iter().filter_map(|fault| self.intended_name(fault));
+            intended.map(str::to_owned).collect()
         };
         !self.faults.is_empty() && self.intended_names.get_or_init(find_all).contains(name)
     }
@@ -183,12 +180,8 @@ impl<'t, 's> BodyContents<'t, 's> {
         let is_at_maximum = |declared: &&BlockSchema| {
             declared.max.is_some_and(|max| self.count(&declared.block_type).0 >= max)
         };
-        let block_types = self
-            .blocks
-            .iter()
-            .map(|(declared, _)| *declared)
-            .filter(is_at_maximum)
-            .map(|declared| &*declared.block_type);
+        let full = self.blocks.iter().map(|(declared, _)| *declared).filter(is_at_maximum);
+        let block_types = full.map(|declared| &*declared.block_type);
         let mut taken: IndexSet<&str> = attributes.chain(block_types).collect();
 
         // Two typos cannot both be corrected to a name that may only be used once.

@@ -27,11 +27,8 @@ impl<'t, 's> Walk<'t, 's> {
             [first, others @ ..] if !are_ambiguous(&fitting) => {
                 // An unknown value could decide between the variants. Report only what applies to
                 // all of them.
-                first
-                    .diagnostics
-                    .iter()
-                    .filter_map(|diagnostic| common_diagnostic(diagnostic, others))
-                    .collect()
+                let own = first.diagnostics.iter();
+                own.filter_map(|diagnostic| common_diagnostic(diagnostic, others)).collect()
             }
             several => {
                 let names: Vec<_> = several.iter().map(|tried| tried.name).collect();

@@ -200,11 +200,8 @@ fn index_keys(place: &Place<'_>) -> Option<(usize, Vec<Choice>)> {
 
     let mut values = editor.values_of(cursor, source);
     values.extend(type_of(place, &Loops::at(syntax, cursor.offset), source.to_owned()));
-    let fields = values
-        .iter()
-        .filter(|value| value.mask().is_none())
-        .filter_map(types::Type::fields)
-        .flatten();
+    let visible = values.iter().filter(|value| value.mask().is_none());
+    let fields = visible.filter_map(types::Type::fields).flatten();
     let keys: BTreeSet<_> = fields.map(|field| in_quotes(&field.name)).collect();
 
     let choices =

@@ -198,10 +198,8 @@ impl<E: Events> Checker<'_, E> {
     fn end_of_document(&mut self) -> State {
         // A heredoc that is not closed includes the `}` of the blocks around it, and is already
         // reported.
-        let ends_in_heredoc = self
-            .tokens
-            .last()
-            .is_some_and(|token| matches!(token.kind, T::OpenHeredoc | T::HeredocText));
+        let last = self.tokens.last().map(|token| token.kind);
+        let ends_in_heredoc = matches!(last, Some(T::OpenHeredoc | T::HeredocText));
         if let Some(open) = self.stack.last().copied().filter(|_| !ends_in_heredoc) {
             let diagnostic = self.unclosed_block(open.token);
             self.errors.push(*diagnostic);

@@ -16,10 +16,8 @@ use std::path::Path;
 pub(crate) fn inputs(directory: &Path, files: Files<'_>) -> Vec<Attribute> {
     let module = files.get::<Module>(directory);
     let sources = Sources::new(&module, files);
-    module
-        .symbols(SymbolKind::Variable)
-        .map(|variable| describe_variable(variable, &sources))
-        .collect()
+    let variables = module.symbols(SymbolKind::Variable);
+    variables.map(|variable| describe_variable(variable, &sources)).collect()
 }
 
 /// Describes a `variable` block as an attribute of a schema.

@@ -292,11 +292,8 @@ impl UseSearch<'_> {
         let is_set_for_other_module = || mentions().any(|mention| mention.source.is_some());
 
         let is_own_test = owner == Some(self.home);
-        let mut other_modules = references
-            .runs
-            .iter()
-            .map(|run| follow(owner?, &run.source, self.files))
-            .filter(|module| module.as_deref() != owner);
+        let run = references.runs.iter().map(|run| follow(owner?, &run.source, self.files));
+        let mut other_modules = run.filter(|module| module.as_deref() != owner);
         let is_shared = other_modules.any(|module| match module {
             // The test belongs to the module with the variable. The other module may use the value too.
             Some(module) if is_own_test => {

@@ -219,11 +219,8 @@ pub(crate) fn stray_files(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
     let is_stray = |path: &&PathBuf| {
         let is_guessed = |owner: PathBuf| {
             let Guess { automatic, shared, selected, .. } = Guess::of(&files.get(&owner), files);
-            automatic
-                .iter()
-                .chain(&shared)
-                .chain(selected.iter().map(|found| &found.path))
-                .any(|used| used == *path)
+            let selected = selected.iter().map(|environment| &environment.path);
+            automatic.iter().chain(&shared).chain(selected).any(|used| used == *path)
         };
         Role::of_file(path) == Role::Values
             && Candidate::new((*path).clone(), &files.get(path), module)
@@ -231,13 +228,8 @@ pub(crate) fn stray_files(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
             && all_users_of(path, files).is_empty()
             && !nearest_module(path, files).is_some_and(is_guessed)
     };
-    files
-        .tree(&module.directory)
-        .files()
-        .map(|entry| &entry.path)
-        .filter(is_stray)
-        .cloned()
-        .collect()
+    let tree = files.tree(&module.directory);
+    tree.files().map(|entry| &entry.path).filter(is_stray).cloned().collect()
 }
 
 /// Checks for `env/dev.tfvars` and `env/prod.tfvars`, or for `dev/main.tfvars` and `prod/main.tfvars`.

@@ -93,10 +93,9 @@ impl Arguments<'_> {
             } else {
                 let value = evaluator.infer(item);
                 let declared = member(&name).filter(|member| member.body().is_none());
-                let value = declared
-                    .and_then(|member| convert(&value, &member.constraint()).ok())
-                    .filter(Type::is_present)
-                    .unwrap_or(value);
+                let converted =
+                    declared.and_then(|member| convert(&value, &member.constraint()).ok());
+                let value = converted.filter(Type::is_present).unwrap_or(value);
                 fields.insert(name.into_owned(), self.typing.without_secret(item, value));
             }
         }

@@ -36,10 +36,8 @@ pub(super) fn test_scenarios(
     });
 
     // One scenario beyond the limit shows that there are too many.
-    distinct
-        .take(MAX_EVALUATIONS + 1)
-        .map(|run| scenario_of_run(run, typing, automatic, &budget, files))
-        .collect()
+    let evaluated = distinct.take(MAX_EVALUATIONS + 1);
+    evaluated.map(|run| scenario_of_run(run, typing, automatic, &budget, files)).collect()
 }
 
 pub(super) fn scenario_of_run(

@@ -94,10 +94,8 @@ impl<'t> Rules<'_, 't> {
 
     /// Returns a string that is not a template.
     fn literal(&self, value: ValueRef<'t>) -> Option<Name<'t>> {
-        value
-            .without_parentheses()
-            .string(self.document.text())
-            .filter(|string| !is_template(&string.text))
+        let string = value.without_parentheses().string(self.document.text());
+        string.filter(|string| !is_template(&string.text))
     }
 
     /// Checks the `source` and the `version` of a `module` block. Only a registry module has versions.

@@ -245,11 +245,9 @@ pub(crate) fn module_paths(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
 
     // These directories can be modules too: only their tests belong to the module above them.
     let listings = [&own].into_iter().chain(&tests).chain(&suites);
-    listings
-        .flat_map(|listing| terraform_files(listing))
-        .filter(|path| is_same_path(module_directory(path, files), directory))
-        .map(Path::to_owned)
-        .collect()
+    let paths = listings.flat_map(|listing| terraform_files(listing));
+    let own = paths.filter(|path| is_same_path(module_directory(path, files), directory));
+    own.map(Path::to_owned).collect()
 }
 
 /// Checks whether `directory` has a file such as `main.tf`, and not only variable files or tests.

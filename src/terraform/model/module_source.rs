@@ -136,11 +136,8 @@ impl NormalForm {
         }
         let (location, query) = source.split_once('?').unwrap_or((source, ""));
 
-        let segments = location
-            .split(['/', ':'])
-            .filter(|segment| !matches!(*segment, "" | "."))
-            .map(|segment| segment.trim_end_matches(".git").to_owned())
-            .collect();
+        let named = location.split(['/', ':']).filter(|segment| !matches!(*segment, "" | "."));
+        let segments = named.map(|segment| segment.trim_end_matches(".git").to_owned()).collect();
 
         let decoded = query.replace("%2F", "/").replace("%2B", "+").replace("%40", "@");
         let mut parameters: Vec<_> = decoded.split('&').map(str::to_owned).collect();

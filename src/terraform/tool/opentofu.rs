@@ -74,13 +74,8 @@ fn has_marker(directory: &Path, files: Files<'_>) -> bool {
         }
     }
 
-    files
-        .config_in(directory)
-        .more
-        .terraform
-        .tool
-        .as_ref()
-        .is_some_and(|pin| pin.tool == Tool::OpenTofu)
+    let config = files.config_in(directory);
+    config.more.terraform.tool.as_ref().is_some_and(|pin| pin.tool == Tool::OpenTofu)
 }
 
 /// Checks whether a file has one of the items that only OpenTofu has.

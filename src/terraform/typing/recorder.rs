@@ -71,11 +71,8 @@ impl Walk for Recorder<'_> {
             Note::Guarded(content) => records.guarded[content.file].push(content.extent()),
             Note::KnownInstances(block) => records.with_known_instances.extend([block]),
             Note::KnownElements(block, for_each) => {
-                records
-                    .known_elements
-                    .entry(block)
-                    .or_default()
-                    .push((for_each.file, for_each.value_span()));
+                let place = (for_each.file, for_each.value_span());
+                records.known_elements.entry(block).or_default().push(place);
             }
             Note::Passed(argument, forward) => {
                 records.forwards.extend(passed_variable(argument, facts).zip(Some(forward)));

@@ -357,10 +357,8 @@ fn resolve_built_in(evaluator: &mut Evaluator<'_>, reference: &Reference<'_>) ->
 fn bare_name_diagnostic(evaluator: &Evaluator<'_>, reference: &Reference<'_>) -> Diagnostic {
     let Reference { root, span, .. } = *reference;
     let kinds = [SymbolKind::Variable, SymbolKind::Local, SymbolKind::Module];
-    let declared = kinds
-        .into_iter()
-        .filter_map(|kind| evaluator.declaration(kind, &[root]))
-        .find(|declaration| !evaluator.is_in(declaration));
+    let mut candidates = kinds.into_iter().filter_map(|kind| evaluator.declaration(kind, &[root]));
+    let declared = candidates.find(|declaration| !evaluator.is_in(declaration));
 
     let loop_variables = reference.bound.iter().map(|(name, _)| *name);
     let iterators = evaluator.context.iterators.iter().map(|iterator| &*iterator.name);

@@ -72,10 +72,8 @@ impl Secrets {
         }
 
         // The settings of backends and of encryption have credentials. `onepassword` is the name of a provider.
-        let settings = sources
-            .blocks("terraform", |_| true)
-            .into_iter()
-            .flat_map(|block| block.items().iter());
+        let blocks = sources.blocks("terraform", |_| true);
+        let settings = blocks.into_iter().flat_map(|block| block.items().iter());
         for block in
             settings.filter(|item| !item.is("required_providers")).flat_map(|item| item.blocks(0))
         {

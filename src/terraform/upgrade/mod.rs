@@ -168,10 +168,7 @@ pub(crate) fn check_generated(
     let sources = Sources::new(&module, files);
     let found = Bindings::new(&sources, Providers::new(&module, files), files).found;
 
-    let found = found
-        .into_iter()
-        .map(|found| found.diagnostic)
-        .filter(|found| is_about_upgrade(found, files))
-        .collect();
+    let all = found.into_iter().map(|found| found.diagnostic);
+    let found = all.filter(|found| is_about_upgrade(found, files)).collect();
     (module, found)
 }

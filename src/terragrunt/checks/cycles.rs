@@ -34,12 +34,8 @@ fn find_cycle(unit: &Unit, files: Files<'_>) -> Option<Diagnostic> {
         let dependencies = files.get::<Dependencies>(directory);
         // A cycle is reported at its first `dependency` block, so that block must be in the unit's own file.
         let can_follow = |next: &&Dependency| *directory != unit.directory || next.header.is_some();
-        dependencies
-            .all
-            .iter()
-            .filter(can_follow)
-            .map(|next| (next.directory.clone(), next.header))
-            .collect()
+        let followed = dependencies.all.iter().filter(can_follow);
+        followed.map(|next| (next.directory.clone(), next.header)).collect()
     };
 
     match shortest_cycle(&unit.directory, edges_from, MAX_VISITED) {

@@ -23,10 +23,8 @@ impl<'a> Component<'a> {
     /// Returns the `unit` blocks of a stack, followed by its `stack` blocks.
     pub(super) fn all(stack: &'a Path, document: Document<'a>) -> impl Iterator<Item = Self> {
         let items = document.top_level();
-        items
-            .blocks("unit", 1)
-            .chain(items.blocks("stack", 1))
-            .map(move |block| Self { block, stack })
+        let blocks = items.blocks("unit", 1).chain(items.blocks("stack", 1));
+        blocks.map(move |block| Self { block, stack })
     }
 
     /// Returns the name of the file that its source must contain.

@@ -135,11 +135,8 @@ impl ConfigScope<'_, '_> {
     fn read_values(&self, path: &str) -> Option<Type> {
         let path = self.find_file(path)?;
         let file = self.config.files.get::<ParsedFile>(&path);
-        let values = file
-            .valid_document()?
-            .top_level()
-            .iter()
-            .map(|item| Field::new(item.name(), infer_constant(item).of));
+        let items = file.valid_document()?.top_level().iter();
+        let values = items.map(|item| Field::new(item.name(), infer_constant(item).of));
         self.config.evaluator.text_files.borrow_mut().push(path);
         Some(Type::string(encode_json(&Type::object(values))?).marked(Marks::ORIGIN))
     }

@@ -86,12 +86,8 @@ impl<'a> Evaluator<'a> {
             config.field("locals").is_some_and(|locals| locals.shape() == value.shape())
         };
         let configs = self.config_cache.borrow();
-        configs
-            .iter()
-            .filter(|(_, config)| has_same_locals(config))
-            .map(|(path, _)| path)
-            .min()
-            .cloned()
+        let alike = configs.iter().filter(|(_, config)| has_same_locals(config));
+        alike.map(|(path, _)| path).min().cloned()
     }
 
     /// Returns the files whose text was read.

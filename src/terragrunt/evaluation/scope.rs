@@ -210,11 +210,8 @@ impl Scope for ConfigScope<'_, '_> {
             }
         };
         let unknown = || {
-            self.config
-                .evaluator
-                .causes
-                .as_ref()
-                .map_or(Type::UNKNOWN, |causes| causes.explain(Type::UNKNOWN, &reason))
+            let causes = self.config.evaluator.causes.as_ref();
+            causes.map_or(Type::UNKNOWN, |causes| causes.explain(Type::UNKNOWN, &reason))
         };
         resolved.unwrap_or_else(|| (unknown(), 0))
     }

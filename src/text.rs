@@ -1,5 +1,7 @@
 //! Helpers for the text of messages: lists, articles, numbers, and source on one line.
 
+use std::cmp::Ordering;
+
 /// Maximum number of names that a message lists.
 const MAX_LISTED: usize = 12;
 
@@ -118,7 +120,9 @@ fn excerpt(text: &str) -> String {
 /// Escapes line breaks and control characters in `text`: names can come from strings, but a message
 /// must be on one line.
 pub fn on_one_line(text: String) -> String {
-    if !text.contains(leaves_line) {
+    // Without an early exit, the compiler checks many bytes at a time.
+    let is_plain = text.bytes().fold(true, |all, byte| all & (b' '..=b'~').contains(&byte));
+    if is_plain || !text.contains(leaves_line) {
         return text;
     }
     let mut out = String::with_capacity(text.len() + 8);
@@ -141,7 +145,17 @@ pub(crate) fn contains_rare(text: &str, part: &str) -> bool {
 
 /// Like [`str::contains`], but faster for a text of the size of a file.
 pub(crate) fn file_contains(text: &str, part: &str) -> bool {
+    // Setting up the faster search takes as long as searching this many bytes.
+    if text.len() < 2048 {
+        return text.contains(part);
+    }
     memchr::memmem::find(text.as_bytes(), part.as_bytes()).is_some()
+}
+
+/// Like [`str::cmp`], but faster for names, most of which differ in their first letters.
+#[inline]
+pub(crate) fn compare_names(a: &str, b: &str) -> Ordering {
+    a.as_bytes().first().cmp(&b.as_bytes().first()).then_with(|| a.cmp(b))
 }
 
 /// Returns the first occurrence of `word` that is not a part of a longer name.

@@ -2,6 +2,7 @@
 
 use super::git_config::GitConfig;
 use super::{Derived, Files, Listing, SMALL_FILE, Storage, Workspace, parent};
+use crate::path::is_same_path;
 use crate::source::absolute;
 use crate::text::contains_rare;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
@@ -139,7 +140,8 @@ impl Files<'_> {
     }
 
     pub(crate) fn is_ignored(self, path: &Path, is_directory: bool) -> bool {
-        path.parent().is_some_and(|above| self.get::<IgnoreRules>(above).ignore(path, is_directory))
+        let above = parent(path);
+        !is_same_path(above, path) && self.get::<IgnoreRules>(above).ignore(path, is_directory)
     }
 }
 

@@ -3,6 +3,7 @@
 use super::flag;
 use super::rules::{LazyRules, Rules};
 use crate::schema::{self, BodyId, Item, Labels, Schema};
+use crate::text::compare_names;
 use crate::types::{Collection, Field, Shape, Type};
 use smol_str::SmolStr;
 use std::sync::{Arc, OnceLock};
@@ -176,7 +177,7 @@ impl Body {
     }
 
     pub(crate) fn get(&self, name: &str) -> Option<&Arc<Member>> {
-        let at = self.members.binary_search_by(|member| (*member.name).cmp(name)).ok()?;
+        let at = self.members.binary_search_by(|member| compare_names(&member.name, name)).ok()?;
         Some(&self.members[at])
     }
 

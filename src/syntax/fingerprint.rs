@@ -28,7 +28,7 @@ impl Fingerprint {
     }
 
     fn with_source(expression: &Expression, source: Option<&str>) -> Self {
-        let mut writer = Writer { bytes: Vec::new(), source };
+        let mut writer = Writer { bytes: Vec::with_capacity(256), source };
         writer.visit_expr(expression);
         Self(writer.bytes)
     }

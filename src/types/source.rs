@@ -12,6 +12,7 @@ use crate::syntax::literal::{quoted, span_of, trimmed};
 use crate::syntax::template::is_template;
 use crate::syntax::token::{Token, TokenKind};
 use hcl_edit::expr::Expression;
+use smallvec::SmallVec;
 
 /// Maximum nesting depth of JSON values that are visited.
 const MAX_JSON_DEPTH: usize = 64;
@@ -110,7 +111,7 @@ fn infer_tokens(scope: &mut dyn Scope, text: &str, tokens: &[Token]) -> Option<I
 /// Infers a reference such as `var.name`. `rest` has a dot and an identifier for each step.
 fn infer_dotted_name(scope: &mut dyn Scope, text: &str, root: &Token, rest: &[Token]) -> Inferred {
     let step = |name: &Token| Step { access: Access::Attribute(name.text(text)), span: name.span };
-    let steps: Vec<Step<'_>> = rest.iter().skip(1).step_by(2).map(step).collect();
+    let steps: SmallVec<[Step<'_>; 4]> = rest.iter().skip(1).step_by(2).map(step).collect();
 
     let mut inference = Inference::new(scope, text, &|span| span);
     let of = inference.infer_reference(root.text(text), root.span, &steps);
@@ -155,7 +156,7 @@ impl JsonReader<'_, '_> {
 
     /// Infers an object. If a name is a template whose text is unknown, the result is a mapping.
     fn object(&mut self, properties: &[json::Property], depth: usize) -> Type {
-        let mut fields = Vec::new();
+        let mut fields = Vec::with_capacity(properties.len());
         for property in properties {
             let name = convert(&self.string(property.name), &Type::STRING);
             let of = self.value(&property.value, depth + 1);

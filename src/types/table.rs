@@ -3,9 +3,7 @@
 use super::Type;
 use super::unify::common;
 use crate::id::{FileId, Id};
-use crate::sort;
 use crate::span::Span;
-use std::cmp::Reverse;
 use std::sync::OnceLock;
 
 /// The types of expressions, and of each traversal up to one of its steps.
@@ -21,20 +19,19 @@ pub(crate) struct TypeTable {
 struct FileTypes {
     recorded: Vec<(Span, Type)>,
     /// The spans of `recorded` with their positions, sorted. It is built on first use, since most files never need it.
-    index: OnceLock<Vec<(SortKey, u32)>>,
+    index: OnceLock<Vec<(u64, u32)>>,
 }
 
-/// The end of a span and then its start, backwards. Inference visits the parts of an expression before the whole, so
-/// the types are recorded in long runs of this order.
-type SortKey = (u32, Reverse<u32>);
-
-const fn sort_key(span: Span) -> SortKey {
-    (span.end, Reverse(span.start))
+/// Returns the end of a span and then its start, backwards. Inference visits the parts of an expression before the
+/// whole, so the types are recorded in long runs of this order.
+fn sort_key(span: Span) -> u64 {
+    u64::from(span.end) << u32::BITS | u64::from(!span.start)
 }
 
-fn index_by_span(recorded: &[(Span, Type)]) -> Vec<(SortKey, u32)> {
+#[expect(clippy::stable_sort_primitive, reason = "it merges the runs, and the unstable sort does not")]
+fn index_by_span(recorded: &[(Span, Type)]) -> Vec<(u64, u32)> {
     let mut index: Vec<_> = recorded.iter().map(|(span, _)| sort_key(*span)).zip(0..).collect();
-    sort::by_key(&mut index, |(key, _)| *key);
+    index.sort();
     index
 }
 

@@ -37,7 +37,8 @@ pub(super) fn is_same(a: &Type, b: &Type) -> bool {
 pub(crate) fn common<'t>(types: impl IntoIterator<Item = &'t Type>) -> Type {
     let mut types = types.into_iter();
     let first = types.next().map_or(Type::UNKNOWN, Type::erased);
-    types.fold(first, |all, next| either(&all, next)).marked(Marks::DEFERRED)
+    let others = types.skip_while(|next| is_same(&first, next));
+    others.fold(first.clone(), |all, next| either(&all, next)).marked(Marks::DEFERRED)
 }
 
 /// Returns the type of a value that is `a` or `b`, without conversion.

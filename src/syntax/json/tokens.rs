@@ -4,8 +4,8 @@ use super::{MAX_DEPTH, error};
 use crate::diagnostic::Diagnostic;
 use crate::messages::nesting_too_deep;
 use crate::span::Span;
-use crate::syntax::conflict;
 use crate::syntax::lexer::BYTE_ORDER_MARK;
+use crate::syntax::{byte_scan, conflict};
 use memchr::memchr2;
 use serde::de::IgnoredAny;
 
@@ -24,7 +24,7 @@ pub(crate) fn visit_tokens(text: &str, mut visit: impl FnMut(Span)) -> Result<()
     while let Some(first) = bytes.get(start) {
         let end = match first {
             b' ' | b'\n' | b'\r' | b'\t' => {
-                start += 1;
+                start = byte_scan::spaces(bytes, start + 1);
                 continue;
             }
             b'"' => string_end(bytes, start),

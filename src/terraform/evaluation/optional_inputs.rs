@@ -22,10 +22,16 @@ pub(super) fn optional_names(declared: &Type) -> Vec<&str> {
 
 /// Returns a value of a type that has one element on each way to the attributes with these `names`. Nothing else is known.
 pub(super) fn example(declared: &Type, names: &[&str], is_omitted: bool) -> Type {
-    let inner = |of| example(of, names, is_omitted);
-    let value = match declared.shape() {
+    let value = written_example(declared, names, is_omitted);
+    convert(&value, &declared.without_defaults()).unwrap_or(value)
+}
+
+/// Returns an [`example`] before its conversion, with tuples and objects in place of collections.
+fn written_example(declared: &Type, names: &[&str], is_omitted: bool) -> Type {
+    let inner = |of| written_example(of, names, is_omitted);
+    match declared.shape() {
         _ if !optional_names(declared).iter().any(|name| names.contains(name)) => {
-            return declared.without_defaults();
+            declared.without_defaults()
         }
         Shape::Collection(kind, elements) if kind.is_keyed() => {
             Type::object([Field::new(UNKNOWN_TEXT, inner(&elements.of))])
@@ -38,6 +44,5 @@ pub(super) fn example(declared: &Type, names: &[&str], is_omitted: bool) -> Type
                 inner(&field.of)
             })
         })),
-    };
-    convert(&value, &declared.without_defaults()).unwrap_or(value)
+    }
 }

@@ -78,7 +78,7 @@ struct Search<'a> {
 }
 
 fn has_conditional(item: Node<'_>) -> bool {
-    item.text(item.extent()).contains('?')
+    memchr::memchr(b'?', item.text(item.extent()).as_bytes()).is_some()
 }
 
 /// Checks for an index such as `[1]`.

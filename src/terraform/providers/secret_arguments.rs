@@ -22,11 +22,13 @@ const SECRET_ENDS: [&str; 9] = [
 ];
 
 pub(crate) fn is_named_like_secret(name: &str) -> bool {
-    let name = name.trim_end_matches("_wo").as_bytes();
-    let has_end = |end: &&str| {
-        name[name.len().saturating_sub(end.len())..].eq_ignore_ascii_case(end.as_bytes())
-    };
-    SECRET_ENDS.iter().any(has_end)
+    let name = name.strip_suffix("_wo").unwrap_or(name).as_bytes();
+    let Some(last) = name.last().map(u8::to_ascii_lowercase) else { return false };
+
+    // The last letter rules out most ends.
+    let mut ends =
+        SECRET_ENDS.into_iter().map(str::as_bytes).filter(|end| end.last() == Some(&last));
+    ends.any(|end| name[name.len().saturating_sub(end.len())..].eq_ignore_ascii_case(end))
 }
 
 fn has_secret_name(member: &Member) -> bool {

@@ -2,6 +2,7 @@
 
 use super::{Collection, Field, Knowledge, Shape, Type};
 use crate::eval::Number;
+use crate::text::compare_names;
 use crate::types::known_parts;
 use crate::types::marks::Marks;
 use crate::types::unify::common;
@@ -128,7 +129,7 @@ impl Type {
     /// Returns the attribute or map element with this name, if it is known to exist.
     pub(crate) fn field(&self, name: &str) -> Option<&Self> {
         let fields = self.fields()?;
-        let at = fields.binary_search_by(|field| (*field.name).cmp(name)).ok()?;
+        let at = fields.binary_search_by(|field| compare_names(&field.name, name)).ok()?;
         Some(&fields[at].of)
     }
 

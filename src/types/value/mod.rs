@@ -7,6 +7,7 @@ use super::Marks;
 use super::causes::CauseId;
 use crate::eval::Number;
 use crate::sort;
+use crate::text::compare_names;
 use smol_str::SmolStr;
 use std::sync::Arc;
 use unicode_normalization::{IsNormalized, UnicodeNormalization, is_nfc_quick};
@@ -145,6 +146,13 @@ pub(crate) struct Type {
     shape: Shape,
 }
 
+/// Checks whether NFC may change a text. Even a long one has few characters beyond ASCII, and only these are looked up.
+fn may_not_be_normalized(text: &str) -> bool {
+    let blocks = text.as_bytes().chunks(128).filter(|block| !block.is_ascii());
+    let beyond_ascii: Vec<u8> = blocks.flatten().copied().filter(|byte| !byte.is_ascii()).collect();
+    is_nfc_quick(String::from_utf8_lossy(&beyond_ascii).chars()) != IsNormalized::Yes
+}
+
 impl Type {
     pub(crate) const UNKNOWN: Self = Self::leaf(Shape::Unknown, Knowledge::None);
     pub(crate) const NULL: Self = Self::leaf(Shape::Unknown, Knowledge::Null);
@@ -209,9 +217,7 @@ impl Type {
     /// Returns a constant string, normalized to Unicode NFC.
     pub(crate) fn string(value: impl Into<SmolStr>) -> Self {
         let mut value: SmolStr = value.into();
-        let may_change =
-            |line: &str| !line.is_ascii() && is_nfc_quick(line.chars()) != IsNormalized::Yes;
-        if !value.is_ascii() && value.lines().any(may_change) {
+        if !value.is_ascii() && may_not_be_normalized(&value) {
             value = value.nfc().collect::<String>().into();
         }
 
@@ -247,11 +253,15 @@ impl Type {
 
     /// Returns an object. Of several attributes with the same name, the last one is kept.
     pub(crate) fn object(fields: impl IntoIterator<Item = Field>) -> Self {
-        let mut fields: Vec<Field> = fields.into_iter().collect();
-        if !fields.is_sorted_by(|a, b| a.name < b.name) {
+        Self::object_of_list(fields.into_iter().collect())
+    }
+
+    fn object_of_list(mut fields: Vec<Field>) -> Self {
+        let by_name = |a: &Field, b: &Field| compare_names(&a.name, &b.name);
+        if !fields.is_sorted_by(|a, b| by_name(a, b).is_lt()) {
             // The sort is stable, and `dedup_by` keeps the first of equal names.
             fields.reverse();
-            sort::by(&mut fields, |a, b| a.name.cmp(&b.name));
+            sort::by(&mut fields, by_name);
             fields.dedup_by(|a, b| a.name == b.name);
         }
 

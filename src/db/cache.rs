@@ -82,7 +82,7 @@ pub(super) struct Node {
     path: SharedPath,
     /// It is locked while it is computed.
     value: Mutex<Option<Arc<Value>>>,
-    readers: Mutex<SmallVec<[Weak<Node>; 3]>>,
+    readers: Mutex<SmallVec<[Weak<Node>; 2]>>,
 }
 
 pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {

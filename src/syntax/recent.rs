@@ -7,7 +7,7 @@ use std::mem;
 use std::sync::{LazyLock, Mutex, MutexGuard, OnceLock, PoisonError};
 
 /// Maximum size in bytes of the texts of one generation. Their trees are some 30 times as large.
-const GENERATION_SIZE: usize = 256 << 10;
+const GENERATION_SIZE: usize = 192 << 10;
 
 /// Maximum size in bytes of a text that is kept.
 const MAX_TEXT_SIZE: usize = 64 << 10;

@@ -30,7 +30,7 @@ impl DistinctScenarios {
         let positions = self.positions.entry(hash_of_inputs(&new)).or_default();
         match positions.iter().find(|at| self.all[**at].has_same_inputs(&new)) {
             Some(&at) if new.is_changed(files) && !self.all[at].is_changed(files) => {
-                self.all[at] = new
+                self.all[at] = new;
             }
             Some(_) => {}
             None if self.all.len() >= limit => return false,

@@ -171,11 +171,13 @@ pub(super) fn add_edge(
 impl Graph {
     /// Returns the graph with these references and called modules for each declaration.
     pub(super) fn new(
-        edges: Vec<Vec<Edge>>,
+        edges: &[Vec<Edge>],
         workspace_uses: WorkspaceUses,
         called: Vec<Option<Arc<Interface>>>,
     ) -> Self {
-        let nodes = edges.into_iter().map(|edges| Dependent { edges, variables: OnceLock::new() });
+        // The graph is kept for the whole run, so its lists are copied without their spare room.
+        let exact = edges.iter().cloned();
+        let nodes = exact.map(|edges| Dependent { edges, variables: OnceLock::new() });
         let needs_workspace = !workspace_uses.is_empty()
             || called.iter().flatten().any(|module| module.graph.needs_workspace);
         Self { nodes: nodes.collect(), called, workspace_uses, needs_workspace }

@@ -187,7 +187,7 @@ fn infer_for(
         inputs,
         &values.of,
         unmarked_sensitive_outputs,
-        Graph::new(records.edges, records.workspace_uses, called.clone()),
+        Graph::new(&records.edges, records.workspace_uses, called.clone()),
         secrets.declarations.clone(),
     );
     given.files = check_own_files(&facts, &interface, &values.budget, &mut findings);

@@ -98,15 +98,15 @@ pub(super) fn scalar(value: &Type) -> Option<String> {
 }
 
 fn decode_json(text: &Type) -> Outcome {
-    static DECODED: Recent<Type> = Recent::new();
-
     let Some(text) = text.as_str() else { return Ok(None) };
     if text.starts_with('\u{feff}') {
         return invalid(0, "expected JSON without a byte order mark");
     }
 
-    let decode = |text: &str| Some(infer_json(None, text, &json::parse(text).ok()?.value).of);
-    DECODED.get(text, decode).map_or_else(|| invalid(0, "expected valid JSON"), |of| Ok(Some(of)))
+    match json::parse(text) {
+        Ok(document) => Ok(Some(infer_json(None, text, &document.value).of)),
+        Err(_) => invalid(0, "expected valid JSON"),
+    }
 }
 
 fn decode_yaml(text: &Type) -> Outcome {

@@ -47,6 +47,16 @@ fn only_values_that_depend_on_a_change_are_discarded() {
 }
 
 #[test]
+fn without_readers_a_change_discards_everything() {
+    let mut workspace = Workspace { records_readers: false, ..in_memory() };
+    for text in ["1", "22"] {
+        workspace.set_text(Path::new("/a/x.hcl"), Some(text));
+        workspace.apply_changes::<Total>();
+        assert_eq!(workspace.files().get::<Total>(Path::new("/a")).0, text.len());
+    }
+}
+
+#[test]
 fn parent_and_name_agree_with_the_standard_library() {
     for number in 0..4_usize.pow(6) {
         let text: String = (0..6).map(|at| ["", "a", "/", "."][(number >> (2 * at)) % 4]).collect();

@@ -28,7 +28,10 @@ fn sort_key(span: Span) -> u64 {
     u64::from(span.end) << u32::BITS | u64::from(!span.start)
 }
 
-#[expect(clippy::stable_sort_primitive, reason = "it merges the runs, and the unstable sort does not")]
+#[expect(
+    clippy::stable_sort_primitive,
+    reason = "it merges the runs, and the unstable sort does not"
+)]
 fn index_by_span(recorded: &[(Span, Type)]) -> Vec<(u64, u32)> {
     let mut index: Vec<_> = recorded.iter().map(|(span, _)| sort_key(*span)).zip(0..).collect();
     index.sort();

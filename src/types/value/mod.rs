@@ -427,3 +427,20 @@ impl Type {
         self.weight as usize
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+
+    proptest! {
+        #![proptest_config(crate::properties::config())]
+
+        #[test]
+        fn strings_are_normalized(text in "(a{0,140}[eé\u{301}\u{323}\u{212b}\u{1100}\u{1161}]{1,3}){1,3}") {
+            let expected: String = text.nfc().collect();
+            let string = Type::string(text);
+            prop_assert_eq!(string.as_str(), Some(&*expected));
+        }
+    }
+}

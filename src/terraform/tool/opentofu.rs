@@ -5,7 +5,7 @@ use crate::db::{Derived, Files, ParsedFile, SMALL_FILE};
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::{Module, Role, callers, label_count, module_paths, reachable};
 use crate::terraform::providers::LOCK_FILE;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// Files that show the use of OpenTofu, each with the text that it then contains.
 const EVIDENCE: [(&str, &str); 7] = [
@@ -28,9 +28,8 @@ const OWN_SYNTAX: [(&[&str], &[&str]); 5] = [
 ];
 
 /// The kinds of evidence, from the weakest. Syntax does not outweigh a version file, since it can be a mistake.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Evidence {
-    None,
     Syntax,
     File,
 }
@@ -42,24 +41,35 @@ pub(super) fn runs(module: &Module, least: Evidence, files: Files<'_>) -> bool {
     let units = orchestrator(files).deployments_of(&module.directory, files);
     let mut users = modules.chain(units.iter().map(|unit| unit.directory.clone()));
 
-    users.any(|user| files.ancestors(&user).any(|above| *files.get::<Evidence>(above) >= least))
+    let has_evidence = |directory: &Path| {
+        files.get::<HasOwnFile>(directory).0
+            || (least == Evidence::Syntax && files.get::<HasOwnSyntax>(directory).0)
+    };
+    users.any(|user| files.ancestors(&user).any(has_evidence))
 }
 
-// Many modules share their callers and the directories above them.
-impl Derived for Evidence {
+/// Whether a directory has [`Evidence::File`]. Many modules share their callers and the directories above them.
+#[derive(PartialEq, Eq)]
+struct HasOwnFile(bool);
+
+impl Derived for HasOwnFile {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let paths = module_paths(directory, files);
-        if has_marker(directory, files)
-            || paths.iter().any(|path| Role::of_file(path) == Role::OpenTofu)
-        {
-            Self::File
-        } else if paths.iter().any(|path| has_own_syntax(path, files)) {
-            Self::Syntax
-        } else {
-            Self::None
-        }
+        let is_tofu = |path: &PathBuf| Role::of_file(path) == Role::OpenTofu;
+        Self(has_marker(directory, files) || module_paths(directory, files).iter().any(is_tofu))
+    }
+}
+
+/// The same for [`Evidence::Syntax`], which takes much longer to find.
+#[derive(PartialEq, Eq)]
+struct HasOwnSyntax(bool);
+
+impl Derived for HasOwnSyntax {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        Self(module_paths(directory, files).iter().any(|path| has_own_syntax(path, files)))
     }
 }
 

@@ -114,12 +114,14 @@ impl Globs {
     pub(crate) fn unmatched(&self, paths: &[String]) -> Vec<&str> {
         let mut all = Vec::new();
         for part in self.parts.iter().filter(|part| part.moved.is_none()) {
-            for (index, pattern) in part.patterns.iter().enumerate() {
+            for pattern in &part.patterns {
                 let start = literal_start(std::slice::from_ref(pattern));
                 let later = &paths[paths.partition_point(|path| *path < start)..];
 
+                // It is compiled again, since the whole set would try each of its globs.
+                let alone = Self::new(vec![pattern.clone()]).unwrap_or_default();
                 let mut candidates = later.iter().take_while(|path| path.starts_with(&start));
-                if !candidates.any(|path| part.set.matches(path).contains(&index)) {
+                if !candidates.any(|path| alone.matches(Path::new(path))) {
                     all.push(pattern.value.as_str());
                 }
             }

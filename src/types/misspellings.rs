@@ -31,7 +31,10 @@ pub(crate) fn misspelled_attributes(value: &Type, target: &Type) -> Vec<(Vec<Key
                 found.push((path, suggestion));
             }
         } else if let (Some(name), Some(fields)) = (name, target.fields()) {
-            let unset = unset_optional_names(value, fields);
+            // Two fixes must not give two attributes the same name.
+            let mut unset = unset_optional_names(value, fields);
+            unset
+                .retain(|name| !found.iter().any(|(path, taken)| path.len() == 1 && taken == name));
             if let Some(suggestion) = similar_name(name, &unset) {
                 found.push((vec![key()], suggestion.to_owned()));
             }

@@ -28,7 +28,10 @@ impl ModuleContext<'_> {
 
         match editable.min_by_key(|block| !has_versions(block)) {
             Some(block) => Ok((block.file, insert_into(block, code, position)?)),
-            None => self.add_block(&block_around("terraform", code)).ok_or(NOT_BY_HAND.into()),
+            None => self.add_block(&block_around("terraform", code)).ok_or_else(|| {
+                let mut files = self.module.configuration();
+                files.find_map(|(id, _)| self.why_not_rewritable(id)).unwrap_or(NOT_BY_HAND).into()
+            }),
         }
     }
 

@@ -3,7 +3,7 @@
 use super::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
 use super::editor::owning_module;
 use super::environments::declared::{Environments, ValueSource, users_of};
-use super::environments::guess::Guess;
+use super::environments::guess::{Guess, files_of_module_above};
 use super::model::{
     Constants, LocalCalls, Module, ModuleFile, Role, Sources, has_finite_calls, module_paths,
 };
@@ -111,6 +111,8 @@ pub(crate) fn of_plan(directory: &Path, files: Files<'_>) -> Vec<Edge> {
         }
     } else {
         loaded.extend(selected.into_iter().map(|environment| environment.path).chain(shared));
+        let above = Edge::all(Reason::Reads, files_of_module_above(&module, files));
+        collector.edges.extend(above.into_iter().map(Edge::possible));
     }
 
     for path in loaded.iter().filter_map(|path| files.file(directory, path)) {

@@ -11,7 +11,9 @@ use crate::sort;
 use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::editor::nearest_module;
 use crate::terraform::evaluation::MAX_EVALUATIONS;
-use crate::terraform::model::{FileDefinitions, Module, Role, SymbolKind, callers};
+use crate::terraform::model::{
+    FileDefinitions, Module, Role, SymbolKind, callers, has_configuration,
+};
 use crate::terraform::purpose::Purpose;
 use crate::terraform::typing::inputs::load_order;
 use std::collections::BTreeSet;
@@ -219,8 +221,9 @@ pub(crate) fn stray_files(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
     let is_stray = |path: &&PathBuf| {
         let is_guessed = |owner: PathBuf| {
             let Guess { automatic, shared, selected, .. } = Guess::of(&files.get(&owner), files);
-            let selected = selected.iter().map(|environment| &environment.path);
-            automatic.iter().chain(&shared).chain(selected).any(|used| used == *path)
+            let certain =
+                selected.iter().filter(|found| !found.is_doubtful).map(|found| &found.path);
+            automatic.iter().chain(&shared).chain(certain).any(|used| used == *path)
         };
         Role::of_file(path) == Role::Values
             && Candidate::new((*path).clone(), &files.get(path), module)
@@ -230,6 +233,20 @@ pub(crate) fn stray_files(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
     };
     let tree = files.tree(&module.directory);
     tree.files().map(|entry| &entry.path).filter(is_stray).cloned().collect()
+}
+
+/// Returns the doubtful environments of the module above that fit this one, as `env/dev-cluster.tfvars` may fit `cluster`.
+pub(crate) fn files_of_module_above(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
+    let above = files.ancestors(&module.directory).nth(1);
+    let Some(above) = above.filter(|above| has_configuration(above, files)) else {
+        return Vec::new();
+    };
+
+    let selected = Guess::of(&files.get(above), files).selected.into_iter();
+    let doubtful = selected.filter(|found| found.is_doubtful).map(|found| found.path);
+    let candidates =
+        doubtful.filter_map(|path| Candidate::new(path.clone(), &files.get(&path), module));
+    candidates.filter(|file| file.fits).map(|file| file.path).collect()
 }
 
 /// Checks for `env/dev.tfvars` and `env/prod.tfvars`, or for `dev/main.tfvars` and `prod/main.tfvars`.

@@ -235,18 +235,19 @@ pub(crate) fn stray_files(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
     tree.files().map(|entry| &entry.path).filter(is_stray).cloned().collect()
 }
 
-/// Returns the doubtful environments of the module above that fit this one, as `env/dev-cluster.tfvars` may fit `cluster`.
+/// Returns the files of the module above that fit this one better, as `env/dev-cluster.tfvars` may fit `cluster`.
 pub(crate) fn files_of_module_above(module: &Module, files: Files<'_>) -> Vec<PathBuf> {
     let above = files.ancestors(&module.directory).nth(1);
     let Some(above) = above.filter(|above| has_configuration(above, files)) else {
         return Vec::new();
     };
 
-    let selected = Guess::of(&files.get(above), files).selected.into_iter();
-    let doubtful = selected.filter(|found| found.is_doubtful).map(|found| found.path);
-    let candidates =
-        doubtful.filter_map(|path| Candidate::new(path.clone(), &files.get(&path), module));
-    candidates.filter(|file| file.fits).map(|file| file.path).collect()
+    let fits_better = |found: &GuessedEnvironment| {
+        let here = Candidate::new(found.path.clone(), &files.get(&found.path), module);
+        here.is_some_and(|here| here.fits && here.variables.len() > found.variables.len())
+    };
+    let selected = Guess::of(&files.get(above), files).selected;
+    selected.into_iter().filter(fits_better).map(|found| found.path).collect()
 }
 
 /// Checks for `env/dev.tfvars` and `env/prod.tfvars`, or for `dev/main.tfvars` and `prod/main.tfvars`.

@@ -168,7 +168,7 @@ fn encode_text(text: &str, charset: &str) -> Option<Vec<u8>> {
         "UTF-8" => Some(text.into()),
         "UTF-16LE" => Some(text.encode_utf16().flat_map(u16::to_le_bytes).collect()),
         "UTF-16BE" => Some(text.encode_utf16().flat_map(u16::to_be_bytes).collect()),
-        "ISO-8859-1" => text.chars().map(|c| c.try_into().ok()).collect(),
+        "ISO-8859-1" => text.chars().map(|c| u8::try_from(c).ok()).collect(),
         _ => None,
     }
 }

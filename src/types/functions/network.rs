@@ -35,7 +35,7 @@ impl Network {
             return Some(Self { address: address.into(), bits: 128, host_bits: 0 });
         }
         let octets: Vec<u8> =
-            text.split('.').map(|octet| octet.parse().ok()).collect::<Option<_>>()?;
+            text.split('.').map(|octet| octet.parse::<u8>().ok()).collect::<Option<_>>()?;
         let address = u32::from_be_bytes(octets.try_into().ok()?);
         Some(Self { address: address.into(), bits: 32, host_bits: 0 })
     }

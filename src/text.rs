@@ -145,7 +145,7 @@ pub(crate) fn contains_rare(text: &str, part: &str) -> bool {
 
 /// Like [`str::contains`], but faster for a text of the size of a file.
 pub(crate) fn file_contains(text: &str, part: &str) -> bool {
-    // Setting up the faster search takes as long as searching this many bytes.
+    // Setting up the faster search takes as long as searching 2 KB without it.
     if text.len() < 2048 {
         return text.contains(part);
     }

@@ -96,11 +96,8 @@ impl Observed {
         }
 
         // A traversal is observed twice in a row: after its last step, and as an expression.
-        if self
-            .values
-            .last()
-            .is_none_or(|(last, earlier)| *last != (file, span) || earlier != value)
-        {
+        let is_same = |(place, earlier): &(_, Type)| *place == (file, span) && earlier == value;
+        if !self.values.last().is_some_and(is_same) {
             self.values.push(((file, span), value.clone()));
         }
     }

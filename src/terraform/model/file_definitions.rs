@@ -43,7 +43,7 @@ pub(crate) struct FileDefinitions {
     pub(crate) backend: Option<Span>,
     /// The labels of the `check` blocks.
     pub(crate) checks: Vec<Place>,
-    /// Whether it has a block that nothing above is read from, such as `moved`. Few files do.
+    /// Whether it has a top-level block of another type, such as `moved` or `import`. Few files do.
     pub(crate) has_other_blocks: bool,
     /// Whether a variable has a type in quotes, as in `type = "string"`.
     pub(crate) has_quoted_type: bool,

@@ -25,7 +25,7 @@ impl<'t> JsonNode<'t> {
         Self { root, key: property, labels: [None; MAX_LABELS], property, value: &property.value }
     }
 
-    /// Checks whether it has this name. It is rare, and would keep [`Node::is`](super::Node::is) from being inlined.
+    /// Checks whether it has this name. JSON is rare, so this stays out of [`Node::is`](super::Node::is).
     #[cold]
     pub(super) fn is(&self, text: &str, name: &str) -> bool {
         self.key.name.value(text) == name

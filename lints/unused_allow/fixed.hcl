@@ -11,8 +11,7 @@ service "mail" {
   list = [
     { a = 1 },
     /* rf-lint: allow(duplicate-object-key) */ { a = 1, a = 2 },
-    { b = 1 }, /* rf-lint: allow(suspicious)
-    on two lines */
+    { b = 1 }, /* on two lines */
   ]
   port = 80
 

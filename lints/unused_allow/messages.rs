@@ -2,7 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::edit::{Edit, Fix, Safety};
 use crate::span::Span;
 use crate::text::listed;
 
@@ -16,10 +16,11 @@ pub(crate) enum Reason {
     Allowed(Vec<Span>),
 }
 
-/// Reports an unused `allow` comment. `removal` removes the comment.
-pub(crate) fn comment(span: Span, removal: Edit, reason: Reason) -> Diagnostic {
+/// Reports an `allow` whose names are all unused. `removal` removes it with its reason.
+pub(crate) fn comment(span: Span, removal: Edit, safety: Safety, reason: Reason) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, "unused `allow` comment");
-    explained(diagnostic, reason).fix(Fix::safe("remove the comment", [removal]))
+    let fix = Fix { safety, ..Fix::safe("remove the comment", [removal]) };
+    explained(diagnostic, reason).fix(fix)
 }
 
 /// Reports unused `names` in an `allow` comment. `removal` removes the names.

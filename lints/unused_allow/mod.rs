@@ -9,6 +9,6 @@ declare_lint! {
     group: Style,
     summary: "`allow` comment that does not suppress a diagnostic",
     languages: [All],
-    fix: Safe,
+    fix: Either,
     reported_for: File,
 }

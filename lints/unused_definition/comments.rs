@@ -1,7 +1,7 @@
 //! Decides which comments are removed with a definition. A comment stays if it may be about anything else.
 
 use crate::span::Span;
-use crate::syntax::comments::with_comments;
+use crate::syntax::comments::{looks_like_code, with_comments};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
 use std::ops::Range;
@@ -106,7 +106,7 @@ fn heading_of_only_item(
     let starts_line = start == 0 || tokens[start - 1].kind.ends_line();
     let is_about_more = |token: &Token| {
         let comment = token.text(text).to_lowercase();
-        is_code(&comment) || ABOUT_FILE.iter().any(|word| comment.contains(word))
+        looks_like_code(&comment) || ABOUT_FILE.iter().any(|word| comment.contains(word))
     };
     (starts_line && heading.iter().any(has_ruler) && !heading.iter().any(is_about_more))
         .then_some(start)
@@ -117,7 +117,7 @@ fn must_stay(token: Token, text: &str, is_in_heading: bool) -> bool {
     let comment = token.text(text);
     let is_directive = DIRECTIVES.iter().any(|part| comment.contains(part));
     token.kind.is_comment()
-        && ((is_in_heading && !is_directive) || is_ruler(comment) || is_code(comment))
+        && ((is_in_heading && !is_directive) || is_ruler(comment) || looks_like_code(comment))
 }
 
 /// An item that follows another one, and has no comment of its own.
@@ -151,17 +151,4 @@ fn is_ruler(comment: &str) -> bool {
     let comment = comment.trim_end();
     let is_only_signs = comment.len() > 2 && comment.chars().all(|c| " #*-/=".contains(c));
     is_only_signs || ["#####", "-----", "=====", "*****"].iter().any(|line| comment.contains(line))
-}
-
-/// Checks whether a comment has a line that looks like HCL, such as `# port = 80`, `# locals {` or `# ]`.
-fn is_code(comment: &str) -> bool {
-    comment.lines().any(|line| {
-        let line = line.trim_matches(|c: char| c.is_whitespace() || "#/*".contains(c));
-        let is_name = |name: &str| {
-            !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || "_-\"".contains(c))
-        };
-
-        let is_attribute = line.split_once('=').is_some_and(|(name, _)| is_name(name.trim_end()));
-        is_attribute || line.ends_with(['{', '[', '}']) || line.starts_with(['}', ']', ')'])
-    })
 }

@@ -284,7 +284,8 @@ impl Directives {
         diagnostics: Vec<Diagnostic>,
         ran: impl Fn(&Lint) -> bool,
     ) -> (Vec<Diagnostic>, Vec<Diagnostic>) {
-        self.suppress(diagnostics, |name| find(name).is_some_and(&ran))
+        let (kept, unused) = self.suppress(diagnostics, |name| find(name).is_some_and(&ran));
+        (kept, unused.into_iter().map(|unused| unused.diagnostic).collect())
     }
 }
 

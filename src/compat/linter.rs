@@ -67,6 +67,7 @@ impl LintedFile {
             is_conclusive: &|name| {
                 whole_root || lint::Declaration::named(name).is_some_and(|lint| !lint.needs_unit())
             },
+            depends_on_inputs: &|_, _| false,
             refuted: self.refuted,
         };
         let all = self.diagnostics.into_iter().map(FullDiagnostic::from).collect();

@@ -159,6 +159,18 @@ impl Declaration {
             || self.passes.iter().any(|pass| pass.reads_unit())
     }
 
+    /// Checks whether the values of variables may cause its diagnostics. Advice is about the code alone.
+    pub(crate) fn may_read_values(&self) -> bool {
+        let finds_mistakes =
+            self.finds_errors() || matches!(self.group, Group::Suspicious | Group::Limits);
+        let is_inferred = self.finds_errors() && self.reported_for.is_some();
+
+        finds_mistakes
+            && (self.needs_unit() || is_inferred)
+            && !self.reads_only_names
+            && !self.is_self_contained
+    }
+
     /// Checks whether its diagnostics mean that a file is invalid.
     pub(crate) fn finds_errors(&self) -> bool {
         matches!(self.group, Group::Correctness | Group::Schema)

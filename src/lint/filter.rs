@@ -1,8 +1,9 @@
 //! Selecting the diagnostics of a file that are reported: those of enabled lints that are not
 //! suppressed.
 
-use super::Directives;
+use super::{Directives, UnusedSuppression};
 use crate::diagnostic::{Assumptions, Diagnostic};
+use crate::edit::Safety;
 use crate::full_diagnostic::FullDiagnostic;
 use crate::messages::{duplicate_attribute, duplicate_object_key};
 use crate::span::Span;
@@ -36,6 +37,8 @@ pub(crate) struct Filter<'a> {
     /// Checks whether the lint with a name had all that it needs. If not, its suppressions are not
     /// reported as unused.
     pub(crate) is_conclusive: &'a dyn Fn(&str) -> bool,
+    /// Checks whether a run with other inputs may report the lint with a name in a span.
+    pub(crate) depends_on_inputs: &'a dyn Fn(&str, Span) -> bool,
     /// The assumptions that do not hold. A diagnostic that makes one of them is dropped.
     pub(crate) refuted: Assumptions,
 }
@@ -55,7 +58,24 @@ impl Filter<'_> {
         diagnostics.retain(|found| is_wanted(found));
         let (mut kept, unused) = self.directives.suppress(diagnostics, has_run);
         kept.retain(|found| !found.assumptions.meet(self.refuted) && !found.is_superseded());
-        kept.extend(unused.into_iter().filter(is_wanted).map(FullDiagnostic::from));
+
+        for suppression in unused {
+            if is_wanted(&suppression.diagnostic) {
+                kept.push(self.report_unused(suppression));
+            }
+        }
         kept
+    }
+
+    /// Returns the diagnostic for an unused suppression. A hook must not remove a suppression that CI needs, so
+    /// the fix is unsafe if other inputs may cause a diagnostic.
+    fn report_unused(&self, mut unused: UnusedSuppression) -> FullDiagnostic {
+        if unused.any_lint(self.depends_on_inputs)
+            && let Some(fix) = &mut unused.diagnostic.fix
+        {
+            fix.safety = Safety::Unsafe;
+            fix.message.push_str(", unless a run with other inputs needs it");
+        }
+        unused.diagnostic.into()
     }
 }

@@ -117,6 +117,10 @@ impl File {
         }
     }
 
+    fn is_generated(&self) -> bool {
+        self.checked().is_some_and(|checked| checked.linted.is_generated)
+    }
+
     /// Returns the text of the last check.
     pub(super) fn text(&self) -> Option<&str> {
         Some(&self.checked()?.linted.report.text)
@@ -177,10 +181,12 @@ impl File {
             from_tables.for_each(|found| found.text_mut().doubt());
         }
 
+        let coverage = Coverage::of(self, project);
         let filter = Filter {
             directives,
             is_wanted: &|name| settings.reports(name) || settings.unselected.contains(&name),
-            is_conclusive: &|name| Coverage::of(self, project).is_conclusive(name),
+            is_conclusive: &|name| coverage.is_conclusive(name),
+            depends_on_inputs: &|name, span| coverage.depends_on_inputs(name, span),
             refuted: checked.refuted,
         };
         let mut found = filter.apply(found);
@@ -226,7 +232,8 @@ impl File {
         }
 
         let is_writable = |path| {
-            project.position(path).is_some_and(|at| project.files[at].purpose == Purpose::Requested)
+            let Some(at) = project.position(path) else { return false };
+            project.files[at].purpose == Purpose::Requested && !project.files[at].is_generated()
         };
         let mut edited = diagnostic.other_edits().iter().map(|other| &*other.file.path);
         let other = edited.find(|path| !is_writable(path));
@@ -239,6 +246,8 @@ impl File {
         } else if self.purpose == Purpose::Dependency {
             let directory = project.workspace.files().shown_directory(parent(&self.key));
             format!("the file is not in the run; add `{}` to the paths", directory.display())
+        } else if self.is_generated() {
+            "the file is marked as generated".to_owned()
         } else if checked.is_pinned {
             "a hash pins the text of the file".to_owned()
         } else if checked.linted.template.is_some() {

@@ -62,6 +62,19 @@ pub fn above(tokens: &[Token], first: usize) -> usize {
     start
 }
 
+/// Checks whether a comment has a line that looks like HCL, such as `# port = 80`, `# locals {` or `# ]`.
+pub(crate) fn looks_like_code(comment: &str) -> bool {
+    comment.lines().any(|line| {
+        let line = line.trim_matches(|c: char| c.is_whitespace() || "#/*".contains(c));
+        let is_name = |name: &str| {
+            !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || "_-\"".contains(c))
+        };
+
+        let is_attribute = line.split_once('=').is_some_and(|(name, _)| is_name(name.trim_end()));
+        is_attribute || line.ends_with(['{', '[', '(', '}']) || line.starts_with(['}', ']', ')'])
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -3,10 +3,12 @@
 pub(crate) mod byte_scan;
 pub mod comments;
 pub(crate) mod conflict;
+pub(crate) mod directives;
 pub mod document;
 pub mod duplicates;
 pub mod escape;
 pub(crate) mod fingerprint;
+pub(crate) mod generated;
 pub(crate) mod hcl1;
 pub mod invisible_chars;
 pub mod json;

@@ -4,12 +4,10 @@
 use super::Document;
 use crate::messages::{constant_conditional, interpolation_only, redundant_parentheses};
 use crate::syntax::comments::with_comments;
+use crate::syntax::directives::{self, CommentPosition, MARK};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::Token;
 use crate::text::contains_rare;
-
-/// The start of a suppression.
-const MARK: &str = "rf-lint:";
 
 /// The lints that report what the canonical form replaces.
 const LINTS: [&str; 3] =
@@ -64,13 +62,21 @@ fn line_end(doc: &Document, token: usize) -> usize {
     length.map_or(doc.tokens.len(), |length| token + length + 1)
 }
 
-/// Returns the names in `rf-lint: KEYWORD(…)`, if a token is such a comment.
+/// Returns the names in each `rf-lint: KEYWORD(…)` of a token.
 fn names<'a>(doc: &Document<'a>, token: &Token, keyword: &str) -> impl Iterator<Item = &'a str> {
-    let list = || {
-        let comment = token.kind.is_comment().then(|| token.text(doc.text))?;
-        let words = comment.trim_start_matches(['#', '/', '*']).trim_start().strip_prefix(MARK)?;
-        let (start, rest) = words.split_once('(')?;
-        (start.trim() == keyword).then_some(rest.split_once(')')?.0)
-    };
-    list().into_iter().flat_map(|list| list.split(',').map(str::trim))
+    let comment = if token.kind.is_comment() { token.text(doc.text) } else { "" };
+    let words = comment.trim_start_matches(['#', '/', '*']);
+
+    // Keeping a value does no harm, so a comment also counts if it may be code that is commented out.
+    let mut names = Vec::new();
+    for directive in directives::find(words, CommentPosition::AfterCode) {
+        let call = &words[directive.range][MARK.len()..];
+        if let Some((name, rest)) = call.split_once('(')
+            && name.trim() == keyword
+            && let Some((list, _)) = rest.split_once(')')
+        {
+            names.extend(list.split(',').map(str::trim));
+        }
+    }
+    names.into_iter()
 }

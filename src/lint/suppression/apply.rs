@@ -4,7 +4,7 @@
 //! target of a name in `allow(…)` is the lint or set of lints that the name refers to.
 
 use super::parse::Target;
-use super::spans::{InnerSpans, OuterSpans};
+use super::spans::{InnerSpans, OuterSpans, first_byte};
 use super::{Allow, Directives, Name, tflint};
 use crate::diagnostic::Diagnostic;
 use crate::edit::Edit;
@@ -17,6 +17,29 @@ use std::collections::HashMap;
 /// For each name in an [`Allow`], whether it has suppressed a diagnostic.
 type UsedNames = Vec<bool>;
 
+/// An `allow` with names that suppress no diagnostic.
+pub(crate) struct UnusedSuppression {
+    /// The diagnostic of `unused-allow`, whose fix removes the names.
+    pub(crate) diagnostic: Diagnostic,
+    /// The targets of the removed names, unless another `allow` has them too.
+    targets: Vec<Target>,
+    cover: Option<Span>,
+}
+
+impl UnusedSuppression {
+    /// Checks whether `test` accepts one of the lints that the fix stops suppressing, with the cover.
+    pub(crate) fn any_lint(&self, test: impl Fn(&str, Span) -> bool) -> bool {
+        let Some(cover) = self.cover else { return false };
+        self.targets.iter().flat_map(|target| target.lints()).any(|lint| test(lint, cover))
+    }
+}
+
+impl Borrow<Diagnostic> for UnusedSuppression {
+    fn borrow(&self) -> &Diagnostic {
+        &self.diagnostic
+    }
+}
+
 impl Directives {
     /// Returns the `diagnostics` that are not suppressed, and a diagnostic of `unused-allow` for
     /// each suppression with unused names.
@@ -27,7 +50,7 @@ impl Directives {
         &self,
         diagnostics: Vec<D>,
         has_run: impl Fn(&str) -> bool,
-    ) -> (Vec<D>, Vec<Diagnostic>) {
+    ) -> (Vec<D>, Vec<UnusedSuppression>) {
         let (mut kept, unused) = self.apply_allows(diagnostics, has_run);
 
         if !self.tflint_covers.is_empty() {
@@ -42,7 +65,7 @@ impl Directives {
         &self,
         diagnostics: Vec<D>,
         has_run: impl Fn(&str) -> bool,
-    ) -> (Vec<D>, Vec<Diagnostic>) {
+    ) -> (Vec<D>, Vec<UnusedSuppression>) {
         if self.allows.is_empty() {
             return (diagnostics, Vec::new());
         }
@@ -66,7 +89,7 @@ impl Directives {
     ) -> Vec<D> {
         let mut spans_by_lint: HashMap<&'static str, Vec<Span>> = HashMap::new();
         for diagnostic in diagnostics.iter().map(D::borrow) {
-            spans_by_lint.entry(diagnostic.lint).or_default().push(diagnostic.span);
+            spans_by_lint.entry(diagnostic.lint).or_default().push(first_byte(diagnostic.span));
         }
 
         let mut covers_by_lint = HashMap::new();
@@ -83,7 +106,9 @@ impl Directives {
 
         diagnostics.retain(|diagnostic| {
             let Diagnostic { lint, span, .. } = diagnostic.borrow();
-            covers_by_lint.get(lint).is_none_or(|covers| !covers.any_around(*span, None))
+            covers_by_lint
+                .get(lint)
+                .is_none_or(|covers| !covers.any_around(first_byte(*span), None))
         });
         diagnostics
     }
@@ -93,7 +118,7 @@ impl Directives {
         &self,
         used: &mut [UsedNames],
         has_run: impl Fn(&str) -> bool,
-    ) -> Vec<Diagnostic> {
+    ) -> Vec<UnusedSuppression> {
         // `allow(unused-allow)` is used if it suppresses the diagnostic about a different unused name. So
         // the names that do not include `unused-allow` are checked first.
         let includes_unused_allow = |target: Target| target.includes(unused_allow::NAME);
@@ -163,7 +188,7 @@ impl Allow {
         is_match: impl Fn(Target) -> bool,
         used: &[bool],
         has_run: impl Fn(&str) -> bool,
-    ) -> Option<Diagnostic> {
+    ) -> Option<UnusedSuppression> {
         let mut is_unused = Vec::with_capacity(self.names.len());
         for (name, is_used) in self.names.iter().zip(used) {
             is_unused.push(match name.target {
@@ -172,7 +197,17 @@ impl Allow {
             });
         }
 
-        is_unused.contains(&true).then(|| self.unused_diagnostic(&is_unused))
+        if !is_unused.contains(&true) {
+            return None;
+        }
+
+        let targets = true_indices(&is_unused)
+            .map(|index| &self.names[index])
+            .filter(|name| name.duplicate_of.is_none())
+            .filter_map(|name| name.target)
+            .collect();
+        let diagnostic = self.unused_diagnostic(&is_unused);
+        Some(UnusedSuppression { diagnostic, targets, cover: self.cover })
     }
 
     /// Returns the diagnostic about the unused names, of which there is at least one.
@@ -191,7 +226,12 @@ impl Allow {
         };
 
         if unused.len() == self.names.len() {
-            return unused_allow::comment(self.span, self.removal.clone(), reason);
+            return unused_allow::comment(
+                self.span,
+                self.removal.clone(),
+                self.removal_safety,
+                reason,
+            );
         }
 
         let targets = unused.iter().filter_map(|name| name.target);

@@ -14,6 +14,10 @@ pub(super) struct TokenCursor<'a> {
     previous: Option<usize>,
     /// The brackets around the current token, from the outside to the inside.
     open_brackets: Vec<OpenBracket>,
+    /// The number of those brackets that were opened on earlier lines.
+    brackets_of_earlier_lines: usize,
+    /// The index of the outermost bracket that was opened on an earlier line, and closed on this line.
+    closed_on_line: Option<usize>,
     /// For each opening bracket, the index of its closing one. Computed on demand.
     closing_brackets: Vec<usize>,
     /// The token at which [`Self::next_code`] stopped last.
@@ -26,7 +30,8 @@ pub(super) struct TokenCursor<'a> {
 
 /// A bracket that is not closed at the current token.
 struct OpenBracket {
-    kind: TokenKind,
+    /// The index of its token.
+    index: usize,
     /// The last result of [`TokenCursor::end_of_element`] in this bracket.
     element_end: usize,
 }
@@ -38,6 +43,8 @@ impl<'a> TokenCursor<'a> {
             tokens,
             previous: None,
             open_brackets: Vec::new(),
+            brackets_of_earlier_lines: 0,
+            closed_on_line: None,
             closing_brackets: Vec::new(),
             cached_next_code: 0,
             cached_end: None,
@@ -53,10 +60,37 @@ impl<'a> TokenCursor<'a> {
         }
 
         if kind.opens() {
-            self.open_brackets.push(OpenBracket { kind, element_end: 0 });
+            self.open_brackets.push(OpenBracket { index, element_end: 0 });
         } else if kind.closes() {
-            self.open_brackets.pop();
+            let closed = self.open_brackets.pop();
+            if self.open_brackets.len() < self.brackets_of_earlier_lines {
+                self.brackets_of_earlier_lines = self.open_brackets.len();
+                self.closed_on_line = closed.map(|bracket| bracket.index);
+            }
+        } else if kind.ends_line() {
+            self.brackets_of_earlier_lines = self.open_brackets.len();
+            self.closed_on_line = None;
         }
+    }
+
+    /// Returns the index of the first bracket on an earlier line that the current line has closed.
+    pub(super) const fn start_of_brackets_closed_on_line(&self) -> Option<usize> {
+        self.closed_on_line
+    }
+
+    /// Returns the index of the token that closes all brackets which the current line has left open.
+    pub(super) fn end_of_brackets_opened_on_line(&mut self) -> Option<usize> {
+        let outermost = self.open_brackets.get(self.brackets_of_earlier_lines)?.index;
+        let closing = self.closing_bracket(outermost);
+        (closing < self.tokens.len()).then_some(closing)
+    }
+
+    /// Returns the index of the bracket that closes the one at `opening`, or else the number of tokens.
+    fn closing_bracket(&mut self, opening: usize) -> usize {
+        if self.closing_brackets.is_empty() {
+            self.closing_brackets = match_brackets(self.tokens);
+        }
+        self.closing_brackets[opening]
     }
 
     /// Returns the index of the previous token on the same line that is not a comment.
@@ -127,17 +161,14 @@ impl<'a> TokenCursor<'a> {
     }
 
     fn find_end_of_element(&mut self, start: usize) -> usize {
-        if self.closing_brackets.is_empty() {
-            self.closing_brackets = match_brackets(self.tokens);
-        }
-        let is_in_object =
-            self.open_brackets.last().is_some_and(|bracket| bracket.kind == TokenKind::OpenBrace);
+        let innermost = self.open_brackets.last().map(|bracket| self.tokens[bracket.index].kind);
+        let is_in_object = innermost == Some(TokenKind::OpenBrace);
 
         let mut index = start;
         while let Some(token) = self.tokens.get(index) {
             match token.kind {
                 kind if kind.closes() => return index,
-                kind if kind.opens() => index = self.closing_brackets[index],
+                kind if kind.opens() => index = self.closing_bracket(index),
                 TokenKind::Comma => return index + 1,
                 // In an object, a line break also ends an element.
                 kind if is_in_object && kind.ends_line() => return index,

@@ -6,6 +6,7 @@ use super::format::{self, SkipPlacement};
 use super::parse::Scope;
 use super::{Cover, Directives, parse, tflint};
 use crate::span::Span;
+use crate::syntax::directives::CommentPosition;
 use crate::syntax::json::{Kind, Property, Value, removal};
 
 /// Collects the suppressions in `text`. `custom` are the names of the custom lints.
@@ -72,7 +73,8 @@ impl Object<'_> {
                 directives.tflint_covers.extend(covers);
             }
 
-            if let Some(parsed) = parse::parse_comment(content, &to_span, custom) {
+            for parsed in parse::parse_comment(content, CommentPosition::OwnLine, &to_span, custom)
+            {
                 let find_cover = |scope| match scope {
                     Scope::Item => Cover::Span(self.cover),
                     Scope::File if is_at_start_of_file => Cover::Span(whole_file),

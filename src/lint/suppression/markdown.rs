@@ -6,6 +6,7 @@ use super::{Cover, Directives};
 use crate::edit::Edit;
 use crate::fmt::skip::Skip;
 use crate::span::Span;
+use crate::syntax::directives::CommentPosition;
 use crate::syntax::markdown::{Comment, Markdown};
 use std::ops::Range;
 
@@ -39,7 +40,7 @@ impl Directives {
                 content.start as usize - "<!--".len(),
                 content.end as usize + "-->".len(),
             );
-            if let Some(parsed) = parse_comment(words, &to_span, custom_names) {
+            for parsed in parse_comment(words, CommentPosition::OwnLine, &to_span, custom_names) {
                 directives.add(parsed, &to_span, cover, || Edit::delete(whole));
             }
         }

@@ -3,9 +3,9 @@
 //! They are collected when a file is read, and applied when all of its diagnostics are known, so
 //! that unused ones can be reported. The span in which a suppression applies is called its cover.
 //! For a comment above an item (an attribute or a block), the cover reaches from the comment to the end of
-//! the item.
+//! the item. A diagnostic is suppressed if it starts in the cover.
 //!
-//! `parse` parses a suppression, `native`, `json` and `markdown` determine its cover and how it is removed, and
+//! `parse` parses a suppression, `native`, `json` and `markdown` determine its cover and how its comment is removed, and
 //! `apply` filters the diagnostics. `format` checks comments for the formatter.
 
 mod apply;
@@ -21,6 +21,7 @@ mod spans;
 mod tests;
 mod tflint;
 
+pub(crate) use apply::UnusedSuppression;
 pub use insert::suppress;
 pub(crate) use insert::suppress_any;
 pub(crate) use native::comment_allows;
@@ -28,15 +29,16 @@ pub(crate) use tflint::TflintComments;
 
 use super::Declaration;
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::edit::{Edit, Safety};
 use crate::fmt::skip;
 use crate::messages::unknown_directive;
 use crate::span::Span;
+use crate::syntax::directives;
 use crate::syntax::json::Document;
 use crate::syntax::outline::Outline;
 use crate::syntax::token::Token;
 use memchr::memmem::Finder;
-use parse::{ParsedComment, Scope, Target, ToSpan};
+use parse::{ParsedDirective, Scope, Target, ToSpan};
 use std::collections::HashMap;
 use std::sync::{Arc, LazyLock};
 
@@ -60,8 +62,10 @@ struct Allow {
     /// The span that it covers, if there is any.
     cover: Option<Span>,
     names: Vec<Name>,
-    /// The edit that removes the whole comment.
+    /// The edit that removes it with its reason, and the comment if that has nothing else.
     removal: Edit,
+    /// Whether it is certain that `removal` only deletes a directive, and not a part of a sentence.
+    removal_safety: Safety,
 }
 
 /// A name in an `allow`.
@@ -156,26 +160,26 @@ impl Directives {
         std::mem::take(&mut self.errors)
     }
 
-    /// Adds the suppression and the errors of a comment. `find_cover` and `removal` depend on the
-    /// syntax around the comment, and are only called if they are needed.
+    /// Adds the suppression and the errors of a directive. `find_cover` and `remove_comment` depend on
+    /// the syntax around its comment, and are only called if they are needed.
     fn add(
         &mut self,
-        comment: ParsedComment,
+        directive: ParsedDirective,
         to_span: ToSpan<'_>,
         find_cover: impl FnOnce(Scope) -> Cover,
-        removal: impl FnOnce() -> Edit,
+        remove_comment: impl FnOnce() -> Edit,
     ) {
-        self.errors.extend(comment.errors);
+        self.errors.extend(directive.errors);
 
         // Like `allow-file`, `schema(…)` has to come before the first item.
-        if let Some(range) = comment.schema {
+        if let Some(range) = directive.schema {
             if matches!(find_cover(Scope::File), Cover::TooLate) {
                 self.errors.push(unknown_directive::too_late(to_span(range), "schema"));
             }
             return;
         }
 
-        let Some(allow) = comment.allow else { return };
+        let Some(allow) = directive.allow else { return };
         let span = to_span(allow.range);
         let cover = match find_cover(allow.scope) {
             Cover::Nothing => None,
@@ -200,7 +204,14 @@ impl Directives {
             };
             names.push(Name { span, target, duplicate_of });
         }
-        self.allows.push(Allow { span, cover, names, removal: removal() });
+
+        let removal = match directive.place.removal {
+            Some(range) => Edit::delete(to_span(range)),
+            None => remove_comment(),
+        };
+        let removal_safety =
+            if directive.place.is_in_sentence { Safety::Unsafe } else { Safety::Safe };
+        self.allows.push(Allow { span, cover, names, removal, removal_safety });
     }
 
     /// Records the name at `span`. Returns the span of the earlier name that it duplicates, if any.
@@ -223,7 +234,7 @@ impl Directives {
 /// A JSON string with escapes in the prefix is not a directive.
 fn may_contain_directives(text: &str) -> bool {
     static PREFIXES: LazyLock<[Finder; 3]> =
-        LazyLock::new(|| [parse::MARK, skip::MARK, tflint::MARK].map(Finder::new));
+        LazyLock::new(|| [directives::MARK, skip::MARK, tflint::MARK].map(Finder::new));
 
     PREFIXES.iter().any(|prefix| prefix.find(text.as_bytes()).is_some())
 }

@@ -1,16 +1,19 @@
 //! Suppressions in the comments of native syntax.
 //!
 //! A suppression on its own line, or before any code on its line, covers the next item or, inside a
-//! value, the next element. After code on its line, it covers the innermost item that contains the
-//! code. An item is an attribute or a block, and the covered span is called the cover.
+//! value, the next element. After code, it covers its line, and each value or block that starts or ends
+//! in that line. An item is an attribute or a block, and the covered span is called the cover.
 //!
 //! ```hcl
 //! # rf-lint: allow(NAME) covers the whole attribute
 //! ports = [
 //!   # rf-lint: allow(NAME) covers only the element `80`
 //!   80,
-//!   443, # rf-lint: allow(NAME) covers the whole attribute
-//! ]
+//!   443, # rf-lint: allow(NAME) covers only this line
+//!   { # rf-lint: allow(NAME) covers the object
+//!     from = 8000
+//!   },
+//! ] # rf-lint: allow(NAME) covers the whole attribute
 //! ```
 
 use super::cursor::TokenCursor;
@@ -19,9 +22,9 @@ use super::parse::Scope;
 use super::{Cover, Directives, parse, tflint};
 use crate::edit::Edit;
 use crate::fmt::skip::{Skip, applies_to_item};
-use crate::lints::missing_required_version;
 use crate::source::text::{BOM, has_bom};
 use crate::span::Span;
+use crate::syntax::directives::CommentPosition;
 use crate::syntax::outline::{Item, Outline};
 use crate::syntax::token::{Token, TokenKind};
 use std::cell::OnceCell;
@@ -54,7 +57,11 @@ pub(super) fn collect(
 
             add_tflint_covers(index, content, &mut locator, &mut directives.tflint_covers);
 
-            if let Some(parsed) = parse::parse_comment(content, &to_span, custom_names) {
+            let position = match locator.cursor.previous_code_on_line() {
+                Some(_) => CommentPosition::AfterCode,
+                None => CommentPosition::OwnLine,
+            };
+            for parsed in parse::parse_comment(content, position, &to_span, custom_names) {
                 let find_cover = |scope| locator.find_cover(index, scope);
                 directives.add(parsed, &to_span, find_cover, || removal_edit(text, tokens, index));
             }
@@ -67,10 +74,11 @@ pub(super) fn collect(
 /// Checks whether a `comment`, with its delimiters, is a suppression of the built-in `lint`.
 pub(crate) fn comment_allows(comment: &str, lint: &str) -> bool {
     let (_, content) = strip_delimiters(comment);
-    let parsed = parse::parse_comment(content, &Span::from, &[]);
-    let Some(allow) = parsed.and_then(|parsed| parsed.allow) else { return false };
+    let directives = parse::parse_comment(content, CommentPosition::AfterCode, &Span::from, &[]);
 
-    allow.names.iter().filter_map(|name| name.target).any(|target| target.includes(lint))
+    let names =
+        directives.into_iter().filter_map(|parsed| parsed.allow).flat_map(|allow| allow.names);
+    names.filter_map(|name| name.target).any(|target| target.includes(lint))
 }
 
 /// Returns the length of the opening delimiter of a comment, and its text without delimiters.
@@ -90,25 +98,18 @@ fn add_tflint_covers(
     locator: &mut Locator<'_>,
     covers: &mut Vec<(&'static str, Span)>,
 ) {
-    let Some(tflint::Ignore { scope, lints, is_for_all }) = tflint::parse(content) else { return };
+    let Some(tflint::Ignore { scope, lints }) = tflint::parse(content) else { return };
 
-    if scope == Scope::Item {
-        let lines = locator.span_of_line_and_next(comment);
-        covers.extend(lints.iter().map(|lint| (*lint, lines)));
+    let cover = match scope {
+        Scope::Item => {
+            let line = locator.line_of(comment);
+            Cover::Span(locator.span_of_lines(line, line + 1))
+        }
+        Scope::File => locator.file_cover(comment),
+    };
+    if let Cover::Span(cover) = cover {
+        covers.extend(lints.into_iter().map(|lint| (lint, cover)));
     }
-
-    // The comment also covers the code that an `allow` or `allow-file` in its place would cover.
-    let Cover::Span(cover) = locator.find_cover(comment, scope) else { return };
-
-    // A missing `required_version` is a problem of the module, not of one item. So the comment covers the
-    // whole file if it names that rule, or if it is a `tflint-ignore: all` before the `terraform` block.
-    let missing_version = missing_required_version::NAME;
-    let is_before_terraform_block = locator.next_code_text(comment) == Some("terraform");
-    if lints.contains(&missing_version) && (is_before_terraform_block || !is_for_all) {
-        covers.push((missing_version, Span::new(0, locator.text.len())));
-    }
-
-    covers.extend(lints.into_iter().map(|lint| (lint, cover)));
 }
 
 /// The state for finding the code that the comments of a file apply to.
@@ -119,7 +120,7 @@ struct Locator<'a> {
     tokens: &'a [Token],
     items: ItemCursor<'a>,
     cursor: TokenCursor<'a>,
-    /// The offsets of all `\n`. Only comments for `tflint` need them.
+    /// The offsets of all `\n`, which are computed on demand.
     line_breaks: OnceCell<Vec<usize>>,
 }
 
@@ -131,7 +132,7 @@ impl<'a> Locator<'a> {
         }
 
         match self.cursor.previous_code_on_line() {
-            Some(previous) => self.enclosing_item_cover(previous),
+            Some(previous) => self.line_cover(previous),
             None => self.following_code_cover(comment),
         }
     }
@@ -144,13 +145,23 @@ impl<'a> Locator<'a> {
         Cover::Span(Span::new(0, self.text.len()))
     }
 
-    /// Returns the innermost item that contains the token `code`.
-    fn enclosing_item_cover(&mut self, code: usize) -> Cover {
+    /// Returns the cover of a comment that follows the token `code` on its line.
+    fn line_cover(&mut self, code: usize) -> Cover {
         let Some(item) = self.items.innermost(code) else { return Cover::Nothing };
+        let line = self.line_of(code);
 
-        let start = self.tokens[item.name].span.start;
-        let end = self.cursor.end_with_comments(item.end, self.text);
-        Cover::Span(Span { start, end })
+        if line == self.line_of(item.name) || line == self.line_of(item.end - 1) {
+            let start = self.tokens[item.name].span.start;
+            let end = self.cursor.end_with_comments(item.end, self.text);
+            return Cover::Span(Span { start, end });
+        }
+
+        // The line is in the middle of a value, but can be the first or the last one of a nested value.
+        let opening = self.cursor.start_of_brackets_closed_on_line();
+        let closing = self.cursor.end_of_brackets_opened_on_line();
+        let first_line = opening.map_or(line, |bracket| self.line_of(bracket));
+        let last_line = closing.map_or(line, |bracket| self.line_of(bracket));
+        Cover::Span(self.span_of_lines(first_line, last_line))
     }
 
     /// Returns the span from `comment` to the end of the next item or element.
@@ -192,22 +203,22 @@ impl<'a> Locator<'a> {
         if is_valid { SkipPlacement::Valid } else { SkipPlacement::Misplaced }
     }
 
-    /// Returns the text of the next token that is neither a comment nor a line break.
-    fn next_code_text(&mut self, comment: usize) -> Option<&'a str> {
-        let next = self.cursor.next_code(comment)?;
-        Some(self.tokens[next].text(self.text))
+    /// Returns the index of the line in which the token with the index `token` starts.
+    fn line_of(&self, token: usize) -> usize {
+        let offset = self.tokens[token].span.start as usize;
+        self.line_breaks().partition_point(|line_break| *line_break < offset)
     }
 
-    /// Returns the span of the line in which `comment` begins and of the next line.
-    fn span_of_line_and_next(&self, comment: usize) -> Span {
-        let find_breaks = || memchr::memchr_iter(b'\n', self.text.as_bytes()).collect();
-        let breaks = self.line_breaks.get_or_init(find_breaks);
-
-        let offset = self.tokens[comment].span.start as usize;
-        let line = breaks.partition_point(|line_break| *line_break < offset);
-        let start = breaks[..line].last().map_or(0, |line_break| line_break + 1);
-        let end = breaks.get(line + 1).copied().unwrap_or(self.text.len());
+    /// Returns the span from the start of the line `first` to the end of the line `last`, with its line break.
+    fn span_of_lines(&self, first: usize, last: usize) -> Span {
+        let breaks = self.line_breaks();
+        let start = breaks[..first].last().map_or(0, |line_break| line_break + 1);
+        let end = breaks.get(last).map_or(self.text.len(), |line_break| line_break + 1);
         Span::new(start, end)
+    }
+
+    fn line_breaks(&self) -> &[usize] {
+        self.line_breaks.get_or_init(|| memchr::memchr_iter(b'\n', self.text.as_bytes()).collect())
     }
 }
 

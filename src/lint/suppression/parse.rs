@@ -10,10 +10,8 @@ use crate::messages::unknown_directive;
 use crate::rules::custom::CustomLint;
 use crate::span::Span;
 use crate::suggest::similar_name;
+use crate::syntax::directives::{self, CommentPosition, Directive, MARK};
 use std::ops::Range;
-
-/// Prefix of all comments for the linter.
-pub(super) const MARK: &str = "rf-lint:";
 
 /// Converts a range in the text of a comment to a span in the file.
 pub(super) type ToSpan<'a> = &'a dyn Fn(Range<usize>) -> Span;
@@ -100,9 +98,11 @@ pub(super) struct Allow {
     pub(super) names: Vec<Name>,
 }
 
-/// Result of parsing a comment that begins with the prefix.
-#[derive(Debug, Default)]
-pub(super) struct ParsedComment {
+/// Result of parsing one directive of a comment.
+#[derive(Debug)]
+pub(super) struct ParsedDirective {
+    /// The place of the directive in its comment.
+    pub(super) place: Directive,
     /// The `allow`, if there is one.
     pub(super) allow: Option<Allow>,
     /// The range of `schema(…)`, which is only valid before all items.
@@ -110,32 +110,42 @@ pub(super) struct ParsedComment {
     pub(super) errors: Vec<Diagnostic>,
 }
 
-/// Parses the text of a comment. Returns `None` if it does not begin with the prefix, after
-/// optional spaces. `custom_names` are those of the custom lints.
+/// Parses the directives in the text of a comment. `custom_names` are those of the custom lints.
 pub(super) fn parse_comment(
     text: &str,
+    position: CommentPosition,
     to_span: ToSpan<'_>,
     custom_names: &[&'static str],
-) -> Option<ParsedComment> {
-    let start = text.len() - text.trim_start().len();
-    if !text[start..].starts_with(MARK) {
-        return None;
-    }
+) -> Vec<ParsedDirective> {
+    let mut all = Vec::new();
+    for place in directives::find(text, position) {
+        let mut parser = Parser {
+            text: &text[..place.range.end],
+            to_span,
+            custom_names,
+            start: place.range.start,
+            parsed: ParsedDirective { place, allow: None, schema: None, errors: Vec::new() },
+        };
+        parser.parse_directive();
+        let parsed = parser.parsed;
 
-    let mut parser =
-        Parser { text, to_span, custom_names, start, parsed: ParsedComment::default() };
-    parser.parse_directive();
-    Some(parser.parsed)
+        // Use rf-lint: allow(NAME) to suppress a lint.
+        let is_valid_allow = parsed.allow.is_some() && parsed.errors.is_empty();
+        if is_valid_allow || !parsed.place.is_in_sentence {
+            all.push(parsed);
+        }
+    }
+    all
 }
 
-/// The parser of one comment. All offsets and ranges are in `text`.
+/// The parser of one directive. All offsets and ranges are in `text`.
 struct Parser<'a> {
     text: &'a str,
     to_span: ToSpan<'a>,
     custom_names: &'a [&'static str],
     /// The offset of the prefix.
     start: usize,
-    parsed: ParsedComment,
+    parsed: ParsedDirective,
 }
 
 impl Parser<'_> {
@@ -281,8 +291,8 @@ mod tests {
     use super::*;
     use crate::edit::Fix;
 
-    fn parse_text(text: &str) -> Option<ParsedComment> {
-        parse_comment(text, &Span::from, &[])
+    fn parse_text(text: &str) -> Option<ParsedDirective> {
+        parse_comment(text, CommentPosition::OwnLine, &Span::from, &[]).pop()
     }
 
     fn targets(text: &str) -> Vec<String> {

@@ -3,6 +3,11 @@
 
 use crate::span::Span;
 
+/// Returns the part of the span of a diagnostic that a suppression has to cover.
+pub(super) fn first_byte(span: Span) -> Span {
+    Span { start: span.start, end: span.end.min(span.start + 1) }
+}
+
 /// Set of spans that can be searched for one inside of another span.
 ///
 /// A span is inside of `outer` if it starts no earlier and ends no later. So it is enough to know

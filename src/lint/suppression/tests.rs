@@ -39,9 +39,27 @@ fn directive_on_its_own_line_applies_to_the_next_item() {
 }
 
 #[test]
-fn directive_at_the_end_of_a_line_applies_to_its_item() {
+fn directive_in_the_middle_of_a_value_applies_to_its_line() {
+    assert_eq!(kept("a = [\n  \"!\",\n  \"!\", f(\"!\"), # ALLOW\n  \"!\",\n]\n"), [2, 4]);
+    assert_eq!(kept("a = {\r\n  b = \"!\" /* ALLOW */\r\n  c = \"!\"\r\n}\r\n"), [3]);
+}
+
+#[test]
+fn directive_at_a_bracket_applies_to_the_nested_value() {
+    let nested = |first: &str, last: &str| {
+        kept(&format!(
+            "a = {{\n  b = \"!\"\n  c = f([{first}\n    \"!\",\n  ]){last}\n  d = \"!\"\n}}\n"
+        ))
+    };
+    assert_eq!(nested("", ""), [2, 4, 6]);
+    assert_eq!(nested(" # ALLOW", ""), [2, 6]);
+    assert_eq!(nested("", " # ALLOW"), [2, 6]);
+}
+
+#[test]
+fn directive_in_the_first_or_last_line_of_an_item_applies_to_the_item() {
     assert_eq!(kept("a = \"!\" # ALLOW\nb = \"!\"\n"), [2]);
-    assert_eq!(kept("a = [\n  \"!\", # ALLOW\n  \"!\",\n]\nb = \"!\"\n"), [5]);
+    assert_eq!(kept("a = [\"!\", # ALLOW\n  \"!\",\n]\nb = \"!\"\n"), [4]);
     assert_eq!(kept("b { # ALLOW\n  a = \"!\"\n}\nc = \"!\"\n"), [4]);
     assert_eq!(kept("b {\n  a = \"!\"\n} # ALLOW\nc = \"!\"\n"), [4]);
     assert_eq!(kept("b {\n  a = \"!\" /* ALLOW */ // !\n  a = \"!\"\n}\n"), [3]);
@@ -199,4 +217,35 @@ fn removes_a_name_with_one_comma() {
     );
     let fixed = apply(text, &unused[0].fix.as_ref().unwrap().edits).unwrap();
     assert_eq!(fixed, "# rf-lint: allow(duplicate-object-key)\na = \"!\"\n");
+}
+
+#[test]
+fn inserted_directive_keeps_other_directives_at_their_lines() {
+    let inserted = |text: &str| {
+        let span = text.find('!').map_or(Span::at(0), Span::at);
+        let edit = suppress_any(text, FileType::HCL, "style", span).expect("an edit");
+        apply(text, &[edit]).expect("the edit fits").replace("rf-lint: allow(style)", "ALLOW")
+    };
+
+    for (text, expected) in [
+        ("# Words.\na = \"!\"\n", "# Words.\n# ALLOW\na = \"!\"\n"),
+        (
+            "b {\n  # Words.\n  #trivy:ignore:A\n  # tflint-ignore: all\n  a = \"!\"\n}\n",
+            "b {\n  # Words.\n  # ALLOW\n  #trivy:ignore:A\n  # tflint-ignore: all\n  a = \"!\"\n}\n",
+        ),
+        (
+            "b { # tflint-ignore: all\n  a = \"!\"\n}\n",
+            "b { # tflint-ignore: all\n  /* ALLOW */ a = \"!\"\n}\n",
+        ),
+        (
+            "# tflint-ignore-file: all\na = \"!\"\n",
+            "# tflint-ignore-file: all\n# ALLOW\na = \"!\"\n",
+        ),
+        (
+            "# tflint-ignore-file: all\na = 1\n",
+            "# tflint-ignore-file: all\n# rf-lint: allow-file(style)\na = 1\n",
+        ),
+    ] {
+        assert_eq!(inserted(text), expected);
+    }
 }

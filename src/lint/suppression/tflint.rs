@@ -1,11 +1,11 @@
 //! Comments for `tflint`: `# tflint-ignore: RULE`. They also suppress the lints that correspond to
 //! the rule, and are never reported as unused.
 //!
-//! The cover of a comment is the span in which it applies, such as its own line and the next.
+//! As in `tflint`, such a comment covers the diagnostics that start in its own line or in the next one.
 
 use super::Directives;
 use super::parse::Scope;
-use super::spans::OuterSpans;
+use super::spans::{OuterSpans, first_byte};
 use crate::db::ParsedFile;
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::id::FileId;
@@ -25,17 +25,15 @@ pub(super) struct Ignore {
     pub(super) scope: Scope,
     /// The names of the lints that correspond to its rules.
     pub(super) lints: Vec<&'static str>,
-    /// Whether it has `all` instead of the names of rules.
-    pub(super) is_for_all: bool,
 }
 
 /// Parses the text of a comment, in which the prefix can be at any position.
 pub(super) fn parse(text: &str) -> Option<Ignore> {
     let (scope, rest) = text.match_indices(MARK).find_map(|(start, _)| {
         let rest = &text[start + MARK.len()..];
-        match rest.strip_prefix("-file:") {
+        match rest.strip_prefix("-file: ") {
             Some(rest) => Some((Scope::File, rest)),
-            None => Some((Scope::Item, rest.strip_prefix(':')?)),
+            None => Some((Scope::Item, rest.strip_prefix(": ")?)),
         }
     })?;
 
@@ -45,7 +43,7 @@ pub(super) fn parse(text: &str) -> Option<Ignore> {
 
     let is_for_all = names.contains(&"all");
     let ignored = rules().filter(|(rule, _)| is_for_all || names.contains(rule));
-    Some(Ignore { scope, lints: ignored.map(|(_, lint)| lint.name).collect(), is_for_all })
+    Some(Ignore { scope, lints: ignored.map(|(_, lint)| lint.name).collect() })
 }
 
 /// The spans that the comments of a file cover, by the name of the lint.
@@ -85,8 +83,7 @@ impl Covers {
 
     /// Checks whether `span` begins in a cover for `lint`.
     fn contain(&self, lint: &str, span: Span) -> bool {
-        let first_byte = Span { end: span.end.min(span.start + 1), ..span };
-        self.0.get(lint).is_some_and(|covers| covers.any_around(first_byte, None))
+        self.0.get(lint).is_some_and(|covers| covers.any_around(first_byte(span), None))
     }
 
     /// Checks whether the underlined span of a diagnostic, or its wider [`Diagnostic::about`] span, begins in
@@ -126,29 +123,18 @@ mod tests {
         for (text, expected) in [
             (
                 " tflint-ignore: terraform_typed_variables",
-                Some(Ignore {
-                    scope: Scope::Item,
-                    lints: vec!["untyped-variable"],
-                    is_for_all: false,
-                }),
+                Some(Ignore { scope: Scope::Item, lints: vec!["untyped-variable"] }),
             ),
             (
                 "tflint-ignore: aws_x, terraform_required_version # why",
-                Some(Ignore {
-                    scope: Scope::Item,
-                    lints: vec!["missing-required-version"],
-                    is_for_all: false,
-                }),
+                Some(Ignore { scope: Scope::Item, lints: vec!["missing-required-version"] }),
             ),
             (
                 "tflint-ignore-file: terraform_deprecated_lookup",
-                Some(Ignore {
-                    scope: Scope::File,
-                    lints: vec!["legacy-lookup"],
-                    is_for_all: false,
-                }),
+                Some(Ignore { scope: Scope::File, lints: vec!["legacy-lookup"] }),
             ),
             ("tflint-ignore", None),
+            ("tflint-ignore:terraform_typed_variables", None),
             ("see tflint-ignore for all", None),
         ] {
             assert_eq!(parse(text), expected, "{text}");

@@ -7,7 +7,7 @@ use crate::config::LoadedConfig;
 use crate::db::{Derived, Files, ParsedFile, Text};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::full_diagnostic::FullDiagnostic;
-use crate::languages::Semantics;
+use crate::languages::{FileType, Semantics};
 use crate::lint::settings::Settings;
 use crate::lint::{Directives, check_file, is_error};
 use crate::messages::{interpolation_only, syntax_error};
@@ -23,6 +23,7 @@ use crate::rules::custom::{BlockSchema, CustomCheck, Recorded};
 use crate::schema::find::Subject;
 use crate::schema::{BodyId, Schema};
 use crate::syntax::document::Document;
+use crate::syntax::generated::is_markdown_marked_as_generated;
 use crate::terraform::purpose::Template;
 use crate::terraform::upgrade::UpgradeRun;
 use crate::types::StepBudget;
@@ -41,6 +42,8 @@ pub(crate) struct Linted {
     pub(crate) settings: Arc<Settings>,
     /// Whether its syntax errors are merge conflicts.
     has_conflict: bool,
+    /// Whether its first comments say that a program writes it.
+    pub(crate) is_generated: bool,
     pub(crate) template: Option<Template>,
     pub(crate) analyzer: Option<&'static dyn Analyzer>,
 }
@@ -154,11 +157,19 @@ impl SingleCheck {
             directives: directives.shared(),
             settings,
             has_conflict: parsed.has_conflict(),
+            is_generated: is_marked_as_generated(parsed),
             template,
             analyzer,
         };
         Self { linted: Arc::new(linted), summary }
     }
+}
+
+fn is_marked_as_generated(file: &ParsedFile) -> bool {
+    if file.file_type == FileType::MARKDOWN {
+        return is_markdown_marked_as_generated(&file.text);
+    }
+    file.document().is_some_and(Document::is_marked_as_generated)
 }
 
 /// Runs custom lints on a file whose expressions are not evaluated, so that only literal values are known.

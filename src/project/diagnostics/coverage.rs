@@ -2,30 +2,36 @@
 //! unused, or an entry of the baseline fixed.
 
 use crate::db::ParsedFile;
-use crate::languages::Semantics;
+use crate::languages::{Family, Semantics};
 use crate::lint::{Declaration, Group, ReportedFor};
 use crate::messages::{invalid_schema, unresolved_schema};
 use crate::omission::OmissionKind;
 use crate::project::Project;
 use crate::project::check::results::CheckedFile;
 use crate::project::file::File;
-use crate::terraform::analyzer::{may_concern_other_units, may_lack_values};
+use crate::span::{Span, overlapping};
+use crate::terraform::analyzer::{
+    may_concern_other_units, may_lack_values, spans_depending_on_inputs,
+};
+use std::cell::OnceCell;
 use std::path::Path;
 
 /// How much of a file the last check has covered.
 pub(crate) struct Coverage<'p> {
     file: &'p File,
     project: &'p Project,
+    /// See [`spans_depending_on_inputs`].
+    input_spans: OnceCell<Vec<Span>>,
 }
 
 impl<'p> Coverage<'p> {
     pub(crate) const fn of(file: &'p File, project: &'p Project) -> Self {
-        Self { file, project }
+        Self { file, project, input_spans: OnceCell::new() }
     }
 
     /// Checks whether the lint `name` had all that it needs.
     pub(crate) fn is_conclusive(&self, name: &str) -> bool {
-        let Self { file, project } = self;
+        let Self { file, project, .. } = self;
         let is_whole = project.files.were_checked
             && !project.scope.has_one_environment
             && !project.files.broken.contains(&*file.key);
@@ -40,23 +46,58 @@ impl<'p> Coverage<'p> {
         let Some(lint) = Declaration::named(name) else {
             return !lacks_schema && self.omitted(checked).is_empty();
         };
-        let is_about_structure =
-            matches!(lint.group, Group::Correctness | Group::Schema | Group::Deprecated);
-        if lacks_schema && is_about_structure {
+        if lacks_schema && is_about_structure(lint) {
             return false;
         }
 
         // Except in Rootform, inference reports the lints of single files too.
         let semantics = checked.linted.report.file_type.semantics();
-        let is_inferred =
-            semantics != Semantics::Rootform && is_about_structure && lint.reported_for.is_some();
+        let is_inferred = semantics != Semantics::Rootform
+            && is_about_structure(lint)
+            && lint.reported_for.is_some();
         !(lint.needs_unit() || is_inferred)
             || !self.omitted(checked).into_iter().any(|kind| limits(kind, lint))
     }
 
+    /// Checks whether a run with other flags may report the lint `name` in `span`, although this run does not.
+    pub(crate) fn depends_on_inputs(&self, name: &str, span: Span) -> bool {
+        let lint = Declaration::named(name);
+
+        match self.file.entry.file_type.semantics() {
+            // `--var`, `--var-file` and `--workspace`. A custom lint can read any value.
+            Semantics::Terraform if lint.is_none_or(Declaration::may_read_values) => {
+                let files = self.project.workspace.files();
+                let spans = self
+                    .input_spans
+                    .get_or_init(|| spans_depending_on_inputs(&self.file.key, files));
+                !overlapping(spans, span).is_empty()
+            }
+            // `--schema`
+            Semantics::Unknown => {
+                let is_about_schema = |lint: &Declaration| {
+                    is_about_structure(lint) && lint.languages.contains(&Family::WithSchema)
+                };
+                lint.is_some_and(is_about_schema) && !self.has_schema()
+            }
+            _ => false,
+        }
+    }
+
+    /// Checks whether the language, the configuration or the file itself says which schema applies.
+    fn has_schema(&self) -> bool {
+        let Self { file, project, .. } = self;
+        let subject = file.subject(&project.workspace.schemas);
+        let links_to_schema = || {
+            let parsed = project.workspace.files().get::<ParsedFile>(&file.key);
+            parsed.document().is_some_and(|document| subject.schema_link(document).is_some())
+        };
+
+        file.unit().is_some() || subject.has_given_schema() || links_to_schema()
+    }
+
     /// Returns the kinds of things that the check of the file and of its unit had to do without.
     fn omitted(&self, checked: &CheckedFile) -> Vec<OmissionKind> {
-        let Self { file, project } = self;
+        let Self { file, project, .. } = self;
         let (files, broken) = (project.workspace.files(), &project.files.broken);
         let of_unit = checked.unit.iter().flat_map(|unit| unit.omissions.iter());
         let mut kinds: Vec<_> =
@@ -110,6 +151,11 @@ impl<'p> Coverage<'p> {
         (own == Semantics::Rootform) == (language == Semantics::Rootform)
             && (own != Semantics::Terraform || may_concern_other_units(broken, files))
     }
+}
+
+/// Checks whether a schema or a grammar can lead to the diagnostics of a lint.
+const fn is_about_structure(lint: &Declaration) -> bool {
+    matches!(lint.group, Group::Correctness | Group::Schema | Group::Deprecated)
 }
 
 /// Checks whether a lint that looks at whole units may miss something because of an omission.

@@ -5,12 +5,10 @@ use crate::eval::Value;
 use crate::schema::evaluate::value_of;
 use crate::schema::recover;
 use crate::span::Span;
+use crate::syntax::directives::{self, CommentPosition, MARK};
 use crate::syntax::document::json::properties;
 use crate::syntax::document::{Document, ValueRef};
 use crate::syntax::lexer::lex;
-
-/// Prefix of comments that set the schema.
-const MARK: &str = "rf-lint:";
 
 /// Top-level attributes of a file that refer to its schema.
 #[derive(Default)]
@@ -112,7 +110,17 @@ fn comment(document: Document<'_>) -> Option<(String, Span)> {
 /// Returns the path in `rf-lint: schema(PATH)`, and its offset in the comment.
 fn directive(comment: &str) -> Option<(&str, usize)> {
     let words = comment.trim_start_matches(['#', '/', '*', ' ', '\t']);
-    let rest = words.strip_prefix(MARK)?.trim_start();
+    let words_start = comment.len() - words.len();
+
+    directives::find(words, CommentPosition::OwnLine)
+        .into_iter()
+        .filter(|directive| !directive.is_in_sentence)
+        .find_map(|directive| path_at(comment, words_start + directive.range.start))
+}
+
+/// Like [`directive`], for the directive that starts at the offset `start`.
+fn path_at(comment: &str, start: usize) -> Option<(&str, usize)> {
+    let rest = comment[start..].strip_prefix(MARK)?.trim_start();
     let rest = rest.strip_prefix("schema")?.trim_start_matches([' ', '\t']).strip_prefix('(')?;
     let path = rest.split_once(')')?.0;
 
@@ -131,6 +139,7 @@ mod tests {
             ("# rf-lint: schema(a/b.schema.hcl)\n", Some("a/b.schema.hcl")),
             ("//rf-lint:schema( x )", Some("x")),
             ("/* rf-lint: schema(x) */", Some("x")),
+            ("# Settings. # rf-lint: schema(x)", Some("x")),
             ("rf-lint: schema()", None),
             ("# see rf-lint: schema(x)", None),
             ("# rf-lint: schema(x", None),

@@ -1,6 +1,7 @@
 //! The analyzer of Terraform, whose units are modules.
 
 mod checked;
+mod input_dependence;
 mod module_check;
 mod omissions;
 mod queries;
@@ -8,6 +9,7 @@ mod roots;
 mod secrets;
 mod shared;
 
+pub(crate) use input_dependence::spans_depending_on_inputs;
 pub(super) use roots::Roots;
 pub(crate) use secrets::{SecretNames, in_declared_file as secrets_in_declared_file};
 

@@ -134,7 +134,8 @@ fn comments_apply_where_tflint_reports() {
     let remote = "terraform {\nrequired_version = \">= 1\"\nbackend \"remote\" {}\n}";
     for (rule, other, text, left) in [
         ("typed_variables", "", "locals {} # @\nvariable \"a\" {}\nvariable \"b\" {}", 1),
-        ("typed_variables", "", "// @\r\n\r\nvariable \"a\" {}", 0),
+        ("typed_variables", "", "// @\r\nvariable \"a\" {}", 0),
+        ("typed_variables", "", "// @\r\n\r\nvariable \"a\" {}", 1),
         ("typed_variables", "", "/* @\nwhy */ variable \"a\" {}", 0),
         ("typed_variables", "", "# rf-lint: allow(limits) @\nvariable \"a\" {}", 0),
         ("typed_variables", "", r#"{"variable": {"a": {}}, "//": "@"}"#, 0),

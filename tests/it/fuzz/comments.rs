@@ -28,14 +28,16 @@ pub(crate) fn comments(text: &str, file_type: FileType) -> Vec<String> {
     out
 }
 
-/// Returns the comments without their markers, which fixes can change, and without suppressions,
-/// which fixes can remove.
+/// Returns the lines of the comments without their markers, which fixes can change, and without the lines of
+/// suppressions, which fixes can remove.
 pub(crate) fn lasting_comments(text: &str, file_type: FileType) -> Vec<String> {
-    let mut out = comments(text, file_type);
-    out.retain(|comment| !comment.contains("rf-lint:") && !comment.contains("rf-fmt:"));
-    for comment in &mut out {
-        *comment = comment.trim_matches(['#', '/', '*', ' ', '\t', '\n']).to_owned();
-    }
-    out.sort();
-    out
+    let comments = comments(text, file_type);
+    let mut lines: Vec<String> = comments
+        .iter()
+        .flat_map(|comment| comment.lines())
+        .filter(|line| !line.contains("rf-lint:") && !line.contains("rf-fmt:"))
+        .map(|line| line.trim_matches(['#', '/', '*', ' ', '\t']).to_owned())
+        .collect();
+    lines.sort();
+    lines
 }

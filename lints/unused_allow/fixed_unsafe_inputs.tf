@@ -1,0 +1,7 @@
+variable "slot" {
+  type = number
+}
+
+output "zone" {
+  value = ["a", "b"][var.slot]
+}

@@ -1,0 +1,281 @@
+//! Finds the directives in a comment: those for `rf`, and those for other tools.
+//!
+//! A line has only one comment, so tools have to share it. This comment has three *parts*:
+//!
+//! ```hcl
+//! acl = "public-read" # a website # trivy:ignore:AVD-AWS-0092 # rf-lint: allow(deprecated) until May
+//! ```
+
+use super::comments::looks_like_code;
+use super::native::Reader;
+use std::ops::Range;
+
+/// The prefix of all directives for the linter.
+pub(crate) const MARK: &str = "rf-lint:";
+
+/// The starts of the directives of other tools, in lower case.
+const OTHER_PREFIXES: [&str; 11] = [
+    "cspell:",
+    "kics-scan",
+    "markdownlint-",
+    "noqa",
+    "nosec",
+    "nosemgrep",
+    "nosonar",
+    "pragma:",
+    "prettier-ignore",
+    "rf-fmt:",
+    "tflint-ignore",
+];
+
+/// The verbs that follow the name of a tool, as in `trivy:ignore` and `checkov:skip`.
+const OTHER_VERBS: [&str; 4] = [":allow", ":disable", ":ignore", ":skip"];
+
+/// The position of a comment in its line.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CommentPosition {
+    /// No code comes before the comment, so it may be code that is commented out.
+    OwnLine,
+    AfterCode,
+}
+
+/// A directive for `rf`. The ranges are in the text of the comment.
+#[derive(PartialEq, Eq, Debug)]
+pub(crate) struct Directive {
+    /// The range from [`MARK`] to the end of the reason.
+    pub(crate) range: Range<usize>,
+    /// Whether it continues a sentence, as in `# never add rf-lint: allow(style) here`. The author may
+    /// then only have mentioned a directive.
+    pub(crate) is_in_sentence: bool,
+    /// The text to delete in order to remove the directive, or `None` if the comment has no other part.
+    pub(crate) removal: Option<Range<usize>>,
+}
+
+/// Returns the directives for `rf` in the text of a comment, which must be without its delimiters.
+pub(crate) fn find(comment: &str, position: CommentPosition) -> Vec<Directive> {
+    if !comment.contains(MARK) {
+        return Vec::new();
+    }
+
+    let parts = split_into_parts(comment);
+    let mut directives = Vec::new();
+    for (index, part) in parts.iter().enumerate() {
+        if part.is_commented_out(comment, position) {
+            break;
+        }
+        if part.kind != PartKind::OwnDirective {
+            continue;
+        }
+
+        let previous = parts[..index].last();
+        let follows_text = previous.is_some_and(|previous| previous.kind == PartKind::Text);
+        directives.push(Directive {
+            range: part.words.clone(),
+            is_in_sentence: follows_text && !part.has_delimiter(),
+            removal: part.removal(previous, parts.get(index + 1)),
+        });
+    }
+    directives
+}
+
+/// Checks whether a comment has a directive for another tool, such as `trivy:ignore:AVD-AWS-0092`.
+pub(crate) fn has_other_directive(comment: &str) -> bool {
+    let mut words = comment.split_whitespace().map(|word| word.trim_start_matches(['#', '/', '*']));
+    words.any(|word| PartKind::starting_with(word) == PartKind::OtherDirective)
+}
+
+/// A part of a comment. A new part starts at each directive, delimiter and line.
+struct Part {
+    kind: PartKind,
+    /// The offset of its own `#` or `//`, or else that of its first word.
+    start: usize,
+    /// The range from its first word to its last word.
+    words: Range<usize>,
+    starts_line: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum PartKind {
+    OwnDirective,
+    OtherDirective,
+    Text,
+}
+
+impl PartKind {
+    fn starting_with(word: &str) -> Self {
+        if word.starts_with(MARK) {
+            return Self::OwnDirective;
+        }
+
+        let word = word.to_ascii_lowercase();
+        let is_for_other_tool = OTHER_PREFIXES.iter().any(|prefix| word.starts_with(prefix))
+            || OTHER_VERBS.iter().any(|verb| word.contains(verb));
+        if is_for_other_tool { Self::OtherDirective } else { Self::Text }
+    }
+}
+
+impl Part {
+    const fn has_delimiter(&self) -> bool {
+        self.start < self.words.start
+    }
+
+    /// Checks whether the part starts a line that is commented out. A directive in that line was meant for
+    /// code that no longer runs.
+    fn is_commented_out(&self, comment: &str, position: CommentPosition) -> bool {
+        if !self.starts_line {
+            return false;
+        }
+
+        // # # rf-lint: allow(legacy-index)
+        if self.has_delimiter() {
+            return true;
+        }
+
+        // # value = var.zones.0 # rf-lint: allow(legacy-index)
+        let text = &comment[self.words.clone()];
+        position == CommentPosition::OwnLine
+            && self.kind == PartKind::Text
+            && (looks_like_code(text) || is_list_element(text))
+    }
+
+    /// Returns the range whose deletion leaves the parts around this one as they are.
+    fn removal(&self, previous: Option<&Self>, next: Option<&Self>) -> Option<Range<usize>> {
+        match (previous, next) {
+            (None, None) => None,
+            (Some(previous), None) => Some(previous.words.end..self.words.end),
+            // The next part needs a delimiter of its own, since `tflint` reads its rules up to one.
+            (Some(_), Some(next)) if !self.has_delimiter() => Some(self.words.start..next.start),
+            (_, Some(next)) => Some(self.words.start..next.words.start),
+        }
+    }
+}
+
+fn split_into_parts(comment: &str) -> Vec<Part> {
+    let mut parts: Vec<Part> = Vec::new();
+    // The offset of a delimiter whose first word has not been reached.
+    let mut delimiter = None;
+    let mut is_quoted = false;
+
+    for line in comment.lines() {
+        let mut starts_line = true;
+
+        for piece in line.split_whitespace() {
+            let word = strip_delimiter(piece);
+            let piece_start = offset_in(comment, piece);
+            if word.len() < piece.len() {
+                delimiter.get_or_insert(piece_start);
+            }
+            if word.is_empty() {
+                continue;
+            }
+
+            let words = offset_in(comment, word)..piece_start + piece.len();
+            let kind = match PartKind::starting_with(word) {
+                // write `# rf-lint: allow(NAME)` above the block
+                PartKind::OwnDirective if is_quoted => PartKind::Text,
+                kind => kind,
+            };
+            is_quoted ^= word.matches(['`', '"']).count() % 2 == 1;
+
+            let continues_part = kind == PartKind::Text && delimiter.is_none() && !starts_line;
+            match parts.last_mut() {
+                Some(part) if continues_part => part.words.end = words.end,
+                _ => {
+                    let start = delimiter.take().unwrap_or(words.start);
+                    parts.push(Part { kind, start, words, starts_line });
+                }
+            }
+            starts_line = false;
+        }
+    }
+    parts
+}
+
+/// Returns a word without a `#` or `//` at its start. The number of a ticket, such as `#42`, stays whole.
+fn strip_delimiter(word: &str) -> &str {
+    match word.strip_prefix('#') {
+        Some(rest) if rest.starts_with(|first: char| first.is_ascii_digit()) => word,
+        Some(rest) => rest.trim_start_matches('#'),
+        None => word.strip_prefix("//").unwrap_or(word),
+    }
+}
+
+/// Returns the offset of `part`, which must be a slice of `text`.
+fn offset_in(text: &str, part: &str) -> usize {
+    part.as_ptr().addr() - text.as_ptr().addr()
+}
+
+/// Checks whether a line could be in a list, as `"s3:GetObject",` could. A single word does not count.
+fn is_list_element(line: &str) -> bool {
+    let is_word = line.trim_end_matches(',').chars().all(char::is_alphanumeric);
+    !is_word && Reader::default().read(&format!("list = [{line}]\n")).is_empty()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn directives(comment: &str) -> Vec<&str> {
+        let found = find(comment, CommentPosition::OwnLine);
+        found.into_iter().map(|directive| &comment[directive.range]).collect()
+    }
+
+    #[test]
+    fn a_directive_ends_where_the_next_part_starts() {
+        for (comment, directive) in [
+            (" rf-lint: allow(a) why", "rf-lint: allow(a) why"),
+            (
+                " rf-lint: allow(a) see #42 or https://a.test/b",
+                "rf-lint: allow(a) see #42 or https://a.test/b",
+            ),
+            (" rf-lint: allow(a) why # more", "rf-lint: allow(a) why"),
+            (" rf-lint: allow(a) why checkov:skip=CKV_1:why", "rf-lint: allow(a) why"),
+            (" trivy:ignore:A #rf-lint: allow(a) // tflint-ignore: b", "rf-lint: allow(a)"),
+            (" checkov:skip=CKV_1:why (really) rf-lint: allow(a)", "rf-lint: allow(a)"),
+            (" TODO(ops): later, rf-lint: allow(a)", "rf-lint: allow(a)"),
+            (" TODO # rf-lint: allow(a)", "rf-lint: allow(a)"),
+            ("\n  Words.\n  rf-lint: allow(a) why\n  More words.\n", "rf-lint: allow(a) why"),
+        ] {
+            assert_eq!(directives(comment), [directive], "{comment}");
+        }
+    }
+
+    #[test]
+    fn quoted_and_commented_out_directives_are_not_found() {
+        for comment in [
+            " write `rf-lint: allow(a)`",
+            " write `# rf-lint: allow(a)` above it",
+            "   # rf-lint: allow(a)",
+            " # trivy:ignore:A # rf-lint: allow(a)",
+            " value = var.zones.0 # rf-lint: allow(a)",
+            " \"s3:GetObject\", # rf-lint: allow(a)",
+            " var.zones.0 # rf-lint: allow(a)",
+            "\nresource \"a\" \"b\" {\n  # rf-lint: allow(a)\n}\n",
+        ] {
+            assert_eq!(directives(comment), [""; 0], "{comment}");
+        }
+        assert_eq!(find(" was = 3 # rf-lint: allow(a)", CommentPosition::AfterCode).len(), 1);
+    }
+
+    #[test]
+    fn removal_keeps_the_other_parts() {
+        for (comment, rest) in [
+            (" rf-lint: allow(a) why # tflint-ignore: b", " tflint-ignore: b"),
+            (" rf-lint: allow(a) why trivy:ignore:A", " trivy:ignore:A"),
+            (" tflint-ignore: b # rf-lint: allow(a) why", " tflint-ignore: b"),
+            (
+                " tflint-ignore: b # rf-lint: allow(a) trivy:ignore:A",
+                " tflint-ignore: b # trivy:ignore:A",
+            ),
+            (
+                " trivy:ignore:A rf-lint: allow(a) # tflint-ignore: b",
+                " trivy:ignore:A # tflint-ignore: b",
+            ),
+        ] {
+            let removal = find(comment, CommentPosition::OwnLine).remove(0).removal;
+            let mut comment = comment.to_owned();
+            comment.replace_range(removal.expect("other parts"), "");
+            assert_eq!(comment, rest);
+        }
+    }
+}

@@ -1,0 +1,62 @@
+//! The code of a module in which other inputs can cause diagnostics that this run does not have.
+
+use crate::analysis::cycles::dependencies_first;
+use crate::db::Files;
+use crate::id::{DeclarationId, Id};
+use crate::span::{Span, merged};
+use crate::terraform::model::{Declaration, Role, SymbolKind, has_finite_calls, module_directory};
+use crate::terraform::typing::Interface;
+use crate::terraform::typing::cycles::Edge;
+use std::path::Path;
+
+/// Returns the sorted spans of the code in a file that depends on a variable or on the workspace.
+pub(crate) fn spans_depending_on_inputs(path: &Path, files: Files<'_>) -> Vec<Span> {
+    // A variable file or a test is checked together with other inputs.
+    let directory = module_directory(path, files);
+    if !Role::of_file(path).is_configuration() || !has_finite_calls(directory, files) {
+        return vec![Span { start: 0, end: u32::MAX }];
+    }
+
+    let interface = Interface::of(directory, files);
+    let module = &interface.module;
+
+    let mut spans = Vec::new();
+    for declaration in declarations_depending_on_inputs(&interface) {
+        let overrides = declaration.overrides.iter().map(|block| (block.file, block.span));
+        for (file, span) in overrides.chain([(declaration.file, declaration.span)]) {
+            if module.files[file].path == path {
+                spans.push(span);
+            }
+        }
+    }
+    merged(spans)
+}
+
+fn declarations_depending_on_inputs(interface: &Interface) -> Vec<&Declaration> {
+    let Interface { module, graph, .. } = interface;
+    let count = module.declarations.len();
+    let targets_of = |id| graph.references(id).iter().map(Edge::target);
+    let order = dependencies_first(count, DeclarationId::all(count), targets_of);
+
+    // In a cycle, a declaration is visited before one that it depends on.
+    let mut depends_on_inputs = vec![order.has_cycle; count];
+    for id in order.vertices {
+        let called = graph.called[id].as_ref();
+        let is_input = module.declarations[id].symbol.kind == SymbolKind::Variable
+            || !graph.workspace_uses(id).is_empty()
+            || called.is_some_and(|called| called.graph.needs_workspace);
+        depends_on_inputs[id] |= is_input || targets_of(id).any(|target| depends_on_inputs[target]);
+    }
+
+    // Some lints compare resources, so the inputs of one resource can cause a diagnostic in another.
+    let is_resource = |declaration: &Declaration| declaration.resource().is_some();
+    let has_dependent_resource = module
+        .declarations
+        .iter()
+        .any(|declaration| is_resource(declaration) && depends_on_inputs[declaration.id]);
+
+    let is_dependent = |declaration: &&Declaration| {
+        depends_on_inputs[declaration.id] || (has_dependent_resource && is_resource(declaration))
+    };
+    module.declarations.iter().filter(is_dependent).collect()
+}

@@ -33,6 +33,16 @@ pub(crate) struct FullDiagnostic {
     remedy: Remedy,
     /// The first release that accepts the result of its fix.
     fix_needs: Option<Arc<ProviderRelease>>,
+    format_preview: Option<Arc<FormatPreview>>,
+}
+
+/// The first lines that formatting would change, without their secrets.
+#[derive(PartialEq, Eq, Debug)]
+pub(crate) struct FormatPreview {
+    /// The number of the first line, from 1.
+    pub(crate) first_line: usize,
+    pub(crate) removed: Vec<String>,
+    pub(crate) added: Vec<String>,
 }
 
 /// The part of a top-level block that a diagnostic is about, wherever that is reported. Both `acl = "private"` and
@@ -126,6 +136,7 @@ impl From<Diagnostic> for FullDiagnostic {
             precedence: Precedence::Only,
             remedy,
             fix_needs: None,
+            format_preview: None,
         }
     }
 }
@@ -291,6 +302,15 @@ impl FullDiagnostic {
     pub(crate) fn set_fix_needs(&mut self, address: &str, version: &Version) {
         let release = ProviderRelease { address: address.to_owned(), version: version.clone() };
         self.fix_needs = Some(Arc::new(release));
+    }
+
+    pub(crate) fn format_preview(&self) -> Option<&FormatPreview> {
+        self.format_preview.as_deref()
+    }
+
+    #[must_use]
+    pub(crate) fn with_format_preview(self, preview: Option<FormatPreview>) -> Self {
+        Self { format_preview: preview.map(Arc::new), ..self }
     }
 
     pub(crate) const fn has_migration(&self) -> bool {

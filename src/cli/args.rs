@@ -217,6 +217,10 @@ pub(super) struct FmtArgs {
     #[arg(long)]
     pub(super) diff: bool,
 
+    /// Exit with status 1 if a file was changed
+    #[arg(long)]
+    pub(super) exit_non_zero_on_format: bool,
+
     /// Do not print the names of changed files
     #[arg(short, long)]
     pub(super) quiet: bool,
@@ -245,8 +249,14 @@ pub(super) struct LintArgs {
     pub(super) unsafe_fixes: bool,
 
     /// Print the fixes as a unified diff, write nothing, and exit with status 1 if there are any
-    #[arg(help_heading = "Fixes", long, group = "repair", conflicts_with_all = ["format", "statistics"])]
+    ///
+    /// The diagnostics that remain after the fixes are written to standard error.
+    #[arg(help_heading = "Fixes", long, group = "repair", conflicts_with = "statistics")]
     pub(super) diff: bool,
+
+    /// Exit with status 1 if --fix has changed a file, even if no error remains
+    #[arg(help_heading = "Fixes", long)]
+    pub(super) exit_non_zero_on_fix: bool,
 
     /// Run only these lints or groups; allowed lints are reported as warnings
     ///

@@ -18,6 +18,8 @@ use std::path::Path;
 struct OnChange {
     shows_name: bool,
     shows_diff: bool,
+    /// Whether the run only reports the file, as with `--check` and `--diff`.
+    only_checks: bool,
     writes_file: bool,
     status: Status,
 }
@@ -28,12 +30,14 @@ impl OnChange {
         let checks = args.check || terraform.check == Some(true);
         // Unlike `--diff`, the `-diff` of Terraform also writes the files.
         let only_checks = checks || args.diff;
+        let fails = only_checks || args.exit_non_zero_on_format;
 
         Self {
+            only_checks,
             shows_name: !args.quiet && terraform.list.unwrap_or(checks || !args.diff),
             shows_diff: args.diff || terraform.diff == Some(true),
             writes_file: !only_checks && terraform.write != Some(false),
-            status: if only_checks { Status::Diagnostics } else { Status::Success },
+            status: if fails { Status::Diagnostics } else { Status::Success },
         }
     }
 
@@ -49,7 +53,7 @@ impl OnChange {
 
     /// Returns whether the output for standard input is its formatted text, and not a report.
     fn prints_text(self) -> bool {
-        !self.shows_diff && self.status == Status::Success
+        !self.shows_diff && !self.only_checks
     }
 }
 
@@ -62,12 +66,13 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
     let options = files::options(&args.files);
     let status = match files::open(&args.files, Paths::Requested, options, &mut output) {
         Ok(Input::Files(mut project)) => {
-            let advises =
-                output.is_terminal() && !args.quiet && on_change.status != Status::Success;
+            let advises = output.is_terminal() && !args.quiet && on_change.only_checks;
             let command = advises.then(|| command_that_formats(arguments));
             format_files(&mut project, on_change, command.as_deref(), &mut output)
         }
-        Ok(Input::Stdin(project)) if on_change.prints_text() => format_stdin(&project, &mut output),
+        Ok(Input::Stdin(project)) if on_change.prints_text() => {
+            format_stdin(&project, on_change, &mut output)
+        }
         Ok(Input::Stdin(project)) => {
             report(project.format_files(on_change.mode()), on_change, &mut output)
         }
@@ -166,13 +171,19 @@ fn report(
 }
 
 /// Writes the formatted text to standard output.
-fn format_stdin(project: &Project, output: &mut Output) -> Status {
+fn format_stdin(project: &Project, on_change: OnChange, output: &mut Output) -> Status {
     let path = project.paths().next().map(Path::to_owned).unwrap_or_default();
     let text = project.text(&path);
     match project.format_files(FormatMode::Diff).pop() {
         Some(Ok(FormatOutcome::Diff(change))) => {
             output.print_content(&encode(&change.after.text));
-            Status::Success
+            if on_change.status != Status::Success {
+                let path = path.display();
+                output.error(&format!(
+                    "`--exit-non-zero-on-format` is set, and `{path}` has changed"
+                ));
+            }
+            on_change.status
         }
         Some(Ok(failure)) => {
             let mut reporter = Reporter::new(Format::Text, output.error_style());

@@ -78,6 +78,21 @@ impl Output {
         self.print_error(&report::message(Level::Deny, sentence, self.error_style));
     }
 
+    /// Writes one path in each line to standard error, below the message that introduces them.
+    pub(super) fn list_paths(&mut self, paths: &[impl AsRef<str>]) {
+        // On a terminal, the diagnostics above the list have to stay within reach.
+        const MAX_ON_TERMINAL: usize = 50;
+        let limit = if self.is_terminal { MAX_ON_TERMINAL } else { paths.len() };
+
+        for path in paths.iter().take(limit) {
+            self.print_error(&logs::line(&format!("  {}", path.as_ref())));
+            self.print_error("\n");
+        }
+        if paths.len() > limit {
+            self.print_error(&format!("  and {} more\n", paths.len() - limit));
+        }
+    }
+
     /// Reports invalid arguments or configuration, and returns the exit status for that.
     pub(super) fn usage_error(&mut self, sentence: &str) -> Status {
         self.error(sentence);

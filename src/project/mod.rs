@@ -13,6 +13,7 @@ mod editor;
 mod file;
 mod fix;
 mod format;
+mod format_preview;
 pub(crate) mod graph;
 #[cfg(test)]
 #[path = "../../tests/migrations/rows.rs"]

@@ -3,8 +3,9 @@
 
 use super::related::RelatedLines;
 use super::snippet::{Origins, ShownFile, Spot, last_line_of};
-use super::{FileReport, NotedLints, Style, escape, suggestion};
+use super::{FileReport, NotedLints, Style, escape, suggestion, unformatted};
 use crate::diagnostic::{Diagnostic, Related, RelatedFile};
+use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::Level;
 use crate::source::text::LineIndex;
 use annotate_snippets::{Annotation, AnnotationKind, Group, Level as Severity, Snippet};
@@ -47,7 +48,7 @@ impl FileRenderer<'_> {
     fn render(
         &self,
         level: Level,
-        diagnostic: &Diagnostic,
+        diagnostic: &FullDiagnostic,
         note: Option<String>,
         out: &mut String,
     ) {
@@ -59,7 +60,10 @@ impl FileRenderer<'_> {
         for line in diagnostic.message.lines().skip(1) {
             group = group.element(Severity::NOTE.no_name().message(escape::line(line)));
         }
-        if let Some(help) = &diagnostic.help {
+        let preview = diagnostic.format_preview();
+        if let Some(help) = &diagnostic.help
+            && preview.is_none()
+        {
             let words = escape::wrapped(help, origins.prose_width());
             group = group.element(Severity::HELP.message(words));
         }
@@ -83,6 +87,11 @@ impl FileRenderer<'_> {
         }
         let groups: Vec<Group<'_>> = std::iter::once(group).chain(patch_group).collect();
         origins.render(&groups, out);
+
+        if let (Some(preview), Some(help)) = (preview, &diagnostic.help) {
+            origins.render(&[Group::with_title(Severity::HELP.secondary_title(help))], out);
+            unformatted::render_preview(preview, self.style, out);
+        }
     }
 
     /// Returns the source at a diagnostic, followed by that at its related places in other files.

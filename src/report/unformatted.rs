@@ -1,10 +1,13 @@
 //! Files that are not formatted. `rf check` reports each like an error of a lint, but the level cannot be set.
 
-use super::{Style, logs, message};
+use super::{Style, escape, logs, message};
 use crate::diagnostic::{Diagnostic, Level};
 use crate::fmt::canonical::Rejection;
+use crate::full_diagnostic::FormatPreview;
 use crate::span::Span;
 use crate::text::counted;
+use std::fmt::Write as _;
+use unicode_width::UnicodeWidthChar;
 
 pub(crate) const NAME: &str = "unformatted-file";
 
@@ -33,6 +36,46 @@ pub(crate) fn rejected(reason: &Rejection) -> Diagnostic {
 /// Checks whether a diagnostic is from [`changed`]. It has no edits, but `rf check --fix` resolves it.
 pub(super) fn is_fixable(diagnostic: &Diagnostic) -> bool {
     diagnostic.lint == NAME && diagnostic.help.is_some()
+}
+
+/// Appends the lines before and after formatting, in the layout of the patch of a fix.
+pub(super) fn render_preview(preview: &FormatPreview, style: Style, out: &mut String) {
+    const RED: &str = "\x1b[91m";
+    const GREEN: &str = "\x1b[92m";
+    const RESET: &str = "\x1b[0m";
+
+    let FormatPreview { first_line, removed, added } = preview;
+    let last_line = first_line + removed.len().max(added.len()) - 1;
+    let digits = last_line.to_string().len();
+    let width = style.width.saturating_sub(digits + " + ".len()).max(20);
+
+    // Writing to a string cannot fail.
+    let _ = writeln!(out, "{:digits$} |", "");
+    for (lines, sign, color) in [(removed, '-', RED), (added, '+', GREEN)] {
+        for (number, line) in (*first_line..).zip(lines) {
+            let text = cut_to_width(&escape::line(line.trim_end_matches(['\r', '\n'])), width);
+            let row = format!("{sign} {text}");
+            let row = row.trim_end();
+            let _ = if style.color {
+                writeln!(out, "{number:digits$} {color}{row}{RESET}")
+            } else {
+                writeln!(out, "{number:digits$} {row}")
+            };
+        }
+    }
+    let _ = writeln!(out, "{:digits$} |", "");
+}
+
+/// Returns the start of a line that fits in `width` cells, with an ellipsis if the rest is left out.
+fn cut_to_width(line: &str, width: usize) -> String {
+    let mut cells = 0;
+    for (offset, character) in line.char_indices() {
+        cells += character.width().unwrap_or_default();
+        if cells >= width {
+            return format!("{}{}", &line[..offset], escape::ELLIPSIS);
+        }
+    }
+    line.to_owned()
 }
 
 /// Returns a sentence such as "2 files are not formatted; run `rf fmt`".

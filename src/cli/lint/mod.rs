@@ -1,5 +1,6 @@
 //! `rf lint` and `rf check`: turns the flags into a project and a report.
 
+mod causes;
 mod report;
 
 use super::args::{LintArgs, levels_in_order};
@@ -26,6 +27,13 @@ enum Mode {
     Print,
     /// Print the changes as a diff.
     Diff,
+}
+
+impl Mode {
+    /// Checks whether standard output is the fixed text or a patch. Diagnostics then go to standard error.
+    const fn owns_standard_output(self) -> bool {
+        matches!(self, Self::Print | Self::Diff)
+    }
 }
 
 /// Runs the command. `matches` has the order of its flags. `rf check` also `checks_format`.

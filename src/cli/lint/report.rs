@@ -1,6 +1,7 @@
 //! Checks and fixes a project for `rf lint`, and prints and counts the results.
 
 use super::Mode;
+use super::causes::Causes;
 use crate::cli::args::LintArgs;
 use crate::cli::diff::unified;
 use crate::cli::files::{self, report_problems, report_skipped, with_progress};
@@ -16,12 +17,12 @@ use crate::project::{Change, FullDiagnostics, Project};
 use crate::report::abridge::abridge;
 use crate::report::order::by_importance;
 use crate::report::unchecked::Unchecked;
-use crate::report::{FileReport, OutputFormat, Reporter, Root, unformatted};
+use crate::report::{Counts, FileReport, OutputFormat, Reporter, Root, unformatted};
 use crate::rules::custom::CustomLint;
 use crate::source::raw_bytes::encode;
 use crate::text::{counted, grouped};
 use std::collections::HashSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::slice;
 use std::sync::Arc;
 
@@ -45,6 +46,10 @@ fn write_baselines(project: &mut Project, output: &mut Output) -> Status {
     status
 }
 
+fn shifts_lines(change: &Change) -> bool {
+    change.before.text.lines().count() != change.after.text.lines().count()
+}
+
 /// Prints and counts the diagnostics of a run.
 pub(super) struct Report {
     reporter: Reporter,
@@ -56,6 +61,9 @@ pub(super) struct Report {
     statistics: Option<Statistics>,
     /// Whether advice and repeated diagnostics are only counted.
     is_abridged: bool,
+    causes: Causes,
+    /// The files in which the patch of `--diff` adds or removes lines.
+    shifted_files: HashSet<PathBuf>,
     summary: Summary,
 }
 
@@ -67,8 +75,7 @@ impl Report {
         root: Root,
         output: &Output,
     ) -> Self {
-        // Standard output only contains the fixed text.
-        let style = if mode == Mode::Print { output.error_style() } else { output.style };
+        let style = if mode.owns_standard_output() { output.error_style() } else { output.style };
         let is_for_people = matches!(args.format, OutputFormat::Text | OutputFormat::Concise);
         Self {
             reporter: Reporter::of(args.format, style).rooted(root),
@@ -77,6 +84,8 @@ impl Report {
             mode,
             statistics: args.statistics.then(Statistics::default),
             is_abridged: output.is_terminal() && !args.show_all,
+            causes: Causes::default(),
+            shifted_files: HashSet::new(),
             summary: Summary {
                 is_dry_run: mode == Mode::Diff,
                 has_hints: is_for_people && !args.statistics && mode != Mode::Diff,
@@ -99,14 +108,13 @@ impl Report {
         args: &LintArgs,
         output: &mut Output,
     ) -> Status {
-        let allowed = if args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe };
         let mut status = Status::Success;
         let already_reported = project.problems().len();
         if args.affected {
             project.add_affected();
         }
         if self.mode != Mode::Report {
-            status = self.fix(project, allowed, output);
+            status = self.fix(project, args, output);
         }
         if self.mode == Mode::Print {
             let path = project.paths().next().map(Path::to_owned).unwrap_or_default();
@@ -179,13 +187,13 @@ impl Report {
         status
     }
 
-    /// Checks whether diagnostics are printed, and not only statistics or a diff.
-    fn shows_diagnostics(&self) -> bool {
-        self.statistics.is_none() && self.mode != Mode::Diff
+    /// Checks whether diagnostics are printed, and not only statistics.
+    const fn shows_diagnostics(&self) -> bool {
+        self.statistics.is_none()
     }
 
     fn write(&self, output: &mut Output, text: &str) {
-        if self.mode == Mode::Print && !text.is_empty() {
+        if self.mode.owns_standard_output() && !text.is_empty() {
             output.print_error(text);
         } else {
             output.print(text);
@@ -193,7 +201,8 @@ impl Report {
     }
 
     /// Applies the fixes, and writes them or prints their diff if the mode says so.
-    fn fix(&mut self, project: &mut Project, allowed: Safety, output: &mut Output) -> Status {
+    fn fix(&mut self, project: &mut Project, args: &LintArgs, output: &mut Output) -> Status {
+        let allowed = if args.unsafe_fixes { Safety::Unsafe } else { Safety::Safe };
         let mut status = Status::Success;
         let mut fixes = with_progress(project, |project| project.fix(allowed));
         let formatted = project.format_after(&mut fixes);
@@ -208,14 +217,31 @@ impl Report {
         let is_formatted = |change: &&Change| formatted.contains(&change.path);
         self.summary.formatted = fixes.changes.iter().filter(is_formatted).count();
         self.summary.fixed = fixes.changes.iter().map(|change| change.fixes).sum();
-        if self.mode != Mode::Diff || fixes.changes.is_empty() {
+        if fixes.changes.is_empty() {
             return status;
         }
 
-        for change in &fixes.changes {
-            output.print(unified(change, output.diff_style()));
+        if self.mode == Mode::Diff {
+            for change in &fixes.changes {
+                output.print(unified(change, output.diff_style()));
+            }
+            self.shifted_files = fixes
+                .changes
+                .iter()
+                .filter(|change| shifts_lines(change))
+                .map(|change| change.path.clone())
+                .collect();
+            return Status::Diagnostics;
         }
-        Status::Diagnostics
+
+        if args.exit_non_zero_on_fix {
+            let paths: Vec<_> =
+                fixes.changes.iter().map(|change| change.path.to_string_lossy()).collect();
+            output.error("`--exit-non-zero-on-fix` is set, and these files have changed:");
+            output.list_paths(&paths);
+            return status.max(Status::Diagnostics);
+        }
+        status
     }
 
     fn diagnostics(
@@ -225,11 +251,19 @@ impl Report {
         args: &LintArgs,
         output: &mut Output,
     ) {
+        let has_shifted_lines = files
+            .iter()
+            .any(|file| !file.diagnostics.is_empty() && self.shifted_files.contains(file.path));
+        if has_shifted_lines {
+            output.note("the line numbers below are those after the patch is applied");
+        }
+
         let paths: Vec<_> = files.iter().map(|file| file.path.to_string_lossy()).collect();
         let mut reports = Vec::with_capacity(files.len());
         for (file, path) in files.into_iter().zip(&paths) {
             let report = FileReport::of(path, file.text, file.diagnostics).hiding(file.sensitive);
             self.summary.counts += report.counts();
+            self.causes.add_counted(&report);
             self.statistics.iter_mut().for_each(|statistics| statistics.add(&report));
             reports.push(report);
         }
@@ -244,6 +278,13 @@ impl Report {
             if self.is_abridged {
                 unformatted = self.fold(&mut reports, args, output);
             }
+        }
+
+        for report in &reports {
+            self.causes.add_shown(report.path, report.counts());
+        }
+        for path in &unformatted {
+            self.causes.add_shown(path, Counts { errors: 1, ..Counts::default() });
         }
 
         for batch in reports.chunks(BATCH) {
@@ -315,11 +356,22 @@ impl Report {
         }
 
         let written = std::mem::take(&mut self.files).end(&total, &self.summary.omissions, output);
+        let with_errors = self.causes.with_unseen_errors();
+        if !with_errors.is_empty() {
+            output.note("the errors that are not shown are in these files:");
+            output.list_paths(&with_errors);
+        }
         self.summary.print(output);
 
         if let Some(max) = max_warnings.filter(|max| self.summary.counts.warnings > *max) {
             let found = counted(self.summary.counts.warnings, "warning");
             output.error(&format!("found {found}, but `--max-warnings` allows only {max}"));
+
+            let with_warnings = self.causes.with_unseen_warnings();
+            if !with_warnings.is_empty() {
+                output.note("the warnings that are not shown are in these files:");
+                output.list_paths(&with_warnings);
+            }
             return written.max(Status::Diagnostics);
         }
         written

@@ -11,6 +11,7 @@ use super::Project;
 use super::discovery::affected;
 use super::discovery::discover::by_path;
 use super::file::{File, FileDiagnostics, FullDiagnostics, Purpose, State, into_public};
+use super::format_preview;
 use super::secrets::{CarriedSecrets, Redactor, Secrets, spans_to_hide};
 use super::skipped::SkippedFile;
 use crate::full_diagnostic::FullDiagnostic;
@@ -128,9 +129,14 @@ impl Project {
         found.diagnostics.retain(|(_, found)| {
             !superseded::by(found, file, self).is_some_and(|other| self.baselines.has(other))
         });
-        found
-            .diagnostics
-            .extend(file.unformatted().map(|diagnostic| (Level::Deny, diagnostic.clone().into())));
+
+        if let Some(unformatted) = file.unformatted() {
+            let formatted = self.formatted_text(&file.entry.path, found.text, None);
+            let preview = formatted
+                .and_then(|text| format_preview::first_change(found.text, found.sensitive, &text));
+            let diagnostic = FullDiagnostic::from(unformatted.clone()).with_format_preview(preview);
+            found.diagnostics.push((Level::Deny, diagnostic));
+        }
         Some(found)
     }
 

@@ -1,6 +1,7 @@
 //! What a run could not check, and why. Unknown code is accepted, so a run has to say where it is.
 
 use crate::text::counted;
+use clap::ValueEnum;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -17,8 +18,8 @@ pub(crate) const NO_MODULE: &str =
     "there is no module in this directory whose variables they could be compared with";
 pub(crate) const MAY_SET_ANY: &str = "so it may set any variable";
 
-/// Kind of code that was not checked.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+/// Kind of code that was not checked. `--deny-unchecked` takes the same names as the JSON output.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, ValueEnum, Debug)]
 pub(crate) enum OmissionKind {
     /// A file that is not HCL 2.
     File,

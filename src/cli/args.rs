@@ -1,14 +1,11 @@
 //! The arguments of every command, with their help.
 
-use super::environment_flags::EnvironmentFlags;
-use super::reports::{self, Wanted};
+use super::lint::LintArgs;
 use super::{environments, eval, graph, migrate, providers, upgrade};
 use crate::config::{Globs, Located};
-use crate::lint::Level;
 use crate::report::OutputFormat;
-use crate::sort;
 use crate::span::Span;
-use clap::{ArgGroup, ArgMatches, Args, Parser, Subcommand, ValueEnum};
+use clap::{Args, Parser, Subcommand, ValueEnum};
 use std::path::PathBuf;
 
 const STATUSES: &str = "\
@@ -234,125 +231,6 @@ pub(super) struct FmtArgs {
 }
 
 #[derive(Args, Debug)]
-#[command(group = ArgGroup::new("repair").multiple(true))]
-#[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command line")]
-pub(super) struct LintArgs {
-    /// Apply safe fixes, and report the remaining diagnostics
-    ///
-    /// Fixes that introduce errors are undone. The fixed text of standard input is written to standard
-    /// output, and diagnostics to standard error.
-    #[arg(help_heading = "Fixes", long, group = "repair")]
-    pub(super) fix: bool,
-
-    /// Include fixes that may change the meaning, with --fix or --diff
-    #[arg(help_heading = "Fixes", long, requires = "repair")]
-    pub(super) unsafe_fixes: bool,
-
-    /// Print the fixes as a unified diff, write nothing, and exit with status 1 if there are any
-    ///
-    /// The diagnostics that remain after the fixes are written to standard error.
-    #[arg(help_heading = "Fixes", long, group = "repair", conflicts_with = "statistics")]
-    pub(super) diff: bool,
-
-    /// Exit with status 1 if --fix has changed a file, even if no error remains
-    #[arg(help_heading = "Fixes", long)]
-    pub(super) exit_non_zero_on_fix: bool,
-
-    /// Run only these lints or groups; allowed lints are reported as warnings
-    ///
-    /// `syntax-error` and `nesting-too-deep` are always reported.
-    #[arg(help_heading = "Lints", long, value_name = "NAME", value_delimiter = ',')]
-    pub(super) select: Vec<String>,
-
-    /// Run all lints except these lints or groups
-    #[arg(help_heading = "Lints", long, value_name = "NAME", value_delimiter = ',')]
-    pub(super) ignore: Vec<String>,
-
-    /// Do not report a lint, a group, `warnings` or `all`; the last of -A, -W and -D wins
-    #[arg(help_heading = "Lints", short = 'A', long = "allow", value_name = "NAME")]
-    pub(super) allow: Vec<String>,
-
-    /// Report a lint or group as a warning
-    #[arg(help_heading = "Lints", short = 'W', long = "warn", value_name = "NAME")]
-    pub(super) warn: Vec<String>,
-
-    /// Report a lint or group as an error
-    #[arg(help_heading = "Lints", short = 'D', long = "deny", value_name = "NAME")]
-    pub(super) deny: Vec<String>,
-
-    /// Exit with status 1 if there are more than N warnings
-    #[arg(help_heading = "Lints", long, value_name = "N")]
-    pub(super) max_warnings: Option<usize>,
-
-    /// Record the diagnostics in rf-baseline.jsonl, so that only new ones are reported
-    ///
-    /// The file is in the root of the repository. Entries of files and lints that are not checked
-    /// are kept.
-    #[arg(help_heading = "Baseline", long, conflicts_with_all = ["diff", "no_baseline"])]
-    #[arg(conflicts_with_all = ["var_file", "var", "workspace"])]
-    pub(super) write_baseline: bool,
-
-    /// Also report the diagnostics that are recorded in rf-baseline.jsonl
-    #[arg(help_heading = "Baseline", long)]
-    pub(super) no_baseline: bool,
-
-    /// Output format
-    #[arg(help_heading = "Output", long, value_name = "FORMAT", default_value = "text")]
-    #[arg(aliases = ["output-format", "message-format"])]
-    pub(super) format: OutputFormat,
-
-    /// As in `ruff check -q`: do not print the last line with the counts
-    #[arg(short, long, hide = true)]
-    pub(super) quiet: bool,
-
-    /// Also write the diagnostics to a file; can be repeated
-    ///
-    /// The file is replaced at the end of the run.
-    #[arg(help_heading = "Output", long, value_name = "FORMAT=FILE", value_parser = reports::wanted)]
-    pub(super) report: Vec<Wanted>,
-
-    /// Print the number of diagnostics for each lint instead of the diagnostics
-    #[arg(help_heading = "Output", long, conflicts_with = "format")]
-    pub(super) statistics: bool,
-
-    /// On a terminal, also show advice and repeated messages, which are otherwise counted
-    #[arg(help_heading = "Output", long)]
-    pub(super) show_all: bool,
-
-    /// Print the language, the configuration and the levels of a file, or why it is skipped
-    #[arg(help_heading = "Output", long, value_name = "PATH", conflicts_with_all = ["paths", "repair", "format", "write_baseline"])]
-    pub(super) show_settings: Option<PathBuf>,
-
-    /// Check every file that is neither a schema nor a Rootform source against this schema
-    ///
-    /// By default, the schema is set in the configuration or in the file itself.
-    #[arg(help_heading = "Schemas", long, value_name = "FILE")]
-    pub(super) schema: Option<PathBuf>,
-
-    /// Use the latest draft, 2026-09, for all schemas
-    #[arg(help_heading = "Schemas", long)]
-    pub(super) strict_schemas: bool,
-
-    #[command(flatten, next_help_heading = "Schemas")]
-    pub(super) providers: providers::SchemaOptions,
-
-    #[command(flatten, next_help_heading = "Terraform environment")]
-    pub(super) environment: EnvironmentFlags,
-
-    /// Also report errors in the files that the given ones can break
-    ///
-    /// These are the other files of their modules and source roots, and those of the modules and
-    /// policy packs that depend on them. They are not fixed, and only show the warnings that
-    /// the change may cause. The paths can be those of a commit: they can be removed, and need not
-    /// be HCL.
-    #[arg(help_heading = "Files", long)]
-    pub(super) affected: bool,
-
-    #[command(flatten, next_help_heading = "Files")]
-    pub(super) files: FileArgs,
-}
-
-#[derive(Args, Debug)]
 pub(super) struct InitArgs {
     /// Print the JSON Schema of rf-lint.toml, for editors, and write no file
     #[arg(long)]
@@ -445,16 +323,4 @@ pub(super) fn glob(pattern: &str) -> Result<Globs, String> {
     Globs::for_exclusion(vec![located]).map_err(|mut faults| {
         faults.swap_remove(0).value.replace("the directory of this file", "the current directory")
     })
-}
-
-/// Returns the levels of -A, -W and -D in the order of the command line.
-pub(super) fn levels_in_order(matches: &ArgMatches) -> Vec<(String, Level)> {
-    let mut levels = Vec::new();
-    for (flag, level) in [("allow", Level::Allow), ("warn", Level::Warn), ("deny", Level::Deny)] {
-        let names = matches.get_many::<String>(flag).unwrap_or_default();
-        let places = matches.indices_of(flag).unwrap_or_default();
-        levels.extend(places.zip(names).map(|(place, name)| (place, name.clone(), level)));
-    }
-    sort::by_key(&mut levels, |(place, ..)| *place);
-    levels.into_iter().map(|(_, name, level)| (name, level)).collect()
 }

@@ -5,9 +5,8 @@
 
 use super::output::Output;
 use super::status::Status;
-use crate::omission::Omission;
 use crate::report::order::by_importance;
-use crate::report::{Counts, FileReport, OutputFormat, Reporter, Root, Style};
+use crate::report::{Counts, FileReport, NotChecked, OutputFormat, Reporter, Root, Style};
 use crate::rules::custom::CustomLint;
 use crate::source::sentence;
 use crate::source::temp_file::{directory_of, write_whole};
@@ -127,13 +126,13 @@ impl Reports {
     pub(super) fn end(
         self,
         counts: &Counts,
-        omissions: &[(PathBuf, Omission)],
+        not_checked: NotChecked<'_>,
         output: &mut Output,
     ) -> Status {
         let mut failed = false;
         for ReportFile { path, reporter, target, .. } in self.files {
             failed |= matches!(target, Target::Failed);
-            if let Err(error) = target.finish(&reporter.end_with(counts, omissions)) {
+            if let Err(error) = target.finish(&reporter.end_with(counts, not_checked)) {
                 report_failure(&path, &error, output);
                 failed = true;
             }

@@ -1,8 +1,15 @@
 //! Workflow commands of GitHub Actions, one per diagnostic. GitHub shows them next to the lines.
 
+use super::omissions::{Notice, description};
 use super::{FileReport, Root, escape, logs};
+use crate::diagnostic::Level;
+use crate::omission::OmissionKind;
 use crate::source::text::LineIndex;
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
+
+/// Maximum number of omissions that one annotation lists.
+const MAX_OMISSIONS: usize = 20;
 
 /// Appends the diagnostics of `report`.
 pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
@@ -33,6 +40,41 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
         }
         let _ = writeln!(out, "::{}", data(&message));
     }
+}
+
+/// Returns the annotations for what was not checked. There is one for each kind, since GitHub only shows ten
+/// notices for a step.
+pub(super) fn end(notices: &[Notice<'_>], root: &Root) -> String {
+    let mut by_kind: BTreeMap<OmissionKind, Vec<&Notice<'_>>> = BTreeMap::new();
+    for notice in notices {
+        by_kind.entry(notice.omission.kind).or_default().push(notice);
+    }
+
+    let mut out = String::new();
+    for (kind, notices) in by_kind {
+        let count = notices.iter().map(|notice| notice.omission.count()).sum();
+        let title = format!("not checked: {}", kind.describe(count));
+
+        let mut lines = vec![title.clone()];
+        for Notice { path, omission, .. } in notices.iter().take(MAX_OMISSIONS) {
+            lines.push(escape::line(&format!(
+                "{}: {}",
+                root.directory_or_file(path),
+                description(omission)
+            )));
+        }
+        if notices.len() > MAX_OMISSIONS {
+            lines.push(format!(
+                "and {} more; --format json lists all",
+                notices.len() - MAX_OMISSIONS
+            ));
+        }
+
+        let command = if notices[0].level == Level::Deny { "error" } else { "notice" };
+        let _ =
+            writeln!(out, "::{command} title={}::{}", property(&title), data(&lines.join("\n")));
+    }
+    out
 }
 
 /// Escapes `text` for the message of a command.

@@ -1,7 +1,9 @@
 //! JUnit XML, which CI services display as test results. Each file with diagnostics is a test
 //! suite, with a failed test for each diagnostic. A run without diagnostics is reported as one
-//! passed test, because some services reject reports without tests.
+//! passed test, because some services reject reports without tests. What was not checked is a suite of
+//! skipped tests.
 
+use super::omissions::{Notice, description};
 use super::xml::escaped;
 use super::{FileReport, Root};
 use crate::diagnostic::Diagnostic;
@@ -17,10 +19,41 @@ pub(super) const BEGIN: &str =
     "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"rf\">\n";
 
 /// Returns the end of the report. `any` is whether there were diagnostics.
-pub(super) fn end(any: bool) -> String {
+pub(super) fn end(any: bool, notices: &[Notice<'_>], root: &Root) -> String {
     const PASSED: &str = "  <testsuite name=\"rf\" tests=\"1\" failures=\"0\" errors=\"0\">\n    \
                           <testcase name=\"no findings\" classname=\"rf\"/>\n  </testsuite>\n";
-    format!("{}</testsuites>\n", if any { "" } else { PASSED })
+
+    let mut out = String::from(if any { "" } else { PASSED });
+    if !notices.is_empty() {
+        write_omissions(notices, root, &mut out);
+    }
+    out + "</testsuites>\n"
+}
+
+/// Appends the suite for what was not checked. An omission that makes the run fail is a failed test.
+fn write_omissions(notices: &[Notice<'_>], root: &Root, out: &mut String) {
+    let tests = notices.len();
+    let failures = notices.iter().filter(|notice| notice.level == Level::Deny).count();
+    let skipped = tests - failures;
+    let _ = writeln!(
+        out,
+        "  <testsuite name=\"not checked\" tests=\"{tests}\" failures=\"{failures}\" errors=\"0\" \
+         skipped=\"{skipped}\">"
+    );
+
+    let mut names = HashMap::default();
+    for Notice { path, omission, level } in notices {
+        let path = escaped(&root.directory_or_file(path));
+        let name = unique(format!("not checked: {} ({path})", omission.kind.name()), &mut names);
+        let element = if *level == Level::Deny { "failure type=\"error\"" } else { "skipped" };
+        let _ = writeln!(
+            out,
+            "    <testcase name=\"{name}\" classname=\"{path}\">\n      \
+             <{element} message=\"{}\"/>\n    </testcase>",
+            escaped(&description(omission)),
+        );
+    }
+    out.push_str("  </testsuite>\n");
 }
 
 /// Appends the test suite for `report`.

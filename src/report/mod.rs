@@ -34,6 +34,7 @@ mod xml;
 pub(crate) use escape::wrapped;
 pub use format::Format;
 pub(crate) use format::OutputFormat;
+pub(crate) use omissions::NotChecked;
 pub(crate) use plain::render as message_with_secrets;
 pub use plain::{LabeledSpan, message, message_at};
 pub use redact::masked;
@@ -292,7 +293,7 @@ impl Reporter {
 
     /// Returns the end of the report, with the total `counts` of all files.
     pub fn end(&self, counts: &Counts) -> String {
-        self.end_with(counts, &[])
+        self.end_with(counts, NotChecked::default())
     }
 
     /// Returns the end of a report in JSON that also lists the `changed` files.
@@ -306,13 +307,17 @@ impl Reporter {
     }
 
     /// Like [`Reporter::end`], with what was not checked.
-    pub(crate) fn end_with(&self, counts: &Counts, omissions: &[(PathBuf, Omission)]) -> String {
+    pub(crate) fn end_with(&self, counts: &Counts, not_checked: NotChecked<'_>) -> String {
+        let root = &self.root;
         match self.format {
-            OutputFormat::Text | OutputFormat::Concise | OutputFormat::Github => String::new(),
-            OutputFormat::Json => logs::json(json::end(counts, omissions, None, self.any)),
-            OutputFormat::Sarif => sarif::end(self.any),
+            OutputFormat::Text | OutputFormat::Concise => String::new(),
+            OutputFormat::Json => logs::json(json::end(counts, not_checked.all, None, self.any)),
+            OutputFormat::Sarif => logs::json(sarif::end(self.any, &not_checked.notices(), root)),
+            OutputFormat::Github => {
+                logs::without_inline_commands(github::end(&not_checked.notices(), root))
+            }
             OutputFormat::Gitlab => gitlab::end(self.any),
-            OutputFormat::Junit => junit::end(self.any),
+            OutputFormat::Junit => junit::end(self.any, &not_checked.notices(), root),
             OutputFormat::Checkstyle => checkstyle::END.to_owned(),
         }
     }

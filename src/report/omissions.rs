@@ -1,8 +1,9 @@
 //! The list and the summary of what a run has not checked.
 
+use crate::diagnostic::Level;
 use crate::omission::{NOT_CHECKED_OUT, NOT_INSTALLED, Omission, OmissionKind, Totals};
 use crate::sort;
-use crate::text::{counted, on_one_line};
+use crate::text::{counted, on_one_line, quoted};
 use serde::Serialize;
 use std::borrow::Cow;
 use std::cmp::Reverse;
@@ -11,6 +12,59 @@ use std::path::PathBuf;
 
 /// Maximum number of causes that are named for a kind of omissions.
 const MAX_CAUSES: usize = 3;
+
+/// Maximum number of names in the [`description`] of an omission.
+const MAX_NAMES: usize = 10;
+
+/// What a run has not checked, for the end of a report.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct NotChecked<'a> {
+    /// The omissions, with the paths of their files or units.
+    pub(crate) all: &'a [(PathBuf, Omission)],
+    /// The kinds that make the run fail.
+    pub(crate) denied: &'a [OmissionKind],
+    /// The sorted paths of the skipped files that the report already has as diagnostics.
+    pub(crate) reported_files: &'a [PathBuf],
+}
+
+/// An omission with its level, for a format of a CI service.
+pub(crate) struct Notice<'a> {
+    pub(crate) path: Cow<'a, str>,
+    pub(crate) omission: &'a Omission,
+    pub(crate) level: Level,
+}
+
+impl<'a> NotChecked<'a> {
+    /// Returns the omissions that make the run fail, and those that no diagnostic stands for.
+    pub(crate) fn notices(self) -> Vec<Notice<'a>> {
+        let mut notices = Vec::new();
+        for (path, omission) in self.all {
+            let is_reported = omission.kind == OmissionKind::File
+                && self.reported_files.binary_search(path).is_ok();
+            let is_denied = self.denied.contains(&omission.kind);
+            if is_reported && !is_denied {
+                continue;
+            }
+
+            let level = if is_denied { Level::Deny } else { Level::Warn };
+            notices.push(Notice { path: path.to_string_lossy(), omission, level });
+        }
+        notices
+    }
+}
+
+/// Describes an omission, as in ``1 module call (`module.net`): the module is not installed``.
+pub(crate) fn description(omission: &Omission) -> String {
+    let Omission { kind, reason, names } = omission;
+    let amount = kind.describe(omission.count());
+    if names.is_empty() {
+        return on_one_line(format!("{amount}: {reason}"));
+    }
+
+    let (listed, others) = names.split_at(names.len().min(MAX_NAMES));
+    let more = if others.is_empty() { "" } else { ", …" };
+    on_one_line(format!("{amount} ({}{more}): {reason}", quoted(listed)))
+}
 
 /// Returns the line for the summary, without a line break, unless everything was checked.
 pub(crate) fn summary(omissions: &[(PathBuf, Omission)]) -> Option<String> {

@@ -44,6 +44,12 @@ impl Root {
         joined(&self.relative(shown).unwrap_or_else(|| clean(Path::new(shown))))
     }
 
+    /// Like [`Self::path`], with `.` for the root itself.
+    pub(super) fn directory_or_file(&self, shown: &str) -> String {
+        let path = self.path(shown);
+        if path.is_empty() { ".".to_owned() } else { path }
+    }
+
     /// Returns `shown` as a URI: relative to the root if it is inside of it, otherwise a `file` URI
     /// if its absolute path is known.
     pub(super) fn uri(&self, shown: &str) -> Uri {

@@ -1,9 +1,11 @@
 //! `rf lint` and `rf check`: turns the flags into a project and a report.
 
+mod args;
 mod causes;
 mod report;
 
-use super::args::{LintArgs, levels_in_order};
+pub(super) use args::LintArgs;
+
 use super::files::{self, Input, Paths};
 use super::output::Output;
 use super::reports::Reports;
@@ -12,6 +14,7 @@ use super::{checkout, settings, tflint};
 use crate::lint::{Level, Selection, known_names};
 use crate::project::{LintOverrides, RunOptions};
 use crate::suggest::{did_you_mean, similar_name};
+use args::levels_in_order;
 use clap::ArgMatches;
 use report::Report;
 use std::path::PathBuf;
@@ -173,7 +176,7 @@ fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {
         status = report.project(project, args, output);
     }
 
-    let status = status.max(report.end(output, args.max_warnings));
+    let status = status.max(report.end(args, output));
     if let Some(project) = project {
         project.close();
     }

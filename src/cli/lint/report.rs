@@ -1,8 +1,7 @@
 //! Checks and fixes a project for `rf lint`, and prints and counts the results.
 
-use super::Mode;
 use super::causes::Causes;
-use crate::cli::args::LintArgs;
+use super::{LintArgs, Mode};
 use crate::cli::diff::unified;
 use crate::cli::files::{self, report_problems, report_skipped, with_progress};
 use crate::cli::output::Output;
@@ -15,9 +14,10 @@ use crate::lint::Level;
 use crate::messages::skipped_file;
 use crate::project::{Change, FullDiagnostics, Project};
 use crate::report::abridge::abridge;
+use crate::report::omissions::{Notice, description};
 use crate::report::order::by_importance;
 use crate::report::unchecked::Unchecked;
-use crate::report::{Counts, FileReport, OutputFormat, Reporter, Root, unformatted};
+use crate::report::{Counts, FileReport, NotChecked, OutputFormat, Reporter, Root, unformatted};
 use crate::rules::custom::CustomLint;
 use crate::source::raw_bytes::encode;
 use crate::text::{counted, grouped};
@@ -29,8 +29,11 @@ use std::sync::Arc;
 /// Number of files whose diagnostics are rendered in parallel before they are printed.
 const BATCH: usize = 512;
 
+/// Maximum number of results in a SARIF report that GitHub keeps. It drops the others.
+const SARIF_RESULTS_KEPT: usize = 5_000;
+
 /// Maximum number of results in a SARIF report that GitHub accepts.
-const MAX_SARIF_RESULTS: usize = 25_000;
+const SARIF_RESULTS_ACCEPTED: usize = 25_000;
 
 fn write_baselines(project: &mut Project, output: &mut Output) -> Status {
     let mut status = Status::Success;
@@ -62,6 +65,8 @@ pub(super) struct Report {
     /// Whether advice and repeated diagnostics are only counted.
     is_abridged: bool,
     causes: Causes,
+    /// The skipped files that are reported as diagnostics.
+    skipped_files: Vec<PathBuf>,
     /// The files in which the patch of `--diff` adds or removes lines.
     shifted_files: HashSet<PathBuf>,
     summary: Summary,
@@ -85,6 +90,7 @@ impl Report {
             statistics: args.statistics.then(Statistics::default),
             is_abridged: output.is_terminal() && !args.show_all,
             causes: Causes::default(),
+            skipped_files: Vec::new(),
             shifted_files: HashSet::new(),
             summary: Summary {
                 is_dry_run: mode == Mode::Diff,
@@ -175,6 +181,7 @@ impl Report {
         let mut status = Status::Success;
         for file in project.skipped_files().filter(|file| file.skip.level != Level::Allow) {
             report_skipped(&file, output);
+            self.skipped_files.push(file.path.clone());
             self.unchecked(
                 &Unchecked::skipped(&file.path, file.skip.level, &file.skip.cause),
                 output,
@@ -332,30 +339,28 @@ impl Report {
         }
     }
 
-    pub(super) fn end(mut self, output: &mut Output, max_warnings: Option<usize>) -> Status {
+    /// Ends all reports, prints the summary, and applies the limits of the command line.
+    pub(super) fn end(mut self, args: &LintArgs, output: &mut Output) -> Status {
         let mut total = self.summary.counts;
         total += self.summary.unchecked;
+        let files = std::mem::take(&mut self.files);
+
+        self.skipped_files.sort();
+        let not_checked = NotChecked {
+            all: &self.summary.omissions,
+            denied: args.denied_omissions(),
+            reported_files: &self.skipped_files,
+        };
         match &self.statistics {
             Some(statistics) => self.write(output, &statistics.table()),
-            None if self.shows_diagnostics() => {
-                self.write(output, &self.reporter.end_with(&total, &self.summary.omissions));
-            }
-            None => {}
+            None => self.write(output, &self.reporter.end_with(&total, not_checked)),
         }
 
-        let results = total.errors + total.warnings;
-        if results > MAX_SARIF_RESULTS
-            && (self.format == OutputFormat::Sarif || self.files.has_sarif)
-        {
-            output.warning(&format!(
-                "the SARIF report has {} results, but GitHub accepts at most {}; allow some lints \
-                 or use `--write-baseline`",
-                grouped(results),
-                grouped(MAX_SARIF_RESULTS)
-            ));
+        if self.format == OutputFormat::Sarif || files.has_sarif {
+            warn_of_sarif_limits(total.errors + total.warnings, output);
         }
+        let written = files.end(&total, not_checked, output);
 
-        let written = std::mem::take(&mut self.files).end(&total, &self.summary.omissions, output);
         let with_errors = self.causes.with_unseen_errors();
         if !with_errors.is_empty() {
             output.note("the errors that are not shown are in these files:");
@@ -363,17 +368,55 @@ impl Report {
         }
         self.summary.print(output);
 
-        if let Some(max) = max_warnings.filter(|max| self.summary.counts.warnings > *max) {
-            let found = counted(self.summary.counts.warnings, "warning");
-            output.error(&format!("found {found}, but `--max-warnings` allows only {max}"));
-
-            let with_warnings = self.causes.with_unseen_warnings();
-            if !with_warnings.is_empty() {
-                output.note("the warnings that are not shown are in these files:");
-                output.list_paths(&with_warnings);
-            }
-            return written.max(Status::Diagnostics);
-        }
         written
+            .max(self.check_max_warnings(args.max_warnings, output))
+            .max(report_denied_omissions(not_checked, output))
     }
+
+    fn check_max_warnings(&self, max_warnings: Option<usize>, output: &mut Output) -> Status {
+        let warnings = self.summary.counts.warnings;
+        let Some(max) = max_warnings.filter(|max| warnings > *max) else { return Status::Success };
+
+        let with_warnings = self.causes.with_unseen_warnings();
+        if !with_warnings.is_empty() {
+            output.note("the warnings that are not shown are in these files:");
+            output.list_paths(&with_warnings);
+        }
+
+        let warnings = counted(warnings, "warning");
+        output.error(&format!("found {warnings}, but `--max-warnings` allows only {max}"));
+        Status::Diagnostics
+    }
+}
+
+/// Reports each omission that `--deny-unchecked` applies to.
+fn report_denied_omissions(not_checked: NotChecked<'_>, output: &mut Output) -> Status {
+    let mut status = Status::Success;
+    for Notice { path, omission, level } in not_checked.notices() {
+        if level == Level::Deny {
+            output.error(&format!("not checked in `{path}`: {}", description(omission)));
+            status = Status::Diagnostics;
+        }
+    }
+
+    if status != Status::Success {
+        output.note("the run fails because `--deny-unchecked` is set");
+    }
+    status
+}
+
+fn warn_of_sarif_limits(results: usize, output: &mut Output) {
+    let limit = if results > SARIF_RESULTS_ACCEPTED {
+        format!("accepts at most {}", grouped(SARIF_RESULTS_ACCEPTED))
+    } else if results > SARIF_RESULTS_KEPT {
+        format!("only keeps {}", grouped(SARIF_RESULTS_KEPT))
+    } else {
+        return;
+    };
+
+    output.warning(&format!(
+        "the SARIF report has {} results, but GitHub {limit}; allow some lints or use \
+         `--write-baseline`",
+        grouped(results),
+    ));
 }

@@ -1,8 +1,11 @@
 //! SARIF 2.1.0, the format of code scanning services. The lints are its rules. Each rule and each
 //! result is on its own line.
 
+mod objects;
+
 use super::fingerprint::Fingerprints;
 use super::line_hash::LineHashes;
+use super::omissions::{self, Notice};
 use super::related::RelatedLines;
 use super::{FileReport, Root, advice, masked, unchecked, unformatted};
 use crate::diagnostic::Related;
@@ -14,6 +17,11 @@ use crate::rules::custom::CustomLint;
 use crate::sort;
 use crate::source::text::{BOM, LineIndex, has_bom};
 use crate::span::Span;
+use objects::{
+    ArtifactLocation, Bytes, Change, Configuration, FixProperties, Help, Invocation, Lines,
+    Location, Message, Notification, NotificationProperties, PartialFingerprints, PhysicalLocation,
+    Region, Replacement, ResultProperties, Rule, RuleProperties, SarifFix, SarifResult, Text,
+};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -48,8 +56,35 @@ pub(super) fn begin(custom: &[Arc<CustomLint>]) -> String {
 }
 
 /// Returns the end of the report. `any` is whether there were results.
-pub(super) fn end(any: bool) -> String {
-    if any { "\n]}]}\n" } else { "]}]}\n" }.to_owned()
+pub(super) fn end(any: bool, notices: &[Notice<'_>], root: &Root) -> String {
+    let end_of_results = if any { "\n]" } else { "]" };
+    if notices.is_empty() {
+        return format!("{end_of_results}}}]}}\n");
+    }
+
+    let invocation = Invocation {
+        execution_successful: notices.iter().all(|notice| notice.level != Level::Deny),
+        tool_execution_notifications: notices
+            .iter()
+            .map(|notice| notification(notice, root))
+            .collect(),
+    };
+    format!("{end_of_results}, \"invocations\": [\n{}\n]}}]}}\n", written(&invocation))
+}
+
+fn notification(Notice { path, omission, level }: &Notice<'_>, root: &Root) -> Notification {
+    let mut artifact_location = artifact(root, path);
+    if artifact_location.uri.is_empty() {
+        artifact_location.uri.push('.');
+    }
+    let place = PhysicalLocation { artifact_location, region: None };
+
+    Notification {
+        level: level.word(),
+        message: Message::new(&format!("not checked: {}", omissions::description(omission))),
+        locations: [Location { id: None, message: None, place }],
+        properties: NotificationProperties { kind: omission.kind.name() },
+    }
 }
 
 /// Appends the results of `report`. `first` is whether none were written before.
@@ -93,148 +128,6 @@ struct File<'a> {
     artifact: ArtifactLocation,
 }
 
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct Rule<'a> {
-    id: &'static str,
-    short_description: Text<&'a str>,
-    full_description: Text<String>,
-    help: Help<'a>,
-    default_configuration: Configuration,
-    properties: RuleProperties,
-}
-
-#[derive(Serialize)]
-struct Text<T> {
-    text: T,
-}
-
-#[derive(Serialize)]
-struct Help<'a> {
-    text: &'a str,
-    markdown: &'a str,
-}
-
-#[derive(Serialize)]
-struct Configuration {
-    enabled: bool,
-    level: &'static str,
-}
-
-#[derive(Serialize)]
-struct RuleProperties {
-    tags: Vec<&'static str>,
-}
-
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct SarifResult<'a> {
-    rule_id: &'a str,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    rule_index: Option<usize>,
-    level: &'static str,
-    message: Text<String>,
-    locations: [Location<'a>; 1],
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    related_locations: Vec<Location<'a>>,
-    partial_fingerprints: PartialFingerprints,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    fixes: Vec<SarifFix<'a>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    properties: Option<ResultProperties<'a>>,
-}
-
-#[derive(Serialize)]
-struct PartialFingerprints {
-    #[serde(rename = "rfLint/v1")]
-    line: String,
-    #[serde(rename = "primaryLocationLineHash", skip_serializing_if = "Option::is_none")]
-    github: Option<String>,
-}
-
-#[derive(Serialize)]
-struct ResultProperties<'a> {
-    code: &'a str,
-}
-
-#[derive(Serialize)]
-struct Location<'a> {
-    #[serde(skip_serializing_if = "Option::is_none")]
-    id: Option<usize>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    message: Option<Text<&'a str>>,
-    #[serde(rename = "physicalLocation")]
-    place: PhysicalLocation,
-}
-
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct PhysicalLocation {
-    artifact_location: ArtifactLocation,
-    region: Region,
-}
-
-#[derive(Serialize, Clone)]
-#[serde(rename_all = "camelCase")]
-struct ArtifactLocation {
-    uri: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    uri_base_id: Option<&'static str>,
-}
-
-/// A region of a file, with lines and columns, a range of bytes, or both.
-#[derive(Serialize)]
-struct Region {
-    #[serde(flatten)]
-    lines: Option<Lines>,
-    #[serde(flatten)]
-    bytes: Option<Bytes>,
-}
-
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct Lines {
-    start_line: u32,
-    start_column: u32,
-    end_line: u32,
-    end_column: u32,
-}
-
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct Bytes {
-    byte_offset: u32,
-    byte_length: usize,
-}
-
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct SarifFix<'a> {
-    description: Text<&'a str>,
-    artifact_changes: [Change<'a>; 1],
-    properties: FixProperties,
-}
-
-#[derive(Serialize)]
-struct FixProperties {
-    safety: &'static str,
-}
-
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct Change<'a> {
-    artifact_location: ArtifactLocation,
-    replacements: Vec<Replacement<'a>>,
-}
-
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct Replacement<'a> {
-    deleted_region: Region,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    inserted_content: Option<Text<&'a str>>,
-}
-
 /// Returns the first paragraph of the page of a lint, or its summary if that paragraph only
 /// introduces a list.
 fn description(lint: &Declaration) -> String {
@@ -274,21 +167,26 @@ fn result<'a>(
     diagnostic: &'a FullDiagnostic,
     fingerprint: PartialFingerprints,
 ) -> SarifResult<'a> {
-    let mut message = super::headline(diagnostic);
+    let mut text = super::headline(diagnostic);
     if let Some(help) = advice(diagnostic) {
-        message = format!("{message}\nhelp: {help}");
+        text = format!("{text}\nhelp: {help}");
     }
 
-    let related = diagnostic.related.iter().enumerate();
+    let mut message = Message::new(&text);
+    let mut related_locations = Vec::new();
+    for (related, id) in diagnostic.related.iter().zip(1..) {
+        let label = if related.message.is_empty() { "related code" } else { &related.message };
+        message.add_link(label, id);
+        related_locations.push(related_location(file, root, related, id));
+    }
+
     SarifResult {
         rule_id: diagnostic.lint,
         rule_index: lints::CATALOGUE.iter().position(|lint| lint.name == diagnostic.lint),
         level: level.word(),
-        message: Text { text: message },
+        message,
         locations: [location(file, diagnostic.span, &diagnostic.label, None)],
-        related_locations: related
-            .map(|(at, related)| related_location(file, root, related, at + 1))
-            .collect(),
+        related_locations,
         partial_fingerprints: fingerprint,
         fixes: diagnostic
             .fix
@@ -300,12 +198,7 @@ fn result<'a>(
     }
 }
 
-fn related_location<'a>(
-    file: &File<'_>,
-    root: &Root,
-    related: &'a Related,
-    id: usize,
-) -> Location<'a> {
+fn related_location(file: &File<'_>, root: &Root, related: &Related, id: usize) -> Location {
     let Some(other) = &related.file else {
         return location(file, related.span, &related.message, Some(id));
     };
@@ -315,13 +208,13 @@ fn related_location<'a>(
     location(&file, related.span, &related.message, Some(id))
 }
 
-fn location<'a>(file: &File<'_>, span: Span, label: &'a str, id: Option<usize>) -> Location<'a> {
+fn location(file: &File<'_>, span: Span, label: &str, id: Option<usize>) -> Location {
     Location {
         id,
-        message: Some(label).filter(|label| !label.is_empty()).map(|text| Text { text }),
+        message: (!label.is_empty()).then(|| Message::new(label)),
         place: PhysicalLocation {
             artifact_location: file.artifact.clone(),
-            region: Region { lines: Some(lines(file.index, span)), bytes: None },
+            region: Some(Region { lines: Some(lines(file.index, span)), bytes: None }),
         },
     }
 }
@@ -358,7 +251,7 @@ fn sarif_fix<'a>(file: &File<'_>, fix: &'a Fix) -> SarifFix<'a> {
     };
 
     SarifFix {
-        description: Text { text: &fix.message },
+        description: Message::new(&fix.message),
         artifact_changes: [Change {
             artifact_location: file.artifact.clone(),
             replacements: replacements.collect(),

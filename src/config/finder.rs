@@ -230,7 +230,7 @@ impl ConfigFinder {
                 (invalid, vec![ConfigError::unreadable(shown, error.to_string())])
             }
             Ok(Source { text, .. }) => Loader::new(&self.current, &self.documents, &self.check)
-                .load(&absolute, Source { path: shown.to_owned(), text }),
+                .load(&absolute, &Source { path: shown.to_owned(), text }),
         };
         if !errors.is_empty() {
             let mut all = self.errors.lock().unwrap_or_else(PoisonError::into_inner);

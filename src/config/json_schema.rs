@@ -2,6 +2,7 @@
 //! [`super::decode`] accepts. The lints and groups are passed by the caller.
 
 use super::decode::ALL_LANGUAGES;
+use super::lints::FIX;
 use super::style::{DEFAULT_LINE_WIDTH, LINE_WIDTHS, STYLE_NAMES};
 use super::{FmtSettings, LinkSettings, OptionDefault, OptionEntry};
 use crate::diagnostic::Level;
@@ -35,6 +36,10 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
         "type": "object",
         "additionalProperties": false,
         "properties": {
+            "required-version": {
+                "type": "string",
+                "description": "The releases of `rf` that may run, such as `>= 0.1`.",
+            },
             "extend": {
                 "type": "string",
                 "description": "Another configuration whose settings this one keeps.",
@@ -89,6 +94,7 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
         ]},
         "definitions": {
             "built-in": {"propertyNames": {"enum": names}},
+            "fix": switch("Whether the fixes are offered and applied.", true),
             "globs": strings(),
             "level": level(&[Level::Allow, Level::Warn, Level::Deny]),
             "lints": {
@@ -165,6 +171,7 @@ fn entry(leveled: &Leveled<'_>) -> (String, Value) {
     };
     let mut properties = Map::new();
     properties.insert("level".to_owned(), level());
+    properties.insert(FIX.to_owned(), json!({"$ref": "#/definitions/fix"}));
     let options = leveled.options.iter().map(|entry| (entry.name.to_owned(), option(entry)));
     properties.extend(options);
     let table = json!({

@@ -6,7 +6,10 @@ use crate::diagnostic::Level;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::listed;
 use std::ops::RangeInclusive;
-use std::path::Path;
+use std::path::{Path, PathBuf};
+
+/// The option that every lint and group has, besides its level.
+pub(super) const FIX: &str = "fix";
 
 /// An entry of `[lints]`, or of `lints` in an override.
 #[derive(Clone, PartialEq, Debug)]
@@ -17,6 +20,25 @@ pub struct LintSetting {
     pub level: Option<Level>,
     /// The options, in the order of the file.
     pub options: Vec<LintOption>,
+}
+
+impl LintSetting {
+    /// Returns the value of `fix`, which says whether the fixes of its lints are offered.
+    pub(crate) fn fix(&self) -> Option<bool> {
+        let option = self.options.iter().find(|option| option.name.value == FIX)?;
+        match option.value.value {
+            OptionValue::Bool(is_fixed) => Some(is_fixed),
+            _ => None,
+        }
+    }
+}
+
+/// The entries of one table, such as `[lints]`.
+#[derive(Clone)]
+pub(crate) struct LintTable {
+    /// The path of its configuration, as it is shown.
+    pub(crate) source: PathBuf,
+    pub(crate) entries: Vec<LintSetting>,
 }
 
 /// An option of a lint.
@@ -217,7 +239,8 @@ impl Config {
     pub fn check_options(&self, name: &str, known: &[(&str, OptionKind)]) -> Vec<ConfigError> {
         let settings = self.all_lints().filter(|lint| lint.name.value == name);
         let options = settings.flat_map(|lint| &lint.options);
-        options.filter_map(|option| self.check_option(name, option, known)).collect()
+        let known = [&[(FIX, OptionKind::Bool)], known].concat();
+        options.filter_map(|option| self.check_option(name, option, &known)).collect()
     }
 
     fn check_option(

@@ -1,6 +1,7 @@
 //! A configuration with the files that it names: the one that it extends, and those with custom lints.
 
-use super::decode::{Decoded, decode};
+use super::decode::{Decoded, decode, extended_path};
+use super::required_version;
 use super::{Config, ConfigError, Globs, Located, MoreSettings, Style};
 use crate::path::is_same_path;
 use crate::source::{Documents, ReadError, Source, absolute, is_outside, repository_of};
@@ -116,13 +117,44 @@ impl<'a> Loader<'a> {
     }
 
     /// Loads the configuration at the absolute `path`. If it cannot be decoded, the defaults are returned.
-    pub(super) fn load(mut self, path: &Path, source: Source) -> (LoadedConfig, Vec<ConfigError>) {
+    pub(super) fn load(mut self, path: &Path, source: &Source) -> (LoadedConfig, Vec<ConfigError>) {
         repository_of(path, self.current).clone_into(&mut self.root);
+        if let Some(error) = self.check_required_versions(path, source) {
+            let invalid = LoadedConfig { is_invalid: true, ..LoadedConfig::default() };
+            return (LoadedConfig { inputs: self.inputs, ..invalid }, vec![error]);
+        }
+        self.inputs.clear();
         let loaded = self.configuration(path, source).unwrap_or_default();
 
         let mut errors: Vec<_> = self.errors.iter().map(|error| self.redacted(error)).collect();
         errors.dedup();
         (LoadedConfig { inputs: self.inputs, is_invalid: !errors.is_empty(), ..loaded }, errors)
+    }
+
+    /// Returns the error for the first configuration in a chain of `extend` that requires another release.
+    fn check_required_versions(&mut self, path: &Path, source: &Source) -> Option<ConfigError> {
+        let mut config = undecoded(path, source);
+        for _ in 0..MAX_CHAIN {
+            if let Some(error) = required_version::check(&config) {
+                // The constraint is all that is shown of a file outside of the repository.
+                let may_quote = !is_outside(&absolute(self.current, &error.path), &self.root);
+                return Some(if may_quote {
+                    error
+                } else {
+                    ConfigError { span: None, text: "".into(), ..error }
+                });
+            }
+
+            let path = extended_path(&config)?;
+            let text = self.documents.read(&path).ok()?.text;
+            config = undecoded(&path, &Source { path: self.shown(&path), text });
+            self.inputs.push(path);
+        }
+        None
+    }
+
+    fn shown(&self, path: &Path) -> PathBuf {
+        path.strip_prefix(self.current).unwrap_or(path).to_owned()
     }
 
     /// Returns an error without anything from its file, if that must not be quoted.
@@ -134,14 +166,9 @@ impl<'a> Loader<'a> {
         error.without_source()
     }
 
-    fn configuration(&mut self, path: &Path, source: Source) -> Option<LoadedConfig> {
+    fn configuration(&mut self, path: &Path, source: &Source) -> Option<LoadedConfig> {
         self.chain.push(without_symlinks(path));
-        let mut config = Config {
-            path: Some(source.path),
-            directory: path.parent().unwrap_or(path).to_owned(),
-            text: source.text.into(),
-            ..Config::default()
-        };
+        let mut config = undecoded(path, source);
         let mut decoded = self.decode(&config, Decoded::default())?;
         let mut loaded = LoadedConfig::default();
         if let Some(extend) = decoded.extend.take() {
@@ -183,13 +210,13 @@ impl<'a> Loader<'a> {
         }
 
         let source = self.read(config, path)?;
-        self.configuration(&path.value, source).filter(|_| self.errors.is_empty())
+        self.configuration(&path.value, &source).filter(|_| self.errors.is_empty())
     }
 
     /// Reads a file that `config` names. The result has the path as it is shown.
     fn read(&mut self, config: &Config, path: &Located<PathBuf>) -> Option<Source> {
         self.inputs.push(path.value.clone());
-        let shown = path.value.strip_prefix(self.current).unwrap_or(&path.value).to_owned();
+        let shown = self.shown(&path.value);
         match self.documents.read(&path.value) {
             Ok(source) => Some(Source { path: shown, text: source.text }),
             Err(error) => {
@@ -198,6 +225,16 @@ impl<'a> Loader<'a> {
                 None
             }
         }
+    }
+}
+
+/// Returns the configuration at the absolute `path`, with the default settings.
+fn undecoded(path: &Path, source: &Source) -> Config {
+    Config {
+        path: Some(source.path.clone()),
+        directory: path.parent().unwrap_or(path).to_owned(),
+        text: source.text.as_str().into(),
+        ..Config::default()
     }
 }
 

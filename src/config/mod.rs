@@ -9,6 +9,7 @@ mod globs;
 mod json_schema;
 mod lints;
 mod loaded;
+mod required_version;
 mod style;
 pub(crate) mod terraform;
 #[cfg(test)]
@@ -21,6 +22,7 @@ pub use globs::{BadGlobs, Globs};
 pub use json_schema::{Leveled, json_schema};
 pub use lints::{LintOption, LintSetting, OptionDefault, OptionEntry, OptionKind, OptionValue};
 
+pub(crate) use lints::LintTable;
 pub(crate) use loaded::{LintFile, LoadedConfig};
 pub(crate) use style::{BlankLines, Style};
 
@@ -120,6 +122,8 @@ pub(crate) struct MoreSettings {
     fmt: FmtTable,
     /// In the order of the file.
     fmt_overrides: Vec<FmtOverride>,
+    /// `[lints]` and the `lints` of each override, also those that are inherited.
+    pub(crate) lint_tables: Vec<LintTable>,
     /// Absolute paths of exports of provider schemas.
     pub(crate) provider_schemas: Vec<PathBuf>,
     /// Whether the built-in provider schemas are used.
@@ -142,6 +146,7 @@ impl Default for MoreSettings {
         Self {
             fmt: FmtTable::default(),
             fmt_overrides: Vec::new(),
+            lint_tables: Vec::new(),
             provider_schemas: Vec::new(),
             builtin_providers: true,
             terraform: terraform::TerraformSettings::default(),
@@ -190,9 +195,19 @@ impl Config {
     /// Names of lints are validated separately; see [`Config::check_names`]. No other file is read, so only
     /// [`ConfigFinder`] applies `extend`.
     pub fn parse(path: &Path, directory: &Path, text: &str) -> Result<Self, Vec<ConfigError>> {
-        let text: Arc<str> = Arc::from(text);
-        let settings = decode::decode(path, directory, &text, decode::Decoded::default())?.settings;
-        Ok(Self { path: Some(path.to_owned()), directory: directory.to_owned(), text, settings })
+        let mut config = Self {
+            path: Some(path.to_owned()),
+            directory: directory.to_owned(),
+            text: Arc::from(text),
+            settings: Settings::default(),
+        };
+        if let Some(error) = required_version::check(&config) {
+            return Err(vec![error]);
+        }
+
+        let inherited = decode::Decoded::default();
+        config.settings = decode::decode(path, directory, &config.text, inherited)?.settings;
+        Ok(config)
     }
 
     /// Checks whether the file at `below`, a path returned by [`Config::below`], is found in

@@ -15,6 +15,20 @@ pub fn known_names() -> impl Iterator<Item = &'static str> {
     lints.chain(Group::ALL.map(Group::name)).chain(SPECIAL_GROUPS)
 }
 
+/// Checks whether an entry called `setting` in the configuration applies to the lint or group `name`. An entry for
+/// `warnings` does not count, since it depends on the levels.
+pub(super) fn refers_to(setting: &str, name: &str) -> bool {
+    if setting == "all" || setting == name {
+        return true;
+    }
+
+    match Declaration::named(name) {
+        Some(lint) => lints::renamed::refers_to(setting, lint) || setting == lint.group.name(),
+        // Every other name is that of a group or of a custom lint.
+        None => setting == CustomLint::GROUP && !known_names().any(|known| known == name),
+    }
+}
+
 /// Reason why a level cannot be set.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum LevelError {

@@ -3,6 +3,7 @@
 //!
 //! The lints themselves are in the directory `lints/` ([`crate::lints`]).
 
+mod cancelled;
 pub(crate) mod custom;
 mod declaration;
 mod expressions;
@@ -17,6 +18,7 @@ mod set;
 pub(crate) mod settings;
 mod suppression;
 
+pub(crate) use cancelled::{CancelledEntry, cancelled_entries};
 pub use declaration::FixKind;
 pub(crate) use declaration::{
     Declaration, ReportedFor, declare_lint, is_error, is_of_error_lint, is_syntax_error,

@@ -2,6 +2,7 @@
 //! configuration.
 
 use super::custom::CustomLints;
+use super::level::refers_to;
 use crate::analysis::{CountsErrors, Options, Passes};
 use crate::config::{Config, ConfigError, FILE_NAME, LoadedConfig};
 use crate::db::{Derived, Files};
@@ -101,7 +102,11 @@ impl LintOverrides {
             passes.custom_names.push(CustomLint::GROUP);
         }
 
-        Settings { levels, reported, unselected, running, passes: Arc::new(passes) }
+        let entries = config.lints_for(&path);
+        let fix_settings =
+            entries.filter_map(|entry| Some((entry.name.value.clone(), entry.fix()?))).collect();
+
+        Settings { levels, fix_settings, reported, unselected, running, passes: Arc::new(passes) }
     }
 
     /// Returns the levels for the file at `path`. The configuration applies first, then `--select`,
@@ -134,6 +139,8 @@ impl LintOverrides {
 /// The lint settings of a file.
 pub(crate) struct Settings {
     pub(crate) levels: Levels,
+    /// The names of the entries that set `fix`, with its value. Later ones take precedence.
+    fix_settings: Vec<(String, bool)>,
     /// The built-in lints whose diagnostics are reported.
     pub(crate) reported: LintSet,
     /// The lints that only run for `unused-allow`.
@@ -163,6 +170,15 @@ impl Settings {
             || (is_custom()
                 && !self.unselected.contains(&name)
                 && self.levels.level(name) != Level::Allow)
+    }
+
+    /// Checks whether the configuration allows the fix of a diagnostic of the lint `name` at `level`.
+    pub(crate) fn allows_fix(&self, name: &str, level: Level) -> bool {
+        let applies = |setting: &str| {
+            refers_to(setting, name) || (setting == "warnings" && level == Level::Warn)
+        };
+        let last = self.fix_settings.iter().rfind(|(setting, _)| applies(setting));
+        last.is_none_or(|(_, is_allowed)| *is_allowed)
     }
 
     /// Returns the settings of the file at `path`, whose configuration is `config`. Without

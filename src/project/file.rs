@@ -199,7 +199,10 @@ impl File {
             found.into_iter().map(|found| (settings.levels.of(&found), found)).collect();
 
         let obstacle = self.state.is_broken().then_some("the file has syntax errors");
-        for (_, diagnostic) in &mut diagnostics {
+        for (level, diagnostic) in &mut diagnostics {
+            if !settings.allows_fix(diagnostic.lint, *level) {
+                diagnostic.withhold_fix("the configuration has `fix = false`");
+            }
             self.limit_fix(diagnostic, checked, project);
             if diagnostic.fix.is_none()
                 && let Some(lint) = Declaration::named(diagnostic.lint)

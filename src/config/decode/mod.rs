@@ -2,17 +2,18 @@
 //! reported. Written by hand over the parsed document, because serde would stop at the first error.
 
 mod fmt;
+mod lints;
 mod terraform;
 
 pub(crate) use terraform::variable_values;
 
 use super::globs::BadGlobs;
-use super::lints::{LintOption, LintSetting, OptionValue};
+use super::required_version;
 use super::style::FmtOverride;
 use super::{
-    ConfigError, Globs, Located, MoreSettings, Override, SchemaMapping, SchemaRule, Settings,
+    Config, ConfigError, Globs, Located, MoreSettings, Override, SchemaMapping, SchemaRule,
+    Settings,
 };
-use crate::diagnostic::Level;
 use crate::languages;
 use crate::sort;
 use crate::source::{absolute, is_url};
@@ -28,7 +29,7 @@ use toml::de::{DeTable, DeValue};
 pub(super) const ALL_LANGUAGES: &str = "all";
 
 /// The keys that TOML takes for a part of a table if they are written after it.
-const TOP_LEVEL_VALUES: [&str; 2] = ["extend", "custom-lints"];
+const TOP_LEVEL_VALUES: [&str; 3] = [required_version::KEY, "extend", "custom-lints"];
 
 type Key<'t> = Spanned<std::borrow::Cow<'t, str>>;
 type Value<'t> = Spanned<DeValue<'t>>;
@@ -73,6 +74,13 @@ pub(super) fn decode(
     Err(errors)
 }
 
+/// Returns the absolute path of the configuration that `config` extends, even if `config` has errors.
+pub(super) fn extended_path(config: &Config) -> Option<PathBuf> {
+    let (document, _) = DeTable::parse_recoverable(&config.text);
+    let path = document.get_ref().get("extend")?.get_ref().as_str()?;
+    Some(absolute(&config.directory, Path::new(path)))
+}
+
 struct Decoder<'a> {
     path: &'a Path,
     directory: &'a Path,
@@ -84,7 +92,8 @@ struct Decoder<'a> {
 
 impl Decoder<'_> {
     fn document(&mut self, document: &DeTable<'_>, mut decoded: Decoded) -> Decoded {
-        const KEYS: [&str; 10] = [
+        const KEYS: [&str; 11] = [
+            required_version::KEY,
             "extend",
             "custom-lints",
             "files",
@@ -100,6 +109,7 @@ impl Decoder<'_> {
         for (key, value) in in_order(document) {
             let name = key.get_ref().as_ref();
             match name {
+                required_version::KEY => self.required_version(value),
                 "extend" => *extend = self.string(name, value).map(|path| self.normalized(&path)),
                 "custom-lints" => {
                     let paths = self.strings(name, value);
@@ -110,7 +120,7 @@ impl Decoder<'_> {
                     more.fmt = self.fmt(value, "in `[fmt]`").or(more.fmt);
                     settings.fmt = more.fmt.style().into();
                 }
-                "lints" => settings.lints.extend(self.lints(name, value)),
+                "lints" => settings.lints.extend(self.lints(value, more)),
                 "link" => self.link(value, settings),
                 "schema" => self.schemas(value, settings),
                 "schema-map" => self.schema_map(value, settings),
@@ -120,6 +130,15 @@ impl Decoder<'_> {
             }
         }
         decoded
+    }
+
+    /// Reports an invalid constraint. [`required_version::check`] compares a valid one with this release.
+    fn required_version(&mut self, value: &Value<'_>) {
+        let Some(text) = self.string(required_version::KEY, value) else { return };
+        if required_version::parse(&text.value).is_none() {
+            let message = format!("invalid version constraint `{}`", text.value);
+            self.report(text.span, message, "write a constraint such as `>= 0.1` or `~> 0.1.0`");
+        }
     }
 
     fn files(&mut self, value: &Value<'_>, settings: &mut Settings) {
@@ -221,7 +240,7 @@ impl Decoder<'_> {
             for (key, value) in self.table("overrides", entry) {
                 match key.get_ref().as_ref() {
                     "files" => files = Some(self.globs("files", value, Globs::new)),
-                    "lints" => lints = Some(self.lints("lints", value)),
+                    "lints" => lints = Some(self.lints(value, more)),
                     "fmt" => fmt = Some(self.fmt(value, "in `fmt`")),
                     _ => self.unknown(key, "in `[[overrides]]`", &["files", "lints", "fmt"]),
                 }
@@ -241,68 +260,6 @@ impl Decoder<'_> {
                 settings.overrides.push(Override { files, lints });
             }
         }
-    }
-
-    fn lints(&mut self, name: &str, value: &Value<'_>) -> Vec<LintSetting> {
-        let mut lints = Vec::new();
-        for (key, value) in self.table(name, value) {
-            if TOP_LEVEL_VALUES.contains(&key.get_ref().as_ref()) {
-                self.unknown(key, "among the lints", &[]);
-                continue;
-            }
-            let name = located(key.get_ref().to_string(), key);
-            let mut lint = LintSetting { name, level: None, options: Vec::new() };
-            match value.get_ref() {
-                DeValue::String(_) => lint.level = self.level(value),
-                DeValue::Table(table) => self.lint_table(table, &mut lint),
-                _ => self.mismatch(key.get_ref(), "a level or a table", value),
-            }
-            lints.push(lint);
-        }
-        lints
-    }
-
-    fn lint_table(&mut self, table: &DeTable<'_>, lint: &mut LintSetting) {
-        for (key, value) in in_order(table) {
-            if key.get_ref() == "level" {
-                lint.level = self.level(value);
-            } else if let Some(value) = self.option(key.get_ref(), value) {
-                let name = located(key.get_ref().to_string(), key);
-                lint.options.push(LintOption { name, value });
-            }
-        }
-    }
-
-    fn level(&mut self, value: &Value<'_>) -> Option<Level> {
-        let name = self.string("level", value)?;
-        let level = Level::from_name(&name.value);
-        if level.is_none() {
-            let known = [Level::Allow, Level::Warn, Level::Deny].map(Level::name);
-            self.unknown_word("level", &name.value, name.span, &known);
-        }
-        level
-    }
-
-    fn option(&mut self, name: &str, value: &Value<'_>) -> Option<Located<OptionValue>> {
-        let option = match value.get_ref() {
-            DeValue::Boolean(flag) => OptionValue::Bool(*flag),
-            DeValue::String(string) => OptionValue::String(string.to_string()),
-            DeValue::Array(_) => OptionValue::Strings(self.strings(name, value)),
-            DeValue::Integer(number) => {
-                let Ok(number) = i64::from_str_radix(number.as_str(), number.radix()) else {
-                    let error = self.error(value, format!("`{name}` must fit in 64 bits"));
-                    self.errors.push(error);
-                    return None;
-                };
-                OptionValue::Integer(number)
-            }
-            _ => {
-                let expected = "a boolean, an integer, a string or an array of strings";
-                self.mismatch(name, expected, value);
-                return None;
-            }
-        };
-        Some(located(option, value))
     }
 
     /// Returns the entries of a table in the order of the file. If it is not a table, reports an

@@ -211,7 +211,7 @@ impl Decoder<'_> {
         self.report(span, format!("unknown {noun} `{word}`"), &help);
     }
 
-    fn report(&mut self, span: Span, message: impl Into<String>, help: &str) {
+    pub(super) fn report(&mut self, span: Span, message: impl Into<String>, help: &str) {
         self.errors.push(ConfigError::new(self.path, self.text, span, message).help(help));
     }
 }

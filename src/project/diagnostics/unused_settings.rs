@@ -4,6 +4,7 @@
 use crate::config::LoadedConfig;
 use crate::db::{EntryKind, Files, ParsedFile};
 use crate::lint::custom::{CustomLints, grammar_of};
+use crate::lint::{CancelledEntry, cancelled_entries};
 use crate::omission::{Omission, OmissionKind};
 use crate::project::file::File;
 use crate::project::{Project, analyzers};
@@ -24,6 +25,7 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
 
     let mut messages = BTreeSet::from_iter(unused_names(&configs, &units, files));
     messages.extend(configs.iter().flat_map(|config| unmatched_globs(config, project)));
+    messages.extend(configs.iter().flat_map(|config| cancelled_lints(config)));
 
     let find_grammars = || project.files.requested().filter_map(|file| Grammar::of(file, files));
     let grammars = LazyCell::new(|| find_grammars().collect::<Vec<_>>());
@@ -75,6 +77,20 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
         all.push((".".into(), omission));
     }
     all
+}
+
+/// Returns a message for each entry of a lint that a later entry in the same table replaces.
+fn cancelled_lints(config: &LoadedConfig) -> Vec<(PathBuf, String)> {
+    let mut messages = Vec::new();
+    for table in &config.more.lint_tables {
+        for CancelledEntry { name, group } in cancelled_entries(&table.entries) {
+            let message = format!(
+                "the entry for `{name}` has no effect, since the last entry for a lint wins; move it below `{group}`"
+            );
+            messages.push((table.source.clone(), message));
+        }
+    }
+    messages
 }
 
 /// Returns a message for each glob of a table that matches no file, if the run has all files of the configuration.

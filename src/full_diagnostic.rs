@@ -3,6 +3,7 @@
 use crate::diagnostic::{Assumptions, Diagnostic, FileDiagnostic, Location, RelatedFile, Severity};
 use crate::edit::{Edit, Fix};
 use crate::id::{FileId, Id};
+use crate::run_names::RunNames;
 use crate::span::Span;
 use crate::text::{listed, on_one_line};
 use crate::version::Version;
@@ -27,6 +28,8 @@ pub(crate) struct FullDiagnostic {
     environments: Vec<String>,
     /// The files with the inputs of the scenarios in which it shows.
     input_files: BTreeSet<PathBuf>,
+    /// The runs in which it shows. There are none if it does not depend on the inputs of a run.
+    failing_runs: Vec<RunNames>,
     /// The address of the provider on whose version it depends.
     provider: Option<SmolStr>,
     precedence: Precedence,
@@ -132,6 +135,7 @@ impl From<Diagnostic> for FullDiagnostic {
             subject: None,
             environments: Vec::new(),
             input_files: BTreeSet::new(),
+            failing_runs: Vec::new(),
             provider: None,
             precedence: Precedence::Only,
             remedy,
@@ -185,6 +189,26 @@ impl FullDiagnostic {
             }
         }
         self.input_files.extend(files.iter().cloned());
+    }
+
+    /// Returns the names of all runs in which it shows. Returns `None` if it does not depend on the inputs of a
+    /// run, or if there are too many runs.
+    pub(crate) fn failing_runs(&self) -> Option<BTreeSet<String>> {
+        RunNames::list(&self.failing_runs).filter(|names| !names.is_empty())
+    }
+
+    pub(crate) fn set_failing_runs(&mut self, runs: RunNames) {
+        self.failing_runs = vec![runs];
+    }
+
+    /// Adds the runs of a diagnostic about the same mistake.
+    pub(crate) fn add_failing_runs(&mut self, repeat: &Self) {
+        // If one of them shows whatever the inputs are, so does the mistake.
+        if self.failing_runs.is_empty() || repeat.failing_runs.is_empty() {
+            self.failing_runs.clear();
+        } else if self.failing_runs.last() != repeat.failing_runs.last() {
+            self.failing_runs.extend_from_slice(&repeat.failing_runs);
+        }
     }
 
     pub(crate) fn provider(&self) -> Option<&str> {

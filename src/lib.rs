@@ -59,6 +59,7 @@ mod redact;
 pub mod report;
 pub mod rootform;
 mod rules;
+mod run_names;
 pub mod schema;
 #[cfg(not(target_family = "wasm"))]
 pub mod server;

@@ -1,7 +1,8 @@
 //! The key that identifies a diagnostic in a baseline. It does not depend on positions, layout or
 //! sensitive values. Any change of how it is computed needs a new version of the file.
 
-use crate::diagnostic::{Diagnostic, Level};
+use super::Novelty;
+use crate::diagnostic::Level;
 use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::is_syntax_error;
 use crate::span::Span;
@@ -11,6 +12,7 @@ use crate::syntax::outline::Outline;
 use crate::syntax::token::{Token, TokenKind};
 use foldhash::HashMap;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 /// Maximum number of characters in an item and in the input of a hash.
 const MAX_LENGTH: usize = 256;
@@ -28,6 +30,9 @@ pub(crate) struct Key {
     pub(super) source: String,
     /// The hash of the message.
     pub(super) message: String,
+    /// The environments and calls in which it shows. Without them, an entry hides the diagnostic in all of them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) fails_in: Option<BTreeSet<String>>,
 }
 
 impl Key {
@@ -61,7 +66,7 @@ impl Key {
     }
 
     /// Creates the key of a diagnostic in the item with these `names`.
-    fn new(diagnostic: &Diagnostic, text: &str, names: &[Span], sensitive: &[Span]) -> Self {
+    fn new(diagnostic: &FullDiagnostic, text: &str, names: &[Span], sensitive: &[Span]) -> Self {
         let Span { start, end } = diagnostic.span;
 
         // Baselines are committed, so no text from the next sensitive value on is used.
@@ -77,7 +82,17 @@ impl Key {
             lint: diagnostic.lint.to_owned(),
             source: hash(source),
             message: hash(&diagnostic.message),
+            fails_in: diagnostic.failing_runs(),
         }
+    }
+
+    /// Compares this entry with the key `found` of the same diagnostic.
+    pub(super) fn compare_failures(&self, found: &Self) -> Novelty {
+        let Some(recorded) = &self.fails_in else { return Novelty::Known };
+        let Some(failures) = &found.fails_in else { return Novelty::New };
+
+        let new: Vec<String> = failures.difference(recorded).cloned().collect();
+        if new.is_empty() { Novelty::Known } else { Novelty::NewIn(new) }
     }
 }
 

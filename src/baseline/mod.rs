@@ -10,7 +10,7 @@ use crate::lints::{missing_required_version, renamed, slash_comment, unpinned_pr
 use crate::source::text::strip_bom;
 use foldhash::HashMap;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Name of the file, which is in the root of a repository.
 pub(crate) const FILE_NAME: &str = "rf-baseline.jsonl";
@@ -101,6 +101,8 @@ fn can_move(lint: &str) -> bool {
 #[derive(Clone, Copy)]
 enum Comparison {
     Exact,
+    /// The same mistake can show in other environments than before.
+    IgnoreFailures,
     /// Releases change messages.
     IgnoreMessage,
     /// The formatter changes sources.
@@ -116,19 +118,26 @@ struct ComparedFields<'k> {
     item: &'k str,
     source: &'k str,
     message: &'k str,
+    fails_in: Option<&'k BTreeSet<String>>,
 }
 
 impl Comparison {
     /// All comparisons in the order in which they are tried, so that closer matches are preferred.
-    const ALL: [Self; 4] =
-        [Self::Exact, Self::IgnoreMessage, Self::IgnoreSource, Self::IgnoreSourceAndMove];
+    const ALL: [Self; 5] = [
+        Self::Exact,
+        Self::IgnoreFailures,
+        Self::IgnoreMessage,
+        Self::IgnoreSource,
+        Self::IgnoreSourceAndMove,
+    ];
 
     fn fields(self, key: &Key) -> ComparedFields<'_> {
-        let Key { lint, item, source, message } = key;
-        let all = ComparedFields { lint, item, source, message };
+        let Key { lint, item, source, message, fails_in } = key;
+        let all = ComparedFields { lint, item, source, message, fails_in: None };
 
         match self {
-            Self::Exact => all,
+            Self::Exact => ComparedFields { fails_in: fails_in.as_ref(), ..all },
+            Self::IgnoreFailures => all,
             Self::IgnoreMessage => ComparedFields { message: "", ..all },
             Self::IgnoreSourceAndMove if can_move(lint) => {
                 ComparedFields { item: "", source: "", ..all }
@@ -138,40 +147,53 @@ impl Comparison {
     }
 }
 
+/// What a baseline says about a diagnostic.
+#[derive(Clone, PartialEq, Eq)]
+pub(crate) enum Novelty {
+    /// An entry hides it.
+    Known,
+    /// It has an entry, but now also fails in these environments or calls.
+    NewIn(Vec<String>),
+    New,
+}
+
 /// The result of [`pair`].
 pub(crate) struct Pairing<'k> {
-    /// For each found key, whether it was paired with a known one.
-    pub(crate) is_known: Vec<bool>,
+    /// The result for each found key.
+    pub(crate) novelties: Vec<Novelty>,
     /// The known keys that were not paired.
     pub(crate) unmatched: Vec<&'k Key>,
 }
 
-/// Pairs each of the `known` keys of a file with at most one of the `found` ones.
+/// Pairs each of the `known` keys of a file with at most one of the `found` ones. A diagnostic that also fails in a
+/// new environment is paired, but is not hidden.
 pub(crate) fn pair<'k>(
     known: impl IntoIterator<Item = &'k Key>,
     found: &[Option<Key>],
 ) -> Pairing<'k> {
-    let mut is_known = vec![false; found.len()];
+    let mut is_paired = vec![false; found.len()];
+    let mut novelties = vec![Novelty::New; found.len()];
     let mut unmatched: Vec<&Key> = known.into_iter().collect();
 
     for comparison in Comparison::ALL {
         // The indices are pushed in reverse, so that `pop` returns the first.
-        let mut candidates: HashMap<_, Vec<usize>> = HashMap::default();
+        let mut candidates: HashMap<_, Vec<(usize, &Key)>> = HashMap::default();
         for (index, key) in found.iter().enumerate().rev() {
             if let Some(key) = key
-                && !is_known[index]
+                && !is_paired[index]
             {
-                candidates.entry(comparison.fields(key)).or_default().push(index);
+                candidates.entry(comparison.fields(key)).or_default().push((index, key));
             }
         }
 
-        unmatched.retain(|&key| {
-            let partner = candidates.get_mut(&comparison.fields(key)).and_then(Vec::pop);
-            if let Some(index) = partner {
-                is_known[index] = true;
+        unmatched.retain(|&entry| {
+            let partner = candidates.get_mut(&comparison.fields(entry)).and_then(Vec::pop);
+            if let Some((index, key)) = partner {
+                is_paired[index] = true;
+                novelties[index] = entry.compare_failures(key);
             }
             partner.is_none()
         });
     }
-    Pairing { is_known, unmatched }
+    Pairing { novelties, unmatched }
 }

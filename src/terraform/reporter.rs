@@ -173,7 +173,9 @@ impl Reporter {
         let position = match self.first_at.get(&Place::of(&finding)).copied() {
             Some(first) if first.origin == Origin::AllInputs => return,
             Some(first) if first.origin != origin || origin == Origin::Plan => {
-                self.reports[first.position].diagnostic.add_superseders(&finding.diagnostic);
+                let reported = &mut self.reports[first.position].diagnostic;
+                reported.add_superseders(&finding.diagnostic);
+                reported.add_failing_runs(&finding.diagnostic);
                 first.position
             }
             _ => self.insert(finding, origin),
@@ -256,6 +258,7 @@ impl Reporter {
                 let (first, repeat) = (&mut first.into_mut().diagnostic, finding.diagnostic);
                 first.add_inputs(repeat.environments(), repeat.input_files());
                 first.add_superseders(&repeat);
+                first.add_failing_runs(&repeat);
                 add_related(first.text_mut(), repeat.into_public().related);
             }
         }

@@ -7,7 +7,7 @@ use super::FixTexts;
 use super::coverage::Coverage;
 use super::superseded::OtherReports;
 use crate::analysis::FileReport;
-use crate::baseline::{Baseline, FILE_NAME, Key, Pairing, pair};
+use crate::baseline::{Baseline, FILE_NAME, Key, Novelty, Pairing, pair};
 use crate::db::{Files, ParsedFile, parent};
 use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::Level;
@@ -18,10 +18,14 @@ use crate::source::temp_file::write_whole;
 use crate::source::{Source, sentence};
 use crate::span::Span;
 use crate::syntax::document::Document;
+use crate::text::listed;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+
+/// Maximum number of new failures that a message names.
+const MAX_NAMED_FAILURES: usize = 3;
 
 /// The baselines of the repositories that a project was opened in.
 #[derive(Default)]
@@ -60,15 +64,32 @@ impl Baselines {
         }
 
         let found_keys = compute_keys(file.checked(), found, file.secret_values());
-        let mut is_known = match_entries(entries, &found_keys, file, found).is_known.into_iter();
-        found.diagnostics.retain(|_| is_known.next() != Some(true));
+        let mut novelties = match_entries(entries, &found_keys, file, found).novelties.into_iter();
+        found.diagnostics.retain_mut(|(_, diagnostic)| match novelties.next() {
+            Some(Novelty::Known) => false,
+            Some(Novelty::NewIn(runs)) => {
+                name_new_failures(diagnostic, &runs);
+                true
+            }
+            Some(Novelty::New) | None => true,
+        });
     }
 
     /// Checks whether one of the superseded reports of a mistake has an entry.
     pub(super) fn has(&self, OtherReports { path, checked, reports }: OtherReports) -> bool {
         let Some(FileBaseline { entries, .. }) = self.for_file(&path) else { return false };
-        pair(entries, &superseded_keys(reports, &checked)).is_known.contains(&true)
+        pair(entries, &superseded_keys(reports, &checked)).novelties.contains(&Novelty::Known)
     }
+}
+
+/// Says why a diagnostic is reported despite its entry. The rest of its message may describe the old failure.
+fn name_new_failures(diagnostic: &mut FullDiagnostic, runs: &[String]) {
+    let (named, others) = runs.split_at(runs.len().min(MAX_NAMED_FAILURES));
+    let more =
+        if others.is_empty() { String::new() } else { format!(", and {} more", others.len()) };
+    let message = &mut diagnostic.text_mut().message;
+    *message =
+        format!("{message}; the baseline lacks the failure in {}{more}", listed(named, "and"));
 }
 
 /// Pairs the `known` entries of a file with the keys of its diagnostics.
@@ -86,15 +107,17 @@ fn match_entries<'k>(
     // A key only hashes the source up to the first secret. An entry that was recorded before the value
     // became secret has the hash of the whole source, so the unpaired diagnostics are tried again with that.
     let mut keys_with_secrets = compute_keys(file.checked(), found, &[]);
-    for (key, is_known) in keys_with_secrets.iter_mut().zip(&first_try.is_known) {
-        if *is_known {
+    for (key, novelty) in keys_with_secrets.iter_mut().zip(&first_try.novelties) {
+        if *novelty != Novelty::New {
             *key = None;
         }
     }
 
     let mut pairing = pair(first_try.unmatched, &keys_with_secrets);
-    for (is_known, was_known) in pairing.is_known.iter_mut().zip(first_try.is_known) {
-        *is_known |= was_known;
+    for (novelty, at_first) in pairing.novelties.iter_mut().zip(first_try.novelties) {
+        if at_first != Novelty::New {
+            *novelty = at_first;
+        }
     }
     pairing
 }
@@ -143,6 +166,8 @@ struct FileComparison<'a> {
     found_keys: Vec<Option<Key>>,
     /// The entries without a diagnostic.
     unmatched: Vec<&'a Key>,
+    /// The number of entries that hide a diagnostic.
+    hidden: usize,
 }
 
 /// The result of comparing the last check with the baselines.
@@ -204,7 +229,7 @@ impl Baselines {
         let mut result = self.start_comparison(project);
         let comparisons = project.map(&project.files, |file| self.compare_file(file, project));
 
-        for (file, FileComparison { found_keys, unmatched }) in
+        for (file, FileComparison { found_keys, unmatched, hidden }) in
             project.files.iter().zip(comparisons)
         {
             let Some(baseline) = self.for_file(&file.key) else { continue };
@@ -212,7 +237,7 @@ impl Baselines {
             if file.checked().is_none() && !is_skipped {
                 continue;
             }
-            result.hidden += baseline.entries.len() - unmatched.len();
+            result.hidden += hidden;
 
             let mut entries: Vec<Key> = found_keys.into_iter().flatten().collect();
             for key in unmatched {
@@ -252,21 +277,30 @@ impl Baselines {
     fn compare_file(&self, file: &File, project: &Project) -> FileComparison<'_> {
         let entries = self.for_file(&file.key).map(|baseline| baseline.entries).unwrap_or_default();
         let Some(diagnostics) = project.redacted_diagnostics(file, FixTexts::WithoutSecrets) else {
-            return FileComparison { found_keys: Vec::new(), unmatched: Vec::from_iter(entries) };
+            return FileComparison {
+                found_keys: Vec::new(),
+                unmatched: Vec::from_iter(entries),
+                hidden: 0,
+            };
         };
 
         let mut found_keys = compute_keys(file.checked(), &diagnostics, file.secret_values());
-        let Pairing { unmatched, .. } = match_entries(entries, &found_keys, file, &diagnostics);
+        let pairing = match_entries(entries, &found_keys, file, &diagnostics);
+        let mut hidden =
+            pairing.novelties.iter().filter(|novelty| **novelty == Novelty::Known).count();
 
         // An entry for a superseded report still hides something, but no new one is written.
         let superseded =
             file.checked().map(|checked| superseded_keys(checked.superseded(), checked));
         let superseded = superseded.unwrap_or_default();
-        let Pairing { unmatched, is_known } = pair(unmatched, &superseded);
-        found_keys.extend(
-            superseded.into_iter().zip(is_known).map(|(key, is_known)| key.filter(|_| is_known)),
-        );
-        FileComparison { found_keys, unmatched }
+        let Pairing { unmatched, novelties } = pair(pairing.unmatched, &superseded);
+        for (key, novelty) in superseded.into_iter().zip(novelties) {
+            if novelty == Novelty::Known {
+                hidden += 1;
+                found_keys.push(key);
+            }
+        }
+        FileComparison { found_keys, unmatched, hidden }
     }
 }
 

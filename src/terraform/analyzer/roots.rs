@@ -32,7 +32,8 @@ impl<'a> Roots<'a> {
         roots.peek().is_some() && roots.all(|root| test(&root))
     }
 
-    /// Checks whether each chain of calls from a root to the module has a module that passes the test.
+    /// Checks whether each chain of calls from a root to the module has a module that passes the test. A chain
+    /// from an excluded root does not count, since such a root must not cause diagnostics.
     pub(crate) fn is_passed_on_all_chains(&self, test: &dyn Fn(&Module) -> bool) -> bool {
         let passes = |directory: &Path| match self.root(directory.to_owned()) {
             Some(root) => test(&root),
@@ -45,6 +46,7 @@ impl<'a> Roots<'a> {
         };
         let users = reachable(self.directory, next);
         let mut ends = users
+            .filter(|directory| directory == self.directory || !self.files.is_excluded(directory))
             .filter(|directory| passes(directory) || self.root(directory.clone()).is_some())
             .peekable();
         ends.peek().is_some() && ends.all(|directory| passes(&directory))

@@ -97,14 +97,19 @@ impl Planner<'_> {
             |given: &Given| Given { value: into_called(&given.value, depth), ..given.clone() };
 
         let path = module.files[call.file].path.clone();
+        let site = CallSite {
+            caller: Arc::clone(&self.typing.interface),
+            id: call.id,
+            keys: visit.instance.keys(),
+            layers: outer.layers.as_slice().into(),
+        };
+        let runs = if self.purpose == Purpose::Mistakes && is_local(call) {
+            visit.runs().map(|runs| runs.through_call(&site.address()))
+        } else {
+            None
+        };
         let layer = Layer {
-            call: Some(CallSite {
-                caller: Arc::clone(&self.typing.interface),
-                id: call.id,
-                keys: visit.instance.keys(),
-                layers: outer.layers.as_slice().into(),
-            }),
-
+            call: Some(site),
             ..Layer::new(path, arguments.iter().map(passed).collect(), self.facts.files)
         };
         Some(Scenario {
@@ -117,6 +122,7 @@ impl Planner<'_> {
             callers: outer.callers.iter().chain([&module.directory]).cloned().collect(),
             is_test: outer.is_test,
             witness: outer.witness.clone(),
+            runs,
         })
     }
 

@@ -125,7 +125,10 @@ impl Planner<'_> {
         for (UnitDiagnostic { file, diagnostic }, cause) in all {
             let causes =
                 || self.causes(visit, &visit.instance.keys(), file, cause.unwrap_or_default());
-            let finding = Finding::new(file, diagnostic);
+            let mut finding = Finding::new(file, diagnostic);
+            if let Some(runs) = visit.runs() {
+                finding.diagnostic.set_failing_runs(runs.clone());
+            }
             custom.reporter.report_with_causes(finding, Origin::Plan, causes);
         }
         self.custom = Some(custom);

@@ -3,6 +3,7 @@
 use super::scenario::Scenario;
 use crate::db::Files;
 use crate::eval::Number;
+use crate::run_names::RunNames;
 use crate::types::Type;
 use foldhash::HashMap;
 use foldhash::fast::FixedState;
@@ -26,19 +27,26 @@ impl DistinctScenarios {
     ///
     /// Of two with the same inputs, one is kept, so a report does not name the other. It is the first, unless the
     /// second is changed: `--affected` only shows the warnings that name the change.
+    /// The kept scenario stands for the runs of both.
     pub(super) fn add(&mut self, new: Scenario, limit: usize, files: Files<'_>) -> bool {
         let positions = self.positions.entry(hash_of_inputs(&new)).or_default();
-        match positions.iter().find(|at| self.all[**at].has_same_inputs(&new)) {
-            Some(&at) if new.is_changed(files) && !self.all[at].is_changed(files) => {
-                self.all[at] = new;
+
+        if let Some(&at) = positions.iter().find(|at| self.all[**at].has_same_inputs(&new)) {
+            let known = &mut self.all[at];
+            if let Some(runs) = &new.runs {
+                known.runs.get_or_insert_default().include(runs);
             }
-            Some(_) => {}
-            None if self.all.len() >= limit => return false,
-            None => {
-                positions.push(self.all.len());
-                self.all.push(new);
+            if new.is_changed(files) && !known.is_changed(files) {
+                *known = Scenario { runs: known.runs.take(), ..new };
             }
+            return true;
         }
+
+        if self.all.len() >= limit {
+            return false;
+        }
+        positions.push(self.all.len());
+        self.all.push(Scenario { runs: new.runs.as_ref().map(RunNames::superset), ..new });
         true
     }
 }

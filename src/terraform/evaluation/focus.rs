@@ -3,6 +3,7 @@
 use super::scenario::Scenario;
 use super::values::Observed;
 use crate::id::{DeclarationId, FileId};
+use crate::run_names::RunNames;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
@@ -10,6 +11,7 @@ use crate::terraform::typing::context::{Context, Occasions};
 use crate::terraform::typing::evaluator::Problems;
 use crate::terraform::typing::walk::{Note, Walk};
 use crate::types::{Certainty, Marks, Problem, Type};
+use std::cell::OnceCell;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -126,13 +128,35 @@ pub(super) struct Visit<'a> {
     /// The context of the current instance.
     pub(super) instance: Context,
     pub(super) problems: Problems,
+    /// See [`Self::runs`].
+    runs: OnceCell<RunNames>,
 }
 
 impl<'a> Visit<'a> {
     pub(super) fn new(declaration: &'a Declaration, scenario: &'a Scenario, focus: Focus) -> Self {
         let is_affected = focus.needs_all || !focus.references.is_empty();
         let (instance, problems) = Default::default();
-        Self { declaration, scenario, focus, is_affected, instance, problems }
+        Self {
+            declaration,
+            scenario,
+            focus,
+            is_affected,
+            instance,
+            problems,
+            runs: OnceCell::new(),
+        }
+    }
+
+    /// Returns the runs for which this evaluation holds. They grow with each later scenario that does not change
+    /// the declaration.
+    pub(super) fn runs(&self) -> Option<&RunNames> {
+        let of_scenario = self.scenario.runs.as_ref()?;
+        Some(self.runs.get_or_init(|| of_scenario.superset()))
+    }
+
+    /// Returns the [runs](Self::runs), if anything refers to them.
+    pub(super) fn into_used_runs(self) -> Option<RunNames> {
+        self.runs.into_inner()
     }
 
     /// Returns the values in the current instance.

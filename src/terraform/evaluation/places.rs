@@ -2,14 +2,22 @@
 //! probably the same mistake in a different scenario, and is dropped.
 
 use crate::id::FileId;
+use crate::run_names::RunNames;
 use crate::span::{Span, merged};
 use crate::terraform::reporter::Finding;
 use std::collections::BTreeMap;
 
-/// A set of spans that do not overlap. It maps the file and the start of each span to its end.
-pub(super) struct ReportedPlaces(BTreeMap<(FileId, u32), u32>);
+/// A set of spans that do not overlap, by their files and starts.
+pub(super) struct ReportedPlaces(BTreeMap<(FileId, u32), ReportedPlace>);
+
+struct ReportedPlace {
+    end: u32,
+    /// The runs that fail at this place, including those of dropped mistakes. `None` if all inputs fail.
+    runs: Option<RunNames>,
+}
 
 impl ReportedPlaces {
+    /// Returns the places of the mistakes that show without a scenario.
     pub(super) fn of(findings: &[Finding]) -> Self {
         let mut by_file: BTreeMap<FileId, Vec<Span>> = BTreeMap::new();
         for finding in findings {
@@ -18,19 +26,31 @@ impl ReportedPlaces {
 
         let mut places = BTreeMap::new();
         for (file, spans) in by_file {
-            places.extend(merged(spans).into_iter().map(|span| ((file, span.start), span.end)));
+            for span in merged(spans) {
+                places.insert((file, span.start), ReportedPlace { end: span.end, runs: None });
+            }
         }
         Self(places)
     }
 
-    /// Adds the place of a finding, unless it overlaps another one. Returns whether it was added.
-    pub(super) fn insert(&mut self, finding: &Finding) -> bool {
+    /// Adds the place of a finding that shows in `runs`, and returns whether the place is new. If the finding
+    /// overlaps an earlier one, the earlier one gets its runs.
+    pub(super) fn insert(&mut self, finding: &mut Finding, runs: Option<&RunNames>) -> bool {
         let (file, Span { start, end }) = (finding.file, finding.diagnostic.span);
+
         let last_before = self.0.range((file, 0)..(file, end)).next_back();
-        if last_before.is_some_and(|(_, other_end)| *other_end > start) {
+        if let Some((_, earlier)) = last_before.filter(|(_, earlier)| earlier.end > start) {
+            if let (Some(earlier_runs), Some(runs)) = (&earlier.runs, runs) {
+                earlier_runs.include(runs);
+            }
             return false;
         }
-        self.0.insert((file, start), end);
+
+        let runs = runs.map(RunNames::superset);
+        if let Some(runs) = &runs {
+            finding.diagnostic.set_failing_runs(runs.clone());
+        }
+        self.0.insert((file, start), ReportedPlace { end, runs });
         true
     }
 }

@@ -18,6 +18,7 @@ use crate::db::Files;
 use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::messages::late_repetition;
 use crate::omission::{OmissionKind, Omissions};
+use crate::run_names::RunNames;
 use crate::sort;
 use crate::span::Span;
 use crate::terraform::model::{Declaration, Sources, SymbolKind};
@@ -61,6 +62,8 @@ pub(crate) struct Planner<'m> {
     pub(super) output_budget: Rc<StepBudget>,
     /// By the ids of the declarations.
     pub(super) states: Vec<State>,
+    /// The [runs](Visit::runs) of the latest evaluation of each declaration that has a mistake or is a call.
+    latest_runs: Vec<Option<RunNames>>,
     /// The number of scenarios that have been evaluated.
     scenario_count: usize,
     /// Whether the latest scenario [is changed](Scenario::is_changed).
@@ -134,6 +137,7 @@ impl<'m> Planner<'m> {
             used_outputs: OnceCell::new(),
             output_budget: budget(StepBudget::for_size(0).left()),
             states: vec![State::default(); sources.module.declarations.len()],
+            latest_runs: vec![None; sources.module.declarations.len()],
             scenario_count: 0,
             is_in_change: false,
             reporter: Reporter::default(),
@@ -276,6 +280,9 @@ impl<'m> Planner<'m> {
             || used().any(|edge| self.states[edge.target()].has_changed);
         self.states[id].has_changed = false;
         if !is_outdated {
+            if let (Some(latest), Some(runs)) = (&self.latest_runs[id], &scenario.runs) {
+                latest.include(runs);
+            }
             return;
         }
 
@@ -315,6 +322,7 @@ impl<'m> Planner<'m> {
         if is_observed {
             self.keep_values(&visit, instances);
         }
+        self.latest_runs[id] = visit.into_used_runs();
     }
 
     /// Checks whether the value that a reference selects is refined. Most outputs of a refined call are not.
@@ -360,14 +368,18 @@ impl<'m> Planner<'m> {
                 continue;
             }
 
+            if let Some(runs) = visit.runs() {
+                finding.diagnostic.set_failing_runs(runs.clone());
+            }
+
             if let Some(witness) = &visit.scenario.witness {
-                if self.reported.insert(&finding) {
+                if self.reported.insert(&mut finding, None) {
                     finding.diagnostic.text_mut().message.extend([", ", &**witness]);
                     reporter.report_failure(finding, Origin::Plan, Cause::default);
                 }
             } else if reporter.has_place_of(&finding)
                 || finding.diagnostic.is_superseded()
-                || self.reported.insert(&finding)
+                || self.reported.insert(&mut finding, visit.runs())
             {
                 let (file, span) = (finding.file, finding.diagnostic.span);
                 let keys = mem::take(&mut finding.keys);

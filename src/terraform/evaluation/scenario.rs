@@ -2,13 +2,14 @@
 
 use crate::db::{Files, parent};
 use crate::id::DeclarationId;
+use crate::run_names::RunNames;
 use crate::sort;
 use crate::terraform::environments::declared;
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::Interface;
 use crate::terraform::typing::inputs::Given;
 use crate::types::{Marks, Type};
-use std::path::{Path, PathBuf};
+use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 use std::sync::Arc;
 
 /// The values of the variables of a module in one run.
@@ -28,6 +29,8 @@ pub(crate) struct Scenario {
     pub(super) is_test: bool,
     /// For a [witness](super::witnesses), the change, such as ``with `backup = true` ``.
     pub(super) witness: Option<Arc<str>>,
+    /// The runs that have these inputs. They are only known in a search for mistakes.
+    pub(super) runs: Option<RunNames>,
 }
 
 /// The values that one file gives.
@@ -183,6 +186,22 @@ impl Scenario {
         }
         let path = from_repository(self.environment.as_ref().or(self.callers.first())?, files);
         (!path.as_os_str().is_empty()).then(|| path.display().to_string())
+    }
+
+    /// Returns the name of this run of the root module in `directory`. Baselines store it, so it must not change.
+    pub(super) fn name_in_baseline(&self, directory: &Path, files: Files<'_>) -> String {
+        let root = from_repository(directory, files).display().to_string();
+        let root = if root.is_empty() { ".".to_owned() } else { root };
+
+        let name = match (&self.declared, self.environment_name(files)) {
+            // Many root modules can have an environment that is called `prod`.
+            (Some(declared), Some(name)) if declared.location.is_some() => {
+                format!("{root} ({name})")
+            }
+            (_, Some(path)) => path,
+            (_, None) => root,
+        };
+        name.replace(MAIN_SEPARATOR, "/")
     }
 
     /// Returns the name for messages, such as `module.db` with `prod.tfvars`.

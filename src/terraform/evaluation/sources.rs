@@ -11,6 +11,7 @@ use super::{MAX_EVALUATIONS, Purpose, ScenarioResults, ScenarioValues};
 use crate::db::{Derived, Files};
 use crate::omission::{OmissionKind, Omissions};
 use crate::path::is_same_path;
+use crate::run_names::RunNames;
 use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::environments::declared::{self, Flags, takes_inputs};
 use crate::terraform::environments::guess::{Guess, MAX_ENVIRONMENTS};
@@ -47,12 +48,21 @@ pub(super) struct FoundScenarios {
     pub(super) checked_files: CheckedFiles,
     /// See [`ValueReader::shared`].
     pub(super) shared: Vec<Layer>,
+    /// The directory of the module, if its scenarios get the names of their [runs](Scenario::runs).
+    named_root: Option<PathBuf>,
 }
 
 impl FoundScenarios {
     fn add(&mut self, scenario: &Scenario, files: Files<'_>) {
+        let mut scenario = scenario.clone();
+        if let Some(directory) = &self.named_root
+            && scenario.callers.is_empty()
+        {
+            scenario.runs = Some(RunNames::of_root(&scenario.name_in_baseline(directory, files)));
+        }
+
         let list = if scenario.is_test { &mut self.tests } else { &mut self.scenarios };
-        self.is_complete &= list.add(scenario.clone(), MAX_EVALUATIONS, files);
+        self.is_complete &= list.add(scenario, MAX_EVALUATIONS, files);
     }
 
     fn add_declared(
@@ -133,12 +143,19 @@ impl FoundScenarios {
         if needs_all || (units.is_empty() && reader.declared.is_none()) {
             self.add_guessed(&guess, &automatic, &mut reader);
         }
-        for unit in units.iter().filter(|_| needs_all || !has_flags) {
-            self.add_unit(unit, &automatic, &mut reader);
+        if needs_all || !has_flags {
+            for unit in &units {
+                if !unit.configs.first().is_some_and(|path| is_left_out(path, purpose, files)) {
+                    self.add_unit(unit, &automatic, &mut reader);
+                }
+            }
         }
         if !needs_all {
             for test in test_scenarios(typing, &automatic, files) {
-                self.add(&test, files);
+                if !test.environment.as_ref().is_some_and(|path| is_left_out(path, purpose, files))
+                {
+                    self.add(&test, files);
+                }
             }
         }
 
@@ -153,6 +170,10 @@ impl FoundScenarios {
         self.is_complete &= callers(&module.directory, files).len() <= MAX_EVALUATIONS;
 
         for caller in evaluated_callers(module, files) {
+            if is_left_out(&caller, purpose, files) {
+                continue;
+            }
+
             let caller_scenarios = match purpose {
                 Purpose::Mistakes | Purpose::Outputs | Purpose::Answer => {
                     ScenarioResults::of(&caller, files)
@@ -172,10 +193,19 @@ impl FoundScenarios {
 
             let calls = caller_scenarios.calls.iter();
             for call in calls.filter(|call| is_same_path(&call.directory, &module.directory)) {
-                self.add(&call.scenario, files);
+                let arguments = call.scenario.layers.last();
+                if !arguments.is_some_and(|layer| is_left_out(&layer.path, purpose, files)) {
+                    self.add(&call.scenario, files);
+                }
             }
         }
     }
+}
+
+/// Checks whether the inputs that the caller, unit or test at `path` gives are not evaluated. Users exclude code that is
+/// broken on purpose, so it must not cause diagnostics elsewhere. A fix still has to be right for it.
+fn is_left_out(path: &Path, purpose: Purpose, files: Files<'_>) -> bool {
+    purpose == Purpose::Mistakes && files.is_excluded(path)
 }
 
 /// The result of evaluating a caller with [`Purpose::Proof`].
@@ -198,7 +228,11 @@ impl Derived for ProofScenarios {
 /// Returns the scenarios of a module. Searches the repository.
 pub(super) fn scenarios_of(typing: &Typing, purpose: Purpose, files: Files<'_>) -> FoundScenarios {
     let module = &*typing.interface.module;
-    let mut found = FoundScenarios { is_complete: true, ..FoundScenarios::default() };
+    let mut found = FoundScenarios {
+        is_complete: true,
+        named_root: (purpose == Purpose::Mistakes).then(|| module.directory.clone()),
+        ..FoundScenarios::default()
+    };
 
     // A caller in another repository may leave all variables at their defaults.
     if purpose == Purpose::Proof || !module.has_variables() {

@@ -12,6 +12,7 @@ use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::languages::FileType;
 use crate::omission::OmissionKind;
 use crate::rules::custom::CustomCheck;
+use crate::run_names::RunNames;
 use crate::sort;
 use crate::span::Span;
 use crate::terraform::guards::Guards;
@@ -260,6 +261,25 @@ impl ScenarioValues {
         let evaluations = self.evaluations(declaration);
         let end = evaluations.partition_point(|evaluation| evaluation.scenario <= scenario);
         evaluations[..end].last()
+    }
+
+    /// Returns the runs in which a declaration has the values that it has in `scenario`.
+    pub(crate) fn runs_with_values_of(
+        &self,
+        declaration: DeclarationId,
+        scenario: ScenarioId,
+    ) -> RunNames {
+        let evaluations = self.evaluations.get(&declaration).map_or(&[][..], Vec::as_slice);
+        let next = evaluations.partition_point(|evaluation| evaluation.scenario <= scenario);
+        let end = evaluations.get(next).map_or(self.scenarios.len(), |next| next.scenario.index());
+
+        let all = RunNames::default();
+        for planned in &self.scenarios[scenario.index()..end] {
+            if let Some(runs) = &planned.inputs.runs {
+                all.include(runs);
+            }
+        }
+        all
     }
 
     /// Returns the name of each scenario. With an `environment`, only of those that have its inputs.

@@ -208,11 +208,14 @@ impl<'a> ModuleContext<'a> {
         diagnostic: impl Into<FullDiagnostic>,
         places: &[(FileId, Span)],
     ) {
-        if instance.scenario.is_none() {
-            return self.report(file, diagnostic);
-        }
+        let Some(scenario) = instance.scenario else { return self.report(file, diagnostic) };
+
+        let mut diagnostic = diagnostic.into();
+        let runs = self.scenario_values().runs_with_values_of(instance.declaration, scenario);
+        diagnostic.set_failing_runs(runs);
+
         let causes = || self.causes(instance, places, file);
-        self.reporter.borrow_mut().report_in(instance, file, diagnostic.into(), causes);
+        self.reporter.borrow_mut().report_in(instance, file, diagnostic, causes);
     }
 
     /// Returns the inputs behind the values at `places`, for a diagnostic in `file`.

@@ -371,6 +371,11 @@ impl<'m> Providers<'m> {
 
         let mut constraints = Vec::new();
         for root in reachable(&module.directory, |called| callers(called, files)) {
+            // The versions of an excluded caller must not cause diagnostics.
+            if root != module.directory && files.is_excluded(&root) {
+                continue;
+            }
+
             for run in &files.get::<Runs>(&root).runs {
                 run.add_versions(address, &mut constraints);
             }

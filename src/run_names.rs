@@ -1,0 +1,141 @@
+//! The names of the runs in which a mistake shows, which a baseline records.
+//!
+//! A *run* is an environment of a root module, with the calls that lead from there to a module, such as
+//! `envs/prod: module.disk`. Runs with equal inputs are only evaluated once, so one evaluation stands for many
+//! runs. Few users need their names, so a set only links to its parts until it is [listed](RunNames::list).
+
+use std::collections::BTreeSet;
+use std::fmt;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+/// Maximum number of parts that are visited to list a set. Each level of calls can multiply their number.
+const MAX_PARTS: usize = 20_000;
+
+/// A set of runs. A clone is the same set, and sees the runs that are added later.
+#[derive(Clone, Default)]
+pub(crate) struct RunNames(Arc<Mutex<Vec<Part>>>);
+
+#[derive(Clone)]
+enum Part {
+    /// An environment of a root module.
+    Root(Arc<str>),
+    /// Each run of `caller`, continued by the call at `address`.
+    Call {
+        caller: RunNames,
+        address: Arc<str>,
+    },
+    Subset(RunNames),
+}
+
+impl RunNames {
+    pub(crate) fn of_root(name: &str) -> Self {
+        Self::of(Part::Root(name.into()))
+    }
+
+    /// Returns the runs of the module that the call at `address` calls in these runs.
+    pub(crate) fn through_call(&self, address: &str) -> Self {
+        Self::of(Part::Call { caller: self.clone(), address: address.into() })
+    }
+
+    /// Returns a new set with the same runs, which can grow without changing this one.
+    pub(crate) fn superset(&self) -> Self {
+        Self::of(Part::Subset(self.clone()))
+    }
+
+    fn of(part: Part) -> Self {
+        Self(Arc::new(Mutex::new(vec![part])))
+    }
+
+    /// Adds the runs of `other`, which must not contain this set.
+    pub(crate) fn include(&self, other: &Self) {
+        let mut parts = self.parts();
+
+        // Each instance of a block adds the same runs.
+        if !matches!(parts.last(), Some(Part::Subset(last)) if last == other) {
+            parts.push(Part::Subset(other.clone()));
+        }
+    }
+
+    /// Returns the names of the runs in any of `sets`, or `None` if there are too many.
+    pub(crate) fn list(sets: &[Self]) -> Option<BTreeSet<String>> {
+        let mut names = BTreeSet::new();
+        let mut visited = 0;
+
+        // Each set comes with the calls that follow its runs, such as `.module.disk`.
+        let mut pending: Vec<_> = sets.iter().map(|set| (set.clone(), String::new())).collect();
+        while let Some((set, calls)) = pending.pop() {
+            for part in set.parts().iter() {
+                visited += 1;
+                if visited > MAX_PARTS {
+                    return None;
+                }
+
+                match part {
+                    Part::Root(root) => {
+                        names.insert(match calls.strip_prefix('.') {
+                            Some(calls) => format!("{root}: {calls}"),
+                            None => root.to_string(),
+                        });
+                    }
+                    Part::Call { caller, address } => {
+                        pending.push((caller.clone(), format!(".{address}{calls}")));
+                    }
+                    Part::Subset(subset) => pending.push((subset.clone(), calls.clone())),
+                }
+            }
+        }
+        Some(names)
+    }
+
+    fn parts(&self) -> MutexGuard<'_, Vec<Part>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl PartialEq for RunNames {
+    /// Checks whether both are the same set, and not only sets with the same runs.
+    fn eq(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl Eq for RunNames {}
+
+impl fmt::Debug for RunNames {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        Self::list(std::slice::from_ref(self)).fmt(formatter)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_call_continues_the_runs_that_are_added_later() {
+        let sandbox = RunNames::of_root("sandbox.tfvars");
+        let caller = sandbox.superset();
+        let called = caller.through_call("module.app").through_call("module.disk");
+        caller.include(&RunNames::of_root("prod.tfvars"));
+
+        assert_eq!(
+            Vec::from_iter(RunNames::list(&[called, sandbox]).unwrap()),
+            [
+                "prod.tfvars: module.app.module.disk",
+                "sandbox.tfvars",
+                "sandbox.tfvars: module.app.module.disk"
+            ]
+        );
+    }
+
+    #[test]
+    fn too_many_runs_are_not_listed() {
+        let mut runs = RunNames::of_root("root");
+        for _ in 0..40 {
+            let both = runs.through_call("module.a").superset();
+            both.include(&runs.through_call("module.b"));
+            runs = both;
+        }
+        assert_eq!(RunNames::list(&[runs]), None);
+    }
+}

@@ -1,6 +1,8 @@
 # Hooks for https://pre-commit.com. They accept any number of files, and process them in one run. Files
-# that `exclude` in rf-lint.toml names are skipped. Those that check the code also get templates and
-# data files, and check the modules that read them.
+# that `exclude` in rf-lint.toml names are skipped. Those that check the code also get templates, data
+# files and settings, and check the files that depend on them.
+#
+# They do not get all files, since `rf` takes a file such as `app.conf` for HCL if it is named.
 
 # These install the wheel that pyproject.toml requires.
 - id: rf-check-wheel
@@ -8,7 +10,7 @@
   description: Check the format and the code of HCL files
   entry: rf check --affected --force-exclude
   language: python
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|json|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|ya?ml|toml|ini|env|xml|txt|md|markdown)$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|md|markdown|jsonl?|toml|ya?ml|[ct]sv|xml|ini|env|txt|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|html|(terraform|opentofu|terragrunt)-version|tool-versions|(git)?ignore|gitmodules)$
   types: [text]
   require_serial: true
 - id: rf-fmt-wheel
@@ -24,7 +26,7 @@
   description: Check HCL files
   entry: rf lint --affected --force-exclude
   language: python
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|json|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|ya?ml|toml|ini|env|xml|txt|md|markdown)$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|md|markdown|jsonl?|toml|ya?ml|[ct]sv|xml|ini|env|txt|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|html|(terraform|opentofu|terragrunt)-version|tool-versions|(git)?ignore|gitmodules)$
   types: [text]
   require_serial: true
 
@@ -34,7 +36,7 @@
   description: Check the format and the code of HCL files
   entry: rf check --affected --force-exclude
   language: rust
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|json|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|ya?ml|toml|ini|env|xml|txt|md|markdown)$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|md|markdown|jsonl?|toml|ya?ml|[ct]sv|xml|ini|env|txt|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|html|(terraform|opentofu|terragrunt)-version|tool-versions|(git)?ignore|gitmodules)$
   types: [text]
   require_serial: true
 - id: rf-fmt
@@ -50,6 +52,6 @@
   description: Check HCL files
   entry: rf lint --affected --force-exclude
   language: rust
-  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|json|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|ya?ml|toml|ini|env|xml|txt|md|markdown)$
+  files: \.(hcl|tf|tfvars|tofu|nomad|job|rf|md|markdown|jsonl?|toml|ya?ml|[ct]sv|xml|ini|env|txt|tftpl|tpl|tmpl|template|j2|jinja|erb|sh|bash|ps1|py|js|sql|html|(terraform|opentofu|terragrunt)-version|tool-versions|(git)?ignore|gitmodules)$
   types: [text]
   require_serial: true

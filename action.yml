@@ -12,8 +12,11 @@ inputs:
     description: Whether to check the format too, "true" or "false"
     default: "true"
   args:
-    description: Additional arguments of `rf check`, such as `-D warnings --report sarif=rf.sarif`
+    description: Additional arguments of `rf check`, such as `-D warnings --var 'name=two words'`
     default: ""
+  check:
+    description: Whether to run `rf`, "true" or "false". Later steps find it on the path in both cases
+    default: "true"
   working-directory:
     description: The directory to run in
     default: .
@@ -54,4 +57,5 @@ runs:
         RF_PATHS: ${{ inputs.paths }}
         RF_FMT: ${{ inputs.fmt }}
         RF_ARGS: ${{ inputs.args }}
+        RF_CHECK: ${{ inputs.check }}
       run: bash "$GITHUB_ACTION_PATH/.ci/action"

@@ -52,9 +52,9 @@ def main() -> None:
     schema = json.load(sys.stdin)
     print_section([], schema)
 
-    print('\n## Options of lints\n\nSet them with the level, as in `near-limit = { level = "warn", percent = 90 }`.')
+    print('\n## Options of lints\n\nSet them with the level, as in `near-limit = { level = "warn", percent = 90 }`. Every lint and group also has [`fix`](linting.md#fixes).')
     for name, lint in schema["definitions"]["lints"]["properties"].items():
-        options = {key: value for key, value in keys_of(lint["anyOf"][1]).items() if key != "level"}
+        options = {key: value for key, value in keys_of(lint["anyOf"][1]).items() if key not in ("level", "fix")}
         is_tflint_alias = "_" in name
         if options and not is_tflint_alias:
             print(f"\n### `{name}`")

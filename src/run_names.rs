@@ -115,11 +115,11 @@ mod tests {
     fn a_call_continues_the_runs_that_are_added_later() {
         let sandbox = RunNames::of_root("sandbox.tfvars");
         let caller = sandbox.superset();
-        let called = caller.through_call("module.app").through_call("module.disk");
+        let disk = caller.through_call("module.app").through_call("module.disk");
         caller.include(&RunNames::of_root("prod.tfvars"));
 
         assert_eq!(
-            Vec::from_iter(RunNames::list(&[called, sandbox]).unwrap()),
+            Vec::from_iter(RunNames::list(&[disk, sandbox]).unwrap()),
             [
                 "prod.tfvars: module.app.module.disk",
                 "sandbox.tfvars",

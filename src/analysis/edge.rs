@@ -21,6 +21,8 @@ pub(crate) enum Reason {
     Calls,
     /// The unit is checked against the target, but gives it nothing, as a policy pack with a dialect.
     Uses,
+    /// The unit includes or reads a configuration, which is then checked in the context of the unit.
+    Includes,
     /// The rules of a dialect are compared with those of the target.
     Overlaps,
     /// Some environments load this file of values.

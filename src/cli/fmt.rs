@@ -18,10 +18,17 @@ use std::path::Path;
 struct OnChange {
     shows_name: bool,
     shows_diff: bool,
-    /// Whether the run only reports the file, as with `--check` and `--diff`.
-    only_checks: bool,
-    writes_file: bool,
+    action: Action,
     status: Status,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Action {
+    /// Report the file, as with `--check` and `--diff`.
+    Check,
+    Write,
+    /// Leave the file as it is, as with the `-write=false` of Terraform.
+    Keep,
 }
 
 impl OnChange {
@@ -31,12 +38,16 @@ impl OnChange {
         // Unlike `--diff`, the `-diff` of Terraform also writes the files.
         let only_checks = checks || args.diff;
         let fails = only_checks || args.exit_non_zero_on_format;
+        let action = match terraform.write {
+            _ if only_checks => Action::Check,
+            Some(false) => Action::Keep,
+            Some(true) | None => Action::Write,
+        };
 
         Self {
-            only_checks,
             shows_name: !args.quiet && terraform.list.unwrap_or(checks || !args.diff),
             shows_diff: args.diff || terraform.diff == Some(true),
-            writes_file: !only_checks && terraform.write != Some(false),
+            action,
             status: if fails { Status::Diagnostics } else { Status::Success },
         }
     }
@@ -44,7 +55,7 @@ impl OnChange {
     fn mode(self) -> FormatMode {
         if self.shows_diff {
             FormatMode::Diff
-        } else if self.writes_file {
+        } else if self.action == Action::Write {
             FormatMode::Write
         } else {
             FormatMode::Check
@@ -53,7 +64,7 @@ impl OnChange {
 
     /// Returns whether the output for standard input is its formatted text, and not a report.
     fn prints_text(self) -> bool {
-        !self.shows_diff && !self.only_checks
+        !self.shows_diff && self.action != Action::Check
     }
 }
 
@@ -66,7 +77,7 @@ pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsStri
     let options = files::options(&args.files);
     let status = match files::open(&args.files, Paths::Requested, options, &mut output) {
         Ok(Input::Files(mut project)) => {
-            let advises = output.is_terminal() && !args.quiet && on_change.only_checks;
+            let advises = output.is_terminal() && !args.quiet && on_change.action == Action::Check;
             let command = advises.then(|| command_that_formats(arguments));
             format_files(&mut project, on_change, command.as_deref(), &mut output)
         }
@@ -114,7 +125,7 @@ fn format_files(
     let status = if project.problems().is_empty() { Status::Success } else { Status::Io };
     let mut outcomes = with_progress(project, |project| project.format_files(on_change.mode()));
 
-    if on_change.shows_diff && on_change.writes_file {
+    if on_change.shows_diff && on_change.action == Action::Write {
         // Each file is reported once: changes by the first pass, and failures by the second.
         outcomes.retain(|outcome| matches!(outcome, Ok(FormatOutcome::Diff(_))));
         let written = project.format_files(FormatMode::Write).into_iter();

@@ -51,7 +51,7 @@ fn example_is_valid_with_all_settings() {
     let all: Vec<&str> =
         EXAMPLE.lines().filter(setting).map(|line| line.trim_start_matches("# ")).collect();
     let settings = good(&all.join("\n")).settings;
-    assert_eq!(settings.lints.len(), 2);
+    assert_eq!(settings.lints.len(), 3);
     assert_eq!(settings.schemas.len(), 1);
     assert_eq!(settings.schema_map.len(), 1);
     assert_eq!(settings.overrides.len(), 1);
@@ -145,7 +145,7 @@ fn unknown_keys_are_reported_with_a_suggestion() {
         tuple(
             "format",
             "unknown key `format` at the top level",
-            "use `extend`, `custom-lints`, `files`, `fmt`, `lints`, `link`, `schema`, `schema-map`, `terraform` or `overrides`"
+            "use `required-version`, `extend`, `custom-lints`, `files`, `fmt`, `lints`, `link`, `schema`, `schema-map`, `terraform` or `overrides`"
         )
     );
     assert_eq!(fault("[[schema]]\nfiles = []\npath = \"a\"\nx = 1").0, "x");
@@ -284,7 +284,7 @@ fn options_are_checked_by_name_and_kind() {
             tuple("\"80\"", "wrong type for `percent`: expected an integer, found a string", ""),
         ]
     );
-    assert_eq!(faults_of(config.check_options("b", &[]))[0].2, "use `level`");
+    assert_eq!(faults_of(config.check_options("b", &[]))[0].2, "use `level` or `fix`");
     assert!(config.check_options("c", &known).is_empty());
 }
 

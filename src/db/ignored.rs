@@ -10,7 +10,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 /// The ignore files of each directory. A later one takes precedence.
-pub(super) const IGNORE_FILES: [&str; 2] = [".gitignore", ".ignore"];
+pub(crate) const IGNORE_FILES: [&str; 2] = [".gitignore", ".ignore"];
 
 /// The rules that apply to the entries of a directory.
 #[derive(Clone, Default)]

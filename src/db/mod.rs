@@ -22,6 +22,7 @@ mod watch;
 pub(crate) use all_entries::AllEntries;
 pub(crate) use cache::{Derived, lock};
 pub(crate) use disk::{Entry, EntryKind, Listing, SMALL_FILE, Text};
+pub(crate) use ignored::IGNORE_FILES;
 pub(crate) use parallel::STACK_SIZE;
 pub(crate) use parsed::ParsedFile;
 pub(crate) use repository::Tree;

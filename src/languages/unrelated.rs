@@ -17,7 +17,7 @@ const FURTHER_NAMES: [&str; 8] = [
     "{.gitattributes,.gitkeep,.gitmodules,.keep,.*ignore,CODEOWNERS}",
     "{.*-version,.tool-versions,VERSION,Procfile,Caddyfile,Jenkinsfile,Vagrantfile}",
     "*.{tftpl,tmpl,tpl,template,gotmpl}",
-    "*.{tfstate,tfstate.backup,tfplan,bats,prisma,rego,sentinel}",
+    "*.{tfstate,tfstate.backup,tfplan,tsv,bats,prisma,rego,sentinel}",
     "*.{crt,key,pem,pub,asc,gpg}",
     "*.{gif,ico,jpeg,jpg,png,webp,drawio}",
     "*.{jar,tar,tgz,zip}",

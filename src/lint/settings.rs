@@ -103,10 +103,10 @@ impl LintOverrides {
         }
 
         let entries = config.lints_for(&path);
-        let fix_settings =
+        let fix_entries =
             entries.filter_map(|entry| Some((entry.name.value.clone(), entry.fix()?))).collect();
 
-        Settings { levels, fix_settings, reported, unselected, running, passes: Arc::new(passes) }
+        Settings { levels, fix_entries, reported, unselected, running, passes: Arc::new(passes) }
     }
 
     /// Returns the levels for the file at `path`. The configuration applies first, then `--select`,
@@ -140,7 +140,7 @@ impl LintOverrides {
 pub(crate) struct Settings {
     pub(crate) levels: Levels,
     /// The names of the entries that set `fix`, with its value. Later ones take precedence.
-    fix_settings: Vec<(String, bool)>,
+    fix_entries: Vec<(String, bool)>,
     /// The built-in lints whose diagnostics are reported.
     pub(crate) reported: LintSet,
     /// The lints that only run for `unused-allow`.
@@ -177,7 +177,7 @@ impl Settings {
         let applies = |setting: &str| {
             refers_to(setting, name) || (setting == "warnings" && level == Level::Warn)
         };
-        let last = self.fix_settings.iter().rfind(|(setting, _)| applies(setting));
+        let last = self.fix_entries.iter().rfind(|(setting, _)| applies(setting));
         last.is_none_or(|(_, is_allowed)| *is_allowed)
     }
 

@@ -47,11 +47,22 @@ pub(super) enum Purpose {
     /// It is a second path of a requested file, through a symlink. The file is checked again under this path,
     /// because it can belong to a different unit there.
     Link,
-    /// A requested file can break it. Only its errors are reported, and the warnings whose cause is in a
-    /// changed file.
-    Affected,
+    /// A changed file can break it. It is not written.
+    Affected(Effect),
     /// A requested module or unit needs it for an upgrade. It is reported, but not written.
     Dependency,
+}
+
+/// The way in which a change affects another file. It decides which diagnostics of that file are reported.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Effect {
+    /// The file uses changed code, or gets inputs from it. Its errors are reported, and the warnings that the
+    /// change may cause.
+    Dependent,
+    /// A baseline or an ignore file may have hidden it before. Its format is checked too.
+    Uncovered,
+    /// Its configuration has changed, so everything is reported.
+    Reconfigured,
 }
 
 /// The progress of the check of a file.
@@ -103,6 +114,17 @@ impl File {
         matches!(self.purpose, Purpose::Requested | Purpose::ReadOnly)
     }
 
+    /// Checks whether the file only reports the warnings that a change may cause.
+    pub(super) const fn hides_unrelated_warnings(&self) -> bool {
+        matches!(self.purpose, Purpose::Affected(Effect::Dependent | Effect::Uncovered))
+    }
+
+    /// Checks whether it is reported if the file is skipped, or is not formatted.
+    pub(super) fn is_checked_as_a_whole(&self) -> bool {
+        self.is_requested()
+            || matches!(self.purpose, Purpose::Affected(Effect::Uncovered | Effect::Reconfigured))
+    }
+
     /// Returns the file as the subject of a schema.
     pub(super) fn subject<'a>(&'a self, schemas: &'a Schemas) -> Subject<'a> {
         let FileEntry { path, file_type, config, .. } = &self.entry;
@@ -141,9 +163,9 @@ impl File {
         self.unit().unwrap_or(&self.key)
     }
 
-    /// Returns the diagnostic for a requested file that is not formatted, if the run checks that.
+    /// Returns the diagnostic for a file that is not formatted, if the run checks that.
     pub(super) fn unformatted(&self) -> Option<&Diagnostic> {
-        if !self.is_requested() {
+        if !self.is_checked_as_a_whole() {
             return None;
         }
         self.checked()?.linted.unformatted.as_deref()
@@ -230,7 +252,7 @@ impl File {
         if suggests_other_thing(diagnostic, text) {
             return diagnostic.set_reason_for_no_fix("the similar name may mean something else");
         }
-        if matches!(self.purpose, Purpose::Link | Purpose::Affected) {
+        if matches!(self.purpose, Purpose::Link | Purpose::Affected(_)) {
             return diagnostic.set_reason_for_no_fix("this path is not one of the files to fix");
         }
 
@@ -272,7 +294,7 @@ impl File {
 
     /// Returns the `skipped-file` diagnostic, if it is reported.
     fn skip_diagnostic(&self, Skip { cause, level }: Skip) -> Option<FullDiagnostics<'_>> {
-        if !self.is_requested() || level == Level::Allow {
+        if !self.is_checked_as_a_whole() || level == Level::Allow {
             return None;
         }
         Some(FileDiagnostics {

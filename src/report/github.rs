@@ -58,7 +58,7 @@ pub(super) fn end(notices: &[Notice<'_>], root: &Root) -> String {
         let mut lines = vec![title.clone()];
         for Notice { path, omission, .. } in notices.iter().take(MAX_OMISSIONS) {
             lines.push(escape::line(&format!(
-                "{}: {}",
+                "in `{}`: {}",
                 root.directory_or_file(path),
                 description(omission)
             )));

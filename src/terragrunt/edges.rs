@@ -6,7 +6,7 @@ use super::evaluation::{Config, Evaluator, UNKNOWN};
 use super::readers::{Reads, config_at};
 use super::settings::value_sources;
 use super::unit::{SourcePath, config_in, evaluate_source};
-use super::{STACK_FILE, Unit};
+use super::{STACK_FILE, Unit, VALUES_FILE};
 use crate::analysis::{Edge, Reason};
 use crate::db::{Files, ParsedFile, parent};
 use crate::path::absolute;
@@ -22,9 +22,14 @@ const MAX_CONFIGS: usize = 4096;
 pub(super) fn of_config(unit: &Path, files: Files<'_>) -> Vec<Edge> {
     let own_directory = parent(unit);
     let reads = files.get::<Reads>(own_directory);
-    let mut paths: Vec<_> = reads.known.iter().map(|read| read.file.clone()).collect();
+    let own = files.get::<Unit>(own_directory);
 
-    let sources = value_sources(&files.get::<Unit>(own_directory), &Evaluator::new(files));
+    let read = reads.known.iter().map(|read| &read.file).chain(&reads.read_by_generated_units);
+    let included =
+        Edge::all(Reason::Includes, read.chain(&own.configs).chain(&reads.generated_configs));
+
+    let mut paths = vec![own_directory.join(VALUES_FILE)];
+    let sources = value_sources(&own, &Evaluator::new(files));
     paths.extend(sources.iter().flatten().filter_map(|source| source.path()).map(Path::to_owned));
 
     // A stack depends on the configurations that it copies.
@@ -39,11 +44,7 @@ pub(super) fn of_config(unit: &Path, files: Files<'_>) -> Vec<Edge> {
         paths.extend(used.configs.iter().chain(&used.modules).chain(&used.templates).cloned());
     }
 
-    [
-        Edge::all(Reason::Uses, paths),
-        Edge::all(Reason::Runs, &files.get::<Unit>(own_directory).modules),
-    ]
-    .concat()
+    [included, Edge::all(Reason::Uses, paths), Edge::all(Reason::Runs, &own.modules)].concat()
 }
 
 /// Returns the edges of the plan of the unit or the stack in a directory.

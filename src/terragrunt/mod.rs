@@ -26,3 +26,6 @@ pub(crate) use checks::{STACK, TERRAGRUNT, tool_of};
 pub(crate) use readers::Readers;
 use stacks::{STACK_FILE, Stacks};
 use unit::{Unit, Units};
+
+/// The file in which a stack gives a generated unit its `values`.
+const VALUES_FILE: &str = "terragrunt.values.hcl";

@@ -11,6 +11,7 @@ use crate::terraform::deployment::{Deployment, Orchestrator, UnitValues};
 use crate::terraform::editor::{UseSearch, Verdict};
 use crate::terraform::evaluation::Purpose;
 use crate::terraform::model::{Declaration, Module};
+use crate::terragrunt::VALUES_FILE;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -22,7 +23,7 @@ impl Orchestrator for Terragrunt {
     fn plans(&self, directory: &Path, files: Files<'_>) -> bool {
         let is_planned = |config: PathBuf| {
             let lacks_values = !ReadValues::of(&config, files).required.is_empty()
-                && files.file(directory, "terragrunt.values.hcl").is_none();
+                && files.file(directory, VALUES_FILE).is_none();
             !is_only_included(&config, files) && !lacks_values && !Stacks::copies(directory, files)
         };
         config_in(directory, files)

@@ -29,8 +29,10 @@ pub(super) const READ_CONFIG: &str = "read_terragrunt_config";
 pub(super) struct Reads {
     pub(super) known: Vec<Read>,
     unresolved: Vec<UnresolvedRead>,
+    /// The configurations of the units that the stack generates.
+    pub(super) generated_configs: Vec<PathBuf>,
     /// The files that the generated units of the stack read. Not all of their readers are known.
-    read_by_generated_units: Vec<PathBuf>,
+    pub(super) read_by_generated_units: Vec<PathBuf>,
 }
 
 /// A file, and a configuration that reads it.
@@ -149,7 +151,10 @@ impl Derived for Reads {
         let mut reads = Self::collect(configs.collect(), files);
 
         if let Some(stack) = stack {
-            let known = Self::collect(generated_configs(&stack, files), files).known;
+            let generated = generated_configs(&stack, files);
+            reads.generated_configs = generated.iter().map(|config| config.file.clone()).collect();
+
+            let known = Self::collect(generated, files).known;
             reads.read_by_generated_units = known.into_iter().map(|read| read.file).collect();
         }
         reads

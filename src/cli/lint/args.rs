@@ -128,8 +128,8 @@ pub(in crate::cli) struct LintArgs {
     ///
     /// These are the other files of their modules and source roots, and those of the modules and
     /// policy packs that depend on them. They are not fixed, and only show the warnings that
-    /// the change may cause. The paths can be those of a commit: they can be removed, and need not
-    /// be HCL.
+    /// the change may cause. A changed rf-lint.toml affects all files that it applies to. The paths
+    /// can be those of a commit: they can be removed, and need not be HCL.
     #[arg(help_heading = "Files", long)]
     pub(super) affected: bool,
 

@@ -118,6 +118,12 @@ impl Report {
         let already_reported = project.problems().len();
         if args.affected {
             project.add_affected();
+
+            // A configuration further down can extend a changed one.
+            let errors = project.config_errors();
+            if !errors.is_empty() {
+                return files::report_config_errors(&errors, output);
+            }
         }
         if self.mode != Mode::Report {
             status = self.fix(project, args, output);

@@ -124,7 +124,7 @@ struct Locator<'a> {
     line_breaks: OnceCell<Vec<usize>>,
 }
 
-impl<'a> Locator<'a> {
+impl Locator<'_> {
     /// Returns the code that a suppression in `comment` covers.
     fn find_cover(&mut self, comment: usize, scope: Scope) -> Cover {
         if scope == Scope::File {

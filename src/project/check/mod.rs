@@ -7,7 +7,7 @@ pub(super) mod results;
 mod schedule;
 
 use super::discovery::discover::{LeavesOut, discover};
-use super::file::{Purpose, State};
+use super::file::{Effect, Purpose, State};
 use super::{Problem, Project};
 use crate::analysis::UnitReport;
 use crate::db::{Storage, Text};
@@ -142,9 +142,10 @@ impl Project {
                 Some(as_given) => {
                     (super::discovery::walk::without_leading_dot(&as_given), Purpose::Requested)
                 }
-                None if self.scope.changed.is_some() => {
-                    (self.workspace.files().shown(path).to_owned(), Purpose::Affected)
-                }
+                None if self.scope.changed.is_some() => (
+                    self.workspace.files().shown(path).to_owned(),
+                    Purpose::Affected(Effect::Dependent),
+                ),
                 None => continue,
             };
             self.discovery().add_found(shown_path, purpose);

@@ -341,7 +341,8 @@ fn repositories(project: &Project) -> BTreeSet<PathBuf> {
 
     let named = project.files.iter().filter(|file| file.entry.named).map(|file| parent(&file.key));
     let searched = project.scope.searched.iter().map(|directory| directory.real.as_path());
-    named.chain(searched).map(repository_of).collect()
+    let changed = project.scope.changed.iter().flatten().map(|path| parent(path));
+    named.chain(searched).chain(changed).map(repository_of).collect()
 }
 
 /// Checks whether the last check would have reported each diagnostic of `lint` in a file.
@@ -350,7 +351,7 @@ fn could_find(lint: &str, file: &File, project: &Project) -> bool {
 
     // Standard input is not the text that the entries are about.
     project.is_on_disk()
-        && file.purpose != Purpose::Affected
+        && !matches!(file.purpose, Purpose::Affected(_))
         && project.workspace.files().text(&file.key).is_some()
         && checked.linted.settings.reports(lint)
         && Coverage::of(file, project).is_conclusive(lint)

@@ -10,7 +10,7 @@ mod unused_settings;
 use super::Project;
 use super::discovery::affected;
 use super::discovery::discover::by_path;
-use super::file::{File, FileDiagnostics, FullDiagnostics, Purpose, State, into_public};
+use super::file::{File, FileDiagnostics, FullDiagnostics, State, into_public};
 use super::format_preview;
 use super::secrets::{CarriedSecrets, Redactor, Secrets, spans_to_hide};
 use super::skipped::SkippedFile;
@@ -72,9 +72,9 @@ impl Project {
         reported.into_iter()
     }
 
-    /// Returns the requested files that the last check has skipped.
+    /// Returns the files that the last check has skipped.
     pub(crate) fn skipped_files(&self) -> impl Iterator<Item = SkippedFile> {
-        self.files.requested().filter_map(|file| {
+        self.files.iter().filter(|file| file.is_checked_as_a_whole()).filter_map(|file| {
             let State::Skipped(mut skip) = file.state else { return None };
 
             // The skip is not reported if a baseline hides its `skipped-file` diagnostic.
@@ -147,7 +147,7 @@ impl Project {
         fixes: FixTexts,
     ) -> Option<FullDiagnostics<'f>> {
         let mut found = file.diagnostics(self)?;
-        if file.purpose == Purpose::Affected {
+        if file.hides_unrelated_warnings() {
             found.diagnostics.retain(|(level, found)| self.concerns_change(*level, found, file));
         }
 
@@ -168,7 +168,7 @@ impl Project {
     /// Counts the affected files with warnings that are not reported, since the change does not seem to cause them.
     pub(crate) fn files_with_unrelated_warnings(&self) -> usize {
         let affected: Vec<&File> =
-            self.files.iter().filter(|file| file.purpose == Purpose::Affected).collect();
+            self.files.iter().filter(|file| file.hides_unrelated_warnings()).collect();
         let has_unrelated = self.map(&affected, |file| {
             let Some(mut found) = file.diagnostics(self) else { return false };
             self.baselines.hide(file, &mut found);

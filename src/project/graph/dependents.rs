@@ -90,6 +90,15 @@ impl Dependents {
         self.units_at(&receivers.into_iter().flatten().map(|edge| edge.to).collect())
     }
 
+    /// Returns the configurations that a changed unit includes or reads, also through a changed file. They are checked in
+    /// the context of that unit.
+    pub(crate) fn included_by(&self, changed: &[&Path]) -> Vec<&Unit> {
+        let users = changed.iter().flat_map(|path| self.users_of(path));
+        let edges =
+            users.flat_map(|user| &user.edges).filter(|edge| edge.reason == Reason::Includes);
+        self.units_at(&edges.map(|edge| edge.to.clone()).collect())
+    }
+
     /// Returns the paths of the units that read one of the `changed` files as data or as configuration.
     pub(crate) fn readers_of_all(&self, changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> {
         let mut paths = Vec::new();

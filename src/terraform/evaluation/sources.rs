@@ -152,10 +152,7 @@ impl FoundScenarios {
         }
         if !needs_all {
             for test in test_scenarios(typing, &automatic, files) {
-                if !test.environment.as_ref().is_some_and(|path| is_left_out(path, purpose, files))
-                {
-                    self.add(&test, files);
-                }
+                self.add(&test, files);
             }
         }
 
@@ -202,7 +199,7 @@ impl FoundScenarios {
     }
 }
 
-/// Checks whether the inputs that the caller, unit or test at `path` gives are not evaluated. Users exclude code that is
+/// Checks whether the inputs that the caller or the unit at `path` gives are not evaluated. Users exclude code that is
 /// broken on purpose, so it must not cause diagnostics elsewhere. A fix still has to be right for it.
 fn is_left_out(path: &Path, purpose: Purpose, files: Files<'_>) -> bool {
     purpose == Purpose::Mistakes && files.is_excluded(path)

@@ -9,6 +9,7 @@ use crate::syntax::parse::unwrapped;
 use crate::table_checker::{
     Checker, Item, LOCAL, Mention, failure, fits_step, named_step, unknown_name,
 };
+use crate::terragrunt::VALUES_FILE;
 use crate::terragrunt::evaluation::{CertainText, local_attributes, tree_of};
 use crate::terragrunt::readers::{READ_CONFIG, config_at, own_unit, runs_in_place};
 use crate::types::{Field, Marks, Problem, Reference, Type, infer_constant};
@@ -107,7 +108,7 @@ pub(crate) fn resolve_import(
 /// to it defines them.
 pub(super) fn read_values_file(path: &Path, files: Files<'_>) -> Option<Type> {
     let directory = &own_unit(path, files)?.directory;
-    let file = files.get::<ParsedFile>(&files.file(directory, "terragrunt.values.hcl")?);
+    let file = files.get::<ParsedFile>(&files.file(directory, VALUES_FILE)?);
     let document = file.valid_document()?;
     if !runs_in_place(path, files) {
         return None;

@@ -36,6 +36,7 @@ use crate::table_checker::{
     Call, Checker, Definer, DiagnosticFilter, Item, Kind, LOCAL, Rules, Tool, failure, functions,
     object,
 };
+use crate::terragrunt::VALUES_FILE;
 use crate::types::{Problem, Reference, Type};
 use crate::version::Release;
 use exported_locals::ExportedLocals;
@@ -105,7 +106,7 @@ struct TerragruntRules;
 impl Rules for TerragruntRules {
     fn describes(&self, path: &Path, file: &ParsedFile) -> bool {
         (!file.file_type.is_json || path.ends_with("terragrunt.hcl.json"))
-            && !path.ends_with("terragrunt.values.hcl")
+            && !path.ends_with(VALUES_FILE)
     }
 
     fn resolve<'a>(

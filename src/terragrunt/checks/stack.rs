@@ -9,6 +9,7 @@ use crate::messages::{
 use crate::source::absolute;
 use crate::span::Span;
 use crate::table_checker::{Checker, Item};
+use crate::terragrunt::VALUES_FILE;
 use crate::terragrunt::components::{Component, ReadValues};
 use crate::terragrunt::readers::is_template;
 use crate::terragrunt::settings::may_be_on;
@@ -118,8 +119,8 @@ fn check_values<'a>(checker: &mut Checker<'a>, block: Item<'a>, copied: &Path) {
         None => Type::object([]),
     };
 
-    let has_own_values = attribute.is_none()
-        && checker.files.file(parent(copied), "terragrunt.values.hcl").is_some();
+    let has_own_values =
+        attribute.is_none() && checker.files.file(parent(copied), VALUES_FILE).is_some();
 
     // Nothing is compared if the names are unknown, if the source has its own values, or if an `autoinclude`
     // may replace the expressions that read them.

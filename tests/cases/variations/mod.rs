@@ -2,6 +2,7 @@
 //! `README.md` in the directory above lists the variations.
 
 mod exceptions;
+mod gates;
 mod repository;
 mod rewrite;
 mod secrets;
@@ -24,14 +25,18 @@ const ALWAYS_VARIED: &str = "variations/all_kinds";
 
 /// The kinds of variations, each with the least number that the cases outside of the sample must have. With fewer, a
 /// pattern no longer matches the cases.
-const KINDS: [(&str, usize); 18] = [
+const KINDS: [(&str, usize); 22] = [
     ("affected", 1000),
     ("declared values", 5),
     ("fixes", 1000),
+    ("hook", 1000),
     ("ignored values", 5),
+    ("kept comments", 1000),
+    ("line suppression", 50),
     ("literal from a file of values", 30),
     ("literal from a local value", 30),
     ("moved values", 5),
+    ("named causes", 1000),
     ("newer lock file", 50),
     ("one directory", 100),
     ("one file", 1000),
@@ -49,11 +54,11 @@ const KINDS: [(&str, usize); 18] = [
 static COUNTS: Mutex<BTreeMap<&str, usize>> = Mutex::new(BTreeMap::new());
 
 pub(crate) fn applies_to(case: &Case) -> bool {
-    case.variants.iter().any(is_varied)
+    case.variants.iter().any(can_be_copied)
 }
 
-fn is_varied(variant: &Variant) -> bool {
-    variant.starts_with_plain_lint() && variant.links.is_empty()
+fn can_be_copied(variant: &Variant) -> bool {
+    variant.links.is_empty()
 }
 
 /// Checks whether `cargo test` varies a case. `PROPTEST_RNG_SEED` selects another sample.
@@ -82,8 +87,12 @@ pub(crate) fn assert_counts(is_sample: bool) {
 /// Runs all variations of a case. The error lists those that fail.
 pub(crate) fn run(case: &Case) -> Result<(), String> {
     let mut failures = Vec::new();
-    for variant in case.variants.iter().filter(|variant| is_varied(variant)) {
+    for variant in case.variants.iter().filter(|variant| can_be_copied(variant)) {
         let repository = Repository::of(variant);
+        if repository.after_if_valid(&["lint"]).is_none() {
+            continue;
+        }
+
         let original = repository.lint(&[]);
         let mut check = Check {
             case,
@@ -93,6 +102,10 @@ pub(crate) fn run(case: &Case) -> Result<(), String> {
             failures: &mut failures,
         };
 
+        check.gates();
+        if !variant.starts_with_plain_lint() {
+            continue;
+        }
         check.rewritten_files();
         check.parts_of_the_run();
         check.fixes();
@@ -140,6 +153,20 @@ impl Check<'_> {
         let faults =
             silent.map(|mistake| (&*mistake.lint, format!("silent about {}", mistake.message)));
         self.record(kind, faults.collect());
+    }
+
+    /// Checks what suppressions hide, what safe fixes keep, what a failing run names, and what the hook finds.
+    fn gates(&mut self) {
+        for (kind, outcomes) in [
+            ("line suppression", gates::line_suppressions(self.repository, self.original)),
+            ("kept comments", gates::kept_comments(self.repository)),
+            ("named causes", gates::named_causes(self.repository)),
+            ("hook", gates::hook(self.repository)),
+        ] {
+            for fault in outcomes {
+                self.record(kind, Vec::from_iter(fault.map(|fault| ("", fault))));
+            }
+        }
     }
 
     /// Expects that each file whose content a root uses affects that root.

@@ -76,6 +76,17 @@ impl Repository {
         copy
     }
 
+    /// Returns a copy in which `comment` is added to the end of a line, which is counted from 1.
+    pub(super) fn with_comment(&self, path: &str, line: usize, comment: &str) -> Self {
+        let mut copy = self.clone();
+        let text = copy.files.get_mut(path).expect("a file of the case");
+
+        let through_line: usize = text.split_inclusive('\n').take(line).map(str::len).sum();
+        let end = text[..through_line].trim_end_matches(['\r', '\n']).len();
+        text.insert_str(end, &format!(" {comment}"));
+        copy
+    }
+
     /// Returns the address of the resource or the module call that contains a line.
     pub(super) fn address_at(&self, path: &str, line: usize) -> Option<String> {
         let lines = self.files.get(path)?.lines().take(line);
@@ -117,11 +128,18 @@ impl Repository {
 
     /// Returns the files as a command leaves them.
     pub(super) fn after(&self, args: &[&str]) -> Self {
+        self.after_if_valid(args).unwrap_or_else(|| panic!("{args:?} rejects the case"))
+    }
+
+    /// Like [`Self::after`], but returns `None` if the configuration is invalid or a file cannot be read.
+    pub(super) fn after_if_valid(&self, args: &[&str]) -> Option<Self> {
         let dir = self.write();
-        let run = dir.rf(args);
-        assert!(matches!(run.status, Some(0 | 1)), "{args:?}: {run:?}");
+        if !matches!(dir.rf(args).status, Some(0 | 1)) {
+            return None;
+        }
+
         let read = |path: &String| Some((path.clone(), fs::read_to_string(dir.path(path)).ok()?));
-        Self { files: self.files.keys().filter_map(read).collect() }
+        Some(Self { files: self.files.keys().filter_map(read).collect() })
     }
 }
 
@@ -136,6 +154,10 @@ impl Report {
 
     pub(super) fn errors(&self) -> impl Iterator<Item = &Diagnostic> {
         self.diagnostics.iter().filter(|found| found.level == "error")
+    }
+
+    pub(super) fn unchecked_paths(&self) -> impl Iterator<Item = &str> {
+        self.not_checked.iter().map(|omission| &*omission.path)
     }
 
     /// Checks whether it lists a mistake in the `repository` as not checked, and the `original` run does not.

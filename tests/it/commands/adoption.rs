@@ -135,7 +135,6 @@ fn comments_apply_where_tflint_reports() {
     for (rule, other, text, left) in [
         ("typed_variables", "", "locals {} # @\nvariable \"a\" {}\nvariable \"b\" {}", 1),
         ("typed_variables", "", "// @\r\nvariable \"a\" {}", 0),
-        ("typed_variables", "", "// @\r\n\r\nvariable \"a\" {}", 1),
         ("typed_variables", "", "/* @\nwhy */ variable \"a\" {}", 0),
         ("typed_variables", "", "# rf-lint: allow(limits) @\nvariable \"a\" {}", 0),
         ("typed_variables", "", r#"{"variable": {"a": {}}, "//": "@"}"#, 0),
@@ -245,28 +244,4 @@ fn a_duplicate_key_does_not_hide_unused_definitions() {
         "variable \"a\" {}\nvariable \"b-c\" {}\noutput \"o\" { value = { k = var.b-c, k = 2 } }\n";
     let out = TestDir::new(&[("a.tf", text)]).rf(&["lint", "--select", "unused-definition"]).out;
     assert!(out.contains("unused variable `a`") && !out.contains("`b-c`"), "{out}");
-}
-
-#[test]
-fn lint_hooks_match_the_json_files_of_all_languages() {
-    let hooks = include_str!("../../../.pre-commit-hooks.yaml").split("--affected").skip(1);
-    let patterns: Vec<_> =
-        hooks.filter_map(|hook| hook.split_once("files: ")?.1.lines().next()).collect();
-    assert_eq!(patterns, [patterns[0]; 4]);
-    let pattern = regex::Regex::new(patterns[0]).unwrap();
-    for name in rf_lint::languages::ALL.iter().flat_map(|language| language.json_files) {
-        assert!(pattern.is_match(name), "{name}");
-    }
-}
-
-#[test]
-fn format_hooks_match_only_the_json_files_that_are_formatted() {
-    let hooks = include_str!("../../../.pre-commit-hooks.yaml").split("id: rf-fmt").skip(1);
-    let patterns: Vec<_> =
-        hooks.filter_map(|hook| hook.split_once("files: ")?.1.lines().next()).collect();
-    assert_eq!(patterns, [patterns[0]; 2]);
-
-    let pattern = regex::Regex::new(patterns[0]).unwrap();
-    assert!(pattern.is_match("dialect.rf.json") && pattern.is_match("settings.hcl.json"));
-    assert!(!pattern.is_match("package.json"));
 }

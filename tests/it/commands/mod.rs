@@ -1,6 +1,9 @@
 //! Tests of the commands that have no directory of their own, and of coming from other tools.
 
+#[cfg(unix)]
+mod action;
 mod adoption;
 mod check;
 mod habits;
+mod hooks;
 mod others;

@@ -76,10 +76,9 @@ fn diff_shows_fixes_and_does_not_write() {
     assert_eq!(text(&dir, "a.hcl"), MARKED);
     assert_eq!(rf(dir.path(), &["lint", "--diff", "b.hcl"], ""), (0, String::new(), String::new()));
     let (status, out, err) = rf(dir.path(), &["lint", "--diff", "c.hcl"], "");
-    assert_eq!((status, out.as_str(), err.as_str()), (1, "", "1 error\n"));
-    for other in [&["--format", "json"][..], &["--statistics"]] {
-        assert_eq!(rf(dir.path(), &[&["lint", "--diff"], other].concat(), "").0, 2);
-    }
+    assert_eq!((status, out.as_str()), (1, ""));
+    assert!(err.contains("--> c.hcl:2:1") && err.ends_with("1 error\n"), "{err}");
+    assert_eq!(rf(dir.path(), &["lint", "--diff", "--statistics"], "").0, 2);
 }
 
 /// Dialect with an error that only the check of the source root finds, errors with safe and unsafe
@@ -121,11 +120,12 @@ fn fixes_are_applied_if_warnings_are_errors() {
 fn diff_of_a_source_root_matches_the_fix() {
     let all = ["--unsafe-fixes", "-W", "own-owner-reference", "--report", "json=found.json"];
     let (shown, fixed) = (files(&ROOT), files(&ROOT));
-    let (status, diff, said) = rf(shown.path(), &[&["lint", "--diff"][..], &all].concat(), "");
-    let (_, _, done) =
+    let (status, diff, said) =
+        rf(shown.path(), &[&["lint", "--diff", "--format", "concise"][..], &all].concat(), "");
+    let (_, remaining, done) =
         rf(fixed.path(), &[&["lint", "--fix", "--format", "concise"][..], &all].concat(), "");
     assert_eq!(status, 1);
-    assert_eq!(said.replace("would be fixed", "fixed"), done);
+    assert_eq!(said.replace("would be fixed", "fixed").replace(&remaining, ""), done);
     assert!(done.contains("`invalid-label` in `rules.rf.hcl` were reverted"), "{done}");
     assert!(done.contains("fixed, 1 error, 2 warnings"), "{done}");
     assert_eq!(text(&shown, "found.json"), text(&fixed, "found.json"));

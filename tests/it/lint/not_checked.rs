@@ -319,28 +319,6 @@ fn a_change_of_data_affects_the_units_that_read_it() {
 }
 
 #[test]
-fn the_lint_hooks_run_for_data_files() {
-    let hooks = include_str!("../../../.pre-commit-hooks.yaml");
-    let hooks = hooks.split("- id: ").filter(|hook| hook.starts_with("rf-lint"));
-    let patterns: Vec<&str> =
-        hooks.filter_map(|hook| hook.split("files: ").nth(1)?.lines().next()).collect();
-    assert_eq!(patterns.len(), 2);
-    for pattern in patterns.into_iter().map(|pattern| regex::Regex::new(pattern).unwrap()) {
-        for name in [
-            ".terraform.lock.hcl",
-            "a/presentation.json",
-            "a.tftpl",
-            "a.sh",
-            "a.yaml",
-            "rf-lint.toml",
-        ] {
-            assert!(pattern.is_match(name), "{name}");
-        }
-        assert!(!pattern.is_match("nginx.conf"));
-    }
-}
-
-#[test]
 fn values_of_a_stack_are_checked_when_its_unit_changes_or_listed_as_not_checked() {
     let stack =
         |source: &str| format!("unit \"a\" {{\n  source = \"{source}\"\n  path = \"a\"\n}}\n");

@@ -182,13 +182,15 @@ fn add_trivia(text: &str, rng: &mut TestRng) -> String {
 }
 
 fn respelled(path: &Path, text: &str, rng: &mut TestRng) -> String {
-    if !is_respelled(path) || hcl_edit::parser::parse_body(text).is_err() {
+    let (true, Ok(body)) = (is_respelled(path), hcl_edit::parser::parse_body(text)) else {
         return text.to_owned();
-    }
+    };
 
     let mut text = add_trivia(&add_parentheses(text, rng), rng);
     // Terragrunt allows one such block.
-    let is_configuration = path.extension().is_some_and(|extension| extension != "tfvars");
+    // A directory with only variables is not a module yet, and a local value would make it one.
+    let is_configuration = path.extension().is_some_and(|extension| extension != "tfvars")
+        && !body.blocks().all(|block| block.has_ident("variable"));
     if is_configuration && !text.contains("locals") && !path.to_string_lossy().contains("override")
     {
         let name = path

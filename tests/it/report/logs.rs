@@ -75,7 +75,9 @@ fn files_cannot_write_commands_or_escape_sequences() {
         let run = dir.rf(&args);
         for line in run.out.lines().chain(run.err.lines()) {
             let is_own = args.contains(&"github")
-                && (line.starts_with("::error file=") || line.starts_with("::warning file="));
+                && ["::error file=", "::warning file=", "::notice title=not checked"]
+                    .iter()
+                    .any(|command| line.starts_with(command));
             let start = line.trim_start();
             assert!(
                 is_own || !start.starts_with("::") || start.starts_with("::: "),

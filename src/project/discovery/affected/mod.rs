@@ -3,28 +3,31 @@
 //! A unit is a set of files that are checked together, such as a Terraform module. The files are its members.
 
 mod change;
+mod settings;
 
 pub(crate) use change::{Change, is_due_to_change};
 
 use super::Discovery;
 use super::discover::Discovered;
 use super::error::Problem;
+use super::unrelated::is_foreign_json;
 use crate::analysis::Analyzer;
 use crate::db::{Files, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
 use crate::project::analyzers;
-use crate::project::file::Purpose;
+use crate::project::file::{Effect, Purpose};
 use crate::project::graph::Dependents;
 use crate::schema::find::Subject;
 use crate::terraform::example_calls::ExampleCalls;
 use foldhash::HashSet;
+use settings::ChangedSettings;
 use std::collections::BTreeSet;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
 impl Discovery<'_> {
     /// Adds the files that the requested files can break, so that their errors are reported too: the other
-    /// files of the same units, and the files of dependent units.
+    /// files of the same units, the files of dependent units, and the files that changed settings govern.
     pub(crate) fn add_affected(&mut self) {
         let broken_links = self.broken_links();
         if let Some(changed) = &mut self.scope.changed {
@@ -33,13 +36,16 @@ impl Discovery<'_> {
 
         let mut affected = self.affected_paths();
         affected.extend(broken_links.iter().cloned());
+
+        // A file keeps the purpose with which it is added first, and these files report more.
+        self.add_governed_files();
         if affected.is_empty() {
             return;
         }
 
         let (found, problems) = self.unless_ignored(&affected);
         for path in found {
-            self.add_found(path, Purpose::Affected);
+            self.add_found(path, Purpose::Affected(Effect::Dependent));
         }
         for Problem { path, kind } in problems {
             let shown = self.workspace.files().shown(&path).to_owned();
@@ -47,6 +53,31 @@ impl Discovery<'_> {
             if broken_links.contains(&path) && !is_known {
                 self.files.problems.push(Problem { path: shown, kind });
             }
+        }
+    }
+
+    /// Adds the files that a changed configuration, baseline or ignore file applies to.
+    fn add_governed_files(&mut self) {
+        let files = self.workspace.files();
+        let settings =
+            ChangedSettings::among(self.scope.changed.as_deref().unwrap_or_default(), files);
+        let repositories = settings.repositories(files);
+        if repositories.is_empty() {
+            return;
+        }
+
+        let (discovered, _) = self.scope.discover(&repositories, self.workspace);
+        let mut governed = Vec::new();
+        for entry in discovered.files {
+            if let Some(effect) = settings.effect_on(&entry.path, files)
+                && !is_foreign_json(&entry, self.scope, self.workspace)
+            {
+                governed.push((files.shown(&entry.path).to_owned(), effect));
+            }
+        }
+
+        for (path, effect) in governed {
+            self.add_found(path, Purpose::Affected(effect));
         }
     }
 
@@ -118,12 +149,14 @@ impl Discovery<'_> {
 /// - the units that contain or read a changed file,
 /// - the units that depend on those, directly or indirectly, such as the callers of a changed module,
 /// - the units that get their inputs from a changed unit, such as the modules that it calls,
-/// - the units that get the outputs of a changed unit as inputs, such as other modules of its callers.
+/// - the units that get the outputs of a changed unit as inputs, such as other modules of its callers,
+/// - the configurations that a changed Terragrunt unit includes or reads.
 fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
     let graph = Dependents::new(changed, files);
 
     let mut units = graph.affected_by(changed, files);
     units.extend(graph.receivers_of_outputs(changed, files));
+    units.extend(graph.included_by(changed));
     units.extend(graph.transitive_dependents(graph.readers_of_all(changed, files)));
 
     let members = units.into_iter().flat_map(|unit| unit.members.iter().cloned());

@@ -1,0 +1,246 @@
+//! The promises of the three places where `rf` stops a change: suppressions, CI and the hook.
+
+use super::repository::{Report, Repository};
+use crate::helpers::program::{TestDir, run_with_summary};
+use regex::Regex;
+use rf_lint::languages::FileType;
+use rf_lint::syntax::native::Reader;
+use rf_lint::syntax::token::Token;
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::sync::LazyLock;
+
+/// A run of one property, with its fault if it does not hold.
+pub(super) type Outcome = Option<String>;
+
+/// Where a run writes its diagnostics, whatever its output is.
+const REPORT: &str = ".git/report.json";
+
+/// Commands that print less than `rf lint` does, or that fail for other causes than errors.
+const FAILING_COMMANDS: [&str; 5] = [
+    "check --diff",
+    "lint --diff --format json --quiet",
+    "check --statistics --max-warnings 0",
+    "check --fix --exit-non-zero-on-fix --format concise",
+    "lint --deny-unchecked --format gitlab",
+];
+
+/// Configurations that a commit can add, and that make many cases fail.
+const NEW_CONFIGURATIONS: [&str; 2] = ["[fmt]\nstyle = \"full\"\n", "[lints]\nall = \"deny\"\n"];
+
+/// The files in the cases that users have to add to the hook themselves. It cannot get all such names, since `rf` would
+/// take other files with them for HCL.
+const UNUSUAL_NAMES: [&str; 3] = ["app.conf", "mine.tf.sample", "t"];
+
+/// Adds a suppression to each line in the middle of a value that has a diagnostic. It must hide the diagnostics of that
+/// line, and no others.
+pub(super) fn line_suppressions(repository: &Repository, original: &Report) -> Vec<Outcome> {
+    let mut trials = BTreeSet::new();
+    for found in original.diagnostics.iter().filter(|found| found.lint != "syntax-error") {
+        let Some(text) = repository.files.get(&found.path) else { continue };
+        let lines = middle_lines_around(found.span.start.line, &found.path, text);
+
+        // Its own line, and the nearest other line.
+        let own = lines.iter().find(|line| **line == found.span.start.line);
+        let others = lines.iter().filter(|line| **line != found.span.start.line);
+        let nearest = others.min_by_key(|line| line.abs_diff(found.span.start.line));
+        trials.extend(own.into_iter().chain(nearest).map(|line| (&found.path, *line, &found.lint)));
+    }
+
+    let mut outcomes = Vec::new();
+    for (path, line, lint) in trials {
+        let varied = repository.with_comment(path, line, &format!("# rf-lint: allow({lint})"));
+
+        let mut expected = places(original);
+        expected.retain(|place| *place != (path.as_str(), line, lint.as_str()));
+        let report = varied.lint(&[]);
+        let found = places(&report);
+        outcomes.push((found != expected).then(|| {
+            format!("`allow({lint})` in {path}:{line} leaves {found:?}, expected {expected:?}")
+        }));
+    }
+    outcomes
+}
+
+/// Returns the path, the line and the lint of each diagnostic that is not about a suppression.
+fn places(report: &Report) -> Vec<(&str, usize, &str)> {
+    let all = report.diagnostics.iter().filter(|found| found.lint != "unused-allow");
+    all.map(|found| (&*found.path, found.span.start.line, &*found.lint)).collect()
+}
+
+/// Returns those lines of the attribute around `line` in which no value starts or ends that has several lines.
+fn middle_lines_around(line: usize, path: &str, text: &str) -> Vec<usize> {
+    let Some(Reader { tokens, outline }) = read_native(path, text) else { return Vec::new() };
+    let line_of = |token: &Token| text[..token.span.start as usize].matches('\n').count() + 1;
+
+    let items = (0..outline.len()).map(|index| outline.item(index));
+    let mut attributes =
+        items.filter(|item| !item.is_block()).map(|item| &tokens[item.name..item.end]);
+    let Some(attribute) = attributes
+        .find(|tokens| (line_of(&tokens[0])..=line_of(&tokens[tokens.len() - 1])).contains(&line))
+    else {
+        return Vec::new();
+    };
+
+    let mut lines = Vec::new();
+    for tokens in attribute.split_inclusive(|token| token.kind.ends_line()).skip(1) {
+        let [first, .., last] = tokens else { continue };
+        let depths: Vec<i32> = tokens
+            .iter()
+            .scan(0, |depth, token| {
+                *depth += token.kind.nesting();
+                Some(*depth)
+            })
+            .collect();
+
+        let is_balanced = depths.iter().all(|depth| *depth >= 0) && depths.last() == Some(&0);
+        let is_one_line = line_of(first) == line_of(last) && last.kind.ends_line();
+        if is_balanced && is_one_line {
+            lines.push(line_of(first));
+        }
+    }
+    lines
+}
+
+/// Reads a file, if it is valid HCL in native syntax.
+fn read_native(path: &str, text: &str) -> Option<Reader> {
+    let file_type = FileType::recognize(Path::new(path))?;
+    let mut reader = Reader::default();
+    (!file_type.is_json && reader.read(text).is_empty()).then_some(reader)
+}
+
+/// Applies the safe fixes, also that of an unused suppression which shares its comment. All other words of all comments
+/// must stay.
+pub(super) fn kept_comments(repository: &Repository) -> Vec<Outcome> {
+    const SHARED: &str = "\n# rf-lint: allow(byte-order-mark) old # trivy:ignore:AVD-AWS-0009\n";
+
+    let mut varied = repository.clone();
+    for (path, text) in &mut varied.files {
+        if read_native(path, text).is_some() {
+            text.push_str(SHARED);
+        }
+    }
+    let Some(fixed) = varied.after_if_valid(&["lint", "--fix"]) else { return Vec::new() };
+
+    let mut outcomes = Vec::new();
+    for (path, before) in varied.files.iter().filter(|(path, text)| fixed.files[*path] != **text) {
+        let [before, after] = [before, &fixed.files[path]].map(|text| comment_words(path, text));
+        outcomes
+            .push((before != after).then(|| format!("the comments of {path} became {after:?}")));
+    }
+    outcomes
+}
+
+/// Returns the sorted words in the comments of a file, without our own directives and their reasons.
+fn comment_words(path: &str, text: &str) -> Vec<String> {
+    static DIRECTIVE: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(r"rf-lint:.*?(#\D|checkov:|\n|$)").expect("a valid pattern"));
+
+    let tokens = read_native(path, text).map(|reader| reader.tokens).unwrap_or_default();
+    let mut words = Vec::new();
+    for comment in tokens.iter().filter(|token| token.kind.is_comment()) {
+        let comment = DIRECTIVE.replace_all(comment.text(text), "$1");
+        let all = comment.split(|c: char| c.is_whitespace() || "#/*".contains(c));
+        words.extend(all.filter(|word| !word.is_empty()).map(str::to_owned));
+    }
+    words.sort();
+    words
+}
+
+/// Runs the [`FAILING_COMMANDS`]. One that exits with 1 must name the file of each cause.
+pub(super) fn named_causes(repository: &Repository) -> Vec<Outcome> {
+    let mut outcomes = Vec::new();
+    for command in FAILING_COMMANDS {
+        let dir = repository.write();
+        let report_flag = format!("--report=json={REPORT}");
+        let args: Vec<&str> = command.split(' ').chain([&*report_flag]).collect();
+        let run = run_with_summary(&dir.path(""), &args);
+        if run.status != Some(1) {
+            continue;
+        }
+
+        let report: Report = serde_json::from_str(&dir.read(REPORT)).expect("a valid report");
+        let mut causes: Vec<&str> = report.errors().map(|error| &*error.path).collect();
+        if command.contains("--max-warnings") {
+            causes.extend(report.diagnostics.iter().map(|found| &*found.path));
+        }
+        if command.contains("--deny-unchecked") {
+            causes.extend(report.unchecked_paths());
+        }
+        let changed = repository.files.iter().filter(|(path, text)| dir.read(path) != **text);
+        causes.extend(changed.map(|(path, _)| path.as_str()));
+
+        let output = run.out + &run.err;
+        let unnamed = causes.into_iter().find(|path| !output.contains(path));
+        outcomes
+            .push(unnamed.map(|path| format!("`rf {command}` does not name {path}:\n{output}")));
+    }
+    outcomes
+}
+
+/// Changes one file at a time. If that makes `rf check` fail, the hook must fail for that file.
+pub(super) fn hook(repository: &Repository) -> Vec<Outcome> {
+    // Most cases are not formatted, and so would fail in any form.
+    let Some(formatted) = repository.after_if_valid(&["fmt"]) else { return Vec::new() };
+    let dir = formatted.write();
+    let passes_as_written = passes(&dir, &["check"]);
+
+    let mut outcomes = Vec::new();
+    for (path, text) in formatted.files.iter().filter(|(path, _)| !is_never_committed(path)) {
+        dir.write(path, "");
+        let passes_if_empty = passes(&dir, &["check"]);
+        if passes_as_written && !passes_if_empty && !links_to_other_code(text) {
+            outcomes.push(run_hook(&dir, path, "emptying"));
+        }
+
+        dir.write(path, text);
+        if passes_if_empty && !passes_as_written {
+            outcomes.push(run_hook(&dir, path, "writing"));
+        }
+    }
+
+    if passes_as_written && !formatted.files.contains_key("rf-lint.toml") {
+        for configuration in NEW_CONFIGURATIONS {
+            dir.write("rf-lint.toml", configuration);
+            if !passes(&dir, &["check"]) {
+                outcomes.push(run_hook(&dir, "rf-lint.toml", "adding"));
+            }
+        }
+    }
+    outcomes
+}
+
+/// Checks whether a file calls, includes, renders or pins another one. `--affected` does not know the old text of a
+/// file, and so cannot follow a link that a change has removed. The manual says so.
+fn links_to_other_code(text: &str) -> bool {
+    static LINK: LazyLock<Regex> = LazyLock::new(|| {
+        Regex::new(r#"\bsource += "\.|\binclude |templatefile\(|_sha256"#).expect("a valid pattern")
+    });
+    LINK.is_match(text)
+}
+
+fn is_never_committed(path: &str) -> bool {
+    [".git/", ".own-ignore", ".terraform/", ".terragrunt-cache/"]
+        .iter()
+        .any(|part| path.contains(part))
+}
+
+fn passes(dir: &TestDir, args: &[&str]) -> bool {
+    dir.rf(args).status == Some(0)
+}
+
+/// Runs the hook as pre-commit does, after a `change` of the file at `path`.
+fn run_hook(dir: &TestDir, path: &str, change: &str) -> Outcome {
+    static FILES: LazyLock<Regex> = LazyLock::new(|| {
+        let (_, hook) = include_str!("../../../README.md").split_once("  files: ").expect("a hook");
+        Regex::new(hook.lines().next().unwrap_or_default()).expect("a valid pattern")
+    });
+
+    if !FILES.is_match(path) && !UNUSUAL_NAMES.iter().any(|name| Path::new(path).ends_with(name)) {
+        return Some(format!(
+            "{change} {path} makes `rf check` fail, but the hook does not get it"
+        ));
+    }
+    passes(dir, &["check", "--affected", "--force-exclude", path])
+        .then(|| format!("{change} {path} makes `rf check` fail, but not the hook"))
+}

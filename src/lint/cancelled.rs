@@ -3,11 +3,20 @@
 use super::level::refers_to;
 use crate::config::LintSetting;
 
-/// An entry that has no effect.
+/// An entry with a setting that has no effect.
 pub(crate) struct CancelledEntry<'a> {
     pub(crate) name: &'a str,
+    pub(crate) part: CancelledPart,
     /// The name of the later entry, which is a group.
     pub(crate) group: &'a str,
+}
+
+/// The part of an entry that a later entry replaces.
+#[derive(Clone, Copy)]
+pub(crate) enum CancelledPart {
+    Everything,
+    Level,
+    Fix,
 }
 
 /// Returns the entries of one table whose level or `fix` a later entry replaces with a different one.
@@ -24,9 +33,13 @@ pub(crate) fn cancelled_entries(table: &[LintSetting]) -> Vec<CancelledEntry<'_>
 
         let replaces_level = last_level.filter(|other| differ(entry.level, other.level));
         let replaces_fix = last_fix.filter(|other| differ(entry.fix(), other.fix()));
-        if let Some(group) = replaces_level.or(replaces_fix) {
-            cancelled.push(CancelledEntry { name, group: &group.name.value });
-        }
+        let (part, group) = match (replaces_level, replaces_fix) {
+            (None, None) => continue,
+            (Some(group), None) if entry.fix().is_some() => (CancelledPart::Level, group),
+            (None, Some(group)) if entry.level.is_some() => (CancelledPart::Fix, group),
+            (Some(group), _) | (None, Some(group)) => (CancelledPart::Everything, group),
+        };
+        cancelled.push(CancelledEntry { name, part, group: &group.name.value });
     }
     cancelled
 }

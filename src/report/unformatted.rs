@@ -53,7 +53,9 @@ pub(super) fn render_preview(preview: &FormatPreview, style: Style, out: &mut St
     let _ = writeln!(out, "{:digits$} |", "");
     for (lines, sign, color) in [(removed, '-', RED), (added, '+', GREEN)] {
         for (number, line) in (*first_line..).zip(lines) {
-            let text = cut_to_width(&escape::line(line.trim_end_matches(['\r', '\n'])), width);
+            // Four spaces stand for a tab, as in the excerpt above the preview.
+            let line = line.trim_end_matches(['\r', '\n']).replace('\t', "    ");
+            let text = cut_to_width(&escape::line(&line), width);
             let row = format!("{sign} {text}");
             let row = row.trim_end();
             let _ = if style.color {

@@ -8,6 +8,7 @@
 
 use super::comments::looks_like_code;
 use super::native::Reader;
+use std::iter;
 use std::ops::Range;
 
 /// The prefix of all directives for the linter.
@@ -80,7 +81,7 @@ pub(crate) fn find(comment: &str, position: CommentPosition) -> Vec<Directive> {
 
 /// Checks whether a comment has a directive for another tool, such as `trivy:ignore:AVD-AWS-0092`.
 pub(crate) fn has_other_directive(comment: &str) -> bool {
-    let mut words = comment.split_whitespace().map(|word| word.trim_start_matches(['#', '/', '*']));
+    let mut words = pieces(comment).map(|word| word.trim_start_matches(['#', '/', '*']));
     words.any(|word| PartKind::starting_with(word) == PartKind::OtherDirective)
 }
 
@@ -159,7 +160,7 @@ fn split_into_parts(comment: &str) -> Vec<Part> {
     for line in comment.lines() {
         let mut starts_line = true;
 
-        for piece in line.split_whitespace() {
+        for piece in pieces(line) {
             let word = strip_delimiter(piece);
             let piece_start = offset_in(comment, piece);
             if word.len() < piece.len() {
@@ -189,6 +190,21 @@ fn split_into_parts(comment: &str) -> Vec<Part> {
         }
     }
     parts
+}
+
+/// Splits a text at spaces, and before a `#` that starts a directive, as in `allow(a)#tfsec:ignore:b`.
+fn pieces(text: &str) -> impl Iterator<Item = &str> {
+    text.split_whitespace().flat_map(|word| {
+        let starts_directive = |offset: &usize| {
+            let next_word = word[offset + 1..].split('#').next().unwrap_or_default();
+            let follows_text = !word[..*offset].trim_start_matches('#').is_empty();
+            follows_text && PartKind::starting_with(next_word) != PartKind::Text
+        };
+        let cuts = word.match_indices('#').map(|(offset, _)| offset).filter(starts_directive);
+
+        let bounds: Vec<usize> = iter::once(0).chain(cuts).chain([word.len()]).collect();
+        (1..bounds.len()).map(move |end| &word[bounds[end - 1]..bounds[end]])
+    })
 }
 
 /// Returns a word without a `#` or `//` at its start. The number of a ticket, such as `#42`, stays whole.
@@ -262,6 +278,8 @@ mod tests {
         for (comment, rest) in [
             (" rf-lint: allow(a) why # tflint-ignore: b", " tflint-ignore: b"),
             (" rf-lint: allow(a) why trivy:ignore:A", " trivy:ignore:A"),
+            ("rf-lint:allow(a)#tfsec:ignore:b", "tfsec:ignore:b"),
+            ("tfsec:ignore:b#rf-lint:allow(a)", "tfsec:ignore:b"),
             (" tflint-ignore: b # rf-lint: allow(a) why", " tflint-ignore: b"),
             (
                 " tflint-ignore: b # rf-lint: allow(a) trivy:ignore:A",

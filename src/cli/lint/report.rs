@@ -21,6 +21,7 @@ use crate::report::{Counts, FileReport, NotChecked, OutputFormat, Reporter, Root
 use crate::rules::custom::CustomLint;
 use crate::source::raw_bytes::encode;
 use crate::text::{counted, grouped};
+use std::borrow::Cow;
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::slice;
@@ -49,6 +50,25 @@ fn write_baselines(project: &mut Project, output: &mut Output) -> Status {
     status
 }
 
+/// Returns the diagnostics of the last check, without those of skipped files.
+fn diagnostics_by_file(project: &Project) -> Vec<FullDiagnostics<'_>> {
+    let is_checked = |file: &FullDiagnostics<'_>| {
+        file.diagnostics.iter().all(|(_, diagnostic)| diagnostic.lint != skipped_file::NAME)
+    };
+    project.full_diagnostics().filter(is_checked).collect()
+}
+
+/// Prepares the diagnostics of `files` for a reporter. `paths` has the path of each file as text.
+fn file_reports<'a>(
+    files: Vec<FullDiagnostics<'a>>,
+    paths: &'a [Cow<'_, str>],
+) -> Vec<FileReport<'a>> {
+    let report = |(file, path): (FullDiagnostics<'a>, &'a Cow<'_, str>)| {
+        FileReport::of(path, file.text, file.diagnostics).hiding(file.sensitive)
+    };
+    files.into_iter().zip(paths).map(report).collect()
+}
+
 fn shifts_lines(change: &Change) -> bool {
     change.before.text.lines().count() != change.after.text.lines().count()
 }
@@ -59,6 +79,8 @@ pub(super) struct Report {
     format: OutputFormat,
     /// The files of `--report`.
     files: Reports,
+    /// The numbers of the diagnostics in `files`, without those of files that were not checked.
+    counts_in_files: Counts,
     mode: Mode,
     /// The table of `--statistics`, which replaces the diagnostics.
     statistics: Option<Statistics>,
@@ -86,6 +108,7 @@ impl Report {
             reporter: Reporter::of(args.format, style).rooted(root),
             format: args.format,
             files,
+            counts_in_files: Counts::default(),
             mode,
             statistics: args.statistics.then(Statistics::default),
             is_abridged: output.is_terminal() && !args.show_all,
@@ -125,6 +148,11 @@ impl Report {
                 return files::report_config_errors(&errors, output);
             }
         }
+        // A report is shown beside the files as they are, and `--diff` does not change them.
+        if self.mode == Mode::Diff && !args.report.is_empty() {
+            with_progress(project, Project::check);
+            self.write_report_files(project, output);
+        }
         if self.mode != Mode::Report {
             status = self.fix(project, args, output);
         }
@@ -155,15 +183,7 @@ impl Report {
             (output.is_terminal() && self.format == OutputFormat::Text).then(|| project.totals());
 
         status = status.max(self.skipped(project, output));
-        let is_checked = |file: &FullDiagnostics<'_>| {
-            file.diagnostics.iter().all(|(_, found)| found.lint != skipped_file::NAME)
-        };
-        self.diagnostics(
-            project.full_diagnostics().filter(is_checked).collect(),
-            project,
-            args,
-            output,
-        );
+        self.diagnostics(diagnostics_by_file(project), project, args, output);
         if self.summary.counts.errors > 0 { status.max(Status::Diagnostics) } else { status }
     }
 
@@ -257,6 +277,20 @@ impl Report {
         status
     }
 
+    /// Writes the diagnostics of the last check to the files of `--report` alone.
+    fn write_report_files(&mut self, project: &Project, output: &mut Output) {
+        let files = diagnostics_by_file(project);
+        let paths: Vec<_> = files.iter().map(|file| file.path.to_string_lossy()).collect();
+        self.add_to_report_files(&file_reports(files, &paths), output);
+    }
+
+    fn add_to_report_files(&mut self, reports: &[FileReport<'_>], output: &mut Output) {
+        for report in reports {
+            self.counts_in_files += report.counts();
+        }
+        self.files.write(reports, output);
+    }
+
     fn diagnostics(
         &mut self,
         files: Vec<FullDiagnostics<'_>>,
@@ -272,16 +306,16 @@ impl Report {
         }
 
         let paths: Vec<_> = files.iter().map(|file| file.path.to_string_lossy()).collect();
-        let mut reports = Vec::with_capacity(files.len());
-        for (file, path) in files.into_iter().zip(&paths) {
-            let report = FileReport::of(path, file.text, file.diagnostics).hiding(file.sensitive);
+        let mut reports = file_reports(files, &paths);
+        for report in &reports {
             self.summary.counts += report.counts();
-            self.causes.add_counted(&report);
-            self.statistics.iter_mut().for_each(|statistics| statistics.add(&report));
-            reports.push(report);
+            self.causes.add_counted(report);
+            self.statistics.iter_mut().for_each(|statistics| statistics.add(report));
         }
 
-        self.files.write(&reports, output);
+        if self.mode != Mode::Diff {
+            self.add_to_report_files(&reports, output);
+        }
         if !self.shows_diagnostics() {
             return;
         }
@@ -349,6 +383,8 @@ impl Report {
     pub(super) fn end(mut self, args: &LintArgs, output: &mut Output) -> Status {
         let mut total = self.summary.counts;
         total += self.summary.unchecked;
+        let mut total_in_files = self.counts_in_files;
+        total_in_files += self.summary.unchecked;
         let files = std::mem::take(&mut self.files);
 
         self.skipped_files.sort();
@@ -362,10 +398,12 @@ impl Report {
             None => self.write(output, &self.reporter.end_with(&total, not_checked)),
         }
 
-        if self.format == OutputFormat::Sarif || files.has_sarif {
-            warn_of_sarif_limits(total.errors + total.warnings, output);
+        if files.has_sarif {
+            warn_of_sarif_limits(total_in_files, output);
+        } else if self.format == OutputFormat::Sarif {
+            warn_of_sarif_limits(total, output);
         }
-        let written = files.end(&total, not_checked, output);
+        let written = files.end(&total_in_files, not_checked, output);
 
         let with_errors = self.causes.with_unseen_errors();
         if !with_errors.is_empty() {
@@ -411,7 +449,8 @@ fn report_denied_omissions(not_checked: NotChecked<'_>, output: &mut Output) -> 
     status
 }
 
-fn warn_of_sarif_limits(results: usize, output: &mut Output) {
+fn warn_of_sarif_limits(counts: Counts, output: &mut Output) {
+    let results = counts.errors + counts.warnings;
     let limit = if results > SARIF_RESULTS_ACCEPTED {
         format!("accepts at most {}", grouped(SARIF_RESULTS_ACCEPTED))
     } else if results > SARIF_RESULTS_KEPT {

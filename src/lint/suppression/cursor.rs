@@ -12,6 +12,8 @@ pub(super) struct TokenCursor<'a> {
     tokens: &'a [Token],
     /// Index of the last passed token that is not a block comment.
     previous: Option<usize>,
+    /// The kind of the last passed token that is neither a comment nor a line break.
+    previous_code: Option<TokenKind>,
     /// The brackets around the current token, from the outside to the inside.
     open_brackets: Vec<OpenBracket>,
     /// The number of those brackets that were opened on earlier lines.
@@ -24,6 +26,8 @@ pub(super) struct TokenCursor<'a> {
     cached_next_code: usize,
     /// The last argument and result of [`Self::end_with_comments`].
     cached_end: Option<(usize, u32)>,
+    /// The last argument and result of [`Self::end_of_line_with_brackets`].
+    cached_line_end: Option<(usize, usize)>,
     /// The last result of [`Self::comments_above`].
     cached_comments_above: Range<usize>,
 }
@@ -42,12 +46,14 @@ impl<'a> TokenCursor<'a> {
         Self {
             tokens,
             previous: None,
+            previous_code: None,
             open_brackets: Vec::new(),
             brackets_of_earlier_lines: 0,
             closed_on_line: None,
             closing_brackets: Vec::new(),
             cached_next_code: 0,
             cached_end: None,
+            cached_line_end: None,
             cached_comments_above: 0..0,
         }
     }
@@ -57,6 +63,9 @@ impl<'a> TokenCursor<'a> {
         let kind = self.tokens[index].kind;
         if kind != TokenKind::BlockComment {
             self.previous = Some(index);
+        }
+        if !kind.is_comment() && kind != TokenKind::Newline {
+            self.previous_code = Some(kind);
         }
 
         if kind.opens() {
@@ -143,6 +152,41 @@ impl<'a> TokenCursor<'a> {
         self.cached_comments_above.clone()
     }
 
+    /// Checks whether the next code starts an element of the innermost open bracket.
+    pub(super) fn is_at_start_of_element(&self) -> bool {
+        let follows_separator =
+            self.previous_code.is_some_and(|kind| kind.opens() || kind == TokenKind::Comma);
+        follows_separator || self.is_in_object()
+    }
+
+    fn is_in_object(&self) -> bool {
+        let innermost = self.open_brackets.last();
+        innermost.is_some_and(|bracket| self.tokens[bracket.index].kind == TokenKind::OpenBrace)
+    }
+
+    /// Returns the index of the last token in the line of `start`, where all brackets count as one line.
+    pub(super) fn end_of_line_with_brackets(&mut self, start: usize) -> usize {
+        if let Some((argument, end)) = self.cached_line_end
+            && argument == start
+        {
+            return end;
+        }
+
+        let mut index = start;
+        while let Some(token) = self.tokens.get(index)
+            && !token.kind.ends_line()
+        {
+            if token.kind.opens() {
+                index = self.closing_bracket(index);
+            }
+            index += 1;
+        }
+
+        let end = index.min(self.tokens.len() - 1);
+        self.cached_line_end = Some((start, end));
+        end
+    }
+
     /// Returns the index after the element that begins with the token `start`, and after its comma.
     ///
     /// An element is an entry in the innermost open bracket, such as `f(1, 2)` in `[f(1, 2), 3]`.
@@ -161,8 +205,7 @@ impl<'a> TokenCursor<'a> {
     }
 
     fn find_end_of_element(&mut self, start: usize) -> usize {
-        let innermost = self.open_brackets.last().map(|bracket| self.tokens[bracket.index].kind);
-        let is_in_object = innermost == Some(TokenKind::OpenBrace);
+        let is_in_object = self.is_in_object();
 
         let mut index = start;
         while let Some(token) = self.tokens.get(index) {

@@ -1,8 +1,10 @@
 //! Suppressions in the comments of native syntax.
 //!
 //! A suppression on its own line, or before any code on its line, covers the next item or, inside a
-//! value, the next element. After code, it covers its line, and each value or block that starts or ends
-//! in that line. An item is an attribute or a block, and the covered span is called the cover.
+//! value, the next element. In the middle of an element, it covers the next line. After code, it covers
+//! its line, and each value or block that starts or ends in that line.
+//!
+//! An item is an attribute or a block, and the covered span is called the cover.
 //!
 //! ```hcl
 //! # rf-lint: allow(NAME) covers the whole attribute
@@ -171,6 +173,9 @@ impl Locator<'_> {
         let end_token = if let Some(item) = self.items.starting_at(next) {
             item.end
         } else if self.items.is_in_attribute(comment) && !self.tokens[next].kind.closes() {
+            if !self.cursor.is_at_start_of_element() {
+                return self.next_line_cover(comment, next);
+            }
             self.cursor.end_of_element(next)
         } else {
             return Cover::Nothing;
@@ -179,6 +184,13 @@ impl Locator<'_> {
         let start = self.tokens[comment].span.start;
         let end = self.cursor.end_with_comments(end_token, self.text);
         Cover::Span(Span { start, end })
+    }
+
+    /// Returns the cover of a comment in the middle of an element: the line of the token `next`, and each
+    /// value that starts in that line.
+    fn next_line_cover(&mut self, comment: usize, next: usize) -> Cover {
+        let last_token = self.cursor.end_of_line_with_brackets(next);
+        Cover::Span(self.span_of_lines(self.line_of(comment), self.line_of(last_token)))
     }
 
     /// Returns whether a comment for the formatter has an effect.

@@ -88,8 +88,10 @@ fn name_new_failures(diagnostic: &mut FullDiagnostic, runs: &[String]) {
     let more =
         if others.is_empty() { String::new() } else { format!(", and {} more", others.len()) };
     let message = &mut diagnostic.text_mut().message;
-    *message =
-        format!("{message}; the baseline lacks the failure in {}{more}", listed(named, "and"));
+    *message = format!(
+        "{message}; it also fails in {}{more}, which the baseline does not list",
+        listed(named, "and")
+    );
 }
 
 /// Pairs the `known` entries of a file with the keys of its diagnostics.

@@ -4,7 +4,7 @@
 use crate::config::LoadedConfig;
 use crate::db::{EntryKind, Files, ParsedFile};
 use crate::lint::custom::{CustomLints, grammar_of};
-use crate::lint::{CancelledEntry, cancelled_entries};
+use crate::lint::{CancelledEntry, CancelledPart, cancelled_entries};
 use crate::omission::{Omission, OmissionKind};
 use crate::project::file::File;
 use crate::project::{Project, analyzers};
@@ -83,9 +83,14 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
 fn cancelled_lints(config: &LoadedConfig) -> Vec<(PathBuf, String)> {
     let mut messages = Vec::new();
     for table in &config.more.lint_tables {
-        for CancelledEntry { name, group } in cancelled_entries(&table.entries) {
+        for CancelledEntry { name, part, group } in cancelled_entries(&table.entries) {
+            let part = match part {
+                CancelledPart::Everything => "the entry",
+                CancelledPart::Level => "the level",
+                CancelledPart::Fix => "`fix`",
+            };
             let message = format!(
-                "the entry for `{name}` has no effect, since the last entry for a lint wins; move it below `{group}`"
+                "{part} for `{name}` has no effect, since the last entry for a lint wins; move it below `{group}`"
             );
             messages.push((table.source.clone(), message));
         }

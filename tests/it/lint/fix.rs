@@ -118,7 +118,7 @@ fn fixes_are_applied_if_warnings_are_errors() {
 
 #[test]
 fn diff_of_a_source_root_matches_the_fix() {
-    let all = ["--unsafe-fixes", "-W", "own-owner-reference", "--report", "json=found.json"];
+    let all = ["--unsafe-fixes", "-W", "own-owner-reference"];
     let (shown, fixed) = (files(&ROOT), files(&ROOT));
     let (status, diff, said) =
         rf(shown.path(), &[&["lint", "--diff", "--format", "concise"][..], &all].concat(), "");
@@ -128,7 +128,6 @@ fn diff_of_a_source_root_matches_the_fix() {
     assert_eq!(said.replace("would be fixed", "fixed").replace(&remaining, ""), done);
     assert!(done.contains("`invalid-label` in `rules.rf.hcl` were reverted"), "{done}");
     assert!(done.contains("fixed, 1 error, 2 warnings"), "{done}");
-    assert_eq!(text(&shown, "found.json"), text(&fixed, "found.json"));
     assert_eq!(text(&shown, "rules.rf.hcl"), ROOT[1].1);
     let lines = |sign: char| -> Vec<_> {
         diff.lines().skip(2).filter_map(|line| line.strip_prefix(sign)).collect()

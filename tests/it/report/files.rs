@@ -28,6 +28,16 @@ fn report_file_equals_the_printed_report() {
 }
 
 #[test]
+fn report_beside_a_diff_describes_the_files_as_they_are() {
+    let dir = TestDir::new(&[ALL, ("bad.hcl", BAD), ("untidy.hcl", "a=1\n")]);
+    let printed = dir.rf(&["check", "--format", "junit"]).status(1).out;
+    assert!(printed.contains("untidy.hcl"), "{printed}");
+
+    dir.rf(&["check", "--diff", "--report", "junit=out"]).status(1);
+    assert_eq!(dir.read("out"), printed);
+}
+
+#[test]
 fn reports_without_diagnostics_are_complete() {
     let dir = TestDir::new(&[ALL, ("good.hcl", "a = 1\n")]);
     for format in FORMATS {

@@ -2,6 +2,7 @@
 
 mod args;
 mod causes;
+mod limits;
 mod report;
 
 pub(super) use args::LintArgs;

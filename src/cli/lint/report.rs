@@ -1,6 +1,7 @@
 //! Checks and fixes a project for `rf lint`, and prints and counts the results.
 
 use super::causes::Causes;
+use super::limits::{check_max_warnings, report_denied_omissions, warn_of_sarif_limits};
 use super::{LintArgs, Mode};
 use crate::cli::diff::unified;
 use crate::cli::files::{self, report_problems, report_skipped, with_progress};
@@ -14,13 +15,11 @@ use crate::lint::Level;
 use crate::messages::skipped_file;
 use crate::project::{Change, FullDiagnostics, Project};
 use crate::report::abridge::abridge;
-use crate::report::omissions::{Notice, description};
 use crate::report::order::by_importance;
 use crate::report::unchecked::Unchecked;
 use crate::report::{Counts, FileReport, NotChecked, OutputFormat, Reporter, Root, unformatted};
 use crate::rules::custom::CustomLint;
 use crate::source::raw_bytes::encode;
-use crate::text::{counted, grouped};
 use std::borrow::Cow;
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
@@ -29,12 +28,6 @@ use std::sync::Arc;
 
 /// Number of files whose diagnostics are rendered in parallel before they are printed.
 const BATCH: usize = 512;
-
-/// Maximum number of results in a SARIF report that GitHub keeps. It drops the others.
-const SARIF_RESULTS_KEPT: usize = 5_000;
-
-/// Maximum number of results in a SARIF report that GitHub accepts.
-const SARIF_RESULTS_ACCEPTED: usize = 25_000;
 
 fn write_baselines(project: &mut Project, output: &mut Output) -> Status {
     let mut status = Status::Success;
@@ -412,56 +405,9 @@ impl Report {
         }
         self.summary.print(output);
 
+        let warnings = self.summary.counts.warnings;
         written
-            .max(self.check_max_warnings(args.max_warnings, output))
+            .max(check_max_warnings(warnings, args.max_warnings, &self.causes, output))
             .max(report_denied_omissions(not_checked, output))
     }
-
-    fn check_max_warnings(&self, max_warnings: Option<usize>, output: &mut Output) -> Status {
-        let warnings = self.summary.counts.warnings;
-        let Some(max) = max_warnings.filter(|max| warnings > *max) else { return Status::Success };
-
-        let with_warnings = self.causes.with_unseen_warnings();
-        if !with_warnings.is_empty() {
-            output.note("the warnings that are not shown are in these files:");
-            output.list_paths(&with_warnings);
-        }
-
-        let warnings = counted(warnings, "warning");
-        output.error(&format!("found {warnings}, but `--max-warnings` allows only {max}"));
-        Status::Diagnostics
-    }
-}
-
-/// Reports each omission that `--deny-unchecked` applies to.
-fn report_denied_omissions(not_checked: NotChecked<'_>, output: &mut Output) -> Status {
-    let mut status = Status::Success;
-    for Notice { path, omission, level } in not_checked.notices() {
-        if level == Level::Deny {
-            output.error(&format!("not checked in `{path}`: {}", description(omission)));
-            status = Status::Diagnostics;
-        }
-    }
-
-    if status != Status::Success {
-        output.note("the run fails because `--deny-unchecked` is set");
-    }
-    status
-}
-
-fn warn_of_sarif_limits(counts: Counts, output: &mut Output) {
-    let results = counts.errors + counts.warnings;
-    let limit = if results > SARIF_RESULTS_ACCEPTED {
-        format!("accepts at most {}", grouped(SARIF_RESULTS_ACCEPTED))
-    } else if results > SARIF_RESULTS_KEPT {
-        format!("only keeps {}", grouped(SARIF_RESULTS_KEPT))
-    } else {
-        return;
-    };
-
-    output.warning(&format!(
-        "the SARIF report has {} results, but GitHub {limit}; allow some lints or use \
-         `--write-baseline`",
-        grouped(results),
-    ));
 }

@@ -1,0 +1,70 @@
+//! The limits that apply at the end of a run: `--max-warnings`, `--deny-unchecked`, and those of GitHub.
+
+use super::causes::Causes;
+use crate::cli::output::Output;
+use crate::cli::status::Status;
+use crate::lint::Level;
+use crate::report::omissions::{Notice, description};
+use crate::report::{Counts, NotChecked};
+use crate::text::{counted, grouped};
+
+/// Maximum number of results in a SARIF report that GitHub keeps. It drops the others.
+const SARIF_RESULTS_KEPT: usize = 5_000;
+
+/// Maximum number of results in a SARIF report that GitHub accepts.
+const SARIF_RESULTS_ACCEPTED: usize = 25_000;
+
+pub(super) fn check_max_warnings(
+    warnings: usize,
+    max_warnings: Option<usize>,
+    causes: &Causes,
+    output: &mut Output,
+) -> Status {
+    let Some(max) = max_warnings else { return Status::Success };
+    if warnings <= max {
+        return Status::Success;
+    }
+
+    let with_warnings = causes.with_unseen_warnings();
+    if !with_warnings.is_empty() {
+        output.note("the warnings that are not shown are in these files:");
+        output.list_paths(&with_warnings);
+    }
+
+    let warnings = counted(warnings, "warning");
+    output.error(&format!("found {warnings}, but `--max-warnings` allows only {max}"));
+    Status::Diagnostics
+}
+
+/// Reports each omission that `--deny-unchecked` applies to.
+pub(super) fn report_denied_omissions(not_checked: NotChecked<'_>, output: &mut Output) -> Status {
+    let mut status = Status::Success;
+    for Notice { path, omission, level } in not_checked.notices() {
+        if level == Level::Deny {
+            output.error(&format!("not checked in `{path}`: {}", description(omission)));
+            status = Status::Diagnostics;
+        }
+    }
+
+    if status != Status::Success {
+        output.note("the run fails because `--deny-unchecked` is set");
+    }
+    status
+}
+
+pub(super) fn warn_of_sarif_limits(counts: Counts, output: &mut Output) {
+    let results = counts.errors + counts.warnings;
+    let limit = if results > SARIF_RESULTS_ACCEPTED {
+        format!("accepts at most {}", grouped(SARIF_RESULTS_ACCEPTED))
+    } else if results > SARIF_RESULTS_KEPT {
+        format!("only keeps {}", grouped(SARIF_RESULTS_KEPT))
+    } else {
+        return;
+    };
+
+    output.warning(&format!(
+        "the SARIF report has {} results, but GitHub {limit}; allow some lints or use \
+         `--write-baseline`",
+        grouped(results),
+    ));
+}

@@ -68,10 +68,25 @@ impl<'a> Proof<'a> {
 
         // A type that contradicts the default would only puzzle its readers.
         let own = SimpleType { collection: None, primitive };
+        let is_converted_anyway = self.uses.common_type(variable.id) == Some(own);
+
+        // With `type = number`, `-var release=1.30` becomes `1.3`, which `"v${var.release}"` shows.
+        if primitive != Primitive::String && !is_converted_anyway {
+            return Err(self.why_no_common_type(variable, "the type of its default").into());
+        }
+
         match self.check_type_of_default(variable, default, primitive) {
-            Err(reason) if self.uses.common_type(variable.id) != Some(own) => Err(reason),
-            Err(_) => self.type_from_uses(variable, Some(default)),
             Ok(()) => Ok(own),
+            Err(_) if is_converted_anyway => self.type_from_uses(variable, Some(default)),
+            Err(reason) => Err(reason),
+        }
+    }
+
+    fn why_no_common_type(&self, variable: &Declaration, wanted: &str) -> String {
+        if self.uses.is_used(variable.id) {
+            format!("its uses do not all convert it to {wanted}")
+        } else {
+            "it has no use that shows its type".to_owned()
         }
     }
 
@@ -82,7 +97,7 @@ impl<'a> Proof<'a> {
         default: Option<&Type>,
     ) -> OrReason<SimpleType> {
         let common = self.uses.common_type(variable.id);
-        let common = common.ok_or("its uses do not all convert it to one type")?;
+        let common = common.ok_or_else(|| self.why_no_common_type(variable, "one type"))?;
 
         let module = self.context.module;
         let files = module.files.iter().zip(&self.context.references().files);

@@ -62,7 +62,7 @@ pub(super) enum Verdict {
 }
 
 /// What the place of an expression does with its value.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 enum Usage {
     /// It takes any value, as an output does.
     Any,
@@ -178,6 +178,10 @@ impl Uses {
             is_converted |= !matches!(usage, Usage::Key | Usage::ComparedWithWord);
         }
         common.filter(|_| is_converted)
+    }
+
+    pub(super) fn is_used(&self, variable: DeclarationId) -> bool {
+        !self.of_variable(variable).is_empty()
     }
 
     /// Returns the usages of a variable, also those through local values.
@@ -328,6 +332,8 @@ impl Visit for Search<'_> {
                     let other = self.type_of(other);
                     let unified = match Usage::of_target(&other) {
                         _ if other.is_null() => Usage::NullTest,
+                        // In `count = var.on ? var.size : 0`, the result is converted back to a number.
+                        Usage::Needs(primitive) if usage == Usage::Needs(primitive) => usage,
                         // A string converts the other branch, but does not show that this is ever taken.
                         Usage::Needs(Primitive::String) => Usage::ComparedWithWord,
                         Usage::Needs(primitive) => Usage::ComparedWith(primitive),

@@ -11,6 +11,10 @@ from pathlib import Path
 from compare import run
 
 VALUES = ['"a"', '"02"', '""', "2", "1.5", "true", '"true"', "null", '["a", 1]', "{ a = 1 }"]
+# Without a type, these stay text. A type would change some of them, as `1.30` to `1.3`.
+COMMAND_LINE_VALUES = ["1.30", "007", "1", "true", "a"]
+INPUTS = [f"x = {value}" for value in VALUES] + [f"-var=x={value}" for value in COMMAND_LINE_VALUES]
+DEFAULTS = ["", "", "", "default = 2", "default = true"]
 OUTPUTS = [
     '"name-${X}"',
     "upper(X)",
@@ -31,7 +35,7 @@ ARGUMENTS = ["prefix = X", "length = X", "keepers = X", "keepers = { a = X }", "
 
 
 def write_module(generator: random.Random, directory: Path) -> None:
-    lines = ['provider "random" {}', 'variable "x" {}']
+    lines = ['provider "random" {}', f'variable "x" {{ {generator.choice(DEFAULTS)} }}']
     reference = generator.choice(["var.x", "local.x"])
     if reference == "local.x":
         lines.append("locals { x = var.x }")
@@ -42,15 +46,17 @@ def write_module(generator: random.Random, directory: Path) -> None:
     (directory / "main.tf").write_text("\n".join(lines) + "\n")
 
 
-def plans(plugins: Path, values: list[str], directory: Path) -> dict[str, str]:
-    """Returns the plan for each value that has one. `rf` does not see these values."""
+def plans(plugins: Path, inputs: list[str], directory: Path) -> dict[str, str]:
+    """Returns the plan for each input that has one. An input is a flag or a variable file, which `rf` does not see."""
     run(["terraform", "init", "-backend=false", f"-plugin-dir={plugins}"], directory)
     results = {}
-    for value in values:
-        (directory / "input").write_text(f"x = {value}")
-        plan = run(["terraform", "plan", "-no-color", "-var-file=input"], directory, statuses=(0, 1))
+    for given in inputs:
+        (directory / "input").write_text(given)
+        flag = given if given.startswith("-") else "-var-file=input"
+        plan = run(["terraform", "plan", "-no-color", flag], directory, statuses=(0, 1))
         if plan.returncode == 0:
-            results[value] = plan.stdout
+            results[given] = plan.stdout
+    (directory / "input").unlink(missing_ok=True)
     return results
 
 
@@ -71,7 +77,7 @@ def main() -> int:
             write_module(generator, directory)
             (directory / ".terraform-version").write_text(version)
 
-            before = plans(plugins, VALUES, directory)
+            before = plans(plugins, INPUTS, directory)
             run([str(options.rf.resolve()), "lint", "--fix", "--unsafe-fixes"], directory, statuses=(0, 1))
             text = (directory / "main.tf").read_text()
 

@@ -68,11 +68,17 @@ class Input:
 
 
 class Benchmark(NamedTuple):
-    """An input, the arguments of `rf` for it, and the smaller of its two sizes."""
+    """An input, the arguments of `rf` for it, and the smaller of its two sizes.
+
+    An argument with a `#` is repeated for each number.
+    """
 
     files: Callable[[Input], Files]
     command: str = "lint"
     size: int = 1000
+
+    def arguments(self, n: Input) -> list[str]:
+        return [argument for word in self.command.split() for argument in (n.each(word) if "#" in word else [word])]
 
 
 def own_rules(rules: str, app: str) -> Files:
@@ -207,6 +213,11 @@ def dependency_cycle(n: Input) -> Files:
     }
 
 
+def roots_with_data(n: Input) -> Files:
+    module = 'output "policy" { value = file("${path.module}/../../data/p#.json") }\n'
+    return {**n.files("roots/r#/main.tf", module), **n.files("data/p#.json", "{}")}
+
+
 def generated(n: Input, *flags: str) -> Files:
     with tempfile.TemporaryDirectory() as directory:
         script = Path(__file__).with_name("generate.py")
@@ -217,6 +228,7 @@ def generated(n: Input, *flags: str) -> Files:
 COUNTED = {
     **{name: Benchmark(files, "check --format concise", size=60) for name, files in INPUTS.items()},
     "migrated-calls": Benchmark(migrated_calls, "lint --fix --unsafe-fixes", size=60),
+    "changed-files": Benchmark(roots_with_data, "environments --affected data/p#.json", size=300),
 }
 
 TIMED = {
@@ -229,6 +241,7 @@ TIMED = {
     "fixes-as-diff": Benchmark(lambda n: outputs(n, f"[{FIXABLE_VALUES}]"), "lint --diff"),
     "fixes-in-one-value": Benchmark(fixes_in_one_value, "lint --fix"),
     "migrated-calls": COUNTED["migrated-calls"]._replace(size=600),
+    "changed-files": COUNTED["changed-files"],
     # These cost much more than the size of their text.
     "copies": Benchmark(copies, size=3000),
     "validations": Benchmark(validations, size=30),
@@ -271,26 +284,26 @@ def run(command: list[str], directory: str) -> str:
     return done.stderr
 
 
-def count(program: Path, command: str, files: Files) -> int:
-    """Returns the instructions of a command in a repository with these files."""
+def count(program: Path, benchmark: Benchmark, n: Input) -> int:
+    """Returns the instructions of a benchmark for one size."""
     with tempfile.TemporaryDirectory() as directory:
         Path(directory, ".git").mkdir()
-        write(files, directory)
-        log = run([*COUNTER, str(program), *command.split(), "-j1"], directory)
+        write(benchmark.files(n), directory)
+        log = run([*COUNTER, str(program), *benchmark.arguments(n), "-j1"], directory)
     return int(re.findall(r"I +refs: +([\d,]+)", log)[0].replace(",", ""))
 
 
-def time_and_memory(program: Path, command: str, files: Files) -> tuple[float, int]:
+def time_and_memory(program: Path, arguments: list[str], files: Files) -> tuple[float, int]:
     """Returns the seconds of the fastest run, and the highest memory use in bytes."""
     seconds, memory = [], []
     with tempfile.TemporaryDirectory() as directory:
         for number in range(TIMED_RUNS):
-            if number == 0 or "--fix" in command:
+            if number == 0 or "--fix" in arguments:
                 write(files, directory)
 
             start = time.perf_counter()
             # `getrusage` would include the memory of this script.
-            log = run(["/usr/bin/time", "--format=%M", str(program), *command.split()], directory)
+            log = run(["/usr/bin/time", "--format=%M", str(program), *arguments], directory)
             seconds.append(time.perf_counter() - start)
             memory.append(int(log.splitlines()[-1]) * 1024)
     return min(seconds), max(memory)
@@ -301,7 +314,7 @@ def print_times(program: Path, benchmarks: dict[str, Benchmark]) -> None:
     for name, benchmark in benchmarks.items():
         for size in (benchmark.size, 10 * benchmark.size):
             files = benchmark.files(Input(size))
-            seconds, memory = time_and_memory(program, benchmark.command, files)
+            seconds, memory = time_and_memory(program, benchmark.arguments(Input(size)), files)
             print(
                 f"| `{name}` | {size:,} | {sum(map(len, files.values())) / 1e6:.1f} MB | {seconds * 1e3:,.0f} ms "
                 f"| {seconds / size * 1e6:,.1f} µs | {memory / 1e6:.0f} MB |"
@@ -316,7 +329,7 @@ def check_instructions(program: Path, benchmarks: dict[str, Benchmark]) -> None:
     def measure(benchmark: Benchmark) -> list[int]:
         # The first size gives the fixed cost, which is subtracted.
         sizes = (1, 1 + benchmark.size, 1 + 10 * benchmark.size)
-        fixed, *totals = (count(program, benchmark.command, benchmark.files(Input(size))) for size in sizes)
+        fixed, *totals = (count(program, benchmark, Input(size)) for size in sizes)
         return [total - fixed for total in totals]
 
     too_costly = []

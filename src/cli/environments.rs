@@ -43,6 +43,7 @@ pub(super) fn run(args: &EnvironmentsArgs) -> Status {
                 list_affected(args, &project, &mut output);
             } else {
                 let overview = project.environments();
+                note_libraries(&overview, &mut output);
                 match args.format {
                     TextOrJson::Text => {
                         print(&overview, "no root modules or Terragrunt units found", &mut output);
@@ -73,6 +74,7 @@ fn list_affected(args: &EnvironmentsArgs, project: &Project, output: &mut Output
     };
     let affected = Affected::by(args.files.paths.iter().map(locate).collect(), &repository, files);
 
+    note_libraries(&affected.overview, output);
     for path in &affected.unplaced {
         output.note(&on_one_line(format!("`{path}` is in no module, and no code names it")));
     }
@@ -85,6 +87,14 @@ fn list_affected(args: &EnvironmentsArgs, project: &Project, output: &mut Output
             print_list("removed roots:", &affected.removed_roots, output);
         }
         TextOrJson::Json => output.print(logs::json(format!("{:#}\n", json!(affected)))),
+    }
+}
+
+fn note_libraries(overview: &Overview, output: &mut Output) {
+    for path in &overview.libraries {
+        output.note(&on_one_line(format!(
+            "`{path}` is not a root: it is below `modules`, and nothing sets its required variables"
+        )));
     }
 }
 
@@ -121,7 +131,7 @@ fn print_list(heading: &str, entries: &[String], output: &mut Output) {
 }
 
 fn describe(
-    EnvironmentSummary { name, origin, files, unknown, skipped }: &EnvironmentSummary,
+    EnvironmentSummary { name, origin, files, unknown, skipped, .. }: &EnvironmentSummary,
 ) -> Vec<String> {
     let inputs = match skipped {
         Some(reason) => format!("not evaluated, since {reason}"),

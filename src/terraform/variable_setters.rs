@@ -81,6 +81,12 @@ impl<'a> VariableSetters<'a> {
         self.receivers(name).any(is_outside) || self.is_in_unread_text(name)
     }
 
+    /// Checks whether a variable file or a script may set a variable if the module is planned on its own.
+    pub(crate) fn may_set_in_plan(&self, name: &str) -> bool {
+        let is_variable_file = |receiver: &Receiver| matches!(receiver, Receiver::Nearest { .. });
+        self.receivers(name).any(is_variable_file) || self.scripts.passes(name)
+    }
+
     /// Checks whether a script or Terragrunt may set a variable. They pass all values as text.
     pub(crate) fn may_set_as_text(&self, name: &str) -> bool {
         self.scripts.may_pass(name)

@@ -24,7 +24,7 @@ impl Orchestrator for Terragrunt {
         let is_planned = |config: PathBuf| {
             let lacks_values = !ReadValues::of(&config, files).required.is_empty()
                 && files.file(directory, VALUES_FILE).is_none();
-            !is_only_included(&config, files) && !lacks_values && !Stacks::copies(directory, files)
+            !is_only_included(&config, files) && !lacks_values && !is_in_catalog(&config, files)
         };
         config_in(directory, files)
             .into_iter()
@@ -112,4 +112,13 @@ impl Derived for InputKeys {
         let names = inputs.found.into_iter().map(|key| key.symbol.name).collect();
         Self { names, are_computed: inputs.computed_inputs.is_some() }
     }
+}
+
+/// Checks whether a unit or a stack only exists for stacks to copy it. One in another place may also run on its own.
+fn is_in_catalog(config: &Path, files: Files<'_>) -> bool {
+    let directory = parent(config);
+    let collection = if config.ends_with(STACK_FILE) { "stacks" } else { "units" };
+
+    let is_catalog = |above: &Path| above.ends_with("catalog") || above.ends_with(collection);
+    files.ancestors(directory).any(is_catalog) && Stacks::copies(directory, files)
 }

@@ -13,6 +13,7 @@ import textwrap
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
+from typing import NamedTuple
 
 from compare import WORKERS, run
 
@@ -48,8 +49,18 @@ TERRAGRUNT_READS = [
 SOURCES = ['"UP/lib/NAME"', '"${local.library}/NAME"', 'format("%s/NAME", local.library)']
 
 
+class Job(NamedTuple):
+    """An entry of the matrix."""
+
+    root: str
+    environment: str
+
+
 class Repository:
-    """Two root modules, two libraries and a Terragrunt unit that read the same data."""
+    """Two root modules, two libraries and a Terragrunt unit that read the same data.
+
+    One root may call the other, and a root may take a required variable from a second variable file.
+    """
 
     def __init__(self, seed: str) -> None:
         self.random = random.Random(seed)
@@ -62,10 +73,13 @@ class Repository:
 
         self.add_module("lib/inner", None)
         self.add_module("lib/outer", "inner")
-        for root in self.roots[:2]:
-            self.add_module(root, self.random.choice([None, "inner", "outer"]))
-            values = f'name = "FILE"\ndirectory = "UP/DIR"\ntag = "{MARKER}"\n'
-            self.files[f"{root}/env/prod.tfvars"] = self.fill([values])
+        # The variable files with which each root module is planned. The first one names its environment.
+        self.variable_files: dict[str, list[str]] = {}
+        self.add_root(self.roots[0])
+        if self.random.random() < 0.3:
+            self.add_called_root(self.roots[1], caller=self.roots[0])
+        else:
+            self.add_root(self.roots[1])
 
         self.files["live/prod.tfvars"] = f'tag = "{MARKER}"\n'
         self.files["live/shared.hcl"] = f'locals {{\n  a = ["{MARKER}", {self.fill(TERRAGRUNT_READS[:2])}]\n}}\n'
@@ -89,25 +103,56 @@ class Repository:
             lines.append('output "called" { value = module.m }')
         self.files[f"{directory}/main.tf"] = "\n".join(lines) + "\n"
 
+    def add_root(self, root: str) -> None:
+        self.add_module(root, self.random.choice([None, "inner", "outer"]))
+        self.files[f"{root}/env/prod.tfvars"] = self.fill([f'name = "FILE"\ndirectory = "UP/DIR"\ntag = "{MARKER}"\n'])
+        self.variable_files[root] = ["env/prod.tfvars"]
+
+        layer = self.random.choice([None, "images.tfvars", "env/release.tfvars", f"../{Path(root).name}.tfvars"])
+        if layer:
+            self.files[f"{root}/image.tf"] = 'variable "image" {}\noutput "image" { value = var.image }\n'
+            self.files[os.path.normpath(f"{root}/{layer}")] = f'image = "{MARKER}"\n'
+            self.variable_files[root].append(layer)
+
+    def add_called_root(self, root: str, caller: str) -> None:
+        """Only its provider and its lock file show that it is a root."""
+        self.files[f"{root}/main.tf"] = f'provider "terraform" {{}}\noutput "own" {{ value = "{MARKER}" }}\n'
+        self.files[f"{root}/.terraform.lock.hcl"] = "# Built-in providers are not locked.\n"
+        self.files[f"{caller}/peer.tf"] = f'module "peer" {{ source = "../../{root}" }}\n'
+        self.variable_files[root] = []
+
     def file_to_change(self) -> str:
-        """Prefers data, which has the most ways to be read."""
+        """Prefers data, which has the most ways to be read, and the rarer kinds of roots."""
         paths = [path for path, text in self.files.items() if MARKER in text]
-        return self.random.choices(paths, [5 if self.name in path else 1 for path in paths])[0]
+
+        def weight(path: str) -> int:
+            is_rare = self.files[path].startswith(("image", "provider"))
+            return 5 if self.name in path or is_rare else 1
+
+        return self.random.choices(paths, [weight(path) for path in paths])[0]
+
+    def job(self, root: str) -> Job:
+        """Returns the job that plans a root."""
+        if root not in self.variable_files:
+            return Job(root, Path(root).name)
+        files = self.variable_files[root]
+        return Job(root, files[0].removesuffix(".tfvars") if files else "default")
 
 
 def git(directory: Path, *arguments: str) -> None:
     run(["git", "-c", "user.name=rf", "-c", "user.email=rf@example.com", *arguments], directory, statuses=(0,))
 
 
-def real_result(root: Path) -> str:
+def real_result(root: Path, variable_files: list[str]) -> str:
     if (root / "terragrunt.hcl").exists():
         return run(["terragrunt", "render", "--json"], root, statuses=(0,)).stdout
     if not (root / ".terraform").exists():
         run(["terraform", "get"], root, statuses=(0,))
-    return run(["terraform", "plan", "-no-color", "-var-file=env/prod.tfvars"], root, statuses=(0,)).stdout
+    flags = [f"-var-file={path}" for path in variable_files]
+    return run(["terraform", "plan", "-no-color", *flags], root, statuses=(0,)).stdout
 
 
-def listed_roots(program: Path, directory: Path, base: str) -> set[str] | None:
+def listed_jobs(program: Path, directory: Path, base: str) -> set[Job] | None:
     """Runs the recipe as GitHub does. Returns `None` if it fails."""
     script = textwrap.dedent(MANUAL.read_text().split("run: |\n")[1].split("\n  plan:")[0])
     with tempfile.TemporaryDirectory() as scratch:
@@ -118,11 +163,11 @@ def listed_roots(program: Path, directory: Path, base: str) -> set[str] | None:
         command = ["bash", "-eo", "pipefail", "-c", script]
         if subprocess.run(command, cwd=directory, env=environment, capture_output=True, check=False).returncode:
             return None
-        return {job["path"] for job in json.loads(output.read_text().removeprefix("matrix="))}
+        return {Job(job["path"], job["name"]) for job in json.loads(output.read_text().removeprefix("matrix="))}
 
 
-def compare(options: argparse.Namespace, index: int) -> tuple[set[str], set[str]]:
-    """Returns the roots whose results differ, and those that are listed."""
+def compare(options: argparse.Namespace, index: int) -> tuple[set[Job], set[Job]]:
+    """Returns the jobs whose results differ, and those that are listed."""
     repository = Repository(f"{options.seed}/{index}")
     with tempfile.TemporaryDirectory(prefix=f"affected-{index}-") as name:
         top = Path(name)
@@ -133,19 +178,23 @@ def compare(options: argparse.Namespace, index: int) -> tuple[set[str], set[str]
         git(top, "add", ".")
         git(top, "commit", "-m", "base")
         git(top, "update-ref", "refs/remotes/origin/main", "HEAD")
-        before = {root: real_result(top / root) for root in repository.roots}
+
+        def results() -> dict[str, str]:
+            return {root: real_result(top / root, repository.variable_files.get(root, [])) for root in repository.roots}
+
+        before = results()
 
         changed = repository.file_to_change()
         (top / changed).write_text(repository.files[changed].replace(MARKER, "after"))
         git(top, "commit", "-am", "change")
-        different = {root for root in repository.roots if real_result(top / root) != before[root]}
+        different = {repository.job(root) for root, result in results().items() if result != before[root]}
 
         start = top / repository.random.choice([".", "apps"])
-        listed = listed_roots(options.rf.resolve(), start, "main")
+        listed = listed_jobs(options.rf.resolve(), start, "main")
         assert listed is not None, "the recipe fails"
-        assert listed_roots(options.rf.resolve(), start, "unfetched") is None, "the recipe passes without its base"
-    for root in different - listed:
-        print(f"{index}: `{changed}` changes `{root}`, which is not listed")
+        assert listed_jobs(options.rf.resolve(), start, "unfetched") is None, "the recipe passes without its base"
+    for job in different - listed:
+        print(f"{index}: `{changed}` changes `{job.environment}` of `{job.root}`, which is not listed")
     return different, listed
 
 

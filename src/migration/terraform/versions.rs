@@ -6,6 +6,7 @@ use crate::migration::refusal::{Attempt, Refusal};
 use crate::rules::migrations::Migration;
 use crate::terraform::model::{Module, callers, reachable};
 use crate::terraform::providers::{Locks, usage};
+use crate::terraform::purpose::may_rely_on_lock_file;
 use crate::version::{Constraint, Version};
 
 impl Fixer<'_> {
@@ -39,7 +40,7 @@ impl Fixer<'_> {
         // Deprecated code still works, also for users of the module that are not in the repository. Code with an
         // error is fixed for the versions that run it.
         let address = module.requirements.address(declaration.provider_name()?);
-        let oldest = if target.is_deprecated() {
+        let oldest = if target.is_deprecated() || is_only_locked_library(module, files) {
             oldest_allowed(module, &address, files)
         } else {
             let providers = self.versions.get_or_init(|| usage(module, files));
@@ -65,10 +66,15 @@ fn oldest_allowed(module: &Module, address: &str, files: Files<'_>) -> Option<Ve
 fn own_oldest(module: &Module, address: &str, files: Files<'_>) -> Option<Version> {
     let locks = files.get::<Locks>(&module.directory);
     match locks.providers.iter().find(|lock| lock.address == address) {
-        // Callers ignore the lock file of a module.
-        Some(lock) if module.has_backend() || callers(&module.directory, files).is_empty() => {
-            Some(lock.version.clone())
-        }
+        Some(lock) if may_rely_on_lock_file(module, files) => Some(lock.version.clone()),
         _ => module.requirements.oldest(address),
     }
+}
+
+/// Checks whether only its own lock file says which versions run a module, although its callers ignore that file.
+fn is_only_locked_library(module: &Module, files: Files<'_>) -> bool {
+    !files.get::<Locks>(&module.directory).providers.is_empty()
+        && !may_rely_on_lock_file(module, files)
+        && !module.is_deployed
+        && callers(&module.directory, files).is_empty()
 }

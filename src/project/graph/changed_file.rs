@@ -1,13 +1,14 @@
-//! A file of a change, and the edges that lead to it.
+//! The files of a change, and the edges that lead to them.
 
 use crate::analysis::{Edge, Reason};
 use crate::config::FILE_NAME;
-use crate::db::parent;
-use crate::path::is_within;
+use crate::db::{Files, parent};
 use crate::terraform::environments::value_files::is_loaded_automatically;
-use crate::terraform::model::Role;
+use crate::terraform::model::{FileDefinitions, Role};
 use crate::types::{is_gap, known_parts};
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 /// Maximum number of names of one changed file. Symlinks can form cycles.
 const MAX_ALIASES: usize = 4096;
@@ -66,10 +67,53 @@ pub(super) struct ChangedFile {
     pub(super) kind: Kind,
     /// Its own path, and those through symlinks.
     pub(super) aliases: Vec<PathBuf>,
+    /// The variables that it sets, if it is a variable file.
+    pub(super) variables: Arc<BTreeSet<String>>,
+}
+
+/// The files of a change. They are indexed by path, so that an edge is not compared with each of them.
+pub(super) struct Changes {
+    pub(super) files: Vec<ChangedFile>,
+    /// For each alias, the positions of its files.
+    by_alias: BTreeMap<String, Vec<usize>>,
+}
+
+impl Changes {
+    pub(super) fn new(paths: BTreeSet<PathBuf>, repository: &Path, files: Files<'_>) -> Self {
+        let links = files.symlinks_below(repository);
+        let changed: Vec<_> =
+            paths.into_iter().map(|path| ChangedFile::new(path, &links, files)).collect();
+
+        let mut by_alias: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+        for (position, file) in changed.iter().enumerate() {
+            for alias in &file.aliases {
+                by_alias.entry(alias.to_string_lossy().into_owned()).or_default().push(position);
+            }
+        }
+        Self { files: changed, by_alias }
+    }
+
+    /// Returns the positions of the files that an edge leads to.
+    pub(super) fn reached_by(&self, edge: &Edge) -> BTreeSet<usize> {
+        // A changed submodule or symlink can contain the target.
+        let around =
+            edge.to.ancestors().filter_map(|path| self.by_alias.get(&*path.to_string_lossy()));
+        let mut reached: BTreeSet<usize> = around.flatten().copied().collect();
+
+        let target = edge.to.to_string_lossy();
+        let start = known_parts(&target).next().unwrap_or_default();
+        let candidates = self.by_alias.range(start.to_owned()..);
+        for (alias, positions) in candidates.take_while(|(alias, _)| alias.starts_with(start)) {
+            if leads_to(edge, Path::new(alias)) {
+                reached.extend(positions);
+            }
+        }
+        reached
+    }
 }
 
 impl ChangedFile {
-    pub(super) fn new(path: PathBuf, links: &[(PathBuf, PathBuf)]) -> Self {
+    fn new(path: PathBuf, links: &[(PathBuf, PathBuf)], files: Files<'_>) -> Self {
         let mut aliases = vec![path.clone()];
         let mut next = 0;
         while let Some(known) = aliases.get(next).filter(|_| aliases.len() < MAX_ALIASES).cloned() {
@@ -81,20 +125,18 @@ impl ChangedFile {
             }
             next += 1;
         }
-        Self { kind: Kind::of(&path), path, aliases }
-    }
 
-    pub(super) fn is_reached_by(&self, edge: &Edge) -> bool {
-        self.aliases.iter().any(|path| is_within(&edge.to, path) || leads_to(edge, path))
+        let mut variables = BTreeSet::new();
+        if Role::of_file(&path) == Role::Values {
+            let definitions = files.get::<FileDefinitions>(&path);
+            variables.extend(definitions.values.iter().map(|value| value.name.name.to_string()));
+        }
+        Self { kind: Kind::of(&path), path, aliases, variables: Arc::new(variables) }
     }
 }
 
+/// Checks whether an edge leads to a path that starts like its target.
 fn leads_to(edge: &Edge, path: &Path) -> bool {
-    let target = edge.to.to_string_lossy();
-    if !path.to_string_lossy().starts_with(known_parts(&target).next().unwrap_or_default()) {
-        return false;
-    }
-
     let is_in_directory = edge.fits(parent(path));
     let is_for_root = path.ends_with(".terraform.lock.hcl") || is_loaded_automatically(path);
     match (edge.reason, Kind::of(path)) {
@@ -105,6 +147,6 @@ fn leads_to(edge: &Edge, path: &Path) -> bool {
         (Reason::Searches, kind) => is_in_directory && matches!(kind, Kind::Hcl | Kind::Data),
         (Reason::Lists, _) | (_, Kind::Data) => path.ancestors().any(|path| edge.fits(path)),
         // A path such as `"../${var.name}"` is no sign that a plan reads a README, or the code of another root.
-        _ => edge.fits(path) && !target.ends_with(is_gap),
+        _ => edge.fits(path) && !edge.to.to_string_lossy().ends_with(is_gap),
     }
 }

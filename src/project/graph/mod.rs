@@ -9,6 +9,8 @@ pub(crate) mod affected_roots;
 mod changed_file;
 mod dependents;
 mod plan_edges;
+mod removed_roots;
+mod roots;
 
 pub(super) use dependents::{Dependents, may_be_read_as_data, with_removed_directories};
 

@@ -12,8 +12,9 @@ use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::editor::nearest_module;
 use crate::terraform::evaluation::MAX_EVALUATIONS;
 use crate::terraform::model::{
-    FileDefinitions, Module, Role, SymbolKind, callers, has_configuration,
+    Declaration, FileDefinitions, Module, Role, SymbolKind, callers, has_configuration,
 };
+use crate::terraform::providers::LOCK_FILE;
 use crate::terraform::purpose::Purpose;
 use crate::terraform::typing::inputs::load_order;
 use std::collections::BTreeSet;
@@ -149,9 +150,35 @@ impl Guess {
         self.shared_variables.difference(own).chain(disjoint.flatten()).copied().collect()
     }
 
-    /// Checks for a root module. One with a backend or its own inputs counts even if examples or tests call it.
+    /// Checks for a root module. One that has all it needs to run counts even if other modules call it.
     pub(crate) fn is_root(&self, module: &Module, files: Files<'_>) -> bool {
-        module.has_backend() || self.has_inputs() || callers(&module.directory, files).is_empty()
+        let is_initialized = || files.file(&module.directory, LOCK_FILE).is_some();
+        module.has_backend()
+            || self.has_inputs()
+            || (module.configures_provider() && is_initialized())
+            || callers(&module.directory, files).is_empty()
+    }
+
+    /// Returns the names of the required variables that no file of an environment sets. Without an environment,
+    /// only the automatic and the shared files count.
+    pub(crate) fn missing_variables<'m>(
+        &self,
+        environment: Option<&GuessedEnvironment>,
+        module: &'m Module,
+        files: Files<'_>,
+    ) -> Vec<&'m str> {
+        let automatic: Vec<_> =
+            self.automatic.iter().map(|path| files.get::<FileDefinitions>(path)).collect();
+        let values = automatic.iter().flat_map(|file| &file.values);
+        let automatic_names: BTreeSet<&str> = values.map(|value| &*value.name.name).collect();
+
+        let is_set = |variable: &Declaration| {
+            automatic_names.contains(variable.symbol.name())
+                || self.shared_variables.contains(&variable.id)
+                || environment.is_some_and(|own| own.variables.contains(&variable.id))
+        };
+        let missing = module.required_variables().filter(|variable| !is_set(variable));
+        missing.map(|variable| variable.symbol.name()).collect()
     }
 
     /// Checks for a root module that no Terragrunt unit runs, or that has all that it needs without one.
@@ -166,7 +193,7 @@ impl Guess {
     }
 
     /// Checks whether the module has a file with real inputs.
-    fn has_inputs(&self) -> bool {
+    pub(super) fn has_inputs(&self) -> bool {
         !self.automatic.is_empty()
             || !self.shared.is_empty()
             || self.selected.iter().any(|environment| !environment.is_sample)

@@ -1,7 +1,7 @@
 //! The environments of all root modules of a run, for `rf environments`.
 
 use super::declared::{all_tables, all_users_of};
-use super::overview::{EnvironmentSummary, environments_in};
+use super::overview::{EnvironmentSummary, environments_in, is_uncalled_library};
 use crate::config::LoadedConfig;
 use crate::db::{Files, parent};
 use crate::source::text::LineIndex;
@@ -19,6 +19,9 @@ pub(crate) struct Overview {
     pub(crate) unused_files: Vec<String>,
     /// The places of the tables that match no module, as `PATH:LINE`.
     pub(crate) unmatched_tables: Vec<String>,
+    /// The directories that are left out since they are [libraries](is_uncalled_library).
+    #[serde(skip)]
+    pub(crate) libraries: Vec<String>,
 }
 
 /// A root module or a Terragrunt unit.
@@ -41,13 +44,20 @@ pub(crate) struct Cause {
     /// Its paths as a file of values, if the root has no other use for it.
     #[serde(skip)]
     pub(crate) loaded_as: Vec<String>,
+    /// The variables that it sets, if it is a variable file.
+    #[serde(skip)]
+    pub(crate) variables: Arc<BTreeSet<String>>,
 }
 
 impl Cause {
     /// Checks whether it affects one of `all` environments of its root. A shared file is in none, and affects each.
+    /// An environment that lacks a required variable may load any file that sets it.
     fn affects(&self, environment: &EnvironmentSummary, all: &[EnvironmentSummary]) -> bool {
         let is_known = |path| all.iter().any(|other| other.files.contains(path));
+        let mut missing = environment.missing_variables.iter();
+
         self.loaded_as.is_empty()
+            || missing.any(|name| self.variables.contains(name))
             || self.loaded_as.iter().any(|path| environment.files.contains(path) || !is_known(path))
     }
 }
@@ -93,8 +103,14 @@ impl Overview {
             .collect();
 
         let mut roots = Vec::new();
+        let mut libraries = Vec::new();
         for (directory, all) in directories.iter().zip(found) {
             let Some(causes) = listed.get(directory).filter(|_| !all.is_empty()) else { continue };
+            if is_uncalled_library(directory, files) {
+                libraries.push(files.shown_name(directory));
+                continue;
+            }
+
             let is_listed = |found: &&EnvironmentSummary| {
                 causes.is_empty() || causes.iter().any(|cause| cause.affects(found, &all))
             };
@@ -104,7 +120,7 @@ impl Overview {
                 affected_by: causes.clone(),
             });
         }
-        Self { roots, unused_files, unmatched_tables: Vec::new() }
+        Self { roots, unused_files, unmatched_tables: Vec::new(), libraries }
     }
 }
 

@@ -9,9 +9,13 @@ use crate::terraform::evaluation::planner::Planner;
 use crate::terraform::evaluation::runs::Run;
 use crate::terraform::evaluation::sources::only_shares_variables;
 use crate::terraform::model::{Module, Sources, SymbolKind};
+use crate::terraform::providers::LOCK_FILE;
+use crate::terraform::purpose::is_library;
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::legacy::is_untyped;
+use crate::terraform::variable_setters::VariableSetters;
 use serde::Serialize;
+use std::collections::BTreeSet;
 use std::path::Path;
 
 #[derive(Clone, Default, Serialize)]
@@ -24,6 +28,9 @@ pub(crate) struct EnvironmentSummary {
     pub(crate) unknown: Vec<Unknown>,
     /// The reason why it is not evaluated.
     pub(crate) skipped: Option<String>,
+    /// The required variables that none of its files sets, if these are guessed.
+    #[serde(skip)]
+    pub(crate) missing_variables: Vec<String>,
 }
 
 /// A variable without a known value, or `terraform.workspace`.
@@ -56,12 +63,68 @@ fn is_plain_root(directory: &Path, files: Files<'_>) -> bool {
     module.has_primary_file() && (Environments::of(&module, files).is_some() || is_guessed())
 }
 
+/// Checks for a module that nothing calls, but that cannot be planned either: it is below `modules`, has no part
+/// of a root module, and nothing sets its required variables. Other repositories probably call it.
+pub(crate) fn is_uncalled_library(directory: &Path, files: Files<'_>) -> bool {
+    let module = files.get::<Module>(directory);
+    let has_part_of_root = || {
+        module.has_backend()
+            || files.file(directory, LOCK_FILE).is_some()
+            || Environments::of(&module, files).is_some()
+            || Guess::of(&module, files).has_inputs()
+    };
+    let has_required_variable = module.required_variables().next().is_some();
+    if !has_required_variable
+        || !is_library(&module, files)
+        || has_part_of_root()
+        || !is_plain_root(directory, files)
+    {
+        return false;
+    }
+
+    let setters = VariableSetters::of(directory, files);
+    let mut required = module.required_variables();
+    !required.any(|variable| setters.may_set_in_plan(variable.symbol.name()))
+}
+
+/// Returns the required variables that some guessed environment of the root module in a directory lacks.
+pub(crate) fn missing_variables(directory: &Path, files: Files<'_>) -> BTreeSet<String> {
+    let module = files.get::<Module>(directory);
+    if Environments::of(&module, files).is_some() || !is_plain_root(directory, files) {
+        return BTreeSet::new();
+    }
+
+    let guess = Guess::of(&module, files);
+    let mut environments: Vec<_> = guess.selected.iter().map(Some).collect();
+    if environments.is_empty() {
+        environments.push(None);
+    }
+
+    let missing =
+        environments.into_iter().flat_map(|own| guess.missing_variables(own, &module, files));
+    missing.map(str::to_owned).collect()
+}
+
 /// Returns the environments of the root module, the Terragrunt unit or the stack in a directory. Others have none.
 pub(crate) fn environments_in(directory: &Path, files: Files<'_>) -> Vec<EnvironmentSummary> {
     let mut all = Vec::new();
     if is_plain_root(directory, files) {
-        let runs = Run::of_root(&files.get(directory), files);
-        all.extend(runs.into_iter().map(|run| EnvironmentSummary::of(run, directory, files)));
+        let module = files.get::<Module>(directory);
+        let guess = Environments::of(&module, files).is_none().then(|| Guess::of(&module, files));
+
+        for run in Run::of_root(&files.get(directory), files) {
+            let mut missing_variables = Vec::new();
+            if let (Some(guess), Ok(scenario)) = (&guess, &run.scenario) {
+                let own_file = scenario.environment.as_ref();
+                let own = guess.selected.iter().find(|guessed| Some(&guessed.path) == own_file);
+                let missing = guess.missing_variables(own, &module, files);
+                missing_variables.extend(missing.into_iter().map(str::to_owned));
+            }
+            all.push(EnvironmentSummary {
+                missing_variables,
+                ..EnvironmentSummary::of(run, directory, files)
+            });
+        }
     }
 
     let unit = orchestrator(files).deployment_in(directory, files);

@@ -402,9 +402,22 @@ impl Module {
         self.files.iter().any(|file| file.backend.is_some())
     }
 
+    /// Checks whether it has a `provider` block of its own.
+    pub(crate) fn configures_provider(&self) -> bool {
+        let mut providers =
+            self.declarations.iter().filter_map(|declaration| declaration.provider());
+        providers.any(|block| !block.is_passed)
+    }
+
     /// Checks whether it has more than overrides, values and tests.
     pub(crate) fn has_primary_file(&self) -> bool {
         self.files.iter().any(ModuleFile::is_primary)
+    }
+
+    /// Returns the variables without a default.
+    pub(crate) fn required_variables(&self) -> impl Iterator<Item = &Declaration> {
+        let variables = self.symbols(SymbolKind::Variable);
+        variables.filter(|declaration| declaration.variable().is_some_and(|own| !own.has_default))
     }
 
     pub(crate) fn has_variables(&self) -> bool {

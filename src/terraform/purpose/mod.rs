@@ -29,8 +29,18 @@ pub(crate) fn is_example(directory: &Path, files: Files<'_>) -> bool {
 
 /// Checks whether a module is laid out for others to call: it is below `modules`, and configures no provider.
 pub(crate) fn is_library(module: &Module, files: Files<'_>) -> bool {
-    let mut providers = module.declarations.iter().filter_map(|declaration| declaration.provider());
-    providers.all(|block| block.is_passed) && is_below_modules(module, files)
+    !module.configures_provider() && is_below_modules(module, files)
+}
+
+/// Checks whether all runs of a module use its lock file. Callers ignore that, so it must be a root module.
+pub(crate) fn may_rely_on_lock_file(module: &Module, files: Files<'_>) -> bool {
+    if module.has_backend() {
+        return true;
+    }
+    if !callers(&module.directory, files).is_empty() {
+        return false;
+    }
+    module.configures_provider() || sign_of_publication(module, files).is_none()
 }
 
 /// Returns the evidence that a module is published, and so has callers in other repositories. Searches the repository.

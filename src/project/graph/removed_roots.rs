@@ -1,0 +1,83 @@
+//! Finds the roots that a change removes. Their resources may still exist.
+//!
+//! The old text of a removed file is not known, so a directory is judged by the names of its files and by its
+//! siblings.
+
+use super::changed_file::{Changes, Kind};
+use super::roots::Roots;
+use crate::db::{EntryKind, Files, Listing, parent};
+use crate::terraform::deployment::orchestrator;
+use crate::terraform::model::{Module, Role};
+use crate::terraform::providers::LOCK_FILE;
+use foldhash::HashMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+/// Returns the directories in which a change removes the last code, unless they were probably child modules.
+pub(super) fn find<'c>(
+    changes: &'c Changes,
+    roots: &Roots<'_>,
+    files: Files<'_>,
+) -> BTreeSet<&'c Path> {
+    let mut removed_files: BTreeMap<&Path, Vec<&Path>> = BTreeMap::new();
+    for change in changes.files.iter().filter(|change| !change.path.exists()) {
+        removed_files.entry(parent(&change.path)).or_default().push(&change.path);
+    }
+
+    let mut holds_roots_by_parent = HashMap::default();
+    let mut removed = BTreeSet::new();
+    for (directory, paths) in removed_files {
+        let had_code = paths.iter().any(|path| Kind::of(path) == Kind::Code);
+        if !had_code || has_code(directory, files) {
+            continue;
+        }
+
+        let mut is_among_roots = || {
+            let above = parent(directory);
+            *holds_roots_by_parent.entry(above).or_insert_with(|| holds_roots(above, roots, files))
+        };
+        let is_called = !roots.running(directory).is_empty();
+        if paths.iter().any(|path| is_sign_of_root(path)) || (!is_called && is_among_roots()) {
+            removed.insert(directory);
+        }
+    }
+    removed
+}
+
+/// Checks for a file that only a root has, such as `backend.tf`, `prod.tfvars` or `terragrunt.hcl`.
+fn is_sign_of_root(path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    name == LOCK_FILE
+        || name.starts_with("backend.")
+        || name.starts_with("terragrunt.")
+        || name.ends_with(".tfbackend")
+        || Role::of_file(path) == Role::Values
+}
+
+/// Checks whether a module in a subdirectory of `directory` is probably a root.
+fn holds_roots(directory: &Path, roots: &Roots<'_>, files: Files<'_>) -> bool {
+    let listing = files.get::<Listing>(directory);
+    let subdirectories = listing.entries.iter().filter(|entry| entry.kind == EntryKind::Directory);
+    let siblings: Vec<&Path> =
+        subdirectories.map(|entry| &*entry.path).filter(|path| has_code(path, files)).collect();
+
+    // Below `modules`, a module that nothing calls is not enough.
+    if files.ancestors(directory).any(|above| above.ends_with("modules")) {
+        let is_deployed = |sibling: &&Path| {
+            files.get::<Module>(sibling).has_backend() || orchestrator(files).plans(sibling, files)
+        };
+        return siblings.iter().any(is_deployed);
+    }
+
+    // The top of a repository can have directories of all kinds.
+    siblings.is_empty()
+        || directory == files.repository(directory)
+        || siblings.iter().any(|sibling| roots.contains(sibling))
+}
+
+/// Checks whether a directory has a module, a unit or a stack. Override files alone are copied to others.
+pub(super) fn has_code(directory: &Path, files: Files<'_>) -> bool {
+    let is_code =
+        |path: &Path| Kind::of(path) == Kind::Code && Role::of_file(path) != Role::Override;
+    files.get::<Listing>(directory).entries.iter().any(|entry| is_code(&entry.path))
+}

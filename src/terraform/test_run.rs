@@ -3,6 +3,7 @@
 use super::address::Address;
 use super::environments::declared::ValueSource;
 use super::model::{Module, Role, Sources};
+use super::scripts::may_pass_to_tests;
 use crate::db::{AllEntries, Files, parent};
 use crate::span::Span;
 use crate::syntax::document::{Items, Node};
@@ -81,7 +82,7 @@ impl<'a> TestRun<'a> {
     }
 
     /// Checks whether something besides its [values](Self::values) and the files of `owner` may set a variable:
-    /// a `variable` block in its file, or a file of values in its directory of tests.
+    /// a `variable` block in its file, a variable file in its directory of tests, or a script that runs the tests.
     pub(super) fn has_other_input(self, variable: &str, owner: &Module, files: Files<'_>) -> bool {
         let declares =
             |block: Node<'_>| block.label().is_some_and(|label| &*label.text == variable);
@@ -94,6 +95,7 @@ impl<'a> TestRun<'a> {
         };
         self.top_level.blocks("variable", 1).any(declares)
             || (directory != owner.directory && is_in_file())
+            || may_pass_to_tests(variable, &owner.directory, files)
     }
 }
 

@@ -2,11 +2,10 @@
 //! `cp ../shared/*.tf .`.
 
 use super::Scripts;
+use super::path_pattern::PathPattern;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
-use crate::path::{file_name, is_same_path};
 use crate::terraform::model::{FileDefinitions, FileReferences};
-use crate::types::may_equal;
 use foldhash::HashMap;
 use std::collections::BTreeMap;
 use std::ffi::OsString;
@@ -15,9 +14,6 @@ use std::sync::Arc;
 
 /// Maximum number of paths in scripts that are compared with the files. With more, all files may be copied.
 const MAX_SOURCES: usize = 1_000;
-
-/// The placeholder for a wildcard or a variable in a name, which matches any text; see [`may_equal`].
-const ANY: &str = crate::types::partial::UNKNOWN_TEXT;
 
 /// Returns a script that may copy a file that defines or uses `address`, which the file at `path` defines.
 /// Searches the repository.
@@ -41,10 +37,10 @@ impl Derived for CopiedFiles {
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let scripts = Scripts::around(root, files);
-        let mut sources: BTreeMap<Source<'_>, Arc<Path>> = BTreeMap::new();
+        let mut sources: BTreeMap<PathPattern<'_>, Arc<Path>> = BTreeMap::new();
         for (script, path) in &scripts.copied {
             sources
-                .entry(Source::new(parent(script), path, files))
+                .entry(PathPattern::new(parent(script), path, files))
                 .or_insert_with(|| script.as_path().into());
         }
         let source_of = |path: &Path| {
@@ -89,70 +85,4 @@ impl Derived for CopiedNames {
         }
         Self(addresses)
     }
-}
-
-/// The files that a path in a script can stand for. The working directory of the script is not known.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct Source<'a> {
-    /// Their directory, if it is known.
-    directory: Option<&'a Path>,
-    /// The last components of their paths in reverse order, with [`ANY`] for unknown parts. For
-    /// `$ROOT/sizes/a.tf`, they are `a.tf` and `sizes`.
-    names: Vec<String>,
-}
-
-impl<'a> Source<'a> {
-    fn new(script_directory: &'a Path, path: &str, files: Files<'_>) -> Self {
-        let components = path.rsplit(['/', '\\']).filter(|name| !matches!(*name, "" | "."));
-        let mut names: Vec<String> =
-            components.take_while(|name| *name != "..").map(to_pattern).collect();
-        let is_bare = names.len() == 1 && !path.contains("..");
-
-        // A variable at the start can stand for any number of directories.
-        while names.len() > 1 && names.last().is_some_and(|name| name.contains(ANY)) {
-            names.pop();
-        }
-
-        // A name without a directory, such as `a.tf` or `*.tf`, refers to files next to the script. If
-        // the script has no file with this name next to it, the file can be in any directory.
-        let is_beside =
-            is_bare && (path.starts_with('*') || files.file(script_directory, path).is_some());
-        Self { directory: is_beside.then_some(script_directory), names }
-    }
-
-    fn matches(&self, path: &Path) -> bool {
-        if self.directory.is_some_and(|directory| !is_same_path(directory, parent(path))) {
-            return false;
-        }
-
-        let mut rest = path;
-        for pattern in &self.names {
-            let Some(name) = file_name(rest) else { return false };
-            let fits = if pattern.contains(ANY) {
-                may_equal(pattern, &name.to_string_lossy())
-            } else {
-                name == pattern.as_str()
-            };
-            if !fits {
-                return false;
-            }
-            rest = parent(rest);
-        }
-        true
-    }
-}
-
-/// Replaces the wildcards and variables in the name of a file or directory with [`ANY`]. Where a variable
-/// ends depends on the language of the script, so everything from its start to the extension is replaced:
-/// `vars-$stage-eu.tf` is treated like `vars-*.tf`.
-fn to_pattern(name: &str) -> String {
-    let Some(start) = name.find(['$', '{', '}', '%', '(', ')', '*', '?']) else {
-        return name.to_owned();
-    };
-
-    // If a closing bracket comes first, as in `NAME}.tf`, the text before it is a part of the variable.
-    let is_variable_end = name[start..].starts_with(['}', ')']);
-    let known_start = if is_variable_end { "" } else { &name[..start] };
-    let extension = [".tf", ".tofu", ".json"].into_iter().find(|end| name.ends_with(end));
-    [known_start, ANY, extension.unwrap_or_default()].concat()
 }

@@ -3,23 +3,22 @@
 
 use std::cell::LazyCell;
 
-/// Commands and functions that can put a file into another directory.
-const COPY_COMMANDS: [&str; 14] = [
-    "cat",
-    "COPY",
-    "Copy-Item",
-    "copy",
-    "copy2",
-    "copyfile",
-    "copyFileSync",
-    "cp",
-    "install",
-    "ln",
-    "mv",
-    "rsync",
-    "symlink",
-    "xcopy",
-];
+/// Commands that put a file into another directory.
+const COPY_COMMANDS: [&str; 9] =
+    ["COPY", "Copy-Item", "copy", "cp", "install", "ln", "mv", "rsync", "xcopy"];
+
+/// Functions that put a file into another directory.
+const COPY_FUNCTIONS: [&str; 5] = ["copy", "copy2", "copyfile", "copyFileSync", "symlink"];
+
+/// The words that can come before the name of a command.
+const PREFIXES: [&str; 7] = ["-", "2", "RUN", "do", "run:", "sudo", "then"];
+
+/// The first words of text for people.
+const TEXT_STARTS: [&str; 4] = ["description:", "echo", "name:", "printf"];
+
+/// The keys with which a workflow selects the changes that it reacts to.
+const FILTER_KEYS: [&str; 7] =
+    ["changes:", "exclude:", "files:", "filters:", "paths-ignore:", "paths:", "when_modified:"];
 
 /// The ends of the paths of files that can define or use names.
 const MODULE_FILE_SUFFIXES: [&str; 5] = [".tf", ".tf*", ".tf.json", ".tofu", ".tofu.json"];
@@ -27,10 +26,9 @@ const MODULE_FILE_SUFFIXES: [&str; 5] = [".tf", ".tf*", ".tf.json", ".tofu", ".t
 /// The ends of paths that stand for all files of a directory.
 const WHOLE_DIRECTORY_SUFFIXES: [&str; 4] = ["/", "/.", "/*", "/*.*"];
 
-/// Returns the paths of the Terraform files that a script may copy. If the script has a copy command
-/// anywhere, every such path in it counts.
+/// Returns the paths of the Terraform files that a script may copy: those in its copy commands, and all others
+/// if one of these commands takes its source from elsewhere, as `cp $file .` does.
 pub(super) fn copied_paths(text: &str) -> Vec<String> {
-    let is_separator = |c: char| c.is_whitespace() || ";|&<>,=[]`".contains(c);
     // Join continued lines, and remove quotes.
     let text = text.replace("\\\r\n", " ").replace("\\\n", " ").replace(['"', '\''], "");
 
@@ -41,33 +39,135 @@ pub(super) fn copied_paths(text: &str) -> Vec<String> {
             .any(|tool| text.split(|c: char| !c.is_alphabetic()).any(|word| word == *tool))
     });
 
-    let mut paths = Vec::new();
-    let mut has_command = false;
-    for line in text.lines().filter(|line| !line.trim_start().starts_with('#')) {
-        let words: Vec<&str> = line.split(is_separator).filter(|word| !word.is_empty()).collect();
-
-        // A loop or a variable can name the file on a different line than the command.
-        let files = words.iter().map(|word| without_call(word));
-        let files = files.filter(|word| MODULE_FILE_SUFFIXES.iter().any(|end| word.ends_with(end)));
-        paths.extend(files.map(str::to_owned));
-
-        let Some(command_index) = (0..words.len()).find(|at| starts_copy(&words[*at..])) else {
-            continue;
-        };
-        has_command = true;
-
-        // A copy to `host:path` or to a URL puts nothing into a module.
-        let [sources @ .., destination] = &words[command_index + 1..] else { continue };
-        if is_remote(destination) {
+    let mut copied = Vec::new();
+    let mut only_named = Vec::new();
+    let mut has_indirect_source = false;
+    for command in lines_of_code(&text).flat_map(|line| line.split([';', '|', '&'])) {
+        if is_text_for_people(command) {
             continue;
         }
 
+        let module_files = words_of(command).map(without_call).filter(|word| is_module_file(word));
+        let module_files = module_files.map(str::to_owned);
+        let Some(CopyCommand { sources, is_indirect }) = CopyCommand::parse(command) else {
+            only_named.extend(module_files);
+            continue;
+        };
+
+        copied.extend(module_files);
+        has_indirect_source |= is_indirect;
+
         // `$SOURCE/` can be any directory, which only counts in a script that is about Terraform.
         let directories = sources.iter().filter_map(|source| files_of_directory(source));
-        paths.extend(directories.filter(|files| names_directory(files) || *is_about_terraform));
+        copied.extend(directories.filter(|files| names_directory(files) || *is_about_terraform));
     }
 
-    if has_command { paths } else { Vec::new() }
+    if has_indirect_source {
+        copied.extend(only_named);
+    }
+    copied
+}
+
+/// Returns the lines of a script without its comments, and without the filters of a workflow.
+fn lines_of_code(text: &str) -> impl Iterator<Item = &str> {
+    // The indentation of the key of the current filter.
+    let mut filter_indentation = None;
+
+    text.lines().filter(move |line| {
+        let content = line.trim_start();
+        let indentation = line.len() - content.len();
+        let is_in_filter = filter_indentation.is_some_and(|of_key| {
+            indentation > of_key || (indentation == of_key && content.starts_with("- "))
+        });
+        if is_in_filter || content.is_empty() || content.starts_with('#') {
+            return false;
+        }
+
+        let starts_filter = FILTER_KEYS.iter().any(|key| content.starts_with(key));
+        filter_indentation = starts_filter.then_some(indentation);
+        !starts_filter
+    })
+}
+
+/// Returns the words of a command, from the name of its program on.
+fn words_of(command: &str) -> impl Iterator<Item = &str> {
+    let is_separator = |c: char| c.is_whitespace() || "<>,=[]`".contains(c);
+    let words = command.split(is_separator).filter(|word| !word.is_empty());
+    words.skip_while(|word| PREFIXES.contains(word))
+}
+
+fn is_text_for_people(command: &str) -> bool {
+    let program = words_of(command).next().map(name_of_command);
+    program.is_some_and(|program| TEXT_STARTS.contains(&program)) && !command.contains('>')
+}
+
+fn is_module_file(path: &str) -> bool {
+    MODULE_FILE_SUFFIXES.iter().any(|suffix| path.ends_with(suffix))
+}
+
+/// A command that may put a file into a module.
+struct CopyCommand<'a> {
+    sources: Vec<&'a str>,
+    /// Whether a source may be a Terraform file that another part of the script names.
+    is_indirect: bool,
+}
+
+impl<'a> CopyCommand<'a> {
+    fn parse(command: &'a str) -> Option<Self> {
+        let words: Vec<&str> = words_of(command).collect();
+        let program = name_of_command(words.first()?);
+
+        // shutil.copy(source, target)
+        if words.iter().any(|word| is_copy_function(word)) {
+            return Some(Self { sources: words, is_indirect: true });
+        }
+
+        // `pip install` and `apt-get install` name no module.
+        let is_copy =
+            |name| COPY_COMMANDS.contains(&name) && (name != "install" || name == program);
+        let Some(position) = words.iter().position(|word| is_copy(name_of_command(word))) else {
+            return Self::parse_redirection(command, program);
+        };
+
+        // A copy to `host:path` or to a URL puts nothing into a module.
+        let [sources @ .., destination] = &words[position + 1..] else { return None };
+        if is_remote(destination) {
+            return None;
+        }
+
+        let is_indirect = program == "xargs" || sources.iter().any(|source| is_open(source));
+        Some(Self { sources: sources.to_vec(), is_indirect })
+    }
+
+    /// Parses a command such as `cat a.tf >> $target` or `sed s/a/b/ a.tf > b.tf`.
+    fn parse_redirection(command: &'a str, program: &str) -> Option<Self> {
+        let (input, output) = command.split_once('>')?;
+        let target = words_of(output).next()?;
+        let may_write_module = is_module_file(target) || (program == "cat" && is_open(target));
+
+        // A heredoc is no file.
+        if !may_write_module || command.contains("<<") {
+            return None;
+        }
+        Some(Self { sources: Vec::new(), is_indirect: words_of(input).any(is_open) })
+    }
+}
+
+/// Checks whether a variable can make a path that of a Terraform file, as in `$file` but not in `$dir/plan.json`.
+fn is_open(path: &str) -> bool {
+    let end = path.rsplit(['/', '.']).next().unwrap_or(path);
+    end.contains(['$', '%', '{'])
+}
+
+/// Returns `cp` for a word such as `@cp`, `$(cp` or `/bin/cp`.
+fn name_of_command(word: &str) -> &str {
+    word.rsplit(['(', '@', '/']).next().unwrap_or(word)
+}
+
+/// Checks for a word such as `shutil.copy(a.tf`.
+fn is_copy_function(word: &str) -> bool {
+    let Some((callee, _)) = word.split_once('(') else { return false };
+    COPY_FUNCTIONS.contains(&callee.rsplit('.').next().unwrap_or(callee))
 }
 
 /// Returns a pattern such as `shared/*.tf` for a path that stands for a whole directory, such as `shared/.`.
@@ -88,17 +188,6 @@ fn is_remote(path: &str) -> bool {
     path.split_once(':').is_some_and(|(host, rest)| {
         host.len() > 1 && !rest.starts_with(['-', '?']) && host != "$env"
     })
-}
-
-/// Checks whether the first word is one such as `cp`, `@cp` or `shutil.copy(a.tf`.
-fn starts_copy(words: &[&str]) -> bool {
-    let word = words[0];
-    let before_arguments = word.trim_start_matches(['$', '(']).split('(').next().unwrap_or(word);
-    let name = before_arguments.rsplit(['.', '@', '/']).next().unwrap_or(word);
-
-    // Most uses of `install` are those of package managers, which name no module.
-    let names_code = |word: &&str| word.contains(".tf") || word.contains(['$', '*']);
-    COPY_COMMANDS.contains(&name) && (name != "install" || words.iter().any(names_code))
 }
 
 /// Returns the path in a word such as `copy(a.tf)`. A variable such as `$(DIR)` stays.

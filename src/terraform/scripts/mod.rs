@@ -5,9 +5,12 @@
 
 mod copies;
 mod copy_commands;
+mod path_pattern;
 mod script;
+mod test_inputs;
 
 pub(crate) use copies::script_that_copies;
+pub(crate) use test_inputs::may_pass_to_tests;
 
 use crate::db::{Derived, Files};
 use crate::version::Release;
@@ -19,6 +22,10 @@ use std::sync::Arc;
 #[derive(Default, PartialEq, Eq)]
 pub(crate) struct Scripts {
     names: Names,
+    /// The names in the scripts that run tests.
+    names_for_tests: Names,
+    /// The variable files that scripts may pass to tests, each with the path of its script.
+    files_for_tests: Vec<(PathBuf, String)>,
     /// The paths in scripts that may be the sources of copies, each with the path of its script.
     copied: Vec<(PathBuf, String)>,
     /// The releases of Terraform or OpenTofu that scripts name, each with the path of its script.
@@ -35,6 +42,12 @@ impl Derived for Scripts {
             all.names.extend(&script.names);
             all.releases.extend(script.release.map(|release| (release, path.clone())));
             all.copied.extend(script.copied.iter().map(|source| (path.clone(), source.clone())));
+
+            if let Some(variable_files) = &script.files_for_tests {
+                all.names_for_tests.extend(&script.names);
+                all.files_for_tests
+                    .extend(variable_files.iter().map(|file| (path.clone(), file.clone())));
+            }
         }
         all
     }
@@ -53,7 +66,7 @@ impl Scripts {
 
     /// Like [`Self::passes`], but also if a script computes the names of the variables that it passes.
     pub(crate) fn may_pass(&self, variable: &str) -> bool {
-        self.passes(variable) || self.names.computes_arguments || self.names.computes_environment
+        self.names.may_pass(variable)
     }
 
     /// Checks whether a script may need the declaration of a variable. A computed name after `TF_VAR_` does

@@ -1,6 +1,7 @@
 //! The search of one script for names of variables, and for files that it copies.
 
 use super::copy_commands::copied_paths;
+use super::test_inputs::{runs_tests, variable_files};
 use crate::db::{Derived, Files};
 use crate::version::Release;
 use foldhash::HashSet;
@@ -9,7 +10,7 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 /// Compiles a regular expression in which classes such as `\w` only match ASCII.
-fn ascii_regex(source: &str) -> Regex {
+pub(super) fn ascii_regex(source: &str) -> Regex {
     Regex::new(&format!("(?-u){source}")).expect("the pattern is valid")
 }
 
@@ -68,6 +69,10 @@ impl Names {
         self.addresses.extend(other.addresses.iter().cloned());
     }
 
+    pub(super) fn may_pass(&self, variable: &str) -> bool {
+        self.passed.contains(variable) || self.computes_arguments || self.computes_environment
+    }
+
     /// Adds the names that the `text` of a script passes to Terraform or assigns a value to.
     fn add_variables(&mut self, text: &str) {
         for found in ENVIRONMENT.captures_iter(text) {
@@ -101,6 +106,8 @@ pub(super) struct Script {
     pub(super) names: Names,
     /// The paths of the files that it may copy, as they are written. They can have wildcards and variables.
     pub(super) copied: Vec<String>,
+    /// The paths of the variable files that it may pass to tests, or `None` if it runs no tests.
+    pub(super) files_for_tests: Option<Vec<String>>,
     /// The oldest release of Terraform or OpenTofu that it names.
     pub(super) release: Option<Release>,
 }
@@ -123,6 +130,10 @@ impl Script {
                 Some(Release::new(found[1].parse().ok()?, found[2].parse().ok()?))
             });
             script.release = releases.min();
+
+            if runs_tests(text) {
+                script.files_for_tests = Some(variable_files(text));
+            }
         }
         script.names.addresses.extend(ADDRESS.find_iter(text).map(|found| found.as_str().into()));
         if COPY_MARKER.is_match(text) {
@@ -173,6 +184,15 @@ mod tests {
             ("shutil.copy('parts/a.tf', target)", &["parts/a.tf"]),
             ("terraform fmt main.tf\n# cp a.tf b", &[]),
             ("pip install checkov\nterraform fmt main.tf", &[]),
+            ("find parts -name '*.tf' | xargs cp -t stack", &["*.tf"]),
+            ("sed s/A/b/ parts/a.tf > stack/b.tf", &["parts/a.tf", "stack/b.tf"]),
+            ("cat parts/a.tf >> \"$TARGET\"", &["parts/a.tf"]),
+            ("cat report.txt\ncat main.tf | grep module\ntflint a.tf", &[]),
+            ("cat > CODEOWNERS <<E\n**/backend.tf @ops\nE", &[]),
+            ("cp \"$dir/plan.json\" out\nterraform fmt main.tf", &[]),
+            ("echo \"cp a.tf first, or add a symlink to it\"", &[]),
+            ("pip install -r $REQUIREMENTS\nterraform fmt main.tf", &[]),
+            ("paths:\n  - '**/*.tf'\nrun: cp $PLAN out", &[]),
             ("install -m 644 parts/a.tf stack", &["parts/a.tf"]),
         ] {
             assert_eq!(Script::search(text).copied, expected, "{text}");

@@ -1,0 +1,112 @@
+//! Finds the variables that scripts may pass to `terraform test`.
+
+use super::Scripts;
+use super::path_pattern::PathPattern;
+use super::script::ascii_regex;
+use crate::db::{Derived, Files, parent};
+use crate::terraform::model::{FileDefinitions, Role};
+use foldhash::HashSet;
+use regex::Regex;
+use std::path::Path;
+use std::sync::LazyLock;
+
+/// `terraform test`, `$(TERRAFORM) -chdir=a test`, `TF_CLI_ARGS_test`, or an action such as `terraform-test`.
+static TEST_COMMAND: LazyLock<Regex> = LazyLock::new(|| {
+    ascii_regex(
+        r#"(?i:terraform|tofu|\btf\w*)[-)}"', \t]+(?:-chdir[!-~]+ +)?test\b|TF_CLI_ARGS_test"#,
+    )
+});
+
+/// The other commands that take a variable file.
+static OTHER_COMMAND: LazyLock<Regex> =
+    LazyLock::new(|| ascii_regex(r"\s(?:apply|console|destroy|import|plan|refresh)\s|\btflint\s"));
+
+/// `-var-file=PATH`, or the input `var_file: PATH` of an action.
+static VARIABLE_FILE: LazyLock<Regex> =
+    LazyLock::new(|| ascii_regex(r#"var[-_]file[ \t=:,\\"']*(?<path>[\w./${}()%*-]*)"#));
+
+/// Checks whether the text of a script may run `terraform test`.
+pub(super) fn runs_tests(text: &str) -> bool {
+    text.contains("test") && TEST_COMMAND.is_match(text)
+}
+
+/// Returns the paths of the variable files in a script that runs tests, unless they are for another command.
+pub(super) fn variable_files(text: &str) -> Vec<String> {
+    let text = text.replace("\\\r\n", " ").replace("\\\n", " ");
+    let lines = text.lines().filter(|line| !line.trim_start().starts_with('#'));
+    let for_tests =
+        lines.filter(|line| TEST_COMMAND.is_match(line) || !OTHER_COMMAND.is_match(line));
+
+    let arguments = for_tests.flat_map(|line| VARIABLE_FILE.captures_iter(line));
+    arguments.map(|argument| argument["path"].to_owned()).collect()
+}
+
+/// Checks whether a script in the repository of `directory` may pass a variable to `terraform test`.
+pub(crate) fn may_pass_to_tests(variable: &str, directory: &Path, files: Files<'_>) -> bool {
+    if Scripts::around(directory, files).names_for_tests.may_pass(variable) {
+        return true;
+    }
+
+    match &*files.get::<VariablesInFiles>(&files.repository(directory)) {
+        VariablesInFiles::Known(names) => names.contains(variable),
+        VariablesInFiles::Unknown => true,
+    }
+}
+
+/// The variables in the files that the scripts of a repository pass to tests.
+#[derive(PartialEq, Eq)]
+enum VariablesInFiles {
+    Known(HashSet<Box<str>>),
+    /// One of the files cannot be found or read.
+    Unknown,
+}
+
+impl Derived for VariablesInFiles {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        let mut names = HashSet::default();
+        for (script, written) in &Scripts::around(root, files).files_for_tests {
+            let pattern = PathPattern::new(parent(script), written, files);
+            let tree = files.tree(root);
+            let matching = tree.files().filter(|entry| {
+                Role::of_file(&entry.path) == Role::Values && pattern.matches(&entry.path)
+            });
+            let definitions: Vec<_> =
+                matching.map(|entry| files.get::<FileDefinitions>(&entry.path)).collect();
+            if definitions.is_empty() || definitions.iter().any(|file| file.is_broken()) {
+                return Self::Unknown;
+            }
+
+            let values = definitions.iter().flat_map(|file| &file.values);
+            names.extend(values.map(|value| value.name.name.clone()));
+        }
+        Self::Known(names)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn tests_are_found_in_all_spellings() {
+        for text in [
+            "terraform test",
+            "tofu -chdir=\"$module\" test -verbose",
+            "\t$(TERRAFORM) test",
+            "\"${TF_BIN}\" test",
+            "run(['terraform', 'test'])",
+            "uses: dflook/terraform-test@v1",
+        ] {
+            assert!(runs_tests(text), "{text}");
+        }
+        assert!(!runs_tests("terraform plan -var-file=test.tfvars && go test"));
+    }
+
+    #[test]
+    fn files_of_other_commands_are_left_out() {
+        let text = "terraform plan -var-file=prod.tfvars\nterraform test \\\n  -var-file \"env/$1.tfvars\"";
+        assert_eq!(variable_files(text), ["env/$1.tfvars"]);
+    }
+}

@@ -5,6 +5,7 @@
 //! one in any language. Those in `terraform` add what a module needs: schemas, references, mocks and new
 //! resources.
 
+mod applied;
 mod conversion;
 mod fragment;
 mod in_place;
@@ -16,6 +17,7 @@ mod terraform;
 mod to_attribute;
 mod to_blocks;
 
+pub(crate) use applied::release_needed_by;
 pub(crate) use own::{Match, check_file, matches_in, matches_in_sources, own_diagnostics};
 pub(crate) use setting::name_of;
 pub(crate) use terraform::{is_fixable_block, new_demands, offer_fixes};

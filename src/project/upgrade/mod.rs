@@ -1,5 +1,6 @@
 //! The engine of `rf upgrade`: migrates the requested modules to new versions of providers, and finds what is left.
 
+mod needs;
 mod obstacles;
 mod omissions;
 mod readiness;
@@ -78,12 +79,17 @@ impl Project {
             );
         }
 
+        let steps = self.steps(&upgrades, &run);
         if raises_constraints {
+            needs::record_newer_code(needs::rejected_code(self), &steps, &mut run, self);
+            for upgrade in &upgrades {
+                needs::record_migrated_code(upgrade, &mut run, self.workspace.files());
+            }
+
             self.check_with(&upgrades, &run);
             readiness::find_waiting_roots(&modules, &mut run, self);
         }
 
-        let steps = self.steps(&upgrades, &run);
         let mut notes = BTreeSet::new();
         let mut fixer =
             Fixer::new(self, FixSelection::in_all_files(FixSource::Upgrade, Safety::Unsafe));
@@ -204,21 +210,8 @@ impl Project {
                 }
 
                 for upgrade in upgrades {
-                    let Some(version) = need_of(found, upgrade) else { continue };
-
-                    // A module without a constraint relies on those of its callers.
-                    let relied_on = |module: &Path| match files
-                        .get::<Module>(module)
-                        .requirements
-                        .oldest(&upgrade.address)
-                    {
-                        Some(_) => Directories::default(),
-                        None => callers(module, files),
-                    };
-                    for module in reachable(parent(&key), relied_on) {
-                        let needed =
-                            run.needed.entry((module, upgrade.address.clone())).or_default();
-                        *needed = version.max(needed).clone();
+                    if let Some(version) = need_of(found, upgrade) {
+                        needs::record(parent(&key), &upgrade.address, version, run, files);
                     }
                 }
             }

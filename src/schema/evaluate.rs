@@ -39,7 +39,15 @@ pub fn value_of(text: &str, value: ValueRef<'_>) -> Option<Value> {
             }
             constant(text.get(value.span().range())?)
         }
-        ValueRef::Json(value) => json_value(text, value, 0),
+        ValueRef::Json(value) => json_value(text, value, template, 0),
+    }
+}
+
+/// Like [`value_of`], for a setting in a schema document. Its JSON strings are plain text.
+pub(super) fn value_of_setting(text: &str, value: ValueRef<'_>) -> Option<Value> {
+    match value {
+        ValueRef::Native(_) => value_of(text, value),
+        ValueRef::Json(value) => json_value(text, value, plain_text, 0),
     }
 }
 
@@ -60,7 +68,13 @@ fn constant(source: &str) -> Option<Value> {
     }
 }
 
-fn json_value(text: &str, value: &json::Value, depth: usize) -> Option<Value> {
+/// Returns the value of a JSON value. `read_string` returns that of each string and name in it.
+fn json_value(
+    text: &str,
+    value: &json::Value,
+    read_string: fn(&str) -> Option<Value>,
+    depth: usize,
+) -> Option<Value> {
     if depth > MAX_DEPTH {
         return None;
     }
@@ -69,32 +83,45 @@ fn json_value(text: &str, value: &json::Value, depth: usize) -> Option<Value> {
         Kind::Null => Some(Value::Null(eval::Type::Dynamic)),
         Kind::Bool(value) => Some(Value::Bool(*value)),
         Kind::Number => Number::parse(value.spelling(text)).map(Value::Number),
-        Kind::String(string) => template(&string.value(text)),
+        Kind::String(string) => read_string(&string.value(text)),
         Kind::Array(elements) => {
-            let elements = elements.iter().map(|element| json_value(text, element, depth + 1));
+            let elements =
+                elements.iter().map(|element| json_value(text, element, read_string, depth + 1));
             elements.collect::<Option<_>>().map(Value::Tuple)
         }
         Kind::Object(properties) => {
             let mut items = BTreeMap::new();
             for property in properties {
                 let Some(Value::String(name)) =
-                    template(&property.name.value(text))?.to_string_value().ok()
+                    read_string(&property.name.value(text))?.to_string_value().ok()
                 else {
                     return None;
                 };
-                items.insert(name, json_value(text, &property.value, depth + 1)?);
+                items.insert(name, json_value(text, &property.value, read_string, depth + 1)?);
             }
             Some(Value::Object(items))
         }
     }
 }
 
+/// Returns the value of a JSON string that is not a template.
+fn plain_text(text: &str) -> Option<Value> {
+    // Stored schemas can have `"max": "${2 * 1024}"`, which would be invalid as text.
+    match template(text) {
+        Some(Value::String(_)) | None => Some(normalized_string(text)),
+        computed => computed,
+    }
+}
+
+/// HCL normalizes strings to NFC.
+fn normalized_string(text: &str) -> Value {
+    Value::String(unicode_normalization::UnicodeNormalization::nfc(text).collect())
+}
+
 /// Returns the value of a JSON string, which is a template.
 fn template(text: &str) -> Option<Value> {
     if !is_template(text) {
-        // HCL normalizes strings to NFC.
-        let string = unicode_normalization::UnicodeNormalization::nfc(text).collect();
-        return Some(Value::String(string));
+        return Some(normalized_string(text));
     }
 
     let template = JsonTemplate::of(text);

@@ -2,7 +2,7 @@
 
 use super::Draft;
 use crate::eval::{Number, Value};
-use crate::schema::evaluate::{ExpressionText, value_of};
+use crate::schema::evaluate::{ExpressionText, value_of, value_of_setting};
 use crate::schema::match_body::BodyContents;
 use crate::schema::rules::{Located, Origin};
 use crate::span::Span;
@@ -34,7 +34,7 @@ impl<'t> Reading<'t> {
     }
 
     pub(super) fn value_of(&self, attribute: &Attribute<'t>) -> Option<Value> {
-        value_of(self.document.text(), attribute.value)
+        value_of_setting(self.document.text(), attribute.value)
     }
 
     pub(super) fn text(&self, found: &BodyContents<'t, '_>, name: &str) -> Option<Located<String>> {
@@ -48,7 +48,9 @@ impl<'t> Reading<'t> {
     /// Returns the value of `id` or `ref`, which is a string, or names with dots between them.
     pub(super) fn name(&self, found: &BodyContents<'t, '_>, name: &str) -> Option<Located<String>> {
         let attribute = found.attribute(name)?;
-        if self.value_of(attribute).is_some() {
+
+        // In JSON, names are written as `"${a.b}"`, which is no constant template.
+        if value_of(self.document.text(), attribute.value).is_some() {
             return self.text(found, name);
         }
 

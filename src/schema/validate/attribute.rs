@@ -7,7 +7,7 @@ use crate::messages::value_not_permitted::{self, Accepted};
 use crate::messages::{
     failed_validation, invalid_schema, out_of_bounds, pattern_mismatch, wrong_type,
 };
-use crate::schema::evaluate::{place, type_of, value_of};
+use crate::schema::evaluate::{place, type_of, value_of, value_of_setting};
 use crate::schema::misspellings::{bare_words, dropped_key};
 use crate::schema::rules::{AttributeRules, Located, Pattern, Validation};
 use crate::schema::types::Type;
@@ -69,7 +69,11 @@ impl<'t> Walk<'t, '_> {
         // Do not reveal which part of a sensitive value is wrong.
         let max_reports = if rules.sensitive { 1 } else { usize::MAX };
 
-        let known = value_of(self.document.text(), value);
+        let known = if rules.constant {
+            value_of_setting(self.document.text(), value)
+        } else {
+            value_of(self.document.text(), value)
+        };
         // A built-in language knows its variables, and checks its own objects.
         if self.language.is_none() && !rules.constant {
             self.check_spelling(&subject, known.as_ref(), out);

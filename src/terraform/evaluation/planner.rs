@@ -15,6 +15,7 @@ use super::values::{Evaluation, Observed, Purpose};
 use super::{MAX_EVALUATIONS, ScenarioResults};
 use crate::analysis::cycles::{Order, dependencies_first};
 use crate::db::Files;
+use crate::diagnostic::Severity;
 use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::messages::late_repetition;
 use crate::omission::{OmissionKind, Omissions};
@@ -374,6 +375,8 @@ impl<'m> Planner<'m> {
 
             if let Some(witness) = &visit.scenario.witness {
                 if self.reported.insert(&mut finding, None) {
+                    // No input in the repository has this mistake.
+                    finding.diagnostic = finding.diagnostic.at_most(Severity::Warning);
                     finding.diagnostic.text_mut().message.extend([", ", &**witness]);
                     reporter.report_failure(finding, Origin::Plan, Cause::default);
                 }

@@ -27,7 +27,7 @@ use crate::terraform::reporter::Finding;
 use crate::terraform::typing::inputs::Given;
 use crate::terraform::typing::{FUNCTIONS, broken_rules};
 use crate::text::find_word;
-use crate::types::{Property, StepBudget, Type, is_assertion};
+use crate::types::{Property, StepBudget, Type, convert, is_assertion};
 use hcl_edit::expr::Expression;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -219,9 +219,13 @@ impl Search<'_> {
                 continue;
             };
             let variable = interface.find(SymbolKind::Variable, name)?;
-            let is_valid = interface.input(variable)?.is_certainly_valid(&value, &self.budget);
-            (is_valid && !value.is_null() && inputs.iter().all(|(other, _)| *other != variable))
-                .then_some(())?;
+            let input = interface.input(variable)?;
+            let value = convert(&value, &input.constraint).ok()?;
+
+            let is_repeated = inputs.iter().any(|(other, _)| *other == variable);
+            if value.is_null() || is_repeated || !input.is_certainly_valid(&value, &self.budget) {
+                return None;
+            }
             changes.push(format!("`{name} = {}`", value.written()));
             inputs.push((variable, value));
         }

@@ -182,11 +182,27 @@ pub(crate) fn without_placeholders(value: Type, empty: EmptyValues) -> Type {
     }
 }
 
+/// Checks for HTML or XML, or for a mailbox such as `Operations <ops@example.com>`.
+fn has_real_angle_brackets(text: &str) -> bool {
+    const SIGNS_OF_MARKUP: [&str; 9] =
+        ["</", "/>", "<!", "<?", "<a ", "<br>", "<hr>", "<img ", "<p>"];
+
+    let lower_case = text.to_ascii_lowercase();
+    if SIGNS_OF_MARKUP.iter().any(|sign| lower_case.contains(sign)) {
+        return true;
+    }
+
+    let Some((name, rest)) = text.split_once('<') else { return false };
+    let address = rest.split('>').next().unwrap_or(rest);
+    !name.is_empty() && address.contains('@') && !address.contains(' ')
+}
+
 /// Checks whether a string stands for the real value, as `<your project>` and `CHANGE_ME` do.
 pub(crate) fn is_placeholder(text: &str) -> bool {
     let has_marks = |(start, end): &(&str, &str)| {
         let Some((_, rest)) = text.split_once(start) else { return false };
-        rest.split_once(end).is_some_and(|(inside, _)| !inside.is_empty())
+        let has_end = rest.split_once(end).is_some_and(|(inside, _)| !inside.is_empty());
+        has_end && !(*start == "<" && has_real_angle_brackets(text))
     };
     let is_shell_variable =
         text.strip_prefix('$').is_some_and(|name| name.starts_with(char::is_uppercase));

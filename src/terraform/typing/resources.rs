@@ -101,8 +101,8 @@ pub(super) fn check_unknown_argument(evaluator: &mut Evaluator<'_>, argument: No
     let Some(value) = evaluator.infer_unless_literal(argument) else { return };
     let Some(owner) = evaluator.owner.map(|owner| &owner.symbol) else { return };
 
-    let is_stored =
-        evaluator.context.section == Section::Arguments && owner.kind != SymbolKind::Ephemeral;
+    let is_stored = evaluator.context.section == Section::Arguments
+        && !matches!(owner.kind, SymbolKind::Ephemeral | SymbolKind::Provider);
     if !is_stored || !value.all_marks().has(Marks::EPHEMERAL) {
         return;
     }

@@ -1,6 +1,6 @@
 //! Messages of `legacy-file-name`.
 
-use super::NAME;
+pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 

@@ -4,7 +4,7 @@
 use crate::db::ParsedFile;
 use crate::languages::{Family, Semantics};
 use crate::lint::{Declaration, Group, ReportedFor};
-use crate::messages::{invalid_schema, unresolved_schema};
+use crate::messages::{invalid_schema, legacy_file_name, unresolved_schema};
 use crate::omission::OmissionKind;
 use crate::project::Project;
 use crate::project::check::results::CheckedFile;
@@ -47,6 +47,11 @@ impl<'p> Coverage<'p> {
             return !lacks_schema && self.omitted(checked).is_empty();
         };
         if lacks_schema && is_about_structure(lint) {
+            return false;
+        }
+
+        // Another file shows that a plain HCL file is in a dialect or a policy pack.
+        if name == legacy_file_name::NAME && !project.files.broken.is_empty() {
             return false;
         }
 

@@ -11,9 +11,13 @@ pub(crate) fn syntax(span: Span, position: &str) -> Diagnostic {
 }
 
 /// Reports a variable at `position` in a template that the call does not set.
-pub(crate) fn missing_variable(span: Span, position: &str) -> Diagnostic {
-    Diagnostic::new(NAME, span, format!("missing the template variable used at `{position}`"))
-        .help("set the variable, or write `$${` in the template for a literal `${`")
+pub(crate) fn missing_variable(span: Span, name: &str, position: &str) -> Diagnostic {
+    Diagnostic::new(
+        NAME,
+        span,
+        format!("missing the template variable `{name}`, used at `{position}`"),
+    )
+    .help("set the variable, or write `$${` in the template for a literal `${`")
 }
 
 /// Reports an expression at `position` in a template that fails. The name of the `lint` that found the

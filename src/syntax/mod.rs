@@ -25,6 +25,7 @@ pub(crate) mod reach;
 pub(crate) mod recent;
 pub(crate) mod recent_trees;
 mod repeated_keys;
+pub(crate) mod secret_names;
 pub(crate) mod selections;
 pub(crate) mod tags;
 pub mod template;

@@ -1,15 +1,29 @@
-//! The values of variables and local values with `sensitive = true`.
+//! The values of variables and local values with `sensitive = true`, and strings with a name such as `password`.
 
 use super::analyzer::members;
 use crate::db::{Files, ParsedFile};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::syntax::named_values::named_values;
+use crate::syntax::secret_names::is_named_like_secret;
 use crate::types::constant_bool;
 use foldhash::HashSet;
 use std::path::Path;
 
 pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
+    [credentials(path, files), sensitive_values(path, files)].concat()
+}
+
+/// Returns the values of arguments such as `ssh_password = "…"`.
+fn credentials(path: &Path, files: Files<'_>) -> Vec<Span> {
+    let text = files.text(path).unwrap_or_default();
+    let spans = named_values(&text, is_named_like_secret).into_iter().map(|value| value.span);
+
+    // The `secret` of Bake is a list, which only says where the secrets are.
+    spans.filter(|span| text[span.range()].starts_with(['"', '<'])).collect()
+}
+
+fn sensitive_values(path: &Path, files: Files<'_>) -> Vec<Span> {
     let mut names = HashSet::default();
     for member in members(path, files).iter().filter(|path| files.may_contain(path, "sensitive")) {
         let file = files.get::<ParsedFile>(member);

@@ -3,6 +3,7 @@
 use super::Unit;
 use super::evaluation::{Config, Evaluator, local_attributes, tree_of};
 use super::readers::is_template;
+use super::secrets;
 use super::settings::{merge_strategies, value_sources};
 use super::unit::merged_parts;
 use crate::db::{Derived, Files, ParsedFile};
@@ -219,13 +220,22 @@ fn evaluate_object(config: Config<'_>, tree: &ValueTree<'_>, part: &Expression) 
         None => (config.file.to_owned(), spans_of_keys(tree, part)),
     };
 
+    // An input can be secret for the module of another unit. Lints do without the search for those.
+    let secrets = if config.evaluator.is_answering() {
+        secrets::of_file(&path, config.files)
+    } else {
+        Vec::new()
+    };
+
     let whole_span = tree.span_of(part);
     let fallback = InputSpans { name_span: whole_span, value_span: whole_span };
     let input = |field: &Field| {
         let InputSpans { name_span, value_span } =
             spans_by_name.get(&*field.name).copied().unwrap_or(fallback);
         let value = field.of.clone().marked(value.marks());
-        let value = if config.files.is_confidential(&path) { value.hidden() } else { value };
+        let is_secret = config.files.is_confidential(&path)
+            || secrets.iter().any(|secret| secret.covers(value_span));
+        let value = if is_secret { value.hidden() } else { value };
         Input { name: field.name.clone(), value, name_span, value_span }
     };
     let values = fields.iter().map(input).collect();

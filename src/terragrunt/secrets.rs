@@ -1,12 +1,13 @@
-//! Finds the values that a configuration passes to secret variables of its modules.
+//! Finds the values that a configuration passes to secret variables of its modules, and the credentials of its backend.
 
 use super::Readers;
 use super::evaluation::local_attributes;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::span::Span;
-use crate::syntax::document::Node;
+use crate::syntax::document::{Document, Node};
 use crate::syntax::named_values::named_values;
 use crate::syntax::parse::{expression, step_name, unwrapped};
+use crate::syntax::secret_names::is_named_like_secret;
 use crate::terraform::analyzer::SecretNames;
 use crate::types::passed_references;
 use foldhash::{HashMap, HashSet};
@@ -62,17 +63,15 @@ impl Secrets {
         let mut secrets =
             Self { imported: names.declared().map(str::to_owned).collect(), ..Self::default() };
         for part in parts_with_inputs(&file) {
-            let source = &file.text[part.range()];
-            for value in named_values(source, is_secret) {
-                if value.has_literal {
-                    secrets.spans.push(value.span.shifted(part.start));
-                }
-                secrets.follow(&source[value.span.range()]);
-            }
+            secrets.add_named(&file.text, part, is_secret);
+        }
+
+        let Some(document) = file.document() else { return secrets };
+        for part in parts_with_credentials(document) {
+            secrets.add_named(&file.text, part, is_named_like_secret);
         }
 
         // For `password = local.key`, the secret is written in the definition of `key`.
-        let Some(document) = file.document() else { return secrets };
         let mut unvisited: HashMap<_, _> =
             local_attributes(document).map(|local| (local.name(), local)).collect();
         while let Some(name) = secrets.pending_locals.pop() {
@@ -85,6 +84,17 @@ impl Secrets {
             secrets.follow(local.text(local.value_span()));
         }
         secrets
+    }
+
+    /// Adds the values with a secret name in a `part` of the `text` of a file.
+    fn add_named(&mut self, text: &str, part: Span, is_secret: impl Fn(&str) -> bool) {
+        let source = &text[part.range()];
+        for value in named_values(source, is_secret) {
+            if value.has_literal {
+                self.spans.push(value.span.shifted(part.start));
+            }
+            self.follow(&source[value.span.range()]);
+        }
     }
 
     /// Records the values that the expression in `source` passes on unchanged.
@@ -119,4 +129,20 @@ fn parts_with_inputs(file: &ParsedFile) -> Vec<Span> {
     // to the variables.
     let items = document.top_level().iter();
     items.filter(|item| item.is("inputs") || item.is("locals")).map(Node::extent).collect()
+}
+
+/// Returns the parts of a file that can configure a backend: `remote_state`, and the code in `generate` blocks.
+fn parts_with_credentials(document: Document<'_>) -> Vec<Span> {
+    let items = document.top_level();
+    let mut parts: Vec<Span> =
+        items.iter().filter(|item| item.is("remote_state")).map(Node::extent).collect();
+
+    for contents in items.blocks("generate", 1).filter_map(|block| block.attribute("contents")) {
+        // The code starts after the line with `<<EOF`.
+        let value = contents.value_span();
+        if let Some(line_break) = contents.text(value).find('\n') {
+            parts.push(Span::new(value.start as usize + line_break, value.end as usize));
+        }
+    }
+    parts
 }

@@ -28,7 +28,7 @@ use crate::redact::hide_related_labels;
 use crate::source::is_outside;
 use crate::span::{Span, merged};
 use crate::syntax::named_values::literal_arguments;
-use crate::terraform::analyzer::secrets_in_declared_file;
+use crate::terraform::analyzer::secrets_in_other_file;
 use crate::terraform::purpose::is_variables_file;
 use literals::revealing_parts;
 use std::path::Path;
@@ -61,7 +61,7 @@ impl Derived for Secrets {
                 in_code = analyzer.secrets(path, files);
                 in_code.extend(literal_arguments(text, "sensitive"));
             }
-            None => whole.extend(secrets_in_declared_file(path, files)),
+            None => whole.extend(secrets_in_other_file(path, files)),
         }
         if is_variables_file(path) && files.is_confidential(path) {
             whole.extend(all_value_spans(path, text));

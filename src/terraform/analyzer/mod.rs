@@ -11,7 +11,9 @@ mod shared;
 
 pub(crate) use input_dependence::spans_depending_on_inputs;
 pub(super) use roots::Roots;
-pub(crate) use secrets::{SecretNames, in_declared_file as secrets_in_declared_file};
+pub(crate) use secrets::{
+    SecretNames, in_other_file as secrets_in_other_file, in_shared_file as secrets_in_shared_file,
+};
 
 use super::deployed::with_added_files;
 use super::deployment::orchestrator;

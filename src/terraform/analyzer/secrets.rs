@@ -10,12 +10,15 @@ use crate::span::Span;
 use crate::suggest::{Budget, MOST};
 use crate::syntax::document::{Document, Node};
 use crate::syntax::named_values::named_values;
+use crate::syntax::secret_names::is_named_like_secret;
 use crate::terraform::editor::owning_module;
 use crate::terraform::environments::declared::users_of;
+use crate::terraform::grammar::is_backend_setting;
 use crate::terraform::model::{
     Absence, Declaration, FileDefinitions, Module, Role, SymbolKind, module_directory,
 };
-use crate::terraform::providers::{Providers, is_named_like_secret, secret_arguments};
+use crate::terraform::providers::{Providers, secret_arguments};
+use crate::terraform::purpose::has_backend_settings;
 use crate::terraform::typing::secrets::{SECRET_FLAGS, has_secret_flag};
 use crate::terraform::typing::{Interface, Typing};
 use crate::text::find_word;
@@ -28,6 +31,9 @@ use std::sync::Arc;
 pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     let is_broken = files.get::<FileDefinitions>(path).is_broken();
     match Role::of_file(path) {
+        Role::Values if has_backend_settings(path, files) => {
+            [in_inputs(path, is_broken, files), backend_credentials(path, files)].concat()
+        }
         Role::Values => in_inputs(path, is_broken, files),
         Role::Test => [in_inputs(path, is_broken, files), in_test(path, files)].concat(),
         _ if is_broken => in_broken_configuration(&files.text(path).unwrap_or_default()),
@@ -35,12 +41,46 @@ pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     }
 }
 
-/// Returns the spans of the secret values in a file with any name, if an environment loads it as a file of values.
-pub(crate) fn in_declared_file(path: &Path, files: Files<'_>) -> Vec<Span> {
+/// Returns the spans of the secret values in a file with any name, if an environment loads it as a variable file,
+/// or if it is for `init -backend-config`.
+pub(crate) fn in_other_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     if users_of(path, files).is_empty() {
-        return Vec::new();
+        return backend_credentials(path, files);
     }
     in_inputs(path, files.get::<ParsedFile>(path).valid_document().is_none(), files)
+}
+
+/// Returns the secret values in a variable file that several modules load, through symlinks or declared environments.
+pub(crate) fn in_shared_file(path: &Path, files: Files<'_>) -> Vec<Span> {
+    if let Some(target) = files.file(parent(path), path)
+        && !is_same_path(&target, path)
+    {
+        return in_inputs(&target, false, files);
+    }
+
+    let users = users_of(path, files);
+    let has_other_owner =
+        || owning_module(path, files).is_some_and(|owner| !users.contains(&owner));
+    if users.is_empty() || (users.len() == 1 && !has_other_owner()) {
+        return Vec::new();
+    }
+    in_inputs(path, false, files)
+}
+
+/// Returns the credentials in a file if its path or most of its names show that it configures a backend.
+fn backend_credentials(path: &Path, files: Files<'_>) -> Vec<Span> {
+    let file = files.get::<ParsedFile>(path);
+    let items = file.document().into_iter().flat_map(|document| document.top_level().iter());
+    let (settings, others): (Vec<_>, Vec<_>) =
+        items.partition(|item| item.value().is_some() && is_backend_setting(&item.name()));
+
+    let in_repository = path.strip_prefix(files.repository(parent(path))).unwrap_or(path);
+    if settings.len() <= others.len() && !in_repository.to_string_lossy().contains("backend") {
+        return Vec::new();
+    }
+
+    let is_credential = |name: &str| is_backend_setting(name) && is_named_like_secret(name);
+    named_values(&file.text, is_credential).into_iter().map(|value| value.span).collect()
 }
 
 /// Returns the values for secret variables in a file of values or a test.

@@ -4,6 +4,7 @@ use crate::db::{Files, parent};
 use crate::id::DeclarationId;
 use crate::run_names::RunNames;
 use crate::sort;
+use crate::terraform::analyzer::secrets_in_shared_file;
 use crate::terraform::environments::declared;
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::Interface;
@@ -89,11 +90,16 @@ fn find_given(layers: &[Layer], variable: DeclarationId) -> Option<(&Given, &Lay
 impl Layer {
     /// Returns the layer for the values in the file at `path`.
     pub(super) fn new(path: PathBuf, mut given: Vec<Given>, files: Files<'_>) -> Self {
-        if files.is_confidential(&path) {
-            for given in &mut given {
+        // A variable of another module that loads the file can make a value secret.
+        let shared_secrets = secrets_in_shared_file(&path, files);
+        let is_confidential = files.is_confidential(&path);
+        for given in &mut given {
+            if is_confidential || shared_secrets.iter().any(|span| span.overlaps(given.value_span))
+            {
                 given.value = given.value.hidden();
             }
         }
+
         sort::by_key(&mut given, |given| given.variable);
         Self { path, call: None, given: given.into() }
     }

@@ -22,9 +22,7 @@ pub(crate) use bodies::meta_arguments;
 pub(super) use functions::check_call;
 pub(crate) use lock_file::{LOCK_FILE, Lock, Locks};
 pub(crate) use schema_fit::SchemaFit;
-pub(crate) use secret_arguments::{
-    SecretArgument, SecretParts, is_named_like_secret, secret_arguments,
-};
+pub(crate) use secret_arguments::{SecretArgument, SecretParts, secret_arguments};
 pub(super) use usage::is_used;
 pub(super) use versions::{Providers, SingleVersion};
 pub(crate) use versions::{RootVersion, usage};

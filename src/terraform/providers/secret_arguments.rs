@@ -4,32 +4,10 @@ use super::{Bindings, Bound};
 use crate::providers::{Kind, Member, flag, in_any_release, is_misspelled};
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::named_values::names_in;
+use crate::syntax::secret_names::is_named_like_secret;
 use crate::terraform::model::Definition;
 use crate::types::Collection;
 use std::sync::Arc;
-
-/// The ends of the names of arguments that providers mark as sensitive.
-const SECRET_ENDS: [&str; 9] = [
-    "access_key",
-    "api_key",
-    "connection_string",
-    "passphrase",
-    "password",
-    "private_key",
-    "secret",
-    "secret_key",
-    "token",
-];
-
-pub(crate) fn is_named_like_secret(name: &str) -> bool {
-    let name = name.strip_suffix("_wo").unwrap_or(name).as_bytes();
-    let Some(last) = name.last().map(u8::to_ascii_lowercase) else { return false };
-
-    // The last letter rules out most ends.
-    let mut ends =
-        SECRET_ENDS.into_iter().map(str::as_bytes).filter(|end| end.last() == Some(&last));
-    ends.any(|end| name[name.len().saturating_sub(end.len())..].eq_ignore_ascii_case(end))
-}
 
 fn has_secret_name(member: &Member) -> bool {
     member.is(flag::NEW) && is_named_like_secret(&member.name)
@@ -64,7 +42,7 @@ impl SecretParts {
     }
 
     /// Returns `None` if nothing is secret in an attribute of a body with the definition `parent`.
-    fn of(attribute: Node<'_>, parent: Option<&Member>) -> Option<Self> {
+    pub(crate) fn of(attribute: Node<'_>, parent: Option<&Member>) -> Option<Self> {
         let name = attribute.name();
         if let Some(member) = parent.and_then(|parent| parent.get(&name))
             && (member.contains(flag::SECRET) || !member.contains(flag::NEW))

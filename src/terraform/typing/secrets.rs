@@ -67,6 +67,11 @@ impl Secrets {
                         blocks().flat_map(|call| in_call(call, called[declaration.id].as_deref())),
                     );
                 }
+                SymbolKind::Data
+                    if declaration.symbol.type_name() == Some("terraform_remote_state") =>
+                {
+                    arguments.extend(blocks().flat_map(|block| in_remote_state(block, sources)));
+                }
                 _ => {}
             }
         }
@@ -152,6 +157,22 @@ fn in_call<'m>(block: Node<'m>, called: Option<&Interface>) -> Vec<SecretArgumen
 
     let secret = block.items().iter().filter(|item| called.may_mean_secret_variable(&item.name()));
     secret.map(|attribute| SecretArgument { attribute, block, parts: SecretParts::All }).collect()
+}
+
+/// Returns the arguments of a `terraform_remote_state` that have credentials.
+fn in_remote_state<'m>(block: Node<'m>, sources: &'m Sources<'m>) -> Vec<SecretArgument<'m>> {
+    let mut arguments = secret_arguments(block, None);
+    let Some(config) = block.attribute("config") else { return arguments };
+
+    // config = merge(local.credentials, { key = "network" })
+    let trees = trees_of(config);
+    let passed = trees.iter().flat_map(|tree| passed_references(tree.expression(), &|_| false));
+    let declarations = passed.filter_map(|passed| declaration_of(&passed, sources.module));
+    let mut values = declarations.flat_map(|source| written_values(source, None, sources));
+    if values.any(|value| SecretParts::of(value.attribute, None).is_some()) {
+        arguments.push(SecretArgument { attribute: config, block, parts: SecretParts::ByName });
+    }
+    arguments
 }
 
 /// Returns the references that an expression passes to its secret `parts`.

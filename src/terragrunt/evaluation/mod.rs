@@ -75,6 +75,11 @@ impl<'a> Evaluator<'a> {
         Self { causes: Some(files.get(Path::new(""))), uses_defaults, ..Self::new(files) }
     }
 
+    /// Checks whether a user has asked for the values, as with `rf eval`.
+    pub(super) const fn is_answering(&self) -> bool {
+        self.causes.is_some()
+    }
+
     /// Returns the configuration in `file`, as a part of the unit in the directory `unit`.
     pub(super) fn config(&'a self, file: &'a Path, unit: &'a Path) -> Config<'a> {
         Config { evaluator: self, files: self.files, unit, file }

@@ -81,7 +81,7 @@ impl<'a, 'r> ConfigScope<'a, 'r> {
         let Some(tree) = tree_of(attribute) else { return Type::UNKNOWN };
         let config = Config { file, ..self.config };
         let value = ConfigScope::new(config, self.run).infer(&tree, tree.expression());
-        let is_secret = config.evaluator.causes.is_some()
+        let is_secret = config.evaluator.is_answering()
             && !attribute.is("inputs")
             && secrets::of_file(file, config.files)
                 .iter()
@@ -236,7 +236,7 @@ impl Scope for ConfigScope<'_, '_> {
                     && !files.is_build_product(start, path.as_ref())
             })
         };
-        if evaluator.causes.is_some()
+        if evaluator.is_answering()
             && path.as_str().is_some_and(|path| !path.starts_with('~') && is_missing(path))
         {
             File::Missing
@@ -256,7 +256,7 @@ impl Scope for ConfigScope<'_, '_> {
     /// Lets a search without a result fail in an answer, so that `try` can catch that. It may succeed in a copy.
     fn intercept_call(&mut self, call: &FuncCall, span: Span, problems: &mut Vec<Problem>) -> bool {
         let Config { evaluator, files, unit, .. } = self.config;
-        let is_search = evaluator.causes.is_some()
+        let is_search = evaluator.is_answering()
             && call.name.name.as_str() == "find_in_parent_folders"
             && call.args.len() == 1;
         let Some(name) = call.args.get(0).filter(|_| is_search).and_then(Expression::as_str) else {

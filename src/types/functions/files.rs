@@ -230,8 +230,9 @@ impl Inference<'_> {
         };
         let inferred = template.render(tree, &mut scope);
 
-        for (_, span) in scope.missing {
-            let diagnostic = invalid_template::missing_variable(spans.variables, &position(span));
+        for (name, span) in scope.missing {
+            let diagnostic =
+                invalid_template::missing_variable(spans.variables, &name, &position(span));
             self.fail(certainty, diagnostic);
         }
 

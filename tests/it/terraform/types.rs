@@ -26,7 +26,7 @@ fn messages_contain_neither_files_nor_secrets() {
     let rendering = ("main.tf", "locals { a = templatefile(\"t\", {}) }");
     let variable = ("main.tf", "variable \"v\" {\n  type = number\n  sensitive = true\n}");
     for files in [
-        &[rendering, ("t", "${hunter2}")][..],
+        &[rendering, ("t", "hunter2 ${name}")][..],
         &[rendering, ("t", "${hunter2 hunter2}")],
         &[rendering, ("t", r#"${"hunter2" + 1}"#)],
         &[("main.tf", r#"locals { a = upper(sensitive("hunter2")) + 1 }"#)],

@@ -37,29 +37,24 @@ pub mod config;
 mod db;
 pub mod diagnostic;
 mod diff;
-pub mod edit;
 pub mod eval;
 pub mod fmt;
-mod full_diagnostic;
 mod id;
 pub mod languages;
 pub mod lint;
+mod lint_files;
 #[path = "../lints/mod.rs"]
 pub mod lints;
 mod migration;
 mod nomad;
-mod omission;
 mod packer;
 mod path;
 #[cfg(target_family = "wasm")]
 mod playground;
 pub mod project;
 mod providers;
-mod redact;
 pub mod report;
 pub mod rootform;
-mod rules;
-mod run_names;
 pub mod schema;
 #[cfg(not(target_family = "wasm"))]
 pub mod server;
@@ -75,5 +70,10 @@ mod terragrunt;
 pub mod text;
 mod types;
 mod version;
+
+/// Changes to a text: an [`Edit`](edit::Edit) replaces a range of bytes, and a [`Fix`](edit::Fix) has several edits.
+pub mod edit {
+    pub use crate::diagnostic::edit::{Edit, Fix, Safety, apply};
+}
 
 use lints::messages;

@@ -2,7 +2,7 @@
 
 use crate::analysis::TextPass;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::lint::declare_lint;
 use crate::span::Span;
 
@@ -35,7 +35,7 @@ pub fn check(text: &str, _protected: &[Span], out: &mut Vec<Diagnostic>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::edit::apply;
+    use crate::diagnostic::edit::apply;
 
     #[test]
     fn only_a_mark_at_the_start_is_reported() {

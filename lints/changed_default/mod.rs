@@ -1,12 +1,12 @@
 //! `changed-default`: an argument that is not set, and whose default changes with an upgrade of its provider.
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::full::FullDiagnostic;
 use crate::lint::declare_lint;
+use crate::lint_files::migrations::{Migration, of_provider};
 use crate::migration::{Match, is_fixable_block, matches_in, name_of};
 use crate::providers::Upgrade;
-use crate::rules::migrations::{Migration, of_provider};
 use crate::syntax::document::Node;
 use crate::terraform::ignore_changes::may_cover;
 use crate::terraform::model::Declaration;

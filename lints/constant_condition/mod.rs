@@ -1,7 +1,7 @@
 //! `constant-condition`: a `where` or `assert` condition that is constant, or has a constant part.
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::Safety;
+use crate::diagnostic::edit::Safety;
 use crate::lint::declare_lint;
 use crate::rootform::condition::{Observation, Part, Term};
 use crate::rootform::expression::{Expr, Kind};

@@ -6,7 +6,7 @@ mod found;
 
 use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix, Safety};
+use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::eval::{StaticFault, source_string};
 use crate::languages::{Language, Semantics};
 use crate::lint::declare_lint;

@@ -3,7 +3,7 @@
 use super::NAME;
 use super::messages::deprecated;
 use crate::diagnostic::Diagnostic;
-use crate::full_diagnostic::UnitDiagnostic;
+use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::{FileId, Id};
 use crate::terraform::model::{Declaration, Module, Place, Selector, SymbolKind};
 use crate::terraform::pass::ModuleContext;

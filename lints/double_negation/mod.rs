@@ -1,7 +1,7 @@
 //! `double-negation`: a negated negation, such as `!!x`.
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::lint::declare_lint;
 use crate::rootform::condition_syntax::{
     Parent, first_sign, parentheses, spans_lines, walk, without_parentheses,

@@ -2,7 +2,7 @@
 
 use super::unpinned_module::BRANCHES;
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::lint::declare_lint;
 use crate::terraform::model::SourceKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};

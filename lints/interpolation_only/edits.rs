@@ -1,6 +1,6 @@
 //! The edits that remove the wrappers `"${` and `}"` around an expression, and keep the comments in them.
 
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::span::Span;
 use crate::syntax::literal::{breaks_line, span_of, wrapped};
 use crate::syntax::token::{Token, TokenKind};

@@ -9,7 +9,7 @@ mod rootform;
 
 use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix, Safety};
+use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::languages::{Language, Semantics};
 use crate::lint::declare_lint;
 use crate::rootform::passes::SourcePass;

@@ -6,7 +6,7 @@
 use super::edits::{Place, innermost};
 use super::{around_whole_value, is_string};
 use crate::diagnostic::Diagnostic;
-use crate::edit::Safety;
+use crate::diagnostic::edit::Safety;
 use crate::rootform::passes::Source;
 use crate::schema::Value;
 use crate::syntax::document::{Document, ValueRef};

@@ -1,8 +1,8 @@
 //! Messages of `invalid-address`.
 
 pub(crate) use super::NAME;
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Diagnostic, Location};
-use crate::edit::{Edit, Fix};
 use crate::span::{Name, Span};
 
 /// Reports a value that is not the `expected` kind of address.

@@ -4,8 +4,8 @@
 //! Inference finds some of these too, but not those in `try`, whose fallback would silently take over.
 
 use super::messages::{of_former_attribute, of_former_list};
-use crate::edit::{Edit, Fix};
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::full::FullDiagnostic;
 use crate::providers::Member;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};

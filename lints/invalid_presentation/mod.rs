@@ -6,7 +6,7 @@
 mod label;
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::lint::declare_lint;
 use crate::rootform::passes::{Presentation, PresentationPass};
 use crate::rootform::presentation::{Content, SECTIONS};

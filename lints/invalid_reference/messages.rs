@@ -4,7 +4,7 @@ pub(crate) mod terraform;
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::span::{Name, Span};
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{invalid, listed};

@@ -1,8 +1,8 @@
 //! Messages of `invalid-type`.
 
 pub(crate) use super::NAME;
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::suggest::similar_name;
 

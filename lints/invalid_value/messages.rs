@@ -2,7 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::span::Span;
 use crate::text::{self, listed, shorten};
 use std::fmt::Arguments;

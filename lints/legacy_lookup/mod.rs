@@ -2,7 +2,7 @@
 
 use crate::analysis::{UnitContext, UnitPass};
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix, Safety};
+use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::syntax::document::ValueTree;

@@ -3,8 +3,8 @@
 use super::unpinned_provider::other_source_in_caller;
 use super::unpinned_provider::uses::used_providers;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix, Safety};
-use crate::full_diagnostic::UnitDiagnostic;
+use crate::diagnostic::edit::{Edit, Fix, Safety};
+use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::providers::{address, is_built_in, main_address};

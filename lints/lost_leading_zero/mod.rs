@@ -1,7 +1,7 @@
 //! `lost-leading-zero`: a number such as `0123` where a string is needed, which becomes `"123"`.
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::span::Span;

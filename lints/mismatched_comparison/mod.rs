@@ -2,7 +2,7 @@
 
 use crate::analysis::{UnitContext, UnitPass};
 use crate::diagnostic::Diagnostic;
-use crate::edit::Fix;
+use crate::diagnostic::edit::Fix;
 use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::span::Span;

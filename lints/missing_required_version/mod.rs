@@ -2,7 +2,7 @@
 
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
-use crate::edit::Fix;
+use crate::diagnostic::edit::Fix;
 use crate::id::{FileId, Id};
 use crate::lint::{TflintComments, declare_lint};
 use crate::schema::insertion::Position;

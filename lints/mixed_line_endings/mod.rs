@@ -2,7 +2,7 @@
 
 use crate::analysis::TextPass;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::lint::declare_lint;
 use crate::span::Span;
 use memchr::memchr;
@@ -74,7 +74,7 @@ fn breaks<'a>(text: &'a str, protected: &'a [Span]) -> impl Iterator<Item = Span
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::edit::apply;
+    use crate::diagnostic::edit::apply;
 
     fn found(text: &str, protected: &[Span]) -> Option<Diagnostic> {
         let mut out = Vec::new();

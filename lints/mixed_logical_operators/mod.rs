@@ -1,7 +1,7 @@
 //! `mixed-logical-operators`: `&&` and `||` without parentheses, as in `a && b || c`.
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::lint::declare_lint;
 use crate::rootform::condition_syntax::{Parent, walk};
 use crate::rootform::expression::{Binary, Expr, Kind, Operator};

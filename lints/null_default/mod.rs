@@ -6,7 +6,7 @@
 mod places;
 
 use crate::diagnostic::Diagnostic;
-use crate::full_diagnostic::UnitDiagnostic;
+use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::DeclarationId;
 use crate::lint::declare_lint;
 use crate::messages::failed_validation;

@@ -1,7 +1,7 @@
 //! `ordering-non-number`: an ordering comparison with a string or boolean.
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::lint::declare_lint;
 use crate::rootform::expression::Kind;
 use crate::rootform::passes::{ConditionKind, Source, SourcePass};

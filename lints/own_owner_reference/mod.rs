@@ -1,8 +1,8 @@
 //! `own-owner-reference`: an unnecessary dialect name, as in `acme.concept.x` in the dialect
 //! `acme`.
 
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::edit::{Edit, Fix};
 use crate::lint::declare_lint;
 use crate::rootform::passes::{RootContext, RootPass};
 use crate::rootform::root::{Key, Root};

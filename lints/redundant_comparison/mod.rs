@@ -1,7 +1,7 @@
 //! `redundant-comparison`: a comparison that is implied by another one, or implies it.
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::Safety;
+use crate::diagnostic::edit::Safety;
 use crate::lint::declare_lint;
 use crate::rootform::condition::{Observation, Part, Term};
 use crate::rootform::expression::Operator;

@@ -1,7 +1,7 @@
 //! `redundant-default`: an attribute that is set to its default.
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::Fix;
+use crate::diagnostic::edit::Fix;
 use crate::lint::declare_lint;
 use crate::rootform::passes::{Source, SourcePass};
 use crate::rootform::typing::{Report, static_json, static_native};

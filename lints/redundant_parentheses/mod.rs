@@ -3,7 +3,7 @@
 pub(crate) mod messages;
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::Fix;
+use crate::diagnostic::edit::Fix;
 use crate::lint::declare_lint;
 use crate::rootform::condition_syntax::{
     Parent, parentheses, spans_lines, walk, without_parentheses,

@@ -4,7 +4,7 @@
 mod rootform;
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::lint::declare_lint;
 use crate::rootform::passes::SourcePass;
 use crate::span::Span;

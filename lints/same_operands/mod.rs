@@ -1,7 +1,7 @@
 //! `same-operands`: both sides of an operator are the same expression.
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::Safety;
+use crate::diagnostic::edit::Safety;
 use crate::lint::declare_lint;
 use crate::rootform::condition::{Observation, Part};
 use crate::rootform::expression::{Binary, Expr, Operator};

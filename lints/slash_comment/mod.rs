@@ -2,7 +2,7 @@
 
 use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::languages::{Language, Semantics};
 use crate::lint::declare_lint;
 use crate::span::Span;

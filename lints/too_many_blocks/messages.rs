@@ -2,7 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::text::{counted, in_body};
 

@@ -1,7 +1,7 @@
 //! `undeclared-endpoint`: target of a link without `identity` or `endpoint`.
 
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
-use crate::edit::{Edit, Fix};
 use crate::lint::declare_lint;
 use crate::rootform::passes::{RootContext, RootPass};
 use crate::rootform::root::{Emitted, Root, RuleIndex};

@@ -1,8 +1,8 @@
 //! Messages of `undeclared-identity`.
 
 pub(crate) use super::NAME;
+use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, Location};
-use crate::edit::Edit;
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::text::listed;

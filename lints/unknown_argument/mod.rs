@@ -4,7 +4,7 @@ pub(crate) mod messages;
 
 use super::unknown_symbol::terraform::check_interface_name;
 use crate::diagnostic::Diagnostic;
-use crate::full_diagnostic::UnitDiagnostic;
+use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::{FileId, Id};
 use crate::lint::declare_lint;
 use crate::suggest::Budget;

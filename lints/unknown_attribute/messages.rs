@@ -2,7 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::span::{Name, Span};
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{in_body, listed, quoted};

@@ -4,7 +4,7 @@
 pub(crate) mod messages;
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::lint::declare_lint;
 use crate::messages::unknown_match_type::{impossible, is_impossible};
 use crate::providers::Kind;

@@ -2,7 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::suggest::did_you_mean;
 use crate::text::{counted, on_one_line, with_article};

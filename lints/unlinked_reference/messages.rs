@@ -1,8 +1,8 @@
 //! Messages of `unlinked-reference`.
 
 pub(crate) use super::NAME;
+use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, Location};
-use crate::edit::Edit;
 use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::text::listed;

@@ -1,6 +1,6 @@
 //! The fix that takes the source and the version of a provider from the lock file.
 
-use crate::edit::Fix;
+use crate::diagnostic::edit::Fix;
 use crate::id::FileId;
 use crate::providers::{is_built_in, main_address};
 use crate::schema::insertion::{Position, block_around, insert_into};

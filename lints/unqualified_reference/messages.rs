@@ -2,7 +2,7 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::span::Span;
 
 /// Reports a reference without a dialect in a policy, such as `concept.function`. `owner` is the only dialect

@@ -4,7 +4,7 @@ mod null_guards;
 
 use crate::config::terraform::{Pin, Tool};
 use crate::diagnostic::Diagnostic;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::span::Span;

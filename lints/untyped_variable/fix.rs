@@ -1,8 +1,8 @@
 //! The fix that gives a variable the type of its default, or the one to which all uses convert it.
 
 use super::uses::{Primitive, SimpleType, Uses, Verdict};
-use crate::edit::Fix;
-use crate::full_diagnostic::UnitDiagnostic;
+use crate::diagnostic::edit::Fix;
+use crate::diagnostic::full::UnitDiagnostic;
 use crate::schema::insertion::{Position, insert_into};
 use crate::terraform::evaluation::{KnownInputs, known_inputs};
 use crate::terraform::model::{Declaration, Role};

@@ -2,8 +2,8 @@
 
 use super::comments::with_own_comments;
 use super::effects::{data_source_has_effect, may_fail};
-use crate::edit::{Edit, Fix};
-use crate::full_diagnostic::UnitDiagnostic;
+use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::full::UnitDiagnostic;
 use crate::schema::removal::removal_with_comments;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::literal::is_trivia;

@@ -3,11 +3,11 @@
 //! The report is at the reference to the resource, although the argument that takes it can be in another module.
 
 use super::NAME;
+use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Location};
-use crate::edit::{Edit, Fix};
-use crate::full_diagnostic::FullDiagnostic;
+use crate::lint_files::migrations::{Migration, OtherAttribute, of_provider};
 use crate::migration::{is_fixable_block, matches_in_sources};
-use crate::rules::migrations::{Migration, OtherAttribute, of_provider};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, Module, Sources, callers, local_calls, reachable};
@@ -196,7 +196,7 @@ fn report(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rules::migrations::FILES;
+    use crate::lint_files::migrations::FILES;
 
     #[test]
     fn all_types_of_migrations_are_listed() {

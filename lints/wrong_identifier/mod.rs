@@ -3,7 +3,7 @@
 mod changed;
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::Fix;
+use crate::diagnostic::edit::Fix;
 use crate::lint::declare_lint;
 use crate::providers::{Format, Member};
 use crate::span::Span;

@@ -2,10 +2,10 @@
 
 use super::Analyzer;
 use crate::db::{Derived, Files, ParsedFile};
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::Omissions;
 use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
-use crate::full_diagnostic::FullDiagnostic;
 use crate::languages::FileType;
-use crate::omission::Omissions;
 use crate::span::Span;
 use foldhash::HashMap;
 use std::any::Any;

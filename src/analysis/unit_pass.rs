@@ -2,7 +2,7 @@
 
 use super::{Pass, Passes};
 use crate::diagnostic::Diagnostic;
-use crate::full_diagnostic::UnitDiagnostic;
+use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::FileId;
 use crate::languages::Family;
 use crate::languages::literal_json::literal_values;

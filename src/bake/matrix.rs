@@ -2,8 +2,8 @@
 
 use super::BAKE;
 use super::targets::{NAME_RULE, is_valid_name};
+use crate::diagnostic::omission::OmissionKind;
 use crate::messages::{invalid_value, missing_companion, wrong_type};
-use crate::omission::OmissionKind;
 use crate::table_checker::{Checker, Item};
 use crate::types::{
     Field, Functions, Problem, Reference, Scope, Type, infer_attribute, known_parts,

@@ -3,7 +3,7 @@
 
 use super::Novelty;
 use crate::diagnostic::Level;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::lint::is_syntax_error;
 use crate::span::Span;
 use crate::syntax::document::Document;

@@ -7,13 +7,13 @@ use super::status::Status;
 use crate::config::{ConfigChoice, ConfigError, FILE_NAME, Globs};
 use crate::languages::FileType;
 use crate::lint::Level;
+use crate::lint_files::custom::CustomLint;
 use crate::project::{
     Fixes, OpenError, Overrides, Problem, Project, RunOptions, SkippedFile, Stdin, Text,
     secrets_in_configuration,
 };
 use crate::report::unchecked::Unchecked;
 use crate::report::{self, LabeledSpan};
-use crate::rules::custom::CustomLint;
 use crate::source::text::strip_bom;
 use crate::syntax::comments::without_comments;
 use crate::text::quoted;

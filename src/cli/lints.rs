@@ -7,9 +7,9 @@ use super::status::Status;
 use super::table::{self, Align};
 use crate::languages::Family;
 use crate::lint::{Declaration, Lint, Scope};
+use crate::lint_files::custom::CustomLint;
 use crate::lints::{ALL, CATALOGUE};
 use crate::project::RunOptions;
-use crate::rules::custom::CustomLint;
 use crate::text::on_one_line;
 use serde::Serialize;
 

@@ -5,9 +5,9 @@
 
 use super::output::Output;
 use super::status::Status;
+use crate::lint_files::custom::CustomLint;
 use crate::report::order::by_importance;
 use crate::report::{Counts, FileReport, NotChecked, OutputFormat, Reporter, Root, Style};
-use crate::rules::custom::CustomLint;
 use crate::source::sentence;
 use crate::source::temp_file::{directory_of, write_whole};
 use clap::ValueEnum;

@@ -50,7 +50,7 @@ impl Statistics {
 mod tests {
     use super::*;
     use crate::diagnostic::Diagnostic;
-    use crate::edit::{Edit, Fix, Safety};
+    use crate::diagnostic::edit::{Edit, Fix, Safety};
     use crate::span::Span;
 
     #[test]

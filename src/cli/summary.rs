@@ -1,7 +1,7 @@
 //! The last lines of `rf lint` and `rf check`.
 
 use super::output::Output;
-use crate::omission::{Omission, OmissionKind, Totals};
+use crate::diagnostic::omission::{Omission, OmissionKind, Totals};
 use crate::report::{Counts, omissions};
 use crate::text::{counted, on_one_line};
 use std::path::PathBuf;

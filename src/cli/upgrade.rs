@@ -8,9 +8,9 @@ use super::files::{
 use super::output::Output;
 use super::status::Status;
 use crate::config::Globs;
+use crate::diagnostic::omission::OmissionKind;
 use crate::lint::Level;
 use crate::lints::changed_default;
-use crate::omission::OmissionKind;
 use crate::project::upgrade::{LINTS, Upgraded};
 use crate::project::{LintOverrides, Project};
 use crate::providers::{Options, Upgrade, original};

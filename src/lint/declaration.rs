@@ -3,8 +3,8 @@
 use super::Group;
 use crate::analysis::{LintOptions, Options, Pass};
 use crate::config::OptionEntry;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::full_diagnostic::FullDiagnostic;
 use crate::languages::Family;
 use crate::lints::{CATALOGUE, renamed};
 use foldhash::HashMap;

@@ -2,9 +2,9 @@
 //! suppressed.
 
 use super::{Directives, UnusedSuppression};
+use crate::diagnostic::edit::Safety;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::edit::Safety;
-use crate::full_diagnostic::FullDiagnostic;
 use crate::messages::{duplicate_attribute, duplicate_object_key};
 use crate::span::Span;
 use foldhash::HashMap;

@@ -1,7 +1,7 @@
 //! Choosing the fixes that can be applied together, in one text or in several files.
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Safety, apply};
+use crate::diagnostic::edit::{Edit, Safety, apply};
 use crate::sort;
 use crate::span::Span;
 use std::cmp::Reverse;
@@ -135,7 +135,7 @@ fn touch(a: Span, b: Span) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::edit::Fix;
+    use crate::diagnostic::edit::Fix;
 
     /// Returns the text after fixes of these lints, each of which replaces one span.
     fn fixed(fixes: &[(&'static str, Safety, (usize, usize), &str)]) -> Option<String> {

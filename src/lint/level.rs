@@ -2,8 +2,8 @@
 
 use super::{Declaration, Group};
 use crate::diagnostic::{Diagnostic, Level, Severity};
+use crate::lint_files::custom::CustomLint;
 use crate::lints;
-use crate::rules::custom::CustomLint;
 use std::fmt;
 
 /// Names that refer to many lints, but are not a [`Group`].

@@ -1,8 +1,8 @@
 //! The lints that `--select` and `--ignore` choose.
 
 use super::{Declaration, Group, Level, LevelError, Levels, LintSet};
+use crate::lint_files::custom::CustomLint;
 use crate::lints;
-use crate::rules::custom::CustomLint;
 
 /// The lints to run. The default is all.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

@@ -7,9 +7,9 @@ use crate::analysis::{CountsErrors, Options, Passes};
 use crate::config::{Config, ConfigError, FILE_NAME, LoadedConfig};
 use crate::db::{Derived, Files};
 use crate::lint::{self, Declaration, Level, LevelError, Levels, LintSet, Selection, known_names};
+use crate::lint_files::custom::CustomLint;
 use crate::lints;
 use crate::path::in_current_directory;
-use crate::rules::custom::CustomLint;
 use std::path::Path;
 use std::sync::Arc;
 

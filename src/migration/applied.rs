@@ -1,8 +1,8 @@
 //! Recognizes the results of migrations in code that an earlier run, or a person, has migrated.
 
 use super::setting::Setting;
-use crate::rules::custom::{BlockSchema, Header, KnownBlock, nested};
-use crate::rules::migrations::{Destination, Migration};
+use crate::lint_files::custom::{BlockSchema, Header, KnownBlock, nested};
+use crate::lint_files::migrations::{Destination, Migration};
 use crate::syntax::document::Node;
 use crate::terraform::model::Sources;
 use crate::version::Version;

@@ -3,9 +3,9 @@
 use super::refusal::{Attempt, OrRefuse, Refusal};
 use super::rewriter::{Rewriter, Rule};
 use super::setting::comments_in;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::eval::Number;
-use crate::rules::migrations::{Need, NewValue, OtherAttribute};
+use crate::lint_files::migrations::{Need, NewValue, OtherAttribute};
 use crate::schema::bundle::literal;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};

@@ -1,6 +1,6 @@
 //! Pieces of a new body. They are not indented until the whole text is formatted.
 
-use crate::edit::{Edit, apply};
+use crate::diagnostic::edit::{Edit, apply};
 use crate::fmt::canonical::Options;
 use crate::fmt::{Formatted, Formatter};
 use crate::languages::FileType;

@@ -2,7 +2,7 @@
 
 use super::setting::{name_of, name_span};
 use crate::diagnostic::Location;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::document::Node;

@@ -2,7 +2,7 @@
 
 use super::fragment::indented;
 use super::refusal::{Attempt, Refusal};
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::lint::comment_allows;
 use crate::schema::removal::removal_with_comments;
 use crate::source::text::{indent_at, line_break};

@@ -8,7 +8,7 @@ use super::setting::{
     Setting, comments_in, extent_with_comments, heading_of, inside_of, name_of,
     removals_with_headings, replacement,
 };
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::providers::{Member, flag};
 use crate::span::Span;
 use crate::syntax::document::{Dynamic, Node};

@@ -5,8 +5,8 @@ mod exports;
 mod offsets;
 
 use crate::config::ConfigError;
+use crate::diagnostic::edit::Safety;
 use crate::diagnostic::{Diagnostic, Level};
-use crate::edit::Safety;
 use crate::lint::Declaration;
 use crate::project::{FileDiagnostics, FormatMode, FormatOutcome, Project, RunOptions};
 use crate::sort;

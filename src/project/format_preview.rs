@@ -1,8 +1,8 @@
 //! The first lines of a file that formatting would change, for the text output of `rf check`.
 
 use crate::diagnostic::HIDDEN;
+use crate::diagnostic::full::FormatPreview;
 use crate::diff;
-use crate::full_diagnostic::FormatPreview;
 use crate::report::masked;
 use crate::span::{Span, overlapping};
 use similar::DiffTag;

@@ -1,7 +1,7 @@
 //! Shortens the output on a terminal, so that the probable mistakes of a first run fit on few screens.
 
 use super::{FileReport, unformatted};
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::lint::{Declaration, Group, Level};
 use crate::lints::{unpinned_module, unused_definition};
 use crate::text::counted;

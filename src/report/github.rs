@@ -3,7 +3,7 @@
 use super::omissions::{Notice, description};
 use super::{FileReport, Root, escape, logs};
 use crate::diagnostic::Level;
-use crate::omission::OmissionKind;
+use crate::diagnostic::omission::OmissionKind;
 use crate::source::text::LineIndex;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;

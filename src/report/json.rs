@@ -3,10 +3,10 @@
 use super::related::RelatedLines;
 use super::{Counts, FileReport};
 use crate::diagnostic::Related;
-use crate::edit::{Edit, Safety};
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::edit::{Edit, Safety};
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::Omission;
 use crate::lint::Level;
-use crate::omission::Omission;
 use crate::source::text::LineIndex;
 use crate::span::Span;
 use serde::Serialize;

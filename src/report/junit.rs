@@ -7,7 +7,7 @@ use super::omissions::{Notice, description};
 use super::xml::escaped;
 use super::{FileReport, Root};
 use crate::diagnostic::Diagnostic;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::lint::Level;
 use crate::messages::skipped_file::NAME as SKIPPED;
 use crate::source::text::{LineIndex, Position};

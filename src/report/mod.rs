@@ -42,13 +42,13 @@ pub use root::Root;
 pub use summary::Counts;
 
 use crate::diagnostic::Diagnostic;
-use crate::full_diagnostic::FullDiagnostic;
-use crate::rules::custom::CustomLint;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::lint_files::custom::CustomLint;
 use crate::sort;
 use std::sync::{Arc, OnceLock};
 
+use crate::diagnostic::omission::Omission;
 use crate::lint::{Declaration, Group, Level};
-use crate::omission::Omission;
 use crate::source::raw_bytes::Escapes;
 use crate::span::{Span, merged};
 
@@ -326,7 +326,7 @@ impl Reporter {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::edit::{Edit, Fix, Safety};
+    use crate::diagnostic::edit::{Edit, Fix, Safety};
     use crate::span::Span;
 
     #[test]

@@ -1,7 +1,7 @@
 //! The list and the summary of what a run has not checked.
 
 use crate::diagnostic::Level;
-use crate::omission::{NOT_CHECKED_OUT, NOT_INSTALLED, Omission, OmissionKind, Totals};
+use crate::diagnostic::omission::{NOT_CHECKED_OUT, NOT_INSTALLED, Omission, OmissionKind, Totals};
 use crate::sort;
 use crate::text::{counted, on_one_line, quoted};
 use serde::Serialize;

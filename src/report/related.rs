@@ -2,7 +2,7 @@
 
 use super::FileReport;
 use crate::diagnostic::RelatedFile;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::source::text::LineIndex;
 use foldhash::HashMap;
 use std::sync::Arc;

@@ -5,7 +5,7 @@
 
 use super::escape;
 use super::snippet::{ShownFile, lines_of};
-use crate::edit::{Edit, Fix, Safety};
+use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::sort;
 use annotate_snippets::{Patch, Snippet};
 use std::ops::Range;

@@ -1,7 +1,7 @@
 //! Number of diagnostics in a run, and the summary line.
 
+use crate::diagnostic::edit::Safety;
 use crate::diagnostic::{Diagnostic, Level};
-use crate::edit::Safety;
 use std::fmt;
 use std::ops::AddAssign;
 

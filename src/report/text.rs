@@ -4,8 +4,8 @@
 use super::related::RelatedLines;
 use super::snippet::{Origins, ShownFile, Spot, last_line_of};
 use super::{FileReport, NotedLints, Style, escape, suggestion, unformatted};
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Related, RelatedFile};
-use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::Level;
 use crate::source::text::LineIndex;
 use annotate_snippets::{Annotation, AnnotationKind, Group, Level as Severity, Snippet};

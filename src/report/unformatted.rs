@@ -1,9 +1,9 @@
 //! Files that are not formatted. `rf check` reports each like an error of a lint, but the level cannot be set.
 
 use super::{Style, escape, logs, message};
+use crate::diagnostic::full::FormatPreview;
 use crate::diagnostic::{Diagnostic, Level};
 use crate::fmt::canonical::Rejection;
-use crate::full_diagnostic::FormatPreview;
 use crate::span::Span;
 use crate::text::counted;
 use std::fmt::Write as _;

@@ -3,7 +3,7 @@
 //! In JSON, a parenthesis can be written as an escape sequence.
 
 use super::expression::{Binary, Expr, Kind};
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::span::Span;
 
 /// Parent of an expression.

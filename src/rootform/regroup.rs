@@ -5,7 +5,7 @@
 
 use super::expression::{Expr, Kind, Operator, ParsedExpr, size};
 use super::typing::MAX_BYTES;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::source::text::line_break;
 use crate::span::Span;
 

@@ -3,7 +3,7 @@
 use super::match_body::{Fault, names};
 use super::{Block as BlockSchema, Body, Labels, Schema};
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::messages::invalid_label::{self, Correction, Expected};
 use crate::messages::unknown_attribute::{self, Alternatives, Hint};
 use crate::messages::{

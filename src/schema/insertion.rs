@@ -1,6 +1,6 @@
 //! The edits that add an item to a block, or to the object in an attribute.
 
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::source::text::{indent_at, line_break};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};

@@ -20,7 +20,7 @@ pub mod meta_schema;
 pub mod recover;
 /// Keeping sensitive values out of diagnostics.
 pub mod redact {
-    pub use crate::redact::hide;
+    pub use crate::diagnostic::redact::hide;
 }
 pub(crate) mod insertion;
 pub(crate) mod misspellings;

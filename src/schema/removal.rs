@@ -3,7 +3,7 @@
 //! The formatter moves comments together with the items next to them. An item is therefore not
 //! removed if a comment belongs to it, or if a comment could end up next to another item.
 
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::source::text::strip_bom;
 use crate::span::Span;
 use crate::syntax::document::{Document, ValueRef};
@@ -202,7 +202,7 @@ fn body_start(tokens: &[Token], at: usize) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::edit::apply;
+    use crate::diagnostic::edit::apply;
     use crate::syntax::native::Reader;
 
     /// Returns `text` without the item written as `item`.

@@ -4,8 +4,8 @@ use super::dispatch::Failure;
 use super::options::FIX_ALL;
 use super::required;
 use super::session::{Opened, Session};
+use crate::diagnostic::edit::{Safety, apply};
 use crate::diagnostic::{Diagnostic, Level};
-use crate::edit::{Safety, apply};
 use crate::lint::is_syntax_error;
 use crate::span::Span;
 use gen_lsp_types::{

@@ -5,8 +5,8 @@ use super::pages;
 use super::positions::Positions;
 use super::session::{Folder, Session, View};
 use crate::config::ConfigError;
+use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, Level, Related};
-use crate::edit::Edit;
 use crate::lint::{Declaration, Group};
 use gen_lsp_types::{
     Code, DiagnosticRelatedInformation, DiagnosticSeverity, DiagnosticTag, Location, Message,

@@ -3,7 +3,7 @@
 use super::session::{Opened, Session};
 use super::syntax::Syntax;
 use crate::config::FmtSettings;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::fmt::skip::skips_file;
 use crate::span::Span;
 use crate::syntax::comments::above;

@@ -5,7 +5,7 @@ use super::loops::Loops;
 use super::session::{Opened, Session, View};
 use super::syntax::Syntax;
 use super::{links, sync};
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::project::{FileEdits, FileOccurrences, Project};
 use crate::symbol::{Occurrence, Role, Symbol};
 use gen_lsp_types::{

@@ -1,7 +1,7 @@
 //! Conversion between byte offsets and the positions of the protocol, in the negotiated encoding.
 
+use crate::diagnostic::edit::{Edit, apply};
 use crate::diff;
-use crate::edit::{Edit, apply};
 use crate::source::text::floor_char_boundary;
 use crate::span::Span;
 use gen_lsp_types::{Position, PositionEncodingKind, Range, TextEdit};

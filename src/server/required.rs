@@ -5,7 +5,7 @@ use super::place::Place;
 use super::session::Opened;
 use super::syntax::Syntax;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::{missing_attribute, too_few_blocks};
 use crate::schema::types::Type;
 use crate::schema::{Item, Labels};

@@ -3,12 +3,12 @@
 use super::{Item, Mention, Names, Tool, UnitItems};
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
-use crate::full_diagnostic::UnitDiagnostic;
+use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::omission::{OmissionKind, Omissions};
 use crate::id::{FileId, Id};
 use crate::messages::{
     invalid_value, missing_attribute, unknown_block, value_not_permitted, wrong_type,
 };
-use crate::omission::{OmissionKind, Omissions};
 use crate::schema::Labels;
 use crate::schema::built_in::from_table;
 use crate::schema::find::Subject;

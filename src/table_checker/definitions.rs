@@ -3,8 +3,8 @@
 use super::names::Definition;
 use super::{Checker, Item, Kind, Repeats};
 use crate::analysis::cycles::find_cycles;
+use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::{Location, RelatedFile};
-use crate::full_diagnostic::UnitDiagnostic;
 use crate::id::FileId;
 use crate::messages::{duplicate_definition, reference_cycle, unused_definition};
 use foldhash::HashSet;

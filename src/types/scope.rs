@@ -7,7 +7,7 @@ use super::functions::Functions;
 use super::marks::Marks;
 use super::template_file::TemplateFile;
 use super::value::Type;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
 use hcl_edit::expr::{Expression, FuncCall};

@@ -6,9 +6,9 @@
 use super::{Overrides, Project};
 use crate::db::ParsedFile;
 use crate::languages::FileType;
+use crate::lint_files::custom::Header;
+use crate::lint_files::migrations::{Change, FILES, Migration, of_member};
 use crate::providers::{Catalog, Kind, Leaf, Member, Options, Provider, Upgrade, flag};
-use crate::rules::custom::Header;
-use crate::rules::migrations::{Change, FILES, Migration, of_member};
 use crate::syntax::document::Node;
 use crate::types::{Collection, Type, infer_constant};
 use rayon::prelude::*;

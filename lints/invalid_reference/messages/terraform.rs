@@ -2,7 +2,7 @@
 
 use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::edit::Fix;
+use crate::diagnostic::edit::Fix;
 use crate::span::Span;
 
 /// Reports a single name that is not defined. `is_interpolated` says whether it directly follows `${`.

@@ -2,7 +2,7 @@
 
 use super::{Uses, files_to_search, home, unit_members};
 use crate::db::{Files, ParsedFile, parent};
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::sort;
 use crate::source::text::LineIndex;
 use crate::span::Span;

@@ -3,7 +3,7 @@
 
 use super::Document;
 use super::gap::{Gaps, begins_blank, blank_lines};
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::span::Span;
 use std::ops::Range;
 

@@ -4,7 +4,7 @@
 use super::order::RootformOrder;
 use super::{Rejection, verify};
 use crate::config::Style;
-use crate::edit::{Edit, apply};
+use crate::diagnostic::edit::{Edit, apply};
 use crate::fmt::MAX_ROUNDS;
 use crate::fmt::layout::Scratch;
 use crate::rootform::bodies::{SourceBody, bodies};

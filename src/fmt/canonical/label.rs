@@ -1,7 +1,7 @@
 //! Adds quotes to labels of blocks: `rule subnet {` becomes `rule "subnet" {`.
 
 use super::Document;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::syntax::escape::in_quotes;
 use crate::syntax::literal::unescape;
 use crate::syntax::token::TokenKind as T;

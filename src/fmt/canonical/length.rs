@@ -2,7 +2,7 @@
 //! exceeds the limit when it is formatted stays as it was, with the block that it is aligned with.
 
 use super::Document;
-use crate::edit::{Edit, apply};
+use crate::diagnostic::edit::{Edit, apply};
 use crate::rootform::expression::parse_native;
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::typing::MAX_BYTES;

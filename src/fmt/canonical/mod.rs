@@ -32,7 +32,7 @@ pub use crate::config::FmtSettings as Options;
 use super::document::Document;
 use super::{MAX_ROUNDS, gap, layout, skip};
 use crate::config::{BlankLines, Style};
-use crate::edit::apply;
+use crate::diagnostic::edit::apply;
 use crate::fmt::read_result;
 use crate::rootform::grammar::{STRUCTURE, Structure};
 use crate::syntax::native::Reader;

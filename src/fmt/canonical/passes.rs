@@ -4,7 +4,7 @@
 //! comments around an expression are not part of its node.
 
 use super::meaning::Tree;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::eval::static_string;
 use crate::span::Span;
 use crate::syntax::escape::in_quotes;

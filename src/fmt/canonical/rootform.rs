@@ -8,7 +8,7 @@ use super::passes::{as_integer, integers, literal, unwrap};
 use super::skip::is_skipped;
 use super::suppressed::Suppressed;
 use super::value::Field;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::schema::{BodyId, Schema, Value};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind as T};

@@ -9,7 +9,7 @@ use super::passes::unwrap;
 use super::suppressed::Suppressed;
 use super::value::{Field, spans_lines};
 use super::{Document, Rejection, label};
-use crate::edit::{Edit, apply};
+use crate::diagnostic::edit::{Edit, apply};
 use crate::fmt::read_result;
 use crate::schema::Value;
 use crate::syntax::lexer::lex;

@@ -4,7 +4,7 @@
 
 use super::Document;
 use super::meaning::{Tree, meaning};
-use crate::edit::{Edit, apply};
+use crate::diagnostic::edit::{Edit, apply};
 use crate::schema::Value;
 use crate::span::Span;
 use crate::syntax::lexer::lex;

@@ -1,7 +1,7 @@
 //! Step 4 of the full style: no blank lines in a row or at the edge of a body, and one between top-level blocks.
 
 use super::lines::Line;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::fmt::document::Document;
 use crate::fmt::gap::{Gaps, blank_lines};
 use crate::fmt::skip::skipped_lines;

@@ -8,7 +8,7 @@ use super::brackets::{Bracket, Clauses, Item, Kind};
 use super::expressions::{Expressions, Place, Shape};
 use super::lines::{Line, skip_template};
 use super::row::{self, Columns, Opened, Parent, Row};
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::sort;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::TokenKind as T;

@@ -27,7 +27,7 @@ pub(super) use verify::Contents;
 
 use super::canonical::ending::with_final_line_break;
 use super::document::Document;
-use crate::edit::{Edit, apply};
+use crate::diagnostic::edit::{Edit, apply};
 use crate::syntax::token::TokenKind as T;
 use brackets::Brackets;
 use lines::Line;

@@ -2,7 +2,7 @@
 
 use super::Attribute;
 use super::brackets::{Bracket, Item, Kind};
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::fmt::document::Document;
 use crate::syntax::token::TokenKind as T;
 

@@ -1,7 +1,7 @@
 //! Rows: the lines that a long line would be split into, and their widths.
 
 use super::brackets::Bracket;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::fmt::document::Document;
 use std::ops::Range;
 

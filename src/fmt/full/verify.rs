@@ -1,7 +1,7 @@
 //! Checks that a step of the full style has only changed punctuation and line breaks.
 
 use super::{Attribute, tree};
-use crate::edit::{Edit, apply};
+use crate::diagnostic::edit::{Edit, apply};
 use crate::fmt::canonical::Rejection;
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;

@@ -7,7 +7,7 @@ use super::parse::Target;
 use super::spans::{InnerSpans, OuterSpans, first_byte};
 use super::{Allow, Directives, Name, tflint};
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::lint::is_syntax_error;
 use crate::messages::unused_allow::{self, Reason};
 use crate::span::Span;

@@ -3,7 +3,7 @@
 use super::Declaration;
 use super::parse::{Scope, skip_blanks};
 use super::tflint;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::languages::FileType;
 use crate::source::text::{BOM, has_bom};
 use crate::span::Span;

@@ -3,7 +3,7 @@
 use super::format::{self, SkipPlacement};
 use super::parse::{Scope, parse_comment};
 use super::{Cover, Directives};
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::fmt::skip::Skip;
 use crate::span::Span;
 use crate::syntax::directives::CommentPosition;

@@ -29,7 +29,7 @@ pub(crate) use tflint::TflintComments;
 
 use super::Declaration;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Safety};
+use crate::diagnostic::edit::{Edit, Safety};
 use crate::fmt::skip;
 use crate::messages::unknown_directive;
 use crate::span::Span;

@@ -22,7 +22,7 @@ use super::cursor::TokenCursor;
 use super::format::{self, SkipPlacement};
 use super::parse::Scope;
 use super::{Cover, Directives, parse, tflint};
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::fmt::skip::{Skip, applies_to_item};
 use crate::source::text::{BOM, has_bom};
 use crate::span::Span;

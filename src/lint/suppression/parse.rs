@@ -5,9 +5,9 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::{Declaration, Group};
+use crate::lint_files::custom::CustomLint;
 use crate::lints;
 use crate::messages::unknown_directive;
-use crate::rules::custom::CustomLint;
 use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::syntax::directives::{self, CommentPosition, Directive, MARK};
@@ -289,7 +289,7 @@ pub(super) fn end_of_word(text: &str, offset: usize) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::edit::Fix;
+    use crate::diagnostic::edit::Fix;
 
     fn parse_text(text: &str) -> Option<ParsedDirective> {
         parse_comment(text, CommentPosition::OwnLine, &Span::from, &[]).pop()

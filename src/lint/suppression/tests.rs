@@ -3,7 +3,7 @@
 #![expect(deprecated)]
 
 use super::*;
-use crate::edit::apply;
+use crate::diagnostic::edit::apply;
 use crate::languages::FileType;
 use crate::lint::{Group, Linter};
 

@@ -1,7 +1,8 @@
 //! Chooses the migrations for a setting: the first ones whose results the provider accepts.
 
 use super::{Fixer, Target};
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
+use crate::lint_files::migrations::{Change, Migration};
 use crate::messages::{invalid_value, wrong_type};
 use crate::migration::own::holds;
 use crate::migration::refusal::{Attempt, Refusal};
@@ -9,7 +10,6 @@ use crate::migration::rewriter::{Rewriter, Rule};
 use crate::migration::setting::Setting;
 use crate::migration::to_attribute::takes_objects;
 use crate::providers::{Member, flag};
-use crate::rules::migrations::{Change, Migration};
 use crate::syntax::document::Node;
 use crate::terraform::typing::broken_rules;
 use crate::types::convert;

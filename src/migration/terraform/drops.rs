@@ -1,11 +1,11 @@
 //! Removes the arguments that an ID makes unnecessary, as `private_dns_zone_id` does with `resource_group_name`.
 
 use super::{Fixer, Target};
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
+use crate::lint_files::migrations::{Change, Destination};
 use crate::migration::refusal::{Attempt, Refusal};
 use crate::migration::rewriter::{Rewriter, Rule};
 use crate::migration::setting::Setting;
-use crate::rules::migrations::{Change, Destination};
 use crate::sort;
 use crate::syntax::document::Node;
 use crate::syntax::fingerprint::Fingerprint;

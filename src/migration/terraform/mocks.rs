@@ -4,7 +4,7 @@
 use super::Fixer;
 use super::patch::Edits;
 use crate::db::{Derived, Files, ParsedFile, parent};
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::languages::{FileType, Semantics};
 use crate::migration::refusal::{Attempt, Refusal};
 use crate::migration::setting::line_start;

@@ -2,16 +2,16 @@
 
 use super::choice::Rewrite;
 use super::{Fixer, Target, check_only_definition};
-use crate::edit::{Edit, are_disjoint};
-use crate::full_diagnostic::FileEdits;
+use crate::diagnostic::edit::{Edit, are_disjoint};
+use crate::diagnostic::full::FileEdits;
 use crate::id::FileId;
+use crate::lint_files::migrations::Migration;
 use crate::migration::in_place::title;
 use crate::migration::refusal::{Attempt, OrRefuse, Refusal};
 use crate::migration::rewriter::{Rewriter, Rule};
 use crate::migration::setting::Setting;
 use crate::migration::to_attribute::takes_objects;
 use crate::providers::Kind;
-use crate::rules::migrations::Migration;
 use crate::span::Span;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::NOT_BY_HAND;

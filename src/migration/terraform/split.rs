@@ -3,14 +3,14 @@
 
 use super::patch::{Edits, Patch};
 use super::{Fixer, Target};
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::id::Id;
+use crate::lint_files::migrations::{self, Companion, Destination, Migration};
 use crate::migration::fragment::{Fragment, indented};
 use crate::migration::in_place::check_not_set;
 use crate::migration::refusal::{Attempt, OrRefuse, Refusal};
 use crate::migration::rewriter::{Rewriter, Rule};
 use crate::migration::setting::{Setting, extent_with_comments, name_of, removals};
-use crate::rules::migrations::{self, Companion, Destination, Migration};
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::ignore_changes::may_cover;

@@ -2,8 +2,8 @@
 
 use super::{Fixer, Target};
 use crate::db::Files;
+use crate::lint_files::migrations::Migration;
 use crate::migration::refusal::{Attempt, Refusal};
-use crate::rules::migrations::Migration;
 use crate::terraform::model::{Module, callers, reachable};
 use crate::terraform::providers::{Locks, usage};
 use crate::terraform::purpose::may_rely_on_lock_file;

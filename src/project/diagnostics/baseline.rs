@@ -9,7 +9,7 @@ use super::superseded::OtherReports;
 use crate::analysis::FileReport;
 use crate::baseline::{Baseline, FILE_NAME, Key, Novelty, Pairing, pair};
 use crate::db::{Files, ParsedFile, parent};
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::lint::Level;
 use crate::project::Project;
 use crate::project::check::results::CheckedFile;

@@ -2,10 +2,10 @@
 //! unused, or an entry of the baseline fixed.
 
 use crate::db::ParsedFile;
+use crate::diagnostic::omission::OmissionKind;
 use crate::languages::{Family, Semantics};
 use crate::lint::{Declaration, Group, ReportedFor};
 use crate::messages::{invalid_schema, legacy_file_name, unresolved_schema};
-use crate::omission::OmissionKind;
 use crate::project::Project;
 use crate::project::check::results::CheckedFile;
 use crate::project::file::File;

@@ -1,8 +1,8 @@
 //! Collects the omissions of a run: the checks that could not run for the requested files, and why.
 
 use super::unused_settings;
+use crate::diagnostic::omission::{Omission, OmissionKind};
 use crate::languages::{FileType, Semantics};
-use crate::omission::{Omission, OmissionKind};
 use crate::path::is_hidden;
 use crate::project::discovery::discover::by_path;
 use crate::project::file::{File, State};

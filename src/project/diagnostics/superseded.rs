@@ -1,7 +1,7 @@
 //! Keeps suppressions and baselines working for a mistake that has two possible places, such as a wrong value
 //! and its variable. It is reported at one of them, and the report at the other is *superseded*.
 
-use crate::full_diagnostic::{FullDiagnostic, Precedence};
+use crate::diagnostic::full::{FullDiagnostic, Precedence};
 use crate::project::Project;
 use crate::project::check::results::CheckedFile;
 use crate::project::file::File;

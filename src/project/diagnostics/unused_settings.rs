@@ -3,12 +3,12 @@
 
 use crate::config::LoadedConfig;
 use crate::db::{EntryKind, Files, ParsedFile};
+use crate::diagnostic::omission::{Omission, OmissionKind};
 use crate::lint::custom::{CustomLints, grammar_of};
 use crate::lint::{CancelledEntry, CancelledPart, cancelled_entries};
-use crate::omission::{Omission, OmissionKind};
+use crate::lint_files::custom::BlockPattern;
 use crate::project::file::File;
 use crate::project::{Project, analyzers};
-use crate::rules::custom::BlockPattern;
 use crate::schema::{BodyId, Schema};
 use crate::suggest::did_you_mean;
 use crate::terraform::environments::declared::unused_names;

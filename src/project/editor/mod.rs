@@ -16,7 +16,7 @@ use crate::analysis::symbols::{Rename, Uses, home, occurrences};
 use crate::config::{FILE_NAME, FmtSettings, Style};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Safety};
+use crate::diagnostic::edit::{Edit, Safety};
 use crate::fmt::{Formatted, Formatter};
 use crate::languages::{FileType, is_template};
 use crate::lint::fix::apply_fixes;

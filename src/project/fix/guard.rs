@@ -3,8 +3,8 @@
 //! It reads the results of the checks before anything is filtered, and also those of files outside of the run. So
 //! no selection of lints or files, no level, no suppression and no baseline hides an error from it.
 
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::full_diagnostic::FullDiagnostic;
 use crate::languages::Semantics;
 use crate::lint::{is_error, is_of_error_lint};
 use crate::project::check::results::CheckedFile;

@@ -4,7 +4,7 @@
 use super::fixer::Fixer;
 use super::{FixSelection, FixSource};
 use crate::diagnostic::Diagnostic;
-use crate::edit::Safety;
+use crate::diagnostic::edit::Safety;
 use crate::languages::{FileType, Semantics};
 use crate::messages::legacy_syntax;
 use crate::project::file::File;

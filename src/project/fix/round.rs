@@ -2,14 +2,14 @@
 
 use super::bisection::{Batch, FixId};
 use super::{FixSelection, FixSource, format_fixed};
-use crate::edit::{Edit, Safety, apply};
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::edit::{Edit, Safety, apply};
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::redact::SecretSource;
 use crate::lint::fix::{Candidate, choose};
 use crate::lint::is_of_error_lint;
 use crate::project::file::File;
 use crate::project::secrets::carried_secrets;
 use crate::project::{Problem, Project, Text};
-use crate::redact::SecretSource;
 use crate::span::Span;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;

@@ -1,8 +1,8 @@
 //! The literals in a secret value, and where they are after fixes or formatting have changed the text.
 
+use crate::diagnostic::edit::Edit;
+use crate::diagnostic::redact::SecretSource;
 use crate::diff;
-use crate::edit::Edit;
-use crate::redact::SecretSource;
 use crate::span::{Span, overlapping};
 use crate::syntax::lexer::lex;
 use crate::syntax::token::{Token, TokenKind};

@@ -20,11 +20,11 @@ pub(super) use redactor::Redactor;
 
 use super::analyzers;
 use crate::db::{Derived, Files, ParsedFile, parent};
+use crate::diagnostic::redact::hide_related_labels;
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::languages::FileType;
 use crate::lint::is_syntax_error;
 use crate::path::in_current_directory;
-use crate::redact::hide_related_labels;
 use crate::source::is_outside;
 use crate::span::{Span, merged};
 use crate::syntax::named_values::literal_arguments;

@@ -2,10 +2,10 @@
 
 use super::{spans_to_hide, whole_text_spans, with_hidden};
 use crate::db::Files;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::redact::{SecretSource, hide_related_labels};
 use crate::diagnostic::{Diagnostic, RelatedFile};
-use crate::full_diagnostic::FullDiagnostic;
 use crate::messages::{unknown_attribute, unknown_function, unknown_symbol};
-use crate::redact::{SecretSource, hide_related_labels};
 use crate::span::{Span, merged};
 use foldhash::HashMap;
 use std::path::Path;

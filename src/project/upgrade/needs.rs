@@ -5,10 +5,10 @@
 
 use crate::db::{Files, parent};
 use crate::lint::is_error;
+use crate::lint_files::migrations::of_provider;
 use crate::migration::release_needed_by;
 use crate::project::Project;
 use crate::providers::Upgrade;
-use crate::rules::migrations::of_provider;
 use crate::span::Span;
 use crate::terraform::model::{Directories, Module, Sources, callers, reachable};
 use crate::terraform::upgrade::UpgradeRun;

@@ -3,8 +3,8 @@
 
 use crate::analysis::Analyzer;
 use crate::db::{Files, parent};
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Location};
-use crate::full_diagnostic::FullDiagnostic;
 use crate::lint::is_of_error_lint;
 use crate::messages::{invalid_version, syntax_error};
 use crate::project::Project;

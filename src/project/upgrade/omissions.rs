@@ -1,10 +1,10 @@
 //! What an upgrade could not check: the major versions without migrations, and the defaults of some roots.
 
 use super::{Upgraded, roots_in_run};
-use crate::omission::{Omission, OmissionKind};
+use crate::diagnostic::omission::{Omission, OmissionKind};
+use crate::lint_files::migrations::of_provider;
 use crate::project::Project;
 use crate::providers::Upgrade;
-use crate::rules::migrations::of_provider;
 use crate::terraform::providers::RootVersion;
 use crate::terraform::upgrade::crosses;
 use std::collections::BTreeSet;

@@ -4,7 +4,7 @@
 //! modules of its root are migrated.
 
 use crate::db::{Files, Listing, parent};
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::project::Project;
 use crate::project::file::Purpose;
 use crate::providers::Upgrade;

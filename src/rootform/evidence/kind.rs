@@ -1,6 +1,6 @@
 //! The edit that changes the `kind` of a `match` block.
 
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::providers::Kind;
 use crate::schema::removal::removal;
 use crate::source::text::line_break;

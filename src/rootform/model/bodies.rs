@@ -2,7 +2,7 @@
 
 use super::decoder::Decoder;
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::messages::{missing_attribute, unknown_attribute};
 use crate::schema::match_body::{BodyContents, Fault, FaultContext, check};
 use crate::schema::{self, BodyId, Labels};

@@ -4,7 +4,7 @@
 use super::bodies::is_wrong_count_of;
 use super::decoder::Decoder;
 use super::{Composition, Member};
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::messages::invalid_composition::{self, Order as MemberOrder};
 use crate::messages::{duplicate_definition, invalid_label};
 use crate::rootform::typing::PathPosition;

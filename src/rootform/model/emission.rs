@@ -6,7 +6,7 @@ use super::fields::attribute_field;
 use super::misplaced_items::missing_item;
 use super::{Emission, EmissionIdentity, EmissionKind, FactMatch, Field, Traversal};
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::messages::{
     disclosure_without_external, invalid_fact, invalid_reference, invalid_value,
     missing_null_policy, prefix_without_match,

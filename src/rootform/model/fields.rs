@@ -3,7 +3,7 @@
 use super::decoder::Decoder;
 use super::{Field, Predicate, Reference, Traversal};
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::messages::invalid_value::{self, Accepted};
 use crate::rootform::builtins;
 use crate::rootform::expression::{ParsedExpr, parse_json, parse_native};

@@ -2,7 +2,7 @@
 
 use super::decoder::Decoder;
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::messages::legacy_syntax;
 use crate::schema::removal::removal;
 use crate::source::text::{indent_at, line_break};

@@ -4,7 +4,7 @@ use super::bodies::unchanged;
 use super::decoder::Decoder;
 use super::{Field, Manifest};
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::limit_exceeded::{self, Limit};
 use crate::messages::{
     duplicate_definition, invalid_provider, invalid_value, legacy_syntax, reserved_owner,

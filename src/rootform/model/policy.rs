@@ -4,7 +4,7 @@ use super::bodies::{is_wrong_count_of, unchanged};
 use super::decoder::Decoder;
 use super::fields::attribute_field;
 use super::{Field, Policy, Reference, Target};
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::messages::limit_exceeded::{self, Limit};
 use crate::messages::{invalid_policy, invalid_value};
 use crate::rootform::builtins;

@@ -3,7 +3,7 @@
 //! An assertion that is always true has a wrong operator or bound. Such a fix would erase what it was meant to test.
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, apply};
+use crate::diagnostic::edit::{Edit, apply};
 use crate::rootform::condition::constant;
 use crate::rootform::expression::{Expr, Kind, parse_native};
 use crate::rootform::model::File;

@@ -3,7 +3,7 @@
 
 use super::{Source, removal};
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix, Safety};
+use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::rootform::condition::{Observation, Part, Term, is_independent, review};
 use crate::rootform::expression::{Binary, Expr, Kind, ParsedExpr};
 use crate::rootform::model::Field;

@@ -5,7 +5,7 @@
 //! is applied first. These fixes are therefore unsafe.
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Safety};
+use crate::diagnostic::edit::{Edit, Safety};
 use crate::syntax::outline::Outline;
 use crate::syntax::token::{Token, TokenKind};
 
@@ -46,7 +46,7 @@ fn in_one_line(tokens: &[Token], outline: &Outline, at: u32) -> bool {
 mod tests {
     #![expect(deprecated)]
 
-    use crate::edit::Safety;
+    use crate::diagnostic::edit::Safety;
     use crate::languages::FileType;
     use crate::lint::Linter;
 

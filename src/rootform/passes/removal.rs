@@ -1,6 +1,6 @@
 //! Edits that remove parts of a source and keep the comments.
 
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::schema::removal::is_set_again;
 use crate::source::text::strip_bom;
 use crate::span::Span;
@@ -109,7 +109,7 @@ fn with_spaces(text: &str, tokens: &[Token], attribute: Span) -> Span {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::edit::apply;
+    use crate::diagnostic::edit::apply;
     use crate::syntax::json;
     use crate::syntax::native::Reader;
 

@@ -3,7 +3,7 @@
 use super::file_index::Key;
 use super::{Check, Root};
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::unknown_symbol::Unknown;
 use crate::messages::{invalid_reference, legacy_syntax};
 use crate::rootform::builtins;

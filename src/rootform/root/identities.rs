@@ -2,8 +2,8 @@
 
 use super::file_index::{Key, SpannedName};
 use super::{Check, Emitted, Root, RuleIndex};
+use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
-use crate::edit::Edit;
 use crate::messages::{undeclared_identity, unmatched_identity};
 use crate::rootform::builtins;
 use crate::rootform::official_dialects::OFFICIAL_DIALECTS;

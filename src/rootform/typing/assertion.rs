@@ -9,7 +9,7 @@ use super::reference::{PATHS, Position, not_a_reference, symbol};
 use super::symbol::{Symbol, SymbolKind};
 use super::{Report, fits, form, limits};
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::messages::invalid_policy::{self, CODE};
 use crate::messages::unresolved_predicate;
 use crate::rootform::condition_syntax::{parentheses, without_parentheses};

@@ -2,7 +2,7 @@
 
 use super::Report;
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::invalid_expression::{malformed, not_wrapped, plain_text, unsupported};
 use crate::messages::invalid_reference::mismatch;
 use crate::rootform::expression::{Expr, Form, Kind, ParsedExpr};

@@ -26,7 +26,7 @@ pub use statics::{Static, Written, static_json, static_native};
 pub use symbol::{Symbol, SymbolKind};
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::text::shorten;

@@ -3,7 +3,7 @@
 use super::operand::noun;
 use super::{Report, form, limits};
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::invalid_composition;
 use crate::messages::invalid_reference::{self, CODE, mismatch, misspelled, short_path};
 use crate::rootform::expression::{Expr, Form, Kind, Name, ParsedExpr, Step, StepKind, Traversal};

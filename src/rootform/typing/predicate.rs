@@ -6,7 +6,7 @@ use super::operand::noun;
 use super::path::{PathPosition, path_of};
 use super::{Report, fits, form, limits};
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::invalid_expression::{self, CODE};
 use crate::messages::unresolved_predicate;
 use crate::rootform::expression::{Binary, Expr, Kind, Operator, ParsedExpr, Size};

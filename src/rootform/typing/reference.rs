@@ -3,8 +3,8 @@
 use super::operand::noun;
 use super::symbol::{Symbol, SymbolKind};
 use super::{Report, form, limits};
+use crate::diagnostic::edit::Fix;
 use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::edit::Fix;
 use crate::messages::invalid_reference::{self, CODE, mismatch};
 use crate::messages::unknown_symbol::Unknown;
 use crate::messages::{legacy_syntax, unlinked_reference, unqualified_reference};

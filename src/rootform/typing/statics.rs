@@ -2,7 +2,7 @@
 
 use super::Report;
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::eval::{self, NotConstant, StaticFault, Value};
 use crate::messages::invalid_value::{self, not_constant};
 use crate::span::Span;

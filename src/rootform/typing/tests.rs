@@ -4,7 +4,7 @@ mod fixes;
 mod helps;
 
 use super::*;
-use crate::edit::apply;
+use crate::diagnostic::edit::apply;
 use crate::rootform::expression::{ParsedExpr, parse_json, parse_native};
 use crate::syntax::lexer::lex;
 

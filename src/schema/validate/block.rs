@@ -3,7 +3,7 @@
 use super::edits::removal;
 use super::{BodyPosition, Walk};
 use crate::diagnostic::Diagnostic;
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::messages::invalid_label::{self, Accepted};
 use crate::messages::{duplicate_labels, too_few_blocks, too_many_blocks};
 use crate::schema::Block as Declared;

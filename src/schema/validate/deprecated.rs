@@ -3,7 +3,7 @@
 
 use super::{BodyPosition, Walk};
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::schema::match_body::{BodyContents, Fault};
 use crate::schema::{Attribute as DeclaredAttribute, Block as Declared, Body, Item};

@@ -2,7 +2,7 @@
 
 use super::Walk;
 use super::attribute::show;
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::eval::Value as Constant;
 use crate::messages::missing_attribute;
 use crate::schema::Attribute as Declared;

@@ -1,6 +1,6 @@
 //! Removes a property from its object, or an element from its array.
 
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::span::Span;
 
 /// Returns the edit that removes the property or the element at `span` of a valid text, with one comma.

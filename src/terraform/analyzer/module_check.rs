@@ -3,12 +3,12 @@
 use super::omissions;
 use super::queries::Queries;
 use crate::analysis::{EnabledPass, LintOptions, Passes, UnitFile};
-use crate::full_diagnostic::UnitDiagnostic;
+use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::omission::Omissions;
 use crate::id::{FileId, Id};
 use crate::languages::{Family, FileType};
+use crate::lint_files::custom::CustomCheck;
 use crate::messages::{invalid_index, unknown_attribute, unknown_symbol};
-use crate::omission::Omissions;
-use crate::rules::custom::CustomCheck;
 use crate::sort;
 use crate::span::Span;
 use crate::terraform::evaluation::ScenarioResults;

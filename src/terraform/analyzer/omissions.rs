@@ -1,6 +1,6 @@
 //! The names, values and calls of a module that could not be checked.
 
-use crate::omission::{NO_MODULE, OmissionKind, Omissions};
+use crate::diagnostic::omission::{NO_MODULE, OmissionKind, Omissions};
 use crate::sort;
 use crate::terraform::environments::declared::{Environments, users_of};
 use crate::terraform::evaluation::add_declared_omissions;

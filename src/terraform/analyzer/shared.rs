@@ -3,10 +3,10 @@
 use super::CheckedModule;
 use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::{OmissionKind, Omissions};
 use crate::languages::{FileType, Semantics};
 use crate::messages::{unknown_argument, unknown_symbol, unused_definition};
-use crate::omission::{OmissionKind, Omissions};
 use crate::span::Span;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::{Module, ModuleFile, Role, module_directory};

@@ -3,7 +3,7 @@
 use super::Checker;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::missing_argument;
 use crate::terraform::environments::declared::{Environments, ValueSource};
 use crate::terraform::environments::guess::Guess;

@@ -4,7 +4,7 @@
 use super::Checker;
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::{failed_validation, missing_argument, unknown_argument, unknown_symbol};
 use crate::span::Span;
 use crate::suggest::Budget;

@@ -2,7 +2,7 @@
 
 use crate::analysis::symbols::Rename;
 use crate::db::{Files, ParsedFile};
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::span::Span;
 use crate::symbol::Occurrence;
 use crate::syntax::json::Value;

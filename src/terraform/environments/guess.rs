@@ -4,9 +4,9 @@
 use super::declared::all_users_of;
 use super::value_files::{hidden_value_files, is_loaded_automatically};
 use crate::db::{EntryKind, Files, Listing, parent};
+use crate::diagnostic::omission::Omissions;
 use crate::id::DeclarationId;
 use crate::languages::FileType;
-use crate::omission::Omissions;
 use crate::sort;
 use crate::terraform::deployment::{Deployment, orchestrator};
 use crate::terraform::editor::nearest_module;

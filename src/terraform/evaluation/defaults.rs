@@ -6,7 +6,7 @@ use super::value_files::ValueReader;
 use super::{Purpose, ScenarioResults};
 use crate::analysis::cycles::{Order, dependencies_first};
 use crate::db::Files;
-use crate::full_diagnostic::UnitDiagnostic;
+use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::{DeclarationId, Id};
 use crate::terraform::environments::guess::Guess;
 use crate::terraform::model::{Sources, SymbolKind};

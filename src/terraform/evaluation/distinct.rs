@@ -2,8 +2,8 @@
 
 use super::scenario::Scenario;
 use crate::db::Files;
+use crate::diagnostic::run_names::RunNames;
 use crate::eval::Number;
-use crate::run_names::RunNames;
 use crate::types::Type;
 use foldhash::HashMap;
 use foldhash::fast::FixedState;

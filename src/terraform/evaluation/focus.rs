@@ -2,8 +2,8 @@
 
 use super::scenario::Scenario;
 use super::values::Observed;
+use crate::diagnostic::run_names::RunNames;
 use crate::id::{DeclarationId, FileId};
-use crate::run_names::RunNames;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;

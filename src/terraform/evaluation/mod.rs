@@ -51,9 +51,9 @@ pub(crate) use values::{AnswerValues, CauseSearch, Evaluation, Purpose, Scenario
 use super::reporter::Finding;
 use super::typing::Typing;
 use crate::db::{Derived, Files};
-use crate::full_diagnostic::{FullDiagnostic, UnitDiagnostic};
+use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
+use crate::diagnostic::omission::Omissions;
 use crate::id::{DeclarationId, FileId, Id};
-use crate::omission::Omissions;
 use crate::span::Span;
 use crate::terraform::model::{Declaration, Module, Sources};
 use crate::types::Type;

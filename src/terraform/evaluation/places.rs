@@ -1,8 +1,8 @@
 //! Tracks the spans at which mistakes are already reported. A further mistake that overlaps one of them is
 //! probably the same mistake in a different scenario, and is dropped.
 
+use crate::diagnostic::run_names::RunNames;
 use crate::id::FileId;
-use crate::run_names::RunNames;
 use crate::span::{Span, merged};
 use crate::terraform::reporter::Finding;
 use std::collections::BTreeMap;

@@ -1,8 +1,8 @@
 //! One set of inputs for a module.
 
 use crate::db::{Files, parent};
+use crate::diagnostic::run_names::RunNames;
 use crate::id::DeclarationId;
-use crate::run_names::RunNames;
 use crate::sort;
 use crate::terraform::analyzer::secrets_in_shared_file;
 use crate::terraform::environments::declared;

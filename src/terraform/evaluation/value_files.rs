@@ -2,7 +2,7 @@
 
 use super::scenario::{Layer, Scenario, Unset};
 use crate::db::{Files, ParsedFile, parent};
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::invalid_value;
 use crate::path::is_same_path;
 use crate::source::is_outside;

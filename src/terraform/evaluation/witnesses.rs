@@ -10,12 +10,12 @@ use super::planner::Planner;
 use super::scenario::{Layer, Scenario};
 use super::{Purpose, ScenarioResults};
 use crate::db::Files;
+use crate::diagnostic::omission::OmissionKind;
 use crate::id::{DeclarationId, FileId};
 use crate::messages::{
     conflicting_attributes, failed_validation, invalid_value, missing_instance, out_of_bounds,
     pattern_mismatch, value_not_permitted,
 };
-use crate::omission::OmissionKind;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;

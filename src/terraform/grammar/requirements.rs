@@ -1,8 +1,8 @@
 //! Checks the syntax of the sources and version constraints of providers and modules.
 
 use super::{Quotes, Rules, is_provider_name, non_constant};
+use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::edit::Edit;
 use crate::eval::Value;
 use crate::messages::unknown_attribute::{self, Alternatives, Hint};
 use crate::messages::{invalid_source, invalid_version, wrong_type};

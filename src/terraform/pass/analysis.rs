@@ -1,7 +1,7 @@
 //! The costly facts about a module, which are only computed if a lint or a check asks for them.
 
 use crate::db::Files;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::span::Span;
 use crate::terraform::editor::nearest_module;

@@ -1,8 +1,8 @@
 //! Adding fixes to the diagnostics of a module, in the files that people edit by hand.
 
 use super::{Fixer, ModuleContext};
-use crate::edit::Fix;
-use crate::full_diagnostic::UnitDiagnostic;
+use crate::diagnostic::edit::Fix;
+use crate::diagnostic::full::UnitDiagnostic;
 use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::document::Document;

@@ -1,7 +1,7 @@
 //! The edits that add to the `terraform` block of a module, and create it if there is none.
 
 use super::{ModuleContext, NOT_BY_HAND, OrReason, UNREAD_CODE, refuse_if};
-use crate::edit::Edit;
+use crate::diagnostic::edit::Edit;
 use crate::id::FileId;
 use crate::schema::insertion::{Position, block_around, insert_into};
 use crate::source::text::line_break;

@@ -5,7 +5,7 @@
 
 use super::{InstanceId, ModuleContext};
 use crate::diagnostic::Diagnostic;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::id::{FileId, ScenarioId};
 use crate::span::Span;
 use crate::syntax::document::Node;

@@ -5,10 +5,10 @@
 use super::SchemaFit;
 use super::bindings::{Binding, Bindings, NamePosition};
 use crate::diagnostic::Severity;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::OmissionKind;
 use crate::id::FileId;
 use crate::messages::{deprecated_block, unknown_attribute};
-use crate::omission::OmissionKind;
 use crate::providers::{Fit, Kind, Member, flag};
 use crate::schema::Schema;
 use crate::schema::match_body::{self, BodyContents};

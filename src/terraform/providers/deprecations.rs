@@ -1,10 +1,10 @@
 //! Diagnostics for the resource types and attributes that a provider deprecates.
 
 use super::SchemaFit;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::lint_files::migrations::{Migration, of_member};
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::providers::{Kind, Member, flag};
-use crate::rules::migrations::{Migration, of_member};
 use crate::span::Span;
 use std::sync::Arc;
 

@@ -6,9 +6,9 @@
 use super::bindings::Suggestion;
 use super::bodies::{BodyChecker, MatchedBody, Merging, as_generated};
 use crate::diagnostic::Diagnostic;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::OmissionKind;
 use crate::messages::{too_few_blocks, too_many_blocks};
-use crate::omission::OmissionKind;
 use crate::providers::{Kind, Member, flag, is_misspelled};
 use crate::schema::match_body::{self, Fault, FaultContext};
 use crate::span::Name;

@@ -2,9 +2,9 @@
 
 use super::{Providers, SchemaFit};
 use crate::diagnostic::Severity;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::{OmissionKind, Omissions};
 use crate::messages::{invalid_call, unknown_function, wrong_type};
-use crate::omission::{OmissionKind, Omissions};
 use crate::providers::{Kind, Member, flag};
 use crate::span::Span;
 use crate::suggest::similar_name;

@@ -3,8 +3,8 @@
 //! In `aws_instance.web.root_block_device[0].iops`, the path is `.root_block_device[0].iops`.
 
 use super::SchemaFit;
-use crate::edit::{Edit, Fix};
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::{invalid_index, unknown_attribute};
 use crate::providers::{Body, Leaf, Member, flag};
 use crate::span::Span;

@@ -3,11 +3,11 @@
 //! A diagnostic gets the name of the schema, such as `(hashicorp/aws 6.46.0)`. It becomes a warning, or
 //! is dropped, if the version in use may accept what the schema rejects.
 
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
-use crate::full_diagnostic::FullDiagnostic;
+use crate::lint_files::migrations::Migration;
 use crate::messages::unknown_attribute;
 use crate::providers::{CORE, Fit, Kind, Member, Provider, is_misspelled};
-use crate::rules::migrations::Migration;
 use crate::version::Version;
 use smol_str::SmolStr;
 use std::sync::Arc;

@@ -4,11 +4,11 @@
 use super::context::Occasions;
 use super::evaluator::Evaluator;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::OmissionKind;
 use crate::id::FileId;
 use crate::messages::{
     attribute_group, conflicting_attributes, missing_attribute, missing_companion, too_many_blocks,
 };
-use crate::omission::OmissionKind;
 use crate::providers::{Kind, Member, Rules, flag};
 use crate::sort;
 use crate::span::Span;

@@ -2,7 +2,7 @@
 
 use super::Typing;
 use crate::id::{FileId, Id};
-use crate::rules::custom::{BlockSchema, CustomCheck, KnownBlock};
+use crate::lint_files::custom::{BlockSchema, CustomCheck, KnownBlock};
 use crate::schema::built_in::BuiltIn;
 use crate::terraform::grammar;
 use crate::terraform::model::{Declaration, Role, Sources};

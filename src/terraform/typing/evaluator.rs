@@ -1,9 +1,9 @@
 //! The evaluation of one declaration. The checks of each kind of block are functions that drive an [`Evaluator`].
 
 use crate::diagnostic::Diagnostic;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::{OmissionKind, Omissions};
 use crate::id::FileId;
-use crate::omission::{OmissionKind, Omissions};
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
 

@@ -2,7 +2,7 @@
 
 use super::evaluator::Evaluator;
 use crate::diagnostic::Severity;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::messages::invalid_address;
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;

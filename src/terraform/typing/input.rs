@@ -3,7 +3,7 @@
 use super::inputs::{Checked, Written};
 use super::{FUNCTIONS, Interface};
 use crate::db::ParsedFile;
-use crate::full_diagnostic::{FullDiagnostic, UnitDiagnostic};
+use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::id::{DeclarationId, FileId};
 use crate::messages::{failed_validation, wrong_type};
 use crate::span::Span;

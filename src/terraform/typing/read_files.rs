@@ -6,7 +6,7 @@ use super::directories::{directory_of, split_path};
 use super::evaluator::Evaluator;
 use super::walk::Note;
 use crate::db::{Derived, EntryKind, Files};
-use crate::omission::NOT_CHECKED_OUT;
+use crate::diagnostic::omission::NOT_CHECKED_OUT;
 use crate::terraform::evaluation::request::Request;
 use crate::terraform::model::{Module, SymbolKind, callers, reachable};
 use crate::types::partial::ROOT_GAP;

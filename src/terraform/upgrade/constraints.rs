@@ -2,8 +2,8 @@
 
 use super::UpgradeRun;
 use crate::db::parent;
-use crate::edit::{Edit, Fix};
-use crate::full_diagnostic::{FullDiagnostic, UnitDiagnostic};
+use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
 use crate::id::FileId;
 use crate::messages::invalid_version;
 use crate::providers::Upgrade;

@@ -10,7 +10,7 @@ use super::model::{Module, ModuleFile, Sources};
 use super::pass::ModuleContext;
 use super::providers::{Bindings, Providers, RootVersion};
 use crate::db::Files;
-use crate::full_diagnostic::{FullDiagnostic, ProviderRelease, UnitDiagnostic};
+use crate::diagnostic::full::{FullDiagnostic, ProviderRelease, UnitDiagnostic};
 use crate::providers::{Options, Upgrade};
 use crate::version::Version;
 use foldhash::{HashMap, HashSet};

@@ -1,7 +1,7 @@
 //! Fixes for deprecated forms: `mock_outputs_merge_with_state`, and an `include` without a label.
 
 use crate::db::{Files, ParsedFile};
-use crate::edit::{Edit, Fix};
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::unwrapped;

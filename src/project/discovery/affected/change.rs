@@ -2,7 +2,7 @@
 
 use crate::db::{Files, parent};
 use crate::diagnostic::Diagnostic;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::languages::{FileType, Semantics};
 use crate::lints::{dropped_attribute, missing_argument, unknown_argument, unknown_symbol};
 use crate::project::check::results::CheckedFile;

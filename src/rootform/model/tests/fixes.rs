@@ -2,7 +2,7 @@
 
 use super::{in_json, native};
 use crate::diagnostic::Diagnostic;
-use crate::edit::apply;
+use crate::diagnostic::edit::apply;
 
 fn mended(text: &str, diagnostics: &[Diagnostic]) -> String {
     let edits: Vec<_> =

@@ -9,7 +9,7 @@ use std::path::Path;
 /// Checks that each fix on its own produces valid JSON.
 fn fixes_keep_json(text: &str, diagnostics: &[Diagnostic]) {
     for fix in diagnostics.iter().filter_map(|diagnostic| diagnostic.fix.as_ref()) {
-        let fixed = crate::edit::apply(text, &fix.edits).unwrap();
+        let fixed = crate::diagnostic::edit::apply(text, &fix.edits).unwrap();
         assert!(json::parse(&fixed).is_ok(), "{}\n{text}\n{fixed}", fix.message);
     }
 }
@@ -21,7 +21,7 @@ fn fixes_keep_native(text: &str, diagnostics: &[Diagnostic]) {
         return;
     }
     for fix in diagnostics.iter().filter_map(|diagnostic| diagnostic.fix.as_ref()) {
-        let fixed = crate::edit::apply(text, &fix.edits).unwrap();
+        let fixed = crate::diagnostic::edit::apply(text, &fix.edits).unwrap();
         assert_eq!(errors(&fixed), [], "{}\n{text}\n{fixed}", fix.message);
     }
 }
@@ -33,7 +33,10 @@ fn within(text: &str, diagnostics: &[Diagnostic]) {
             assert!(text.get(span.range()).is_some(), "{diagnostic:?} in {text}");
         }
         if let Some(fix) = &diagnostic.fix {
-            assert!(crate::edit::apply(text, &fix.edits).is_some(), "{diagnostic:?} in {text}");
+            assert!(
+                crate::diagnostic::edit::apply(text, &fix.edits).is_some(),
+                "{diagnostic:?} in {text}"
+            );
         }
     }
 }

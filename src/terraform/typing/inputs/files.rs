@@ -6,7 +6,7 @@
 use super::{Checked, Given, Written};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
-use crate::full_diagnostic::FullDiagnostic;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::messages::duplicate_attribute;
 use crate::syntax::document::Node;

@@ -10,7 +10,7 @@ mod files;
 use super::input::{Forward, Input};
 use crate::db::Files;
 use crate::diagnostic::Location;
-use crate::full_diagnostic::{FullDiagnostic, Precedence, UnitDiagnostic};
+use crate::diagnostic::full::{FullDiagnostic, Precedence, UnitDiagnostic};
 use crate::id::DeclarationId;
 use crate::span::Span;
 use crate::syntax::document::Node;

@@ -1,7 +1,7 @@
 //! The `value` of a migration: an expression in which `old` stands for the one that is written.
 
 use crate::diagnostic::Diagnostic;
-use crate::edit::{Edit, apply};
+use crate::diagnostic::edit::{Edit, apply};
 use crate::messages::unknown_symbol;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};

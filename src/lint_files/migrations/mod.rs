@@ -13,7 +13,7 @@ pub(crate) use built_in::{of_member, of_provider};
 pub(crate) use reader::EarlierMigrations;
 pub(crate) use value::NewValue;
 
-use crate::rules::custom::{BlockPattern, Condition, Header};
+use crate::lint_files::custom::{BlockPattern, Condition, Header};
 use crate::version::Version;
 
 /// A `migration` block.

@@ -1,9 +1,9 @@
 //! The engine's own type for a report: the text that users see, and what the engine knows besides.
 
+use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::run_names::RunNames;
 use crate::diagnostic::{Assumptions, Diagnostic, FileDiagnostic, Location, RelatedFile, Severity};
-use crate::edit::{Edit, Fix};
 use crate::id::{FileId, Id};
-use crate::run_names::RunNames;
 use crate::span::Span;
 use crate::text::{listed, on_one_line};
 use crate::version::Version;

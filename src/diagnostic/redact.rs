@@ -5,8 +5,8 @@
 //! [is about](Diagnostic::about), and loses all its texts if that is secret. No text is searched or rewritten.
 //! Excerpts of the source are masked by [`crate::report`].
 
+use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, RelatedFile};
-use crate::edit::Edit;
 use crate::span::{Span, merged, overlapping};
 
 /// The label that replaces one at a secret.
@@ -124,7 +124,7 @@ pub(crate) fn hide_related_labels(diagnostic: &mut Diagnostic) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::edit::Fix;
+    use crate::diagnostic::edit::Fix;
 
     const TEXT: &str = "pin = \"hunter2\"        ";
     const SECRET: Span = Span { start: 7, end: 14 };

@@ -3,8 +3,8 @@
 use super::{
     Body, Change, Companion, Destination, Item, Migration, Need, NewValue, OtherAttribute, Variant,
 };
+use crate::lint_files::custom::{Condition, Reader};
 use crate::messages::invalid_label;
-use crate::rules::custom::{Condition, Reader};
 use crate::syntax::document::Node;
 use crate::types::{Type, constant_bool, convert, infer_constant};
 use crate::version::Version;

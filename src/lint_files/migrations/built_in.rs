@@ -4,8 +4,8 @@ use super::Migration;
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
+use crate::lint_files::custom::{Header, Reader};
 use crate::providers::{Kind, original};
-use crate::rules::custom::{Header, Reader};
 use crate::version::Version;
 use std::sync::OnceLock;
 

@@ -12,9 +12,9 @@ pub(crate) use condition::Condition;
 pub(crate) use pattern::{BlockPattern, Header};
 pub(crate) use reader::{Reader, normalize};
 
+use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::omission::{OmissionKind, Omissions};
 use crate::diagnostic::{Diagnostic, Level};
-use crate::full_diagnostic::UnitDiagnostic;
-use crate::omission::{OmissionKind, Omissions};
 use crate::syntax::document::{Items, Node};
 use crate::types::{NoScope, StepBudget, Type, infer_attribute};
 use condition::Violation;

@@ -1,7 +1,15 @@
 //! Diagnostics: what is wrong, where, and how to fix it. Plain data: lints and syntax checks create
 //! diagnostics, [`crate::lint`] assigns their levels, and [`crate::report`] prints them.
 
-use crate::edit::{Edit, Fix};
+// `edit` has the fix of a diagnostic, `full` what the engine knows besides its text, and `redact` hides the
+// secrets in it. An `omission` is what a run reports in place of diagnostics if it cannot check something.
+pub(crate) mod edit;
+pub(crate) mod full;
+pub(crate) mod omission;
+pub(crate) mod redact;
+pub(crate) mod run_names;
+
+use self::edit::{Edit, Fix};
 use crate::span::{Span, merged};
 use crate::suggest::{did_you_mean, is_plural_of};
 use crate::text::on_one_line;

@@ -1,22 +1,166 @@
-//! Catalogue of lints: one line for each lint, and a folder with its name next to this file.
+//! Catalogue of lints: each lint has a folder with its name next to this file.
 //!
 //! A folder contains the lint's declaration and passes (`mod.rs`), its page (`page.md`) and its fixtures
-//! (`bad*`, `good*` and `fixed*`). A new lint needs only its folder and a line in the list below.
+//! (`bad*`, `good*` and `fixed*`). A new lint needs only its folder, and a line in each list below.
 //!
 //! Parsers, validators and inference report some lints themselves, with the functions in the
 //! `messages.rs` of the lint. They import it from `crate::messages`, and know nothing else of the lint.
-//!
-//! `cargo fmt` does not format modules that a macro declares: use `cargo fmt -- lints/*/mod.rs`.
 
 pub(crate) mod renamed;
 pub mod tflint;
+
+// The macro below could declare these modules, but `cargo fmt` would not find them.
+pub mod attribute_group;
+pub mod byte_order_mark;
+pub mod changed_default;
+pub mod competing_resources;
+pub mod conflicting_attributes;
+pub mod constant_condition;
+pub mod constant_conditional;
+pub mod contradictory_comparisons;
+pub mod contradictory_schema;
+pub mod contradictory_target;
+pub mod deprecated_attribute;
+pub mod deprecated_block;
+pub mod disclosure_without_external;
+pub mod double_negation;
+pub mod dropped_attribute;
+pub mod duplicate_attribute;
+pub mod duplicate_block;
+pub mod duplicate_definition;
+pub mod duplicate_labels;
+pub mod duplicate_manifest;
+pub mod duplicate_object_key;
+pub mod duplicate_resource;
+pub mod empty_collection_comparison;
+pub mod exposed_value;
+pub mod failed_validation;
+pub mod full_module_clone;
+pub mod ineffective_iam_action;
+pub mod ineffective_try;
+pub mod interpolation_only;
+pub mod invalid_address;
+pub mod invalid_call;
+pub mod invalid_composition;
+pub mod invalid_definition;
+pub mod invalid_expression;
+pub mod invalid_fact;
+pub mod invalid_iam_policy;
+pub mod invalid_index;
+pub mod invalid_label;
+pub mod invalid_policy;
+pub mod invalid_presentation;
+pub mod invalid_provider;
+pub mod invalid_reference;
+pub mod invalid_repetition;
+pub mod invalid_result;
+pub mod invalid_rule;
+pub mod invalid_schema;
+pub mod invalid_source;
+pub mod invalid_task_size;
+pub mod invalid_template;
+pub mod invalid_type;
+pub mod invalid_value;
+pub mod invalid_version;
+pub mod late_repetition;
+pub mod legacy_file_name;
+pub mod legacy_index;
+pub mod legacy_lookup;
+pub mod legacy_provider_requirement;
+pub mod legacy_syntax;
+pub mod limit_exceeded;
+pub mod lost_leading_zero;
+pub mod malformed_argument;
+pub mod mismatched_comparison;
+pub mod mismatched_literals;
+pub mod misplaced_policy;
+pub mod missing_argument;
+pub mod missing_attribute;
+pub mod missing_companion;
+pub mod missing_description;
+pub mod missing_file;
+pub mod missing_instance;
+pub mod missing_manifest;
+pub mod missing_null_policy;
+pub mod missing_provider;
+pub mod missing_required_version;
+pub mod misspelled_move;
+pub mod mixed_line_endings;
+pub mod mixed_logical_operators;
+pub mod naming_convention;
+pub mod near_limit;
+pub mod negated_comparison;
+pub mod nested_root;
+pub mod nesting_too_deep;
+pub mod no_matching_variant;
+pub mod non_constant_value;
+pub mod nonstandard_layout;
+pub mod null_default;
+pub mod ordering_non_number;
+pub mod out_of_bounds;
+pub mod overlapping_rules;
+pub mod own_owner_reference;
+pub mod pattern_mismatch;
+pub mod prefix_without_match;
+pub mod quoted_reference;
+pub mod redundant_comparison;
+pub mod redundant_default;
+pub mod redundant_ignore_changes;
+pub mod redundant_parentheses;
+pub mod redundant_rule;
+pub mod reference_cycle;
+pub mod reference_in_string;
+pub mod remote_workspace;
+pub mod reserved_owner;
+pub mod rule_without_architecture;
+pub mod same_operands;
+pub mod sensitive_path;
+pub mod skipped_file;
+pub mod slash_comment;
+pub mod syntax_error;
+pub mod too_few_blocks;
+pub mod too_many_blocks;
+pub mod top_level_array;
+pub mod undecidable_query;
+pub mod undeclared_endpoint;
+pub mod undeclared_identity;
+pub mod undocumented_disclosure;
+pub mod unestablished_target;
+pub mod unexplained_external;
+pub mod unknown_argument;
+pub mod unknown_attribute;
+pub mod unknown_block;
+pub mod unknown_directive;
+pub mod unknown_function;
+pub mod unknown_match_kind;
+pub mod unknown_match_type;
+pub mod unknown_path;
+pub mod unknown_symbol;
+pub mod unlinked_reference;
+pub mod unmatched_identity;
+pub mod unpinned_module;
+pub mod unpinned_provider;
+pub mod unportable_schema;
+pub mod unqualified_reference;
+pub mod unreachable_emission;
+pub mod unreachable_match_kind;
+pub mod unresolved_predicate;
+pub mod unresolved_schema;
+pub mod unstable_argument;
+pub mod unsupported_feature;
+pub mod untyped_variable;
+pub mod unused_allow;
+pub mod unused_definition;
+pub mod unused_provider;
+pub mod value_not_permitted;
+pub mod wrong_identifier;
+pub mod wrong_path_type;
+pub mod wrong_type;
 
 use crate::lint::{Declaration, Lint};
 
 macro_rules! catalogue {
     ($($name:ident $(+ $messages:ident)?)*) => {
-        $(pub mod $name;)*
-
         pub(crate) mod messages {
             $($(pub(crate) use super::$name::$messages as $name;)?)*
         }

@@ -81,10 +81,13 @@ impl<'a> VariableSetters<'a> {
         self.receivers(name).any(is_outside) || self.is_in_unread_text(name)
     }
 
-    /// Checks whether a variable file or a script may set a variable if the module is planned on its own.
-    pub(crate) fn may_set_in_plan(&self, name: &str) -> bool {
-        let is_variable_file = |receiver: &Receiver| matches!(receiver, Receiver::Nearest { .. });
-        self.receivers(name).any(is_variable_file) || self.scripts.passes(name)
+    /// Checks whether a script, or a variable file outside of the module, may set a variable.
+    pub(crate) fn may_set_from_outside(&self, name: &str) -> bool {
+        let is_other_file = |receiver: &Receiver| match receiver {
+            Receiver::Nearest { module, .. } => module.as_deref() != Some(self.directory),
+            _ => false,
+        };
+        self.receivers(name).any(is_other_file) || self.scripts.passes(name)
     }
 
     /// Checks whether a script or Terragrunt may set a variable. They pass all values as text.

@@ -119,6 +119,7 @@ fn is_in_catalog(config: &Path, files: Files<'_>) -> bool {
     let directory = parent(config);
     let collection = if config.ends_with(STACK_FILE) { "stacks" } else { "units" };
 
-    let is_catalog = |above: &Path| above.ends_with("catalog") || above.ends_with(collection);
-    files.ancestors(directory).any(is_catalog) && Stacks::copies(directory, files)
+    let is_in_collection = directory.starts_with(files.repository(directory).join(collection))
+        || files.ancestors(directory).any(|above| above.ends_with("catalog"));
+    is_in_collection && Stacks::copies(directory, files)
 }

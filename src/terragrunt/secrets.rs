@@ -11,7 +11,9 @@ use crate::syntax::secret_names::is_named_like_secret;
 use crate::terraform::analyzer::SecretNames;
 use crate::types::passed_references;
 use foldhash::{HashMap, HashSet};
+use regex::Regex;
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
 /// Returns the spans of the values of secret inputs, and of the local values that are passed to them
 /// unchanged.
@@ -69,6 +71,7 @@ impl Secrets {
         let Some(document) = file.document() else { return secrets };
         for part in parts_with_credentials(document) {
             secrets.add_named(&file.text, part, is_named_like_secret);
+            secrets.spans.extend(credentials_in_flags(&file.text, part));
         }
 
         // For `password = local.key`, the secret is written in the definition of `key`.
@@ -131,11 +134,14 @@ fn parts_with_inputs(file: &ParsedFile) -> Vec<Span> {
     items.filter(|item| item.is("inputs") || item.is("locals")).map(Node::extent).collect()
 }
 
-/// Returns the parts of a file that can configure a backend: `remote_state`, and the code in `generate` blocks.
+/// Returns the parts of a file that can configure a backend: `remote_state`, `terraform`, and the code in `generate` blocks.
 fn parts_with_credentials(document: Document<'_>) -> Vec<Span> {
     let items = document.top_level();
-    let mut parts: Vec<Span> =
-        items.iter().filter(|item| item.is("remote_state")).map(Node::extent).collect();
+    let mut parts: Vec<Span> = items
+        .iter()
+        .filter(|item| item.is("remote_state") || item.is("terraform"))
+        .map(Node::extent)
+        .collect();
 
     for contents in items.blocks("generate", 1).filter_map(|block| block.attribute("contents")) {
         // The code starts after the line with `<<EOF`.
@@ -145,4 +151,16 @@ fn parts_with_credentials(document: Document<'_>) -> Vec<Span> {
         }
     }
     parts
+}
+
+/// Returns the strings such as `"-backend-config=password=…"` in a `part` of the `text` of a file.
+fn credentials_in_flags(text: &str, part: Span) -> Vec<Span> {
+    static FLAG: LazyLock<Regex> = LazyLock::new(|| {
+        Regex::new(r#""(?:-backend-config=)?(?<name>[a-z_]+)=[^"]*""#)
+            .expect("the pattern is valid")
+    });
+
+    let flags = FLAG.captures_iter(&text[part.range()]);
+    let credentials = flags.filter(|flag| is_named_like_secret(&flag["name"]));
+    credentials.map(|flag| Span::from(flag.get_match().range()).shifted(part.start)).collect()
 }

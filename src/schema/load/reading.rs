@@ -107,9 +107,16 @@ impl<'t> Reading<'t> {
         Some(Located { value: texts.collect(), origin: Some(self.origin(span)) })
     }
 
-    /// Returns the value of an attribute as written in the document.
+    /// Returns the value of an attribute as written in the document, with the escapes that native syntax needs.
     pub(super) fn spelling(&self, found: &BodyContents<'t, '_>, name: &str) -> Option<String> {
-        let span = found.attribute(name)?.value.span();
-        self.document.text().get(span.range()).map(str::to_owned)
+        let attribute = found.attribute(name)?;
+        let written = self.document.text().get(attribute.value.span().range())?;
+
+        let has_plain_text =
+            self.value_of(attribute) != value_of(self.document.text(), attribute.value);
+        if has_plain_text {
+            return Some(written.replace("${", "$${").replace("%{", "%%{"));
+        }
+        Some(written.to_owned())
     }
 }

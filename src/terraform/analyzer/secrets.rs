@@ -11,8 +11,9 @@ use crate::suggest::{Budget, MOST};
 use crate::syntax::document::{Document, Node};
 use crate::syntax::named_values::named_values;
 use crate::syntax::secret_names::is_named_like_secret;
-use crate::terraform::editor::owning_module;
-use crate::terraform::environments::declared::users_of;
+use crate::terraform::editor::{nearest_module, owning_module};
+use crate::terraform::environments::declared::{Flags, users_of};
+use crate::terraform::evaluation::request::Request;
 use crate::terraform::grammar::is_backend_setting;
 use crate::terraform::model::{
     Absence, Declaration, FileDefinitions, Module, Role, SymbolKind, module_directory,
@@ -50,12 +51,24 @@ pub(crate) fn in_other_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     in_inputs(path, files.get::<ParsedFile>(path).valid_document().is_none(), files)
 }
 
-/// Returns the secret values in a variable file that several modules load, through symlinks or declared environments.
+/// Returns the secret values in a variable file that several modules load, through symlinks, flags or declarations.
 pub(crate) fn in_shared_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     if let Some(target) = files.file(parent(path), path)
         && !is_same_path(&target, path)
     {
         return in_inputs(&target, false, files);
+    }
+
+    // `--var-file` can give a module the file of any other.
+    let has_flags = files.option::<Flags>().is_some()
+        || files.option::<Request>().is_some_and(|request| request.added.is_some());
+    if has_flags && Role::of_file(path) == Role::Values {
+        let without_flags =
+            SecretNames::new(Vec::from_iter(nearest_module(path, files)), path, files);
+        let text = files.text(path).unwrap_or_default();
+        let values = named_values(&text, |name| without_flags.contains(name));
+        let spans = values.into_iter().map(|value| value.span);
+        return spans.chain(in_inputs(path, false, files)).collect();
     }
 
     let users = users_of(path, files);

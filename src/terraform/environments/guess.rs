@@ -57,7 +57,7 @@ pub(crate) struct GuessedEnvironment {
     pub(crate) is_sample: bool,
     /// Whether it mostly sets names that the module lacks: it is stale, or meant for another module.
     pub(crate) is_doubtful: bool,
-    variables: BTreeSet<DeclarationId>,
+    pub(super) variables: BTreeSet<DeclarationId>,
 }
 
 /// A file that `-var-file` may select.

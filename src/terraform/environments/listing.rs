@@ -50,15 +50,21 @@ pub(crate) struct Cause {
 }
 
 impl Cause {
-    /// Checks whether it affects one of `all` environments of its root. A shared file is in none, and affects each.
-    /// An environment that lacks a required variable may load any file that sets it.
+    /// Checks whether it affects one of `all` environments of its root.
     fn affects(&self, environment: &EnvironmentSummary, all: &[EnvironmentSummary]) -> bool {
-        let is_known = |path| all.iter().any(|other| other.files.contains(path));
+        // An environment that lacks a required variable may load any file that sets it.
         let mut missing = environment.missing_variables.iter();
+        if self.loaded_as.is_empty() || missing.any(|name| self.variables.contains(name)) {
+            return true;
+        }
 
-        self.loaded_as.is_empty()
-            || missing.any(|name| self.variables.contains(name))
-            || self.loaded_as.iter().any(|path| environment.files.contains(path) || !is_known(path))
+        self.loaded_as.iter().any(|path| {
+            let mut users = all.iter().filter(|user| user.files.contains(path)).peekable();
+            let is_shared = users.peek().is_none();
+            is_shared
+                || environment.files.contains(path)
+                || users.any(|user| user.may_be_layer_of(environment))
+        })
     }
 }
 

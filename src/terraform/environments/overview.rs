@@ -31,6 +31,9 @@ pub(crate) struct EnvironmentSummary {
     /// The required variables that none of its files sets, if these are guessed.
     #[serde(skip)]
     pub(crate) missing_variables: Vec<String>,
+    /// The variables that its own file sets, if that is guessed.
+    #[serde(skip)]
+    pub(crate) own_variables: BTreeSet<String>,
 }
 
 /// A variable without a known value, or `terraform.workspace`.
@@ -84,7 +87,7 @@ pub(crate) fn is_uncalled_library(directory: &Path, files: Files<'_>) -> bool {
 
     let setters = VariableSetters::of(directory, files);
     let mut required = module.required_variables();
-    !required.any(|variable| setters.may_set_in_plan(variable.symbol.name()))
+    !required.any(|variable| setters.may_set_from_outside(variable.symbol.name()))
 }
 
 /// Returns the required variables that some guessed environment of the root module in a directory lacks.
@@ -113,17 +116,12 @@ pub(crate) fn environments_in(directory: &Path, files: Files<'_>) -> Vec<Environ
         let guess = Environments::of(&module, files).is_none().then(|| Guess::of(&module, files));
 
         for run in Run::of_root(&files.get(directory), files) {
-            let mut missing_variables = Vec::new();
-            if let (Some(guess), Ok(scenario)) = (&guess, &run.scenario) {
-                let own_file = scenario.environment.as_ref();
-                let own = guess.selected.iter().find(|guessed| Some(&guessed.path) == own_file);
-                let missing = guess.missing_variables(own, &module, files);
-                missing_variables.extend(missing.into_iter().map(str::to_owned));
+            let own_file = run.scenario.as_ref().ok().and_then(|run| run.environment.clone());
+            let mut summary = EnvironmentSummary::of(run, directory, files);
+            if let Some(guess) = &guess {
+                summary.add_variables(own_file.as_deref(), guess, &module, files);
             }
-            all.push(EnvironmentSummary {
-                missing_variables,
-                ..EnvironmentSummary::of(run, directory, files)
-            });
+            all.push(summary);
         }
     }
 
@@ -140,6 +138,30 @@ pub(crate) fn environments_in(directory: &Path, files: Files<'_>) -> Vec<Environ
 }
 
 impl EnvironmentSummary {
+    /// Checks whether its file may only be a layer on top of the file of `other`, which has what it lacks.
+    pub(super) fn may_be_layer_of(&self, other: &Self) -> bool {
+        !self.own_variables.is_empty()
+            && self.own_variables.is_disjoint(&other.own_variables)
+            && self.missing_variables.iter().any(|name| other.own_variables.contains(name))
+    }
+
+    /// Records which variables a guessed environment sets in its `own_file`, and which ones it lacks.
+    fn add_variables(
+        &mut self,
+        own_file: Option<&Path>,
+        guess: &Guess,
+        module: &Module,
+        files: Files<'_>,
+    ) {
+        let own = guess.selected.iter().find(|guessed| Some(&*guessed.path) == own_file);
+        let missing = guess.missing_variables(own, module, files);
+        self.missing_variables.extend(missing.into_iter().map(str::to_owned));
+
+        for variable in own.iter().flat_map(|own| &own.variables) {
+            self.own_variables.insert(module.declarations[*variable].symbol.name().to_owned());
+        }
+    }
+
     /// Describes a run of the module in a directory.
     fn of(run: Run, directory: &Path, files: Files<'_>) -> Self {
         let named = Self { name: run.environment, origin: run.origin, ..Self::default() };

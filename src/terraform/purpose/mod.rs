@@ -12,7 +12,7 @@ pub(crate) use values::{
     without_placeholders,
 };
 
-use super::model::{Module, callers};
+use super::model::{Module, Role, callers};
 use crate::db::Files;
 use std::path::Path;
 
@@ -40,7 +40,11 @@ pub(crate) fn may_rely_on_lock_file(module: &Module, files: Files<'_>) -> bool {
     if !callers(&module.directory, files).is_empty() {
         return false;
     }
-    module.configures_provider() || sign_of_publication(module, files).is_none()
+
+    // A module whose required variables nothing here sets is waiting for a caller.
+    let has_inputs = module.required_variables().next().is_none()
+        || module.files.iter().any(|file| file.role == Role::Values);
+    module.configures_provider() || (has_inputs && sign_of_publication(module, files).is_none())
 }
 
 /// Returns the evidence that a module is published, and so has callers in other repositories. Searches the repository.

@@ -3,9 +3,22 @@
 
 use std::cell::LazyCell;
 
-/// Commands that put a file into another directory.
-const COPY_COMMANDS: [&str; 9] =
-    ["COPY", "Copy-Item", "copy", "cp", "install", "ln", "mv", "rsync", "xcopy"];
+/// Commands that put a file into another directory, and the variables with which Makefiles name them.
+const COPY_COMMANDS: [&str; 13] = [
+    "COPY",
+    "CP",
+    "Copy-Item",
+    "INSTALL",
+    "LN",
+    "RSYNC",
+    "copy",
+    "cp",
+    "install",
+    "ln",
+    "mv",
+    "rsync",
+    "xcopy",
+];
 
 /// Functions that put a file into another directory.
 const COPY_FUNCTIONS: [&str; 5] = ["copy", "copy2", "copyfile", "copyFileSync", "symlink"];
@@ -48,7 +61,10 @@ pub(super) fn copied_paths(text: &str) -> Vec<String> {
         }
 
         let module_files = words_of(command).map(without_call).filter(|word| is_module_file(word));
-        let module_files = module_files.map(str::to_owned);
+        // `find shared -name '*.tf'` searches any number of directories.
+        let directory = if words_of(command).next() == Some("find") { "*/" } else { "" };
+        let module_files = module_files.map(|path| format!("{directory}{path}"));
+
         let Some(CopyCommand { sources, is_indirect }) = CopyCommand::parse(command) else {
             only_named.extend(module_files);
             continue;
@@ -159,9 +175,10 @@ fn is_open(path: &str) -> bool {
     end.contains(['$', '%', '{'])
 }
 
-/// Returns `cp` for a word such as `@cp`, `$(cp` or `/bin/cp`.
+/// Returns the name in a word such as `@cp`, `$(cp`, `/bin/cp` or `$(CP)`.
 fn name_of_command(word: &str) -> &str {
-    word.rsplit(['(', '@', '/']).next().unwrap_or(word)
+    let word = word.trim_end_matches([')', '}']);
+    word.rsplit(['$', '(', '{', '@', '/']).next().unwrap_or(word)
 }
 
 /// Checks for a word such as `shutil.copy(a.tf`.

@@ -7,8 +7,12 @@ use crate::db::{Derived, Files, parent};
 use crate::terraform::model::{FileDefinitions, Role};
 use foldhash::HashSet;
 use regex::Regex;
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::LazyLock;
+
+/// A path that no variable file has.
+const UNKNOWN_FILE: &str = "-";
 
 /// `terraform test`, `$(TERRAFORM) -chdir=a test`, `TF_CLI_ARGS_test`, or an action such as `terraform-test`.
 static TEST_COMMAND: LazyLock<Regex> = LazyLock::new(|| {
@@ -25,6 +29,13 @@ static OTHER_COMMAND: LazyLock<Regex> =
 static VARIABLE_FILE: LazyLock<Regex> =
     LazyLock::new(|| ascii_regex(r#"var[-_]file[ \t=:,\\"']*(?<path>[\w./${}()%*-]*)"#));
 
+/// The path of a variable file anywhere, as in `cp ci.tfvars tests/terraform.tfvars`.
+static PATH: LazyLock<Regex> = LazyLock::new(|| ascii_regex(r"(?<path>[\w./${}()%*-]+\.tfvars)\b"));
+
+/// Arguments that come from elsewhere, as in `terraform test "$@"`. They can name any file.
+static OPEN_ARGUMENTS: LazyLock<Regex> =
+    LazyLock::new(|| ascii_regex(r#"\btest(?: +-[!-~]+)* +"?\$"#));
+
 /// Checks whether the text of a script may run `terraform test`.
 pub(super) fn runs_tests(text: &str) -> bool {
     text.contains("test") && TEST_COMMAND.is_match(text)
@@ -37,8 +48,16 @@ pub(super) fn variable_files(text: &str) -> Vec<String> {
     let for_tests =
         lines.filter(|line| TEST_COMMAND.is_match(line) || !OTHER_COMMAND.is_match(line));
 
-    let arguments = for_tests.flat_map(|line| VARIABLE_FILE.captures_iter(line));
-    arguments.map(|argument| argument["path"].to_owned()).collect()
+    let mut paths = BTreeSet::new();
+    for line in for_tests {
+        let files = VARIABLE_FILE.captures_iter(line).chain(PATH.captures_iter(line));
+        paths.extend(files.map(|file| file["path"].to_owned()));
+
+        if TEST_COMMAND.is_match(line) && OPEN_ARGUMENTS.is_match(line) {
+            paths.insert(UNKNOWN_FILE.to_owned());
+        }
+    }
+    Vec::from_iter(paths)
 }
 
 /// Checks whether a script in the repository of `directory` may pass a variable to `terraform test`.

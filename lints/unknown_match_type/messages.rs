@@ -28,7 +28,7 @@ pub(crate) fn impossible(span: Span, name: &str) -> Diagnostic {
 }
 
 /// Reports a type that is in none of the `schemas`.
-pub(crate) fn unknown(span: Span, noun: &str, name: &str, schemas: &[&str]) -> Diagnostic {
+pub(crate) fn unknown(span: Span, noun: &str, name: &str, schemas: &[String]) -> Diagnostic {
     Diagnostic::new(
         NAME,
         span,

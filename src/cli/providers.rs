@@ -5,6 +5,7 @@ use super::files::{self, Input};
 use super::output::Output;
 use super::status::Status;
 use super::table::{self, Align};
+use crate::diagnostic::omission::SchemaLabel;
 use crate::project::Project;
 use crate::providers::{CORE, Fit, Options, Upgrade, Use};
 use crate::report::logs;
@@ -113,12 +114,15 @@ impl From<Use> for Row {
             Err(reason) => Some(reason.to_string()),
         };
 
-        // A variant has the schema of another provider, whose name remains.
-        let label = schema.as_ref().ok().map(|schema| &schema.label);
-        let schema = label
-            .map(|label| label.strip_prefix(&address).unwrap_or(label).trim_start().to_owned());
+        let schema = schema.ok().map(|schema| schema_column(&schema.label, &address));
         Self { provider: address, versions, schema, note }
     }
+}
+
+/// Names a schema in the row of the provider with this `address`, without repeating the address.
+fn schema_column(label: &SchemaLabel, address: &str) -> String {
+    // A variant has the schema of another provider, whose name remains.
+    if label.address == address { label.source.to_string() } else { label.to_string() }
 }
 
 fn list(project: &Project, format: TextOrJson, output: &mut Output) {

@@ -8,6 +8,7 @@ use super::store::Stored;
 use super::{Fit, Provider, Upgrade, is_built_in};
 use crate::config::FILE_NAME;
 use crate::db::{Derived, Files, Text};
+use crate::diagnostic::omission::SchemaSource;
 use crate::source::is_outside;
 use crate::version::Constraint;
 use foldhash::HashMap;
@@ -78,8 +79,8 @@ impl Derived for Export {
         });
 
         let provider = |release: Stored| {
-            let label = format!("{} in {shown}", release.address());
-            Arc::new(Provider::new(vec![Arc::new(Release::from(release))], Fit::Exact, label))
+            let source = SchemaSource::Export { path: files.shown(path).to_owned() };
+            Arc::new(Provider::new(vec![Arc::new(Release::from(release))], Fit::Exact, source))
         };
         Self(bytes.map(|bytes| Stored::all(bytes.into()).into_iter().map(provider).collect()))
     }

@@ -7,6 +7,7 @@ use super::release::Release;
 use super::saved::SavedFile;
 use super::{Fit, NoSchema, Provider, builtin, original};
 use crate::db::Files;
+use crate::diagnostic::omission::SchemaSource;
 use crate::version::{Constraint, Version};
 use foldhash::HashMap;
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};
@@ -185,9 +186,9 @@ pub(super) fn choose(
     };
     let mut chosen = CHOSEN.lock().unwrap_or_else(PoisonError::into_inner);
     Ok(Arc::clone(chosen.entry(key).or_insert_with(|| {
-        let versions: Vec<_> = releases.iter().map(|release| release.version.to_string()).collect();
-        let label = format!("{} {}", releases[0].address, versions.join(" and "));
-        Arc::new(Provider { is_of_variant, previous, next, ..Provider::new(releases, fit, label) })
+        let versions = releases.iter().map(|release| release.version.clone()).collect();
+        let source = SchemaSource::Releases { versions };
+        Arc::new(Provider { is_of_variant, previous, next, ..Provider::new(releases, fit, source) })
     })))
 }
 

@@ -29,6 +29,7 @@ pub(crate) use rules::{Format, Rules};
 pub(crate) use stability::Changeable;
 pub(crate) use upgrade::Upgrade;
 
+use crate::diagnostic::omission::{SchemaLabel, SchemaSource};
 use crate::suggest::similar_name;
 use crate::version::{Constraint, Version};
 use foldhash::HashMap;
@@ -115,8 +116,7 @@ pub(crate) struct Use {
 /// The schema of a provider. If several versions can be in use, it accepts what any of them does.
 pub(crate) struct Provider {
     pub(crate) fit: Fit,
-    /// Name and versions of the schema for messages, such as `hashicorp/aws 6.46.0`.
-    pub(crate) label: String,
+    pub(crate) label: SchemaLabel,
     /// Whether the schema is that of another provider, of which the one in use is a variant.
     pub(crate) is_of_variant: bool,
     /// At least one version, starting with the oldest.
@@ -131,7 +131,8 @@ pub(crate) struct Provider {
 }
 
 impl Provider {
-    fn new(releases: Vec<Arc<Release>>, fit: Fit, label: String) -> Self {
+    fn new(releases: Vec<Arc<Release>>, fit: Fit, source: SchemaSource) -> Self {
+        let label = SchemaLabel { address: releases[0].address.clone(), source };
         Self {
             fit,
             label,
@@ -208,9 +209,12 @@ impl Provider {
     }
 
     /// Returns the label for deprecations, which come from the newest release of a major version.
-    pub(crate) fn newest_label(&self) -> String {
+    pub(crate) fn newest_label(&self) -> SchemaLabel {
         match self.releases.last() {
-            Some(last) if self.fit.is_older() => format!("{} {}", last.address, last.version),
+            Some(last) if self.fit.is_older() => SchemaLabel {
+                address: last.address.clone(),
+                source: SchemaSource::Releases { versions: vec![last.version.clone()] },
+            },
             _ => self.label.clone(),
         }
     }

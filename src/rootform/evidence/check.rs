@@ -135,7 +135,8 @@ impl Check<'_> {
         }
 
         // `google` and `google-beta` share a schema.
-        let mut labels: Vec<_> = providers.known.iter().map(|provider| &*provider.label).collect();
+        let mut labels: Vec<_> =
+            providers.known.iter().map(|provider| provider.label.to_string()).collect();
         labels.dedup();
         let is_outdated = providers.is_outdated(name);
         let mut unknown = unknown_match_type::unknown(written.span, kind.noun(), name, &labels);
@@ -195,7 +196,7 @@ impl Check<'_> {
         if diagnostic.fix.iter().flat_map(|fix| &fix.edits).any(|edit| self.repeats(read, edit)) {
             diagnostic.fix_in_words();
         }
-        Some(unknown_path::with_schema(diagnostic, &provider.label))
+        Some(unknown_path::with_schema(diagnostic, &provider.label.to_string()))
     }
 
     /// Returns the type of the resources in which a path is read.

@@ -4,10 +4,12 @@
 //! is dropped, if the version in use may accept what the schema rejects.
 
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::SchemaLabel;
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::lint_files::migrations::Migration;
 use crate::messages::unknown_attribute;
 use crate::providers::{CORE, Fit, Kind, Member, Provider, is_misspelled};
+use crate::text::on_one_line;
 use crate::version::Version;
 use smol_str::SmolStr;
 use std::sync::Arc;
@@ -46,7 +48,7 @@ impl SchemaFit {
 
     /// Returns the reason that is shown when an unknown name is left unchecked.
     pub(crate) fn unchecked_reason(&self) -> String {
-        let label = self.provider.label.replace(CORE, "Terraform");
+        let label = label_in_message(&self.provider.label);
         if self.provider.is_from_bindings() && !self.is_uncertain() {
             return format!("it is not in the bindings of {label}, which are incomplete");
         }
@@ -153,8 +155,12 @@ impl SchemaFit {
 
     /// Appends the `label` of a schema to the message, in parentheses. Removes the error code, since the shared
     /// messages have the codes of Rootform.
-    fn with_schema(&self, diagnostic: impl Into<FullDiagnostic>, label: &str) -> FullDiagnostic {
-        let label = crate::text::on_one_line(label.replace(CORE, "Terraform"));
+    fn with_schema(
+        &self,
+        diagnostic: impl Into<FullDiagnostic>,
+        label: &SchemaLabel,
+    ) -> FullDiagnostic {
+        let label = on_one_line(label_in_message(label));
 
         let mut diagnostic = diagnostic.into();
         diagnostic.text_mut().message = format!("{} ({label})", diagnostic.message);
@@ -162,4 +168,9 @@ impl SchemaFit {
         diagnostic.set_provider(&self.address);
         diagnostic
     }
+}
+
+/// Returns the name of a schema for a message. Users know the provider that is a part of Terraform as Terraform.
+fn label_in_message(label: &SchemaLabel) -> String {
+    if label.address == CORE { format!("Terraform {}", label.source) } else { label.to_string() }
 }

@@ -1,5 +1,9 @@
 //! What a run could not check, and why. Unknown code is accepted, so a run has to say where it is.
 
+mod schema_label;
+
+pub(crate) use schema_label::{SchemaLabel, SchemaSource};
+
 use crate::text::counted;
 use clap::ValueEnum;
 use std::path::Path;

@@ -1,0 +1,40 @@
+//! The name of the schema of a provider in omissions and messages.
+
+use crate::version::Version;
+use std::fmt;
+use std::path::PathBuf;
+
+/// The name of a schema, such as `hashicorp/aws 6.46.0`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct SchemaLabel {
+    /// The address of the provider that the schema describes. `google-beta` has the schema of `hashicorp/google`.
+    pub(crate) address: String,
+    pub(crate) source: SchemaSource,
+}
+
+impl fmt::Display for SchemaLabel {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", self.address, self.source)
+    }
+}
+
+/// The place that the definitions of a schema come from.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum SchemaSource {
+    /// Built-in or saved releases, starting with the oldest.
+    Releases { versions: Vec<Version> },
+    /// The output of `terraform providers schema -json`, which contains no version.
+    Export { path: PathBuf },
+}
+
+impl fmt::Display for SchemaSource {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Releases { versions } => {
+                let versions: Vec<String> = versions.iter().map(Version::to_string).collect();
+                f.write_str(&versions.join(" and "))
+            }
+            Self::Export { path } => write!(f, "in {}", path.display()),
+        }
+    }
+}

@@ -6,12 +6,12 @@ use super::diagnostics::coverage::Coverage;
 use super::diagnostics::superseded;
 use super::discovery::discover::FileEntry;
 use super::fix::bisection::FixId;
-use super::not_hcl::Cause;
 use super::skipped::Skip;
 use crate::config::Style;
 use crate::db::parent;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::SkipCause;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::lint::{Declaration, Filter, Level, add_from_unit, is_error, is_syntax_error};
 use crate::messages::{skipped_file, unknown_argument, unknown_attribute, unknown_symbol};
@@ -80,7 +80,9 @@ impl State {
     pub(super) fn is_broken(&self) -> bool {
         match self {
             Self::Checked(checked) => checked.linted.report.diagnostics.iter().any(is_syntax_error),
-            Self::Skipped(skip) => matches!(skip.cause, Cause::Encrypted(_) | Cause::LfsPointer),
+            Self::Skipped(skip) => {
+                matches!(skip.cause, SkipCause::Encrypted { .. } | SkipCause::LfsPointer)
+            }
             Self::Unchecked | Self::Failed => true,
         }
     }
@@ -276,7 +278,7 @@ impl File {
         } else if checked.is_pinned {
             "a hash pins the text of the file".to_owned()
         } else if checked.linted.template.is_some() {
-            format!("the file {}", Cause::Placeholders)
+            format!("the file {}", SkipCause::Placeholders)
         } else if let Some(other) = other {
             format!(
                 "`{}` has to change with it, and is not one of the files to fix",

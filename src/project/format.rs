@@ -5,7 +5,7 @@ use super::discovery::error::ProblemKind;
 use super::file::{File, Purpose, State};
 use super::fix::fixer::Fixer;
 use super::fix::{FixSelection, FixSource};
-use super::not_hcl::{Candidate, Cause};
+use super::not_hcl::{Candidate, closest_format};
 use super::pinned::is_pinned;
 use super::secrets::{Redactor, carried_secrets};
 use super::skipped::{Skip, SkippedFile};
@@ -15,7 +15,7 @@ use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::omission::{OmissionKind, Omissions};
+use crate::diagnostic::omission::{OmissionKind, Omissions, SkipCause};
 use crate::diagnostic::redact::SecretSource;
 use crate::fmt::canonical::Rejection;
 use crate::fmt::{Formatted, Formatter};
@@ -132,7 +132,7 @@ impl Project {
     /// with errors, in the order of their paths.
     pub fn format(&self, mode: FormatMode) -> Vec<FormatOutcome> {
         let skipped =
-            |file: SkippedFile| FormatOutcome::Skipped(file.path, file.skip.cause.format());
+            |file: SkippedFile| FormatOutcome::Skipped(file.path, closest_format(file.skip.cause));
         self.format_files(mode).into_iter().map(|outcome| outcome.unwrap_or_else(skipped)).collect()
     }
 
@@ -162,7 +162,7 @@ impl Project {
         replacer: &Replacer,
     ) -> Result<Option<FormatOutcome>, Skip> {
         // A file that has nothing to do with HCL, such as a script, was marked when the project was opened.
-        if let State::Skipped(skip @ Skip { cause: Cause::Unrelated, .. }) = file.state {
+        if let State::Skipped(skip @ Skip { cause: SkipCause::Unrelated, .. }) = file.state {
             return Err(skip);
         }
 
@@ -173,7 +173,7 @@ impl Project {
             Ok(source) => source,
             Err(error) => {
                 if error.is_git_crypt()
-                    && let Some(skip) = skip(Cause::GIT_CRYPT)
+                    && let Some(skip) = skip(SkipCause::GIT_CRYPT)
                 {
                     return Err(skip);
                 }
@@ -204,7 +204,12 @@ impl Project {
     }
 
     /// Returns why `file` should be left alone, given the `result` of formatting its `text`.
-    pub(super) fn skip_cause(&self, file: &File, text: &str, result: &Formatted) -> Option<Cause> {
+    pub(super) fn skip_cause(
+        &self,
+        file: &File,
+        text: &str,
+        result: &Formatted,
+    ) -> Option<SkipCause> {
         find_skip_cause(&file.key, file.entry.file_type, text, result, self.workspace.files())
     }
 
@@ -278,14 +283,14 @@ fn find_skip_cause(
     text: &str,
     result: &Formatted,
     files: Files<'_>,
-) -> Option<Cause> {
+) -> Option<SkipCause> {
     let errors: Vec<&Diagnostic> = match result {
         Formatted::Invalid(errors) => errors.iter().collect(),
         _ => Vec::new(),
     };
 
     if matches!(result, Formatted::Changed(_)) && is_pinned(path, text, files) {
-        return Some(Cause::Pinned);
+        return Some(SkipCause::Pinned);
     }
 
     // For Terraform, the formatter turns `"${var.a}"` into `var.a` and `type = "string"` into
@@ -328,11 +333,11 @@ pub(super) fn check_formatting(
     if file_type != FileType::MARKDOWN {
         file.document()?;
     }
-    let as_template = || Template::of(path, file, files).map(|_| Cause::Placeholders);
+    let as_template = || Template::of(path, file, files).map(|_| SkipCause::Placeholders);
     match find_skip_cause(path, file_type, text, &result, files).or_else(as_template) {
         None => Some(Box::new(diagnostic)),
         // The lints still check this file, so nothing else says that its format is not checked.
-        Some(cause @ (Cause::Pinned | Cause::Placeholders)) => {
+        Some(cause @ (SkipCause::Pinned | SkipCause::Placeholders)) => {
             omissions.add(OmissionKind::Format, &format!("it {cause}"), None);
             None
         }

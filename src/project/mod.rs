@@ -125,7 +125,7 @@ impl Project {
     pub fn other_formats(&self) -> impl Iterator<Item = (&Path, OtherFormat)> {
         let files = self.files.requested();
         files.filter_map(|file| match file.state {
-            State::Skipped(skip) => Some((&*file.entry.path, skip.cause.format())),
+            State::Skipped(skip) => Some((&*file.entry.path, not_hcl::closest_format(skip.cause))),
             _ => None,
         })
     }

@@ -2,8 +2,8 @@
 
 use super::discovery::Scope;
 use super::file::File;
-use super::not_hcl::Cause;
 use crate::db::Workspace;
+use crate::diagnostic::omission::SkipCause;
 use crate::lint::settings::Settings;
 use crate::lint::{Directives, Level};
 use crate::messages::skipped_file;
@@ -12,7 +12,7 @@ use std::path::PathBuf;
 /// The reason for skipping a file, and the level at which that is reported.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Skip {
-    pub(crate) cause: Cause,
+    pub(crate) cause: SkipCause,
     /// The level of `skipped-file`; [`Level::Allow`] if it is not reported.
     pub(crate) level: Level,
 }
@@ -32,7 +32,7 @@ impl Skip {
     /// from the syntax, and the user has named the file.
     pub(super) fn of(
         file: &File,
-        cause: Cause,
+        cause: SkipCause,
         directives: &Directives,
         scope: &Scope,
         workspace: &Workspace,

@@ -1,8 +1,10 @@
 //! What a run could not check, and why. Unknown code is accepted, so a run has to say where it is.
 
 mod schema_label;
+mod skipped;
 
 pub(crate) use schema_label::{SchemaLabel, SchemaSource};
+pub(crate) use skipped::SkipCause;
 
 use crate::text::counted;
 use clap::ValueEnum;

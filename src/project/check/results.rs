@@ -6,7 +6,7 @@ use crate::analysis::{Analyzer, FileReport, Summary, UnitReport};
 use crate::config::LoadedConfig;
 use crate::db::{Derived, Files, ParsedFile, Text};
 use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::omission::Omissions;
+use crate::diagnostic::omission::{Omissions, SkipCause};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::{FileType, Semantics};
 use crate::lint::settings::Settings;
@@ -16,7 +16,7 @@ use crate::messages::{interpolation_only, syntax_error};
 use crate::migration;
 use crate::project::RunOptions;
 use crate::project::format::check_formatting;
-use crate::project::not_hcl::{Candidate, Cause, may_be_for_0_11};
+use crate::project::not_hcl::{Candidate, may_be_for_0_11};
 use crate::project::pinned::is_pinned;
 use crate::project::secrets::Secrets;
 use crate::rootform::analyzer::check_file_name;
@@ -211,7 +211,7 @@ pub(crate) struct CheckedFile {
     /// Its secrets, if it may be reported.
     pub(crate) secrets: Secrets,
     /// The reason to skip it and drop its diagnostics, if it is not HCL 2.
-    pub(crate) skip_cause: Option<Cause>,
+    pub(crate) skip_cause: Option<SkipCause>,
     /// Whether it has fixes and may be written for Terraform 0.11, which would reject the fixed code.
     pub(crate) may_be_for_old_terraform: bool,
     /// Whether it has fixes and a hash pins its text.
@@ -257,7 +257,7 @@ impl Derived for CheckedFile {
         let is_shared =
             unit.is_some() && !linted.directives.is_empty() && files.aliases(path).len() > 1;
         let skip_cause = find_skip_cause(path, &linted.report, &from_unit, files)
-            .or((linted.template == Some(Template::Certain)).then_some(Cause::Placeholders));
+            .or((linted.template == Some(Template::Certain)).then_some(SkipCause::Placeholders));
 
         let all =
             || linted.report.diagnostics.iter().chain(from_unit.iter().map(FullDiagnostic::text));
@@ -291,10 +291,10 @@ fn find_skip_cause(
     report: &FileReport,
     from_unit: &[FullDiagnostic],
     files: Files<'_>,
-) -> Option<Cause> {
+) -> Option<SkipCause> {
     let FileReport { file_type, text, .. } = report;
     if text.is_empty() && files.get::<Text>(path).is_git_crypt {
-        return Some(Cause::GIT_CRYPT);
+        return Some(SkipCause::GIT_CRYPT);
     }
 
     let diagnostics =

@@ -18,10 +18,10 @@ pub(super) use scope::Scope;
 pub(super) use unrelated::is_unrelated;
 
 use super::file::{Purpose, State};
-use super::not_hcl::Cause;
 use super::open::config_errors;
 use super::skipped::Skip;
 use crate::db::Workspace;
+use crate::diagnostic::omission::SkipCause;
 use crate::languages::FileType;
 use crate::lint::Directives;
 use discover::{Discovered, FileEntry};
@@ -118,7 +118,7 @@ impl Discovery<'_> {
         let Some(at) = self.files.unchecked.pop() else { return };
         if let Some(skip) = Skip::of(
             &self.files[at],
-            Cause::Unrelated,
+            SkipCause::Unrelated,
             &Directives::default(),
             self.scope,
             self.workspace,

@@ -1,7 +1,7 @@
 //! Templates of programs that generate whole projects or modules.
 
-use super::Cause;
 use crate::db::{Files, parent};
+use crate::diagnostic::omission::SkipCause;
 use std::path::Path;
 
 /// A program that renders the files in and below the directory of its settings.
@@ -52,7 +52,7 @@ const GENERATORS: [Generator; 5] = [
 
 /// Recognizes a file with a tag in its path, such as `{{cookiecutter.name}}/main.tf`. A generator can
 /// leave out or rename any of these files, so even those without tags are not a module yet.
-pub(super) fn detect_by_path(path: &Path, files: Files<'_>) -> Option<Cause> {
+pub(super) fn detect_by_path(path: &Path, files: Files<'_>) -> Option<SkipCause> {
     // Fast path: avoids looking for the repository if the path cannot contain a tag.
     if !path.as_os_str().as_encoded_bytes().contains(&b'{') {
         return None;
@@ -62,17 +62,17 @@ pub(super) fn detect_by_path(path: &Path, files: Files<'_>) -> Option<Cause> {
     let (_, after_opening) = relative.split_once("{{")?;
     let (tag, _) = after_opening.split_once("}}")?;
     let generator = if tag.contains("cookiecutter") { "Cookiecutter" } else { "a generator" };
-    Some(Cause::RenderedBy(generator))
+    Some(SkipCause::Rendered { program: generator })
 }
 
 /// Recognizes a file that contains tags of a generator whose settings are in a directory above it.
-pub(super) fn detect_by_settings(path: &Path, text: &str, files: Files<'_>) -> Option<Cause> {
+pub(super) fn detect_by_settings(path: &Path, text: &str, files: Files<'_>) -> Option<SkipCause> {
     let root = files.repository(parent(path));
     for generator in &GENERATORS {
         let has_tags = generator.openings.iter().any(|opening| text.contains(opening));
         let mut above = parent(path).ancestors().take_while(|above| above.starts_with(&root));
         if has_tags && above.any(|directory| generator.has_settings_in(directory, files)) {
-            return Some(Cause::RenderedBy(generator.name));
+            return Some(SkipCause::Rendered { program: generator.name });
         }
     }
     None

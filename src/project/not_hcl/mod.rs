@@ -12,6 +12,7 @@ pub(crate) use old_terraform::may_be_for_0_11;
 
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::SkipCause;
 use crate::languages::{FileType, Semantics, is_template};
 use crate::messages::{invalid_label, invalid_source, invalid_version, syntax_error};
 use crate::schema::find::Subject;
@@ -23,78 +24,25 @@ use crate::syntax::{conflict, hcl1, json};
 use crate::terragrunt::Readers;
 use crate::text::file_contains;
 use old_terraform::IsForOldTerraform;
-use std::fmt;
 use std::path::Path;
 
 /// The starts of files whose content is kept elsewhere or encrypted.
-const HEADERS: [(&str, Cause); 5] = [
-    ("version https://git-lfs.github.com/spec/", Cause::LfsPointer),
-    ("$ANSIBLE_VAULT;", Cause::Encrypted("Ansible Vault")),
-    ("-----BEGIN AGE ENCRYPTED FILE-----", Cause::Encrypted("age")),
-    ("-----BEGIN PGP MESSAGE-----", Cause::Encrypted("PGP")),
-    ("# STRONGBOX ENCRYPTED RESOURCE", Cause::Encrypted("Strongbox")),
+const HEADERS: [(&str, SkipCause); 5] = [
+    ("version https://git-lfs.github.com/spec/", SkipCause::LfsPointer),
+    ("$ANSIBLE_VAULT;", SkipCause::Encrypted { program: "Ansible Vault" }),
+    ("-----BEGIN AGE ENCRYPTED FILE-----", SkipCause::Encrypted { program: "age" }),
+    ("-----BEGIN PGP MESSAGE-----", SkipCause::Encrypted { program: "PGP" }),
+    ("# STRONGBOX ENCRYPTED RESOURCE", SkipCause::Encrypted { program: "Strongbox" }),
 ];
 
 /// The start of a value that SOPS has encrypted.
 const SOPS_VALUE: &str = "ENC[AES256_GCM,";
 
-/// Reason why a file is skipped.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Cause {
-    /// It is valid HCL 1.
-    Hcl1,
-    /// Its module is for a version of Terraform that reads HCL 1, where fixes and formatting break it.
-    OldTerraform,
-    /// It has errors in the tags of a template engine.
-    Tags,
-    /// Its name is that of a text template.
-    TemplateName,
-    /// The program with this name renders it.
-    RenderedBy(&'static str),
-    /// It is encrypted with the program of this name.
-    Encrypted(&'static str),
-    LfsPointer,
-    /// It is a schema whose text [a hash pins](super::pinned). Only the formatter skips it.
-    Pinned,
-    /// It is a file of values with references, which a program has to replace. `rf fmt` does not skip it.
-    Placeholders,
-    /// Its name or its first line shows a format that has nothing to do with HCL.
-    Unrelated,
-}
-
-impl Cause {
-    pub(crate) const GIT_CRYPT: Self = Self::Encrypted("git-crypt");
-
-    /// Checks whether the cause is guessed from the syntax alone. The file is then still checked if the user
-    /// passes it by name.
-    pub(crate) const fn is_guess(self) -> bool {
-        matches!(self, Self::Hcl1 | Self::Tags)
-    }
-
-    /// Returns the closest variant of the public [`OtherFormat`].
-    pub(crate) const fn format(self) -> OtherFormat {
-        if matches!(self, Self::Hcl1 | Self::OldTerraform) {
-            OtherFormat::Hcl1
-        } else {
-            OtherFormat::Template
-        }
-    }
-}
-
-impl fmt::Display for Cause {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Hcl1 | Self::Tags | Self::TemplateName => {
-                write!(f, "looks like {}", self.format())
-            }
-            Self::OldTerraform => f.write_str("is HCL 1 for Terraform 0.11 or older"),
-            Self::RenderedBy(program) => write!(f, "is a template that {program} renders"),
-            Self::Encrypted(program) => write!(f, "is encrypted with {program}"),
-            Self::LfsPointer => f.write_str("is a Git LFS pointer; run `git lfs pull`"),
-            Self::Pinned => f.write_str("is pinned by its hash, which formatting would change"),
-            Self::Placeholders => f.write_str("has placeholders in `${…}`"),
-            Self::Unrelated => f.write_str("is not an HCL file"),
-        }
+/// Returns the variant of the public [`OtherFormat`] that is closest to a cause.
+pub(super) const fn closest_format(cause: SkipCause) -> OtherFormat {
+    match cause {
+        SkipCause::Hcl1 | SkipCause::OldTerraform => OtherFormat::Hcl1,
+        _ => OtherFormat::Template,
     }
 }
 
@@ -114,9 +62,9 @@ pub(crate) struct Candidate<'a> {
 
 impl Candidate<'_> {
     /// Returns why the file is skipped, if it is.
-    pub(crate) fn cause(&self, files: Files<'_>) -> Option<Cause> {
+    pub(crate) fn cause(&self, files: Files<'_>) -> Option<SkipCause> {
         if is_template(self.path) {
-            return Some(Cause::TemplateName);
+            return Some(SkipCause::TemplateName);
         }
         if let Some(cause) =
             self.detect_encryption_or_lfs().or_else(|| generators::detect_by_path(self.path, files))
@@ -136,10 +84,10 @@ impl Candidate<'_> {
 
         let has_sequences = self.text.contains("${") || self.text.contains("%{");
         if has_sequences && rendered::is_rendered(self.path, files) {
-            return Some(Cause::RenderedBy("`templatefile`"));
+            return Some(SkipCause::Rendered { program: "`templatefile`" });
         }
         if self.is_old_terraform(files) {
-            return Some(Cause::OldTerraform);
+            return Some(SkipCause::OldTerraform);
         }
 
         if !has_errors {
@@ -150,11 +98,11 @@ impl Candidate<'_> {
     }
 
     /// Recognizes a file whose real content is encrypted or stored elsewhere.
-    fn detect_encryption_or_lfs(&self) -> Option<Cause> {
+    fn detect_encryption_or_lfs(&self) -> Option<SkipCause> {
         if let Some((_, cause)) = HEADERS.iter().find(|(start, _)| self.text.starts_with(start)) {
             return Some(*cause);
         }
-        self.is_sops().then_some(Cause::Encrypted("SOPS"))
+        self.is_sops().then_some(SkipCause::Encrypted { program: "SOPS" })
     }
 
     /// Checks whether SOPS has encrypted the file: it has an encrypted value, and metadata at the top level.
@@ -191,9 +139,9 @@ impl Candidate<'_> {
     }
 
     /// Guesses from the errors whether the file is a template or HCL 1.
-    fn guess_from_syntax(&self, files: Files<'_>) -> Option<Cause> {
+    fn guess_from_syntax(&self, files: Files<'_>) -> Option<SkipCause> {
         if self.has_errors_from_tags() {
-            return Some(Cause::Tags);
+            return Some(SkipCause::Tags);
         }
 
         // The remaining guesses are only made for a file without a known language.
@@ -203,9 +151,9 @@ impl Candidate<'_> {
 
         let errors = self.syntax_error_spans();
         let cause = if tags::are_hcl_sequences(self.text, &errors) {
-            Cause::Tags
+            SkipCause::Tags
         } else if hcl1::explains(self.text, &errors) {
-            Cause::Hcl1
+            SkipCause::Hcl1
         } else {
             return None;
         };

@@ -1,0 +1,45 @@
+//! Why a file that is named like HCL is skipped.
+
+use thiserror::Error;
+
+/// Reason why a file is skipped. Its text continues a sentence whose subject is the file.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
+pub(crate) enum SkipCause {
+    /// It is valid HCL 1.
+    #[error("looks like HCL 1")]
+    Hcl1,
+    /// Its module is for a version of Terraform that reads HCL 1, where fixes and formatting break it.
+    #[error("is HCL 1 for Terraform 0.11 or older")]
+    OldTerraform,
+    /// It has errors in the tags of a template engine.
+    #[error("looks like a template")]
+    Tags,
+    /// Its name is that of a text template.
+    #[error("looks like a template")]
+    TemplateName,
+    #[error("is a template that {program} renders")]
+    Rendered { program: &'static str },
+    #[error("is encrypted with {program}")]
+    Encrypted { program: &'static str },
+    #[error("is a Git LFS pointer; run `git lfs pull`")]
+    LfsPointer,
+    /// It is a schema whose text a hash pins. Only the formatter skips it.
+    #[error("is pinned by its hash, which formatting would change")]
+    Pinned,
+    /// It is a file of values with references, which a program has to replace. `rf fmt` does not skip it.
+    #[error("has placeholders in `${{…}}`")]
+    Placeholders,
+    /// Its name or its first line shows a format that has nothing to do with HCL.
+    #[error("is not an HCL file")]
+    Unrelated,
+}
+
+impl SkipCause {
+    pub(crate) const GIT_CRYPT: Self = Self::Encrypted { program: "git-crypt" };
+
+    /// Checks whether the cause is guessed from the syntax alone. The file is then still checked if the user
+    /// passes it by name.
+    pub(crate) const fn is_guess(self) -> bool {
+        matches!(self, Self::Hcl1 | Self::Tags)
+    }
+}

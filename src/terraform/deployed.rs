@@ -1,10 +1,10 @@
 //! A module with the files that Terragrunt adds to it.
 
 use crate::db::Files;
+use crate::diagnostic::omission::GapReason;
 use crate::terraform::deployment::{Deployment, UNKNOWN_NAME, orchestrator};
 use crate::terraform::model::{Gap, Module, ModuleFile};
 use foldhash::HashSet;
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Returns a module with the files of all units that run it, or `None` if Terragrunt does not affect
@@ -20,24 +20,22 @@ pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Modu
         return None;
     }
 
-    let Additions { added, gaps } = Additions::of(module, &deployments, files);
+    let Additions { added, mut gaps } = Additions::of(module, &deployments, files);
 
-    // The reasons why the module can have definitions that are not known.
-    let mut reasons = BTreeSet::new();
     if is_copied {
-        reasons.insert("Terragrunt copies its files into another module");
-    }
-    if deployments.iter().any(|deployment| deployment.is_partial) {
-        reasons.insert("a Terragrunt unit may add files that are not known");
+        gaps.push(Gap::unknown(GapReason::CopiedByUnit));
     }
     let mut definitions = added.iter().flat_map(|file| &file.definitions);
     if definitions.any(|definition| definition.symbol.address.contains(UNKNOWN_NAME)) {
-        reasons.insert("a Terragrunt unit generates names that are not known");
+        gaps.push(Gap::unknown(GapReason::UnknownGeneratedNames));
+    }
+    if deployments.iter().any(|deployment| deployment.is_partial) {
+        gaps.push(Gap::unknown(GapReason::UnknownAddedFiles));
     }
 
     let mut whole = module.with_files(module.files.iter().cloned().chain(added).collect());
     whole.is_deployed = deployments.iter().any(|deployment| deployment.modules.contains(directory));
-    for gap in gaps.into_iter().chain(reasons.into_iter().map(Gap::unknown)) {
+    for gap in gaps {
         whole.add_gap(gap);
     }
     Some(whole)

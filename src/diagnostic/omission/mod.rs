@@ -1,8 +1,10 @@
 //! What a run could not check, and why. Unknown code is accepted, so a run has to say where it is.
 
+mod gaps;
 mod schema_label;
 mod skipped;
 
+pub(crate) use gaps::{GapReason, GapReasons};
 pub(crate) use schema_label::{SchemaLabel, SchemaSource};
 pub(crate) use skipped::SkipCause;
 

@@ -127,7 +127,7 @@ impl Fixer<'_> {
     /// Refuses if the uses in a file of the module are not known.
     pub(super) fn check_readable(&self) -> Attempt<()> {
         match self.context.module.unreadable_file() {
-            Some(gap) => Err(Refusal::new(&gap.reason)),
+            Some(gap) => Err(Refusal::new(gap.reason.to_string())),
             None => Ok(()),
         }
     }

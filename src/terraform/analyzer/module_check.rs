@@ -4,7 +4,7 @@ use super::omissions;
 use super::queries::Queries;
 use crate::analysis::{EnabledPass, LintOptions, Passes, UnitFile};
 use crate::diagnostic::full::UnitDiagnostic;
-use crate::diagnostic::omission::Omissions;
+use crate::diagnostic::omission::{GapReason, Omissions};
 use crate::id::{FileId, Id};
 use crate::languages::{Family, FileType};
 use crate::lint_files::custom::CustomCheck;
@@ -126,7 +126,7 @@ impl<'a> ModuleCheck<'a> {
         }
 
         let mut fragment = Module::clone(module);
-        fragment.add_gap(Gap::unknown("it uses variables but defines none"));
+        fragment.add_gap(Gap::unknown(GapReason::Fragment));
         Some(fragment)
     }
 

@@ -1,6 +1,6 @@
 //! The names, values and calls of a module that could not be checked.
 
-use crate::diagnostic::omission::{NO_MODULE, OmissionKind, Omissions};
+use crate::diagnostic::omission::{GapReasons, NO_MODULE, OmissionKind, Omissions};
 use crate::sort;
 use crate::terraform::environments::declared::{Environments, users_of};
 use crate::terraform::evaluation::add_declared_omissions;
@@ -35,7 +35,7 @@ fn add_names(module: &Module, references: &References, omissions: &mut Omissions
         }
     }
     if !addresses.is_empty() || (!module.is_complete && !module.gaps.is_empty()) {
-        omissions.add(OmissionKind::Names, &gap_reasons(module), addresses);
+        omissions.add(OmissionKind::Names, &gap_reasons(module).to_string(), addresses);
     }
 }
 
@@ -97,11 +97,7 @@ fn add_calls(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omiss
     }
 }
 
-/// Returns the reasons why parts of a module are not known, as one text.
-fn gap_reasons(module: &Module) -> String {
-    let reasons: BTreeSet<&str> = module.gaps.iter().map(|gap| &*gap.reason).collect();
-    if reasons.is_empty() {
-        return "the directory has no `*.tf` files".to_owned();
-    }
-    Vec::from_iter(reasons).join("; ")
+/// Returns the reasons why parts of a module are not known.
+fn gap_reasons(module: &Module) -> GapReasons {
+    GapReasons(module.gaps.iter().map(|gap| gap.reason.clone()).collect())
 }

@@ -2,6 +2,7 @@
 
 use super::{FileDefinitions, FileReferences, Gap, Role};
 use crate::db::{Derived, Entry, EntryKind, Files, Listing, ParsedFile, parent};
+use crate::diagnostic::omission::GapReason;
 use crate::languages::{FileType, Semantics};
 use crate::path::{is_hidden, is_same_path};
 use crate::terraform::deployment::Generated;
@@ -166,9 +167,9 @@ impl ModuleFile {
         }
 
         let reason = if self.is_own() {
-            format!("`{}` cannot be read as HCL", self.name())
+            GapReason::BrokenFile { name: self.name() }
         } else {
-            format!("the contents of a file that `{}` generates are not known", self.name())
+            GapReason::UnknownGeneratedFile { generator: self.name() }
         };
         // The text of a file that is encrypted as a whole, or kept in Git LFS, has no code.
         let is_unreadable = self.is_own() && !text.contains(['{', '}']);

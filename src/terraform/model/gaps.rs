@@ -6,6 +6,7 @@
 use super::{Role, ignored_files};
 use crate::config::terraform::GeneratedFile;
 use crate::db::{AllEntries, Files, Listing, SMALL_FILE};
+use crate::diagnostic::omission::GapReason;
 use crate::syntax::tags;
 use crate::text::find_word;
 use std::path::Path;
@@ -24,8 +25,7 @@ const ENCRYPTED_EXTENSIONS: [&str; 8] =
 /// A part of a module whose definitions are not known.
 #[derive(Clone, Debug)]
 pub(crate) struct Gap {
-    /// The explanation for messages, such as "`main.tf.j2` is a template".
-    pub(crate) reason: String,
+    pub(crate) reason: GapReason,
     /// The text of the template or the broken file, if it can be read.
     pub(super) text: Option<Arc<str>>,
     pub(super) extent: Extent,
@@ -48,18 +48,18 @@ pub(super) enum Extent {
 
 impl Gap {
     /// Returns a gap that can consist of any files.
-    pub(crate) fn unknown(reason: impl Into<String>) -> Self {
-        Self { reason: reason.into(), text: None, extent: Extent::Overrides, is_unreadable: false }
+    pub(crate) const fn unknown(reason: GapReason) -> Self {
+        Self { reason, text: None, extent: Extent::Overrides, is_unreadable: false }
     }
 
     /// Returns the gap for one file that can define any name.
-    pub(super) const fn file(reason: String) -> Self {
+    pub(super) const fn file(reason: GapReason) -> Self {
         Self { reason, text: None, extent: Extent::Anything, is_unreadable: false }
     }
 
     /// Returns the gap for an entry of `generated-files`.
     fn generated(name: &str) -> Self {
-        let reason = format!("`{name}` is not generated yet");
+        let reason = GapReason::NotGenerated { name: name.to_owned() };
         if Role::of_file(name.as_ref()) == Role::Override {
             Self::unknown(reason)
         } else {
@@ -81,7 +81,7 @@ impl Gap {
         let may_define_anything = text.as_ref().is_none_or(|text| text.lines().any(computes_items));
         let extent = if may_define_anything { Extent::Anything } else { Extent::Nothing };
         Self {
-            reason: format!("`{name}` is a template"),
+            reason: GapReason::Template { name: name.to_owned() },
             is_unreadable: text.is_none(),
             text,
             extent,
@@ -152,7 +152,8 @@ fn find_templates_and_encrypted_files(
         if counts_templates && TEMPLATE_EXTENSIONS.contains(&extension) {
             gaps.push(Gap::template(&name, files.text_up_to(&entry.path, SMALL_FILE)));
         } else if ENCRYPTED_EXTENSIONS.contains(&extension) {
-            gaps.push(Gap { is_unreadable: true, ..Gap::file(format!("`{name}` is encrypted")) });
+            let reason = GapReason::EncryptedFile { name: name.to_string() };
+            gaps.push(Gap { is_unreadable: true, ..Gap::file(reason) });
         }
     }
     gaps

@@ -3,6 +3,7 @@
 
 use super::gaps::{Extent, Gap, can_define_names};
 use crate::db::{Derived, Files, Listing, SMALL_FILE};
+use crate::diagnostic::omission::GapReason;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use std::path::Path;
 use std::sync::Arc;
@@ -67,7 +68,7 @@ impl IgnoredFile {
         let is_for_others = self.is_for_all_directories && self.rule.path() != directory;
         let is_doubtful = is_for_others || !looks_generated(&self.name);
         Some(Gap {
-            reason: format!("`{}` is in `.gitignore`, so it may be generated", self.name),
+            reason: GapReason::IgnoredFile { name: self.name.to_string() },
             text: None,
             extent: if is_doubtful { Extent::Doubtful } else { Extent::Anything },
             is_unreadable: false,

@@ -7,6 +7,7 @@ use super::{
     gaps, module_paths,
 };
 use crate::db::{Derived, Files, Listing, Storage};
+use crate::diagnostic::omission::GapReason;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::span::Span;
 use crate::syntax::document::NodeId;
@@ -130,9 +131,9 @@ impl Derived for Module {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let is_excerpt = files.storage() == Storage::Excerpt;
         let gaps = if is_excerpt {
-            vec![Gap::unknown("standard input has no path; set `--stdin-filename`")]
+            vec![Gap::unknown(GapReason::StandardInput)]
         } else if files.get::<Listing>(directory).is_unreadable {
-            vec![Gap::unknown("the directory cannot be read")]
+            vec![Gap::unknown(GapReason::UnreadableDirectory)]
         } else {
             gaps::missing_files(directory, files)
         };

@@ -2,7 +2,7 @@
 
 use super::BAKE;
 use super::targets::{NAME_RULE, is_valid_name};
-use crate::diagnostic::omission::OmissionKind;
+use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::messages::{invalid_value, missing_companion, wrong_type};
 use crate::table_checker::{Checker, Item};
 use crate::types::{
@@ -61,8 +61,8 @@ pub(super) fn check<'a>(checker: &mut Checker<'a>, block: Item<'a>) {
     }
 
     if lists.iter().map(|list| list.len()).fold(1, usize::saturating_mul) > MAX_COMBINATIONS {
-        let reason = format!("a matrix has more than {MAX_COMBINATIONS} combinations");
-        checker.omissions.add(OmissionKind::Values, &reason, block.label().map(str::to_owned));
+        let reason = UncheckedValues::TooManyCombinations { limit: MAX_COMBINATIONS };
+        checker.omissions.add(OmissionKind::Values, reason, block.label().map(str::to_owned));
     } else if let Some(expected) = fault_of_names(name, combinations(keys)) {
         checker.report(name, invalid_value::expected(name.span(), "name", &expected));
     }

@@ -65,7 +65,7 @@ impl Summary {
         }
 
         for setting in self.unused_settings() {
-            output.warning(&on_one_line(setting.reason.clone()));
+            output.warning(&on_one_line(setting.reason.to_string()));
         }
 
         let not_checked = match self.totals {

@@ -8,16 +8,18 @@ use super::files::{
 use super::output::Output;
 use super::status::Status;
 use crate::config::Globs;
-use crate::diagnostic::omission::OmissionKind;
+use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedUpgradeStep};
 use crate::lint::Level;
 use crate::lints::changed_default;
 use crate::project::upgrade::{LINTS, Upgraded};
 use crate::project::{LintOverrides, Project};
 use crate::providers::{Options, Upgrade, original};
 use crate::report::{Counts, FileReport, OutputFormat, Reporter, omissions};
+use crate::sort;
 use crate::text::{counted, quoted};
 use clap::Args;
-use std::collections::{BTreeMap, BTreeSet};
+use indexmap::IndexMap;
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 pub(super) const EXAMPLES: &str = "\
@@ -304,15 +306,7 @@ fn report_unchecked(upgraded: &Upgraded, project: &Project, output: &mut Output)
         output.print_error(&format!("{line}\n"));
     }
 
-    let mut roots_by_reason: BTreeMap<&str, Vec<String>> = BTreeMap::new();
-    for (root, omission) in
-        all.iter().filter(|(_, omission)| omission.kind == OmissionKind::Upgrade)
-    {
-        roots_by_reason.entry(&omission.reason).or_default().push(format!("`{}`", root.display()));
-    }
-    for (reason, roots) in roots_by_reason {
-        output.note(&format!("in {}, {reason}", some_of(&roots)));
-    }
+    note_unchecked_steps(&all, output);
 
     let remaining = upgraded.remaining(project);
     let mut lints =
@@ -331,6 +325,22 @@ fn report_unchecked(upgraded: &Upgraded, project: &Project, output: &mut Output)
         ));
     }
     report_other_providers(upgraded, project, output);
+}
+
+/// Prints one note for each step of the upgrade that was not checked, with its root modules.
+fn note_unchecked_steps(omissions: &[(PathBuf, Omission)], output: &mut Output) {
+    let mut roots_by_step: IndexMap<&UncheckedUpgradeStep, Vec<String>> = IndexMap::new();
+    for (root, omission) in omissions {
+        if let OmissionReason::Upgrade(step) = &omission.reason {
+            roots_by_step.entry(step).or_default().push(format!("`{}`", root.display()));
+        }
+    }
+
+    let mut steps = Vec::from_iter(roots_by_step);
+    sort::by_key(&mut steps, |(step, _)| step.to_string());
+    for (step, roots) in steps {
+        output.note(&format!("in {}, {step}", some_of(&roots)));
+    }
 }
 
 /// Warns about a provider that is not used, and about a variant of one that is upgraded without it.

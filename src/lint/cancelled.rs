@@ -2,6 +2,7 @@
 
 use super::level::refers_to;
 use crate::config::LintSetting;
+use crate::diagnostic::omission::CancelledPart;
 
 /// An entry with a setting that has no effect.
 pub(crate) struct CancelledEntry<'a> {
@@ -9,14 +10,6 @@ pub(crate) struct CancelledEntry<'a> {
     pub(crate) part: CancelledPart,
     /// The name of the later entry, which is a group.
     pub(crate) group: &'a str,
-}
-
-/// The part of an entry that a later entry replaces.
-#[derive(Clone, Copy)]
-pub(crate) enum CancelledPart {
-    Everything,
-    Level,
-    Fix,
 }
 
 /// Returns the entries of one table whose level or `fix` a later entry replaces with a different one.

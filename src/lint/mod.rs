@@ -18,7 +18,7 @@ mod set;
 pub(crate) mod settings;
 mod suppression;
 
-pub(crate) use cancelled::{CancelledEntry, CancelledPart, cancelled_entries};
+pub(crate) use cancelled::{CancelledEntry, cancelled_entries};
 pub use declaration::FixKind;
 pub(crate) use declaration::{
     Declaration, ReportedFor, declare_lint, is_error, is_of_error_lint, is_syntax_error,

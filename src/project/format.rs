@@ -15,7 +15,7 @@ use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::omission::{OmissionKind, Omissions, SkipCause};
+use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, SkipCause};
 use crate::diagnostic::redact::SecretSource;
 use crate::fmt::canonical::Rejection;
 use crate::fmt::{Formatted, Formatter};
@@ -338,7 +338,7 @@ pub(super) fn check_formatting(
         None => Some(Box::new(diagnostic)),
         // The lints still check this file, so nothing else says that its format is not checked.
         Some(cause @ (SkipCause::Pinned | SkipCause::Placeholders)) => {
-            omissions.add(OmissionKind::Format, &format!("it {cause}"), None);
+            omissions.add(OmissionKind::Format, OmissionReason::SkippedFile { cause }, None);
             None
         }
         Some(_) => None,

@@ -5,14 +5,13 @@ use super::export::Writer;
 use super::release::Release;
 use super::saved::SavedFiles;
 use super::store::Stored;
-use super::{Fit, Provider, Upgrade, is_built_in};
+use super::{Fit, NoSchema, Provider, Upgrade, is_built_in};
 use crate::config::FILE_NAME;
 use crate::db::{Derived, Files, Text};
 use crate::diagnostic::omission::SchemaSource;
 use crate::source::is_outside;
 use crate::version::Constraint;
 use foldhash::HashMap;
-use std::fmt;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -23,33 +22,6 @@ pub(crate) struct Options {
     pub(crate) exports: Vec<PathBuf>,
     pub(crate) upgrades: Vec<Upgrade>,
     pub(crate) no_builtin: bool,
-}
-
-/// Reason why a provider is not checked.
-#[derive(Clone, Debug)]
-pub(crate) enum NoSchema {
-    Provider,
-    /// Only these versions are built in or saved.
-    Version(Vec<String>),
-    Disabled,
-    BrokenExport,
-    /// The saved schema at this path cannot be read.
-    BrokenFile(PathBuf),
-}
-
-impl fmt::Display for NoSchema {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Provider => f.write_str("no built-in schema for this provider"),
-            Self::Version(known) => {
-                let all = known.join(" and ").replacen(" and", ",", known.len().saturating_sub(2));
-                write!(f, "no built-in schema for this version, only for {all}")
-            }
-            Self::Disabled => f.write_str("the built-in schemas are turned off"),
-            Self::BrokenExport => f.write_str("an export cannot be read"),
-            Self::BrokenFile(path) => write!(f, "`{}` is damaged; save it again", path.display()),
-        }
-    }
 }
 
 /// The providers in an export, or why it cannot be read.

@@ -224,9 +224,8 @@ fn used_majors<'a>(
         majors.iter().filter(is_used).map(|major| major.enclosing(constraints)).collect();
 
     if used.is_empty() {
-        return Err(NoSchema::Version(
-            majors.iter().map(|major| major.last().version().to_string()).collect(),
-        ));
+        let known = majors.iter().map(|major| major.last().version().clone()).collect();
+        return Err(NoSchema::Version { known });
     }
     Ok(used)
 }

@@ -20,8 +20,9 @@ mod stability;
 mod store;
 mod upgrade;
 
+pub(crate) use crate::diagnostic::omission::{CORE, NoSchema};
 pub(crate) use builtin::{main_address, original};
-pub(crate) use catalog::{Catalog, NoSchema, Options};
+pub(crate) use catalog::{Catalog, Options};
 pub(crate) use choice::stand_in;
 pub(crate) use format::{address, flag};
 pub(crate) use member::{Body, Leaf, Member};
@@ -36,9 +37,6 @@ use foldhash::HashMap;
 use release::{Definitions, Release};
 use smol_str::SmolStr;
 use std::sync::{Arc, OnceLock, PoisonError, RwLock};
-
-/// Address of the provider that is a part of Terraform.
-pub(crate) const CORE: &str = "terraform.io/builtin/terraform";
 
 /// Kind of a definition of a provider.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

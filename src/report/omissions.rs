@@ -1,13 +1,15 @@
 //! The list and the summary of what a run has not checked.
 
 use crate::diagnostic::Level;
-use crate::diagnostic::omission::{NOT_CHECKED_OUT, NOT_INSTALLED, Omission, OmissionKind, Totals};
+use crate::diagnostic::omission::{
+    Omission, OmissionKind, OmissionReason, Totals, UncheckedValues, UnknownTarget,
+};
 use crate::sort;
 use crate::text::{counted, on_one_line, quoted};
 use serde::Serialize;
 use std::borrow::Cow;
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 /// Maximum number of causes that are named for a kind of omissions.
@@ -113,19 +115,17 @@ pub(crate) fn detailed_summary(
     (!by_kind.is_empty()).then(|| lines.join("\n"))
 }
 
-/// Lists the most frequent reasons. Of `azure/azapi: no built-in schema`, only the start is shown.
+/// Lists the most frequent [short causes](OmissionReason::short_cause).
 fn largest_causes(omissions: &[&Omission]) -> String {
-    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
     for omission in omissions {
-        let end = [": ", "; "].iter().filter_map(|separator| omission.reason.find(separator)).min();
-        *counts.entry(&omission.reason[..end.unwrap_or(omission.reason.len())]).or_default() +=
-            omission.count();
+        *counts.entry(omission.reason.short_cause()).or_default() += omission.count();
     }
 
     let mut causes = Vec::from_iter(counts);
     sort::by_key(&mut causes, |(_, count)| Reverse(*count));
-    if let [(only, _)] = causes[..] {
-        return only.to_owned();
+    if let [(only, _)] = &causes[..] {
+        return only.clone();
     }
 
     let largest = causes.iter().take(MAX_CAUSES).map(|(cause, count)| format!("{cause}: {count}"));
@@ -135,38 +135,63 @@ fn largest_causes(omissions: &[&Omission]) -> String {
 
 /// Returns what users can do about some omissions, each after a semicolon.
 fn remedies(omissions: &[&Omission]) -> String {
-    let any =
-        |is_helped: fn(&Omission) -> bool| omissions.iter().any(|omission| is_helped(omission));
-    let remedies = [
-        (
-            any(|omission| omission.reason == NOT_INSTALLED),
-            "; `terraform get` installs the modules",
-        ),
-        (
-            any(|omission| omission.reason == NOT_CHECKED_OUT),
-            "; `git submodule update --init` checks out the submodules",
-        ),
-        (
-            any(|omission| omission.kind == OmissionKind::Resources && !omission.names.is_empty()),
-            "; `rf providers` says which schemas are missing",
-        ),
-        (any(Omission::is_about_environments), "; `rf environments` says which values are used"),
-    ];
-    remedies.into_iter().filter_map(|(applies, remedy)| applies.then_some(remedy)).collect()
+    let remedies: BTreeSet<Remedy> = omissions.iter().copied().filter_map(Remedy::of).collect();
+    remedies.into_iter().flat_map(|remedy| ["; ", remedy.sentence()]).collect()
+}
+
+/// A command that removes or explains an omission. Remedies are listed in this order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Remedy {
+    InstallModules,
+    CheckOutSubmodules,
+    ListProviders,
+    ListEnvironments,
+}
+
+impl Remedy {
+    fn of(omission: &Omission) -> Option<Self> {
+        if omission.kind == OmissionKind::Resources && !omission.names.is_empty() {
+            return Some(Self::ListProviders);
+        }
+
+        match omission.reason {
+            OmissionReason::Target(UnknownTarget::NotInstalled) => Some(Self::InstallModules),
+            OmissionReason::Target(UnknownTarget::MissingSubmodule)
+            | OmissionReason::Values(UncheckedValues::MissingSubmodule) => {
+                Some(Self::CheckOutSubmodules)
+            }
+            OmissionReason::Environment(_) => Some(Self::ListEnvironments),
+            _ => None,
+        }
+    }
+
+    const fn sentence(self) -> &'static str {
+        match self {
+            Self::InstallModules => "`terraform get` installs the modules",
+            Self::CheckOutSubmodules => "`git submodule update --init` checks out the submodules",
+            Self::ListProviders => "`rf providers` says which schemas are missing",
+            Self::ListEnvironments => "`rf environments` says which values are used",
+        }
+    }
 }
 
 #[derive(Serialize)]
 struct Entry<'a> {
     kind: &'static str,
     path: Cow<'a, str>,
-    reason: &'a str,
+    reason: String,
     names: &'a [String],
 }
 
 /// Returns the omissions as a JSON array, with one in each line.
 pub(super) fn json(omissions: &[(PathBuf, Omission)]) -> String {
     let line = |(path, Omission { kind, reason, names }): &(PathBuf, Omission)| {
-        let entry = Entry { kind: kind.name(), path: path.to_string_lossy(), reason, names };
+        let entry = Entry {
+            kind: kind.name(),
+            path: path.to_string_lossy(),
+            reason: reason.to_string(),
+            names,
+        };
         // This cannot fail for strings.
         serde_json::to_string(&entry).unwrap_or_default()
     };

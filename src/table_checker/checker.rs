@@ -4,7 +4,7 @@ use super::{Item, Mention, Names, Tool, UnitItems};
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::UnitDiagnostic;
-use crate::diagnostic::omission::{OmissionKind, Omissions};
+use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, UncheckedValues};
 use crate::id::{FileId, Id};
 use crate::messages::{
     invalid_value, missing_attribute, unknown_block, value_not_permitted, wrong_type,
@@ -71,10 +71,10 @@ impl Analysis {
 
         let mut omissions = std::mem::take(&mut checker.omissions);
         if checker.steps.is_exhausted() {
-            omissions.add(OmissionKind::Values, StepBudget::REASON, None);
+            omissions.add(OmissionKind::Values, UncheckedValues::InferenceBudget, None);
         }
         if !unit.is_complete {
-            omissions.add(OmissionKind::Names, "one of its files cannot be read as HCL", None);
+            omissions.add(OmissionKind::Names, OmissionReason::BrokenUnit, None);
         }
         let Checker { names, expression_types, .. } = checker;
         Self { paths, names, types: expression_types, diagnostics, omissions }

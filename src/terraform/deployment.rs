@@ -7,6 +7,7 @@ use super::editor::UseSearch;
 use super::environments::declared::Environment;
 use super::evaluation::Purpose;
 use crate::db::Files;
+use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::span::Span;
 use crate::types::{Field, Type};
 use foldhash::HashMap;
@@ -113,7 +114,7 @@ pub(crate) trait Orchestrator: Sync {
         deployment: &Deployment,
         purpose: Purpose,
         files: Files<'_>,
-    ) -> Result<UnitValues, &'static str>;
+    ) -> Result<UnitValues, UnknownUnitInputs>;
 
     /// Refuses a rename if a deployment may use the symbol in a way that cannot be changed.
     fn check_rename(&self, search: &UseSearch<'_>) -> Result<(), String>;

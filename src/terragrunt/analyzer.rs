@@ -7,7 +7,7 @@ use super::{Readers, TERRAGRUNT, Unit};
 use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, Edge, UnitReport};
 use crate::db::{Files, ParsedFile, parent};
-use crate::diagnostic::omission::OmissionKind;
+use crate::diagnostic::omission::{OmissionKind, UncheckedCall};
 use crate::languages::{FileType, Semantics};
 use crate::schema::{BodyId, Schema};
 use crate::span::Span;
@@ -72,8 +72,11 @@ impl Analyzer for Terragrunt {
 
         let has_unresolved_source = copied_configurations(unit, files).contains(&None);
         if has_unresolved_source {
-            let reason = "a source of the stack is not in the repository";
-            report.omissions.add(OmissionKind::ModuleCall, reason, None);
+            report.omissions.add(
+                OmissionKind::ModuleCall,
+                UncheckedCall::UnknownSourceOfStack,
+                None,
+            );
         }
 
         if files.get::<Unit>(parent(unit)).is_configured_by(unit) {

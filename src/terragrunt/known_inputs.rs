@@ -7,6 +7,7 @@ use super::secrets;
 use super::settings::{merge_strategies, value_sources};
 use super::unit::merged_parts;
 use crate::db::{Derived, Files, ParsedFile};
+use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::span::Span;
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::keys;
@@ -82,8 +83,8 @@ pub(super) fn unit_values(
     unit: &Deployment,
     purpose: Purpose,
     files: Files<'_>,
-) -> Result<UnitValues, &'static str> {
-    let own_config = unit.configs.first().ok_or("it is a stack, whose units are generated")?;
+) -> Result<UnitValues, UnknownUnitInputs> {
+    let own_config = unit.configs.first().ok_or(UnknownUnitInputs::Stack)?;
     let is_answer = purpose == Purpose::Answer;
     let evaluator =
         if is_answer { Evaluator::for_answer(true, files) } else { Evaluator::new(files) };
@@ -91,22 +92,19 @@ pub(super) fn unit_values(
         |strategy: &Type| matches!(strategy.as_str(), Some("shallow" | "deep" | "no_merge"));
 
     if unit.modules.is_empty() && !is_answer {
-        return Err("it runs no known module of this repository");
+        return Err(UnknownUnitInputs::UnknownModule);
     } else if unit.modules.len() > 1 || (!is_answer && is_template(own_config, files)) {
-        return Err("it is not known whether a Terragrunt unit runs the module with its inputs");
+        return Err(UnknownUnitInputs::UncertainModule);
     } else if unit.is_partial
         || replaces_code(unit, files)
         || unit.generated.iter().any(|file| affects_variables(file, files))
     {
-        return Err("a Terragrunt unit adds files that may replace its inputs");
+        return Err(UnknownUnitInputs::AddedFiles);
     } else if !merge_strategies(own_config, files).iter().all(is_known) {
-        return Err(
-            "a Terragrunt unit merges its inputs with a `merge_strategy` that is not known",
-        );
+        return Err(UnknownUnitInputs::MergeStrategy);
     }
 
-    let sources = value_sources(unit, &evaluator)
-        .ok_or("a Terragrunt unit has `extra_arguments` that may replace its inputs")?;
+    let sources = value_sources(unit, &evaluator).ok_or(UnknownUnitInputs::ExtraArguments)?;
     let arguments =
         Environment { sources, has_secret_variables: !is_answer, ..Environment::default() };
     let values = if is_answer {

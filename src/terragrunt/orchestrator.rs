@@ -7,6 +7,7 @@ use super::unit::{config_in, mentions_directory};
 use super::{Readers, STACK_FILE, Stacks};
 use super::{Terragrunt, Unit, Units, known_inputs, module_rename};
 use crate::db::{Derived, Files, ParsedFile, parent};
+use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::terraform::deployment::{Deployment, Orchestrator, UnitValues};
 use crate::terraform::editor::{UseSearch, Verdict};
 use crate::terraform::evaluation::Purpose;
@@ -68,7 +69,7 @@ impl Orchestrator for Terragrunt {
         deployment: &Deployment,
         purpose: Purpose,
         files: Files<'_>,
-    ) -> Result<UnitValues, &'static str> {
+    ) -> Result<UnitValues, UnknownUnitInputs> {
         known_inputs::unit_values(deployment, purpose, files)
     }
 

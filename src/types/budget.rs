@@ -24,9 +24,6 @@ pub(crate) struct StepBudget {
 }
 
 impl StepBudget {
-    /// The reason that is given for unchecked values once the budget is exhausted. "They" are the values.
-    pub(crate) const REASON: &str = "they need more steps than the budget for their inference has";
-
     /// Returns the budget for a unit with this number of bytes.
     pub(crate) fn for_size(bytes: usize) -> Self {
         Self::with_steps(BASE_STEPS + STEPS_PER_BYTE * bytes)

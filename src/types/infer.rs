@@ -8,6 +8,7 @@ use super::scope::{Certainty, Problem, Scope};
 use super::unify::common;
 use super::value::{Collection, Field, Type};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::UncheckedValues;
 use crate::eval::number_literal;
 use crate::messages::{invalid_index, wrong_type};
 use crate::span::Span;
@@ -21,9 +22,6 @@ const MAX_FUEL: usize = 50_000;
 
 /// Number of parts of a referenced value that cost one step, since its user may visit them. Building a part costs two.
 const SHARING_DISCOUNT: usize = 16;
-
-/// The reason for a value that [exceeds the limits](Type::exceeds_limits).
-const TOO_LARGE: &str = "a value is too large, or is nested too deeply";
 
 /// Function that converts a span in the parsed text to one in the file.
 pub(crate) type Place<'a> = &'a dyn Fn(Span) -> Span;
@@ -115,18 +113,22 @@ impl<'a> Inference<'a> {
         self.fuel = self.fuel.saturating_sub(weight);
         self.budget.iter().for_each(|budget| budget.spend_on_expression(weight));
 
-        let reason = if self.budget.as_ref().is_some_and(|budget| budget.is_exhausted()) {
-            self.fuel = 0;
-            "the values need more steps than their budget has"
-        } else if value.exceeds_limits() {
-            self.scope.record_omission(TOO_LARGE);
-            TOO_LARGE
-        } else {
+        let is_exhausted = self.budget.as_ref().is_some_and(|budget| budget.is_exhausted());
+        if !is_exhausted && !value.exceeds_limits() {
             return value;
-        };
+        }
 
         // The real value may be a condition that prevents a failure, so the unknown one counts as a guard.
-        self.explain(Type::UNKNOWN.marked(Marks::GUARD), &|| reason.to_owned())
+        let unknown = Type::UNKNOWN.marked(Marks::GUARD);
+        if is_exhausted {
+            self.fuel = 0;
+            return self.explain(unknown, &|| {
+                "the values need more steps than their budget has".to_owned()
+            });
+        }
+
+        self.scope.record_omission(UncheckedValues::TooLarge);
+        self.explain(unknown, &|| UncheckedValues::TooLarge.to_string())
     }
 
     /// Returns the span of a node in the file.

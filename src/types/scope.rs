@@ -8,6 +8,7 @@ use super::marks::Marks;
 use super::template_file::TemplateFile;
 use super::value::Type;
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::UncheckedValues;
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
 use hcl_edit::expr::{Expression, FuncCall};
@@ -88,7 +89,7 @@ pub(crate) trait Scope {
     }
 
     /// Receives the reason why a value stays unknown although the tool knows it.
-    fn record_omission(&mut self, _reason: &str) {}
+    fn record_omission(&mut self, _reason: UncheckedValues) {}
 
     /// Looks for the file that `path` [names](Type::as_path).
     fn file(&mut self, _path: &Type, _request: FileRequest) -> File {

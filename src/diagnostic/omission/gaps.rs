@@ -42,6 +42,17 @@ pub(crate) enum GapReason {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct GapReasons(pub(crate) BTreeSet<GapReason>);
 
+impl GapReasons {
+    /// Returns the reason that is listed first, without its advice.
+    pub(super) fn short_cause(&self) -> String {
+        match self.0.iter().min_by_key(ToString::to_string) {
+            Some(GapReason::StandardInput) => "standard input has no path".to_owned(),
+            Some(first) => first.to_string(),
+            None => self.to_string(),
+        }
+    }
+}
+
 impl fmt::Display for GapReasons {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.0.is_empty() {

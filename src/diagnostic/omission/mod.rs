@@ -1,30 +1,34 @@
 //! What a run could not check, and why. Unknown code is accepted, so a run has to say where it is.
 
+mod calls;
 mod gaps;
+mod inputs;
+mod reason;
 mod schema_label;
+mod schemas;
+mod settings;
 mod skipped;
+mod upgrade;
+mod values;
 
+pub(crate) use calls::{UncheckedCall, UncheckedExample, UnknownTarget};
 pub(crate) use gaps::{GapReason, GapReasons};
-pub(crate) use schema_label::{SchemaLabel, SchemaSource};
+pub(crate) use inputs::{
+    FileUnavailability, UncheckedEnvironment, UncheckedInputs, UnknownUnitInputs,
+};
+pub(crate) use reason::{OmissionReason, UnknownDialect};
+pub(crate) use schema_label::{CORE, SchemaLabel, SchemaSource};
+pub(crate) use schemas::{NoSchema, SchemaLimit};
+pub(crate) use settings::{CancelledPart, PatternOwner, UnusedSetting, VariableSetting};
 pub(crate) use skipped::SkipCause;
+pub(crate) use upgrade::UncheckedUpgradeStep;
+pub(crate) use values::UncheckedValues;
 
 use crate::text::counted;
 use clap::ValueEnum;
+use std::cmp::Ordering;
 use std::path::Path;
 use std::sync::Arc;
-
-/// The reason for a call of a remote module that is missing.
-pub(crate) const NOT_INSTALLED: &str = "the module is not installed; run `terraform get`";
-
-/// The reason for a path that leads into a Git submodule without its files.
-pub(crate) const NOT_CHECKED_OUT: &str =
-    "its Git submodule is not checked out; run `git submodule update --init`";
-
-// The reasons, or their ends, about which `rf environments` says more.
-pub(crate) const NO_ENVIRONMENT: &str = "the module has none of its declared environments";
-pub(crate) const NO_MODULE: &str =
-    "there is no module in this directory whose variables they could be compared with";
-pub(crate) const MAY_SET_ANY: &str = "so it may set any variable";
 
 /// Kind of code that was not checked. `--deny-unchecked` takes the same names as the JSON output.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, ValueEnum, Debug)]
@@ -109,22 +113,26 @@ pub(crate) struct Totals {
 }
 
 /// Something in a unit that was not checked.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Omission {
     pub(crate) kind: OmissionKind,
-    pub(crate) reason: String,
+    pub(crate) reason: OmissionReason,
     /// What it is about, such as `module.vpc`. Empty if it is about the whole file or unit.
     pub(crate) names: Arc<Vec<String>>,
 }
 
 impl Omission {
     /// Returns one that is about a whole file or unit.
-    pub(crate) fn new(kind: OmissionKind, reason: impl Into<String>) -> Self {
+    pub(crate) fn new(kind: OmissionKind, reason: impl Into<OmissionReason>) -> Self {
         Self { kind, reason: reason.into(), names: Arc::default() }
     }
 
-    pub(crate) fn is_about_environments(&self) -> bool {
-        [NO_ENVIRONMENT, NO_MODULE, MAY_SET_ANY].iter().any(|end| self.reason.ends_with(end))
+    /// Compares two omissions of one path by the order in which reports list them.
+    pub(crate) fn compare_for_report(&self, other: &Self) -> Ordering {
+        self.kind
+            .cmp(&other.kind)
+            .then_with(|| self.reason.to_string().cmp(&other.reason.to_string()))
+            .then_with(|| self.names.cmp(&other.names))
     }
 
     /// Returns the number that it adds to the summary.
@@ -144,28 +152,25 @@ impl Omissions {
     pub(crate) fn add(
         &mut self,
         kind: OmissionKind,
-        reason: &str,
+        reason: impl Into<OmissionReason>,
         names: impl IntoIterator<Item = String>,
     ) {
+        let reason = reason.into();
         match self.0.iter_mut().find(|known| known.kind == kind && known.reason == reason) {
             Some(known) => Arc::make_mut(&mut known.names).extend(names),
-            None => self.0.push(Omission {
-                kind,
-                reason: reason.to_owned(),
-                names: Arc::new(Vec::from_iter(names)),
-            }),
+            None => self.0.push(Omission { kind, reason, names: Arc::new(Vec::from_iter(names)) }),
         }
     }
 
     /// Records that a file which the check needs has a syntax error or cannot be read.
     pub(crate) fn add_unreadable(&mut self, path: &Path) {
-        let name = path.file_name().unwrap_or_default().display();
-        self.add(OmissionKind::Names, &format!("`{name}` cannot be read as HCL"), None);
+        let name = path.file_name().unwrap_or_default().display().to_string();
+        self.add(OmissionKind::Names, OmissionReason::BrokenFile { name }, None);
     }
 
     pub(crate) fn extend(&mut self, others: &Self) {
         for Omission { kind, reason, names } in others.iter() {
-            self.add(*kind, reason, names.iter().cloned());
+            self.add(*kind, reason.clone(), names.iter().cloned());
         }
     }
 

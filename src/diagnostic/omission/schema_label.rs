@@ -4,12 +4,22 @@ use crate::version::Version;
 use std::fmt;
 use std::path::PathBuf;
 
+/// Address of the provider that is a part of Terraform.
+pub(crate) const CORE: &str = "terraform.io/builtin/terraform";
+
 /// The name of a schema, such as `hashicorp/aws 6.46.0`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct SchemaLabel {
     /// The address of the provider that the schema describes. `google-beta` has the schema of `hashicorp/google`.
     pub(crate) address: String,
     pub(crate) source: SchemaSource,
+}
+
+impl SchemaLabel {
+    /// Returns the label with `Terraform` in place of the address of the provider that is a part of it.
+    pub(crate) fn name_in_message(&self) -> String {
+        if self.address == CORE { format!("Terraform {}", self.source) } else { self.to_string() }
+    }
 }
 
 impl fmt::Display for SchemaLabel {

@@ -13,7 +13,7 @@ pub(crate) use pattern::{BlockPattern, Header};
 pub(crate) use reader::{Reader, normalize};
 
 use crate::diagnostic::full::UnitDiagnostic;
-use crate::diagnostic::omission::{OmissionKind, Omissions};
+use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
 use crate::diagnostic::{Diagnostic, Level};
 use crate::syntax::document::{Items, Node};
 use crate::types::{NoScope, StepBudget, Type, infer_attribute};
@@ -140,8 +140,7 @@ impl<'l> CustomCheck<'l> {
     /// Adds an omission if conditions were left out because they cost too much.
     pub(crate) fn add_omission(&self, omissions: &mut Omissions) {
         if self.budget.is_exhausted() {
-            let reason = "custom lints need more steps than their budget has";
-            omissions.add(OmissionKind::Values, reason, None);
+            omissions.add(OmissionKind::Values, UncheckedValues::CustomLintBudget, None);
         }
     }
 

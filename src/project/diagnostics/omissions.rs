@@ -1,7 +1,7 @@
 //! Collects the omissions of a run: the checks that could not run for the requested files, and why.
 
 use super::unused_settings;
-use crate::diagnostic::omission::{Omission, OmissionKind};
+use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedInputs};
 use crate::languages::{FileType, Semantics};
 use crate::path::is_hidden;
 use crate::project::discovery::discover::by_path;
@@ -22,8 +22,8 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
     for file in project.files.requested() {
         let path = &file.entry.path;
         if let State::Skipped(skip) = file.state {
-            let omission = Omission::new(OmissionKind::File, format!("it {}", skip.cause));
-            all.push((path.clone(), omission));
+            let reason = OmissionReason::SkippedFile { cause: skip.cause };
+            all.push((path.clone(), Omission::new(OmissionKind::File, reason)));
             continue;
         }
 
@@ -34,15 +34,15 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
 
         all.extend(unchecked_inputs(file, project).map(|omission| (path.clone(), omission)));
         if file.entry.file_type.is_terraform_stack() {
-            let reason = "only the syntax of Terraform Stacks is checked";
+            let reason = OmissionReason::TerraformStack;
             all.push((path.clone(), Omission::new(OmissionKind::Stack, reason)));
         }
 
         if checked.lacks_unit() {
             let reason = if is_hidden(path) {
-                "it is hidden, so it is not read with the other files of its directory"
+                OmissionReason::HiddenFile
             } else {
-                "the other files of its source root or template are not known"
+                OmissionReason::UnknownUnit
             };
             all.push((path.clone(), Omission::new(OmissionKind::Names, reason)));
         } else if let Some(report) = &checked.unit
@@ -60,7 +60,7 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
 
     all.extend(removed_units(project));
     all.extend(unused_settings::of_run(project));
-    sort::by(&mut all, |a, b| by_path(&a.0, &b.0).then_with(|| a.1.cmp(&b.1)));
+    sort::by(&mut all, |a, b| by_path(&a.0, &b.0).then_with(|| a.1.compare_for_report(&b.1)));
     all
 }
 
@@ -68,11 +68,13 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
 fn removed_units(project: &Project) -> impl Iterator<Item = (PathBuf, Omission)> {
     let is_removed_unit =
         |path: &&PathBuf| FileType::of(path).semantics() == Semantics::Terragrunt && !path.exists();
-    let reason = "it is removed, so its module is not known; run `rf lint` without `--affected`";
 
     project.scope.changed.iter().flatten().filter(is_removed_unit).map(move |path| {
         let shown = project.workspace.files().shown(path);
-        (shown.to_owned(), Omission::new(OmissionKind::Names, reason))
+        (
+            shown.to_owned(),
+            Omission::new(OmissionKind::Names, OmissionReason::RemovedTerragruntFile),
+        )
     })
 }
 
@@ -106,10 +108,13 @@ fn unchecked_recipients(file: &File, project: &Project) -> Option<Omission> {
         .map(|directory| files.shown_directory(&directory).display().to_string())
         .collect();
 
-    let reason = "the modules that get its values are not a part of the run; pass `--affected`";
-    (!names.is_empty()).then(|| Omission {
+    if names.is_empty() {
+        return None;
+    }
+
+    Some(Omission {
         names: Arc::new(Vec::from_iter(names)),
-        ..Omission::new(OmissionKind::Values, reason)
+        ..Omission::new(OmissionKind::Values, UncheckedInputs::RecipientsOutsideRun)
     })
 }
 
@@ -125,8 +130,10 @@ fn unchecked_inputs(file: &File, project: &Project) -> Option<Omission> {
 
     let users = modules_with_values_in(&file.key, files);
     let mut units = project.files.iter().filter_map(File::unit);
-    let is_checked = units.any(|unit| users.iter().any(|user| user == unit));
-    let user = files.shown(users.first().filter(|_| !is_checked)?).display();
-    let reason = format!("its values are only checked with their module; pass `./{user}` too");
-    Some(Omission::new(OmissionKind::Values, reason))
+    if units.any(|unit| users.iter().any(|user| user == unit)) {
+        return None;
+    }
+
+    let module = files.shown(users.first()?).to_owned();
+    Some(Omission::new(OmissionKind::Values, UncheckedInputs::ModuleOutsideRun { module }))
 }

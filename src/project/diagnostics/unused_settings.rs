@@ -3,14 +3,16 @@
 
 use crate::config::LoadedConfig;
 use crate::db::{EntryKind, Files, ParsedFile};
-use crate::diagnostic::omission::{Omission, OmissionKind};
+use crate::diagnostic::omission::{
+    Omission, OmissionKind, OmissionReason, PatternOwner, UnusedSetting,
+};
 use crate::lint::custom::{CustomLints, grammar_of};
-use crate::lint::{CancelledEntry, CancelledPart, cancelled_entries};
+use crate::lint::{CancelledEntry, cancelled_entries};
 use crate::lint_files::custom::BlockPattern;
 use crate::project::file::File;
 use crate::project::{Project, analyzers};
 use crate::schema::{BodyId, Schema};
-use crate::suggest::did_you_mean;
+use crate::sort;
 use crate::terraform::environments::declared::unused_names;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
@@ -23,9 +25,9 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
     let mut units: Vec<&Path> = project.files.iter().filter_map(File::unit).collect();
     units.dedup();
 
-    let mut messages = BTreeSet::from_iter(unused_names(&configs, &units, files));
-    messages.extend(configs.iter().flat_map(|config| unmatched_globs(config, project)));
-    messages.extend(configs.iter().flat_map(|config| cancelled_lints(config)));
+    let mut unused = unused_names(&configs, &units, files);
+    unused.extend(configs.iter().flat_map(|config| unmatched_globs(config, project)));
+    unused.extend(configs.iter().flat_map(|config| cancelled_lints(config)));
 
     let find_grammars = || project.files.requested().filter_map(|file| Grammar::of(file, files));
     let grammars = LazyCell::new(|| find_grammars().collect::<Vec<_>>());
@@ -37,11 +39,10 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
 
     let mut unmatched_lints = BTreeSet::new();
     for own in configs.iter().map(|config| CustomLints::of(config, files)) {
-        let mut add = |owner: String, pattern: &BlockPattern| {
-            let help = correction(pattern).map(|name| format!("; {}", did_you_mean(&name)));
-            let help = help.unwrap_or_default();
-            let message = format!("no block can match `{pattern}` of the {owner}{help}");
-            messages.insert((PathBuf::from("."), message));
+        let mut add = |owner: PatternOwner, pattern: &BlockPattern| {
+            let setting = UnusedSetting::UnmatchedPattern { pattern: pattern.to_string(), owner };
+            let reason = OmissionReason::Setting { setting, suggestion: correction(pattern) };
+            unused.push((PathBuf::from("."), reason));
         };
 
         for lint in &own.all {
@@ -52,7 +53,7 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
                 unmatched_lints.insert(lint.name.to_owned());
             } else {
                 for pattern in lint.blocks.iter().filter(is_unmatched) {
-                    add(format!("lint `{}`", lint.name), pattern);
+                    add(PatternOwner::Lint { name: lint.name.to_owned() }, pattern);
                 }
             }
         }
@@ -61,17 +62,21 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
                 !can_match(pattern, &|language| migration.is_for_language(language))
             };
             for pattern in migration.blocks.iter().filter(is_unmatched) {
-                add(format!("migration `{}`", migration.name), pattern);
+                add(PatternOwner::Migration { name: migration.name.clone() }, pattern);
             }
         }
     }
 
-    let mut all: Vec<_> = messages
+    // Several configurations can contain the same table or the same lint.
+    sort::by_key(&mut unused, |(path, reason)| (path.clone(), reason.to_string()));
+    unused.dedup();
+
+    let mut all: Vec<_> = unused
         .into_iter()
-        .map(|(path, message)| (path, Omission::new(OmissionKind::Setting, message)))
+        .map(|(path, reason)| (path, Omission::new(OmissionKind::Setting, reason)))
         .collect();
     if !unmatched_lints.is_empty() {
-        let reason = "its `blocks` match no block that the language of any checked file has";
+        let reason = OmissionReason::UnmatchedCustomLint;
         let names = Arc::new(unmatched_lints.into_iter().collect());
         let omission = Omission { names, ..Omission::new(OmissionKind::CustomLint, reason) };
         all.push((".".into(), omission));
@@ -79,27 +84,27 @@ pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
     all
 }
 
-/// Returns a message for each entry of a lint that a later entry in the same table replaces.
-fn cancelled_lints(config: &LoadedConfig) -> Vec<(PathBuf, String)> {
-    let mut messages = Vec::new();
+/// Returns a reason for each entry of a lint that a later entry in the same table replaces.
+fn cancelled_lints(config: &LoadedConfig) -> Vec<(PathBuf, OmissionReason)> {
+    let mut reasons = Vec::new();
     for table in &config.more.lint_tables {
         for CancelledEntry { name, part, group } in cancelled_entries(&table.entries) {
-            let part = match part {
-                CancelledPart::Everything => "the entry",
-                CancelledPart::Level => "the level",
-                CancelledPart::Fix => "`fix`",
+            let setting = UnusedSetting::CancelledEntry {
+                name: name.to_owned(),
+                part,
+                group: group.to_owned(),
             };
-            let message = format!(
-                "{part} for `{name}` has no effect, since the last entry for a lint wins; move it below `{group}`"
-            );
-            messages.push((table.source.clone(), message));
+            reasons.push((
+                table.source.clone(),
+                OmissionReason::Setting { setting, suggestion: None },
+            ));
         }
     }
-    messages
+    reasons
 }
 
-/// Returns a message for each glob of a table that matches no file, if the run has all files of the configuration.
-fn unmatched_globs(config: &LoadedConfig, project: &Project) -> Vec<(PathBuf, String)> {
+/// Returns a reason for each glob of a table that matches no file, if the run has all files of the configuration.
+fn unmatched_globs(config: &LoadedConfig, project: &Project) -> Vec<(PathBuf, OmissionReason)> {
     let Some(source) = config.path.as_ref().filter(|_| config.globs_of_tables().next().is_some())
     else {
         return Vec::new();
@@ -110,23 +115,24 @@ fn unmatched_globs(config: &LoadedConfig, project: &Project) -> Vec<(PathBuf, St
         return Vec::new();
     }
 
-    let messages_for = |paths: &mut dyn Iterator<Item = &Path>| {
+    let reasons_for = |paths: &mut dyn Iterator<Item = &Path>| {
         let below = paths.filter_map(|path| path.strip_prefix(&directory).ok());
         let mut paths: Vec<_> =
             below.map(|path| path.to_string_lossy().replace(MAIN_SEPARATOR, "/")).collect();
         paths.sort_unstable();
 
-        let mut messages = Vec::new();
+        let mut reasons = Vec::new();
         for (table, globs) in config.globs_of_tables() {
             for glob in globs.unmatched(&paths) {
-                messages
-                    .push((source.clone(), format!("`{glob}` in `[[{table}]]` matches no file")));
+                let setting = UnusedSetting::UnmatchedGlob { glob: glob.to_owned(), table };
+                reasons
+                    .push((source.clone(), OmissionReason::Setting { setting, suggestion: None }));
             }
         }
-        messages
+        reasons
     };
     let in_run: Vec<&Path> = project.files.iter().map(|file| &*file.key).collect();
-    if messages_for(&mut in_run.iter().copied()).is_empty() {
+    if reasons_for(&mut in_run.iter().copied()).is_empty() {
         return Vec::new();
     }
 
@@ -134,7 +140,7 @@ fn unmatched_globs(config: &LoadedConfig, project: &Project) -> Vec<(PathBuf, St
     let entries = files.entries_below(&directory);
     let others =
         entries.iter().filter(|(_, kind)| *kind != EntryKind::Directory).map(|(path, _)| &**path);
-    messages_for(&mut others.chain(in_run))
+    reasons_for(&mut others.chain(in_run))
 }
 
 /// Checks whether a built-in language that `is_for` accepts has a block that a pattern selects.

@@ -1,19 +1,19 @@
 //! What an upgrade could not check: the major versions without migrations, and the defaults of some roots.
 
 use super::{Upgraded, roots_in_run};
-use crate::diagnostic::omission::{Omission, OmissionKind};
+use crate::diagnostic::omission::{Omission, OmissionKind, UncheckedUpgradeStep};
 use crate::lint_files::migrations::of_provider;
 use crate::project::Project;
 use crate::providers::Upgrade;
+use crate::sort;
 use crate::terraform::providers::RootVersion;
 use crate::terraform::upgrade::crosses;
-use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 impl Upgraded {
     /// Returns the omissions of the run, followed by those of the upgrade itself, which have the paths of their roots.
     pub(crate) fn omissions(&self, project: &Project) -> Vec<(PathBuf, Omission)> {
-        let mut own = BTreeSet::new();
+        let mut own = Vec::new();
         for upgrade in &self.upgrades {
             for root in roots_in_run(&self.run, upgrade) {
                 let path = project.workspace.files().shown_directory(&root.directory);
@@ -22,6 +22,9 @@ impl Upgraded {
                 own.extend(reasons.map(|reason| (path.to_owned(), reason)));
             }
         }
+
+        sort::by_key(&mut own, |(path, reason)| (path.clone(), reason.to_string()));
+        own.dedup();
 
         let mut all = project.omissions();
         all.extend(
@@ -32,7 +35,12 @@ impl Upgraded {
     }
 
     /// Says what was not checked in the step of a root to a `major` version.
-    fn gap_in_step(&self, major: u64, upgrade: &Upgrade, root: &RootVersion) -> Option<String> {
+    fn gap_in_step(
+        &self,
+        major: u64,
+        upgrade: &Upgrade,
+        root: &RootVersion,
+    ) -> Option<UncheckedUpgradeStep> {
         let is_taken = crosses(root, major, upgrade, Some(&self.run));
         let may_be_needed = match upgrade.old_major {
             Some(old) => old < major,
@@ -43,22 +51,19 @@ impl Upgraded {
             return None;
         }
 
-        let step = format!("{} {major}", upgrade.address);
+        let provider = upgrade.address.clone();
         let rows = || of_provider(&upgrade.address).iter().filter(|row| row.since.major == major);
         if rows().next().is_none() {
-            return Some(format!("there are no migrations for {step}; read its upgrade guide"));
+            return Some(UncheckedUpgradeStep::NoMigrations { provider, major });
         }
         if is_taken || rows().all(|row| row.default.is_none()) {
             return None;
         }
 
-        let cause = match upgrade.old_major {
-            Some(_) => "unlike other roots, it is already locked at that version".to_owned(),
-            None => format!(
-                "it may be on that version already; if not, name the version in use, as in `{}`",
-                upgrade.written_with(major - 1)
-            ),
-        };
-        Some(format!("changed defaults were not checked for {step}: {cause}"))
+        if upgrade.old_major.is_some() {
+            return Some(UncheckedUpgradeStep::AlreadyLocked { provider, major });
+        }
+        let argument = upgrade.written_with(major - 1);
+        Some(UncheckedUpgradeStep::UnknownOldVersion { provider, major, argument })
     }
 }

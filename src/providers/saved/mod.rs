@@ -105,7 +105,7 @@ impl SavedFiles {
 impl SavedFile {
     pub(super) fn load(&self, files: Files<'_>) -> Result<Arc<Release>, NoSchema> {
         let release = files.get::<Loaded>(&self.path).0.clone();
-        release.ok_or_else(|| NoSchema::BrokenFile(files.shown(&self.path).to_owned()))
+        release.ok_or_else(|| NoSchema::BrokenFile { path: files.shown(&self.path).to_owned() })
     }
 
     fn read(&self, files: Files<'_>) -> Option<Release> {

@@ -13,7 +13,7 @@ pub(crate) use unread_files::check_file_name;
 use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, Edge, FileReport, Reason, SingleFile, UnitReport};
 use crate::db::{Files, ParsedFile, parent};
-use crate::diagnostic::omission::OmissionKind;
+use crate::diagnostic::omission::{OmissionKind, OmissionReason, UnknownDialect};
 use crate::diagnostic::{Assumptions, FileDiagnostic, Location};
 use crate::languages::{FileType, Semantics};
 use crate::messages::{missing_manifest, nested_root};
@@ -120,11 +120,7 @@ impl Analyzer for Rootform {
         if source.has_manifest && !paths.is_empty() {
             report.unread.clone_from(&source.unread);
             if root.incomplete {
-                report.omissions.add(
-                    OmissionKind::Names,
-                    "one of its files cannot be read as HCL",
-                    None,
-                );
+                report.omissions.add(OmissionKind::Names, OmissionReason::BrokenUnit, None);
             }
 
             found = run_passes(unit, &source, files);
@@ -273,11 +269,11 @@ fn link(
     let is_complete = known.is_complete(&pack.paths[0], files);
     for name in pack.root.used_dialects().into_iter().filter(|name| !known.contains(name)) {
         let reason = if is_official(name) {
-            "it is built into Rootform; to check its symbols, add a copy to `[link] dialects`"
+            UnknownDialect::BuiltIn
         } else if is_complete {
             continue;
         } else {
-            "it is not in the repository; add its directory to `[link] dialects`"
+            UnknownDialect::NotInRepository
         };
         report.omissions.add(OmissionKind::Dialect, reason, [name.to_owned()]);
     }
@@ -286,7 +282,7 @@ fn link(
         known.needed_by(&pack.root, is_complete).map(|root| files.get(root)).collect();
     for dialect in dialects.iter().filter(|dialect| dialect.root.incomplete) {
         let name = dialect.root.names.owner.as_deref().map(str::to_owned);
-        report.omissions.add(OmissionKind::Dialect, "one of its files cannot be read as HCL", name);
+        report.omissions.add(OmissionKind::Dialect, OmissionReason::BrokenUnit, name);
     }
 
     let locate = |dialect: &Root| {

@@ -5,7 +5,7 @@ use super::with_kind;
 use super::{Evidence, Providers, Read, Scalar, Subject, Usage, Written};
 use crate::db::ParsedFile;
 use crate::diagnostic::edit::Edit;
-use crate::diagnostic::omission::{OmissionKind, Omissions};
+use crate::diagnostic::omission::{OmissionKind, Omissions, SchemaLimit};
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Texts};
 use crate::languages::FileType;
 use crate::messages::{sensitive_path, unknown_match_type, unknown_path, wrong_path_type};
@@ -20,9 +20,6 @@ use std::cell::{Cell, OnceCell};
 use std::mem::discriminant;
 use std::ops::Range;
 use std::sync::Arc;
-
-const MAY_BE_NEWER: &str =
-    "the schema lacks this path or value, but a newer version of the provider may have it";
 
 /// Reports types and paths that the providers do not have, and values that a rule cannot use.
 pub(crate) fn check(
@@ -80,7 +77,7 @@ pub(crate) fn check(
                 report(faults.into_iter().next());
             } else if faults.len() + doubts == definitions[read.subject].len() {
                 let name = format!("{}.{}", check.type_of(read), evidence.get(read.path.text));
-                omissions.add(OmissionKind::Rules, MAY_BE_NEWER, [name]);
+                omissions.add(OmissionKind::Rules, SchemaLimit::UnknownPathInRule, [name]);
             }
         }
     }

@@ -1,8 +1,9 @@
 //! The providers that a dialect declares, with their schemas.
 
 use crate::db::{Files, parent};
+use crate::diagnostic::omission::SchemaLimit;
 use crate::eval::Value;
-use crate::providers::{Catalog, Fit, Kind, Member, Provider, Use, address, stand_in};
+use crate::providers::{Catalog, Fit, Kind, Member, NoSchema, Provider, Use, address, stand_in};
 use crate::rootform::grammar::{STRUCTURE, Structure};
 use crate::rootform::value::{constraint_fault, provider_fault};
 use crate::schema::evaluate::value_of;
@@ -71,8 +72,7 @@ pub(crate) struct Providers {
 
 struct WithoutSchema {
     address: String,
-    /// The address and the reason, for the list of what was not checked.
-    explanation: String,
+    cause: NoSchema,
 }
 
 /// Checks whether a type has the prefix of a provider: `google-beta` owns `google_*`.
@@ -99,12 +99,7 @@ impl Providers {
                     }
                     known.push(provider);
                 }
-                Err(reason) => {
-                    unknown.push(WithoutSchema {
-                        explanation: format!("{address}: {reason}"),
-                        address,
-                    });
-                }
+                Err(cause) => unknown.push(WithoutSchema { address, cause }),
             }
         }
         Self { known, unknown, outdated }
@@ -131,14 +126,16 @@ impl Providers {
     }
 
     /// Returns why no schema has a type, unless that is a mistake.
-    pub(super) fn missing_schema(&self, name: &str) -> Option<&str> {
-        let owner = self.unknown.iter().find(|provider| owns(&provider.address, name));
-        match owner.or_else(|| self.unknown.first().filter(|_| self.may_lack(name))) {
-            Some(provider) => Some(&provider.explanation),
-            None => self
-                .is_uncertain(name)
-                .then_some("a newer version of the provider may have this type"),
+    pub(super) fn missing_schema(&self, name: &str) -> Option<SchemaLimit> {
+        let mut without_schema = self.unknown.iter().find(|provider| owns(&provider.address, name));
+        if without_schema.is_none() && self.may_lack(name) {
+            without_schema = self.unknown.first();
         }
+
+        if let Some(WithoutSchema { address, cause }) = without_schema {
+            return Some(SchemaLimit::NoSchema { provider: address.clone(), cause: cause.clone() });
+        }
+        self.is_uncertain(name).then_some(SchemaLimit::UnknownTypeInRule)
     }
 
     /// Checks whether the versions in use may have more than the schemas say about this type.

@@ -28,7 +28,7 @@ use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, Edge, FileReport, SingleFile, UnitReport};
 use crate::db::{Files, parent};
 use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::omission::OmissionKind;
+use crate::diagnostic::omission::{OmissionKind, SchemaLimit};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::languages::{FileType, Semantics};
 use crate::path::file_name;
@@ -195,8 +195,7 @@ fn has_error_of_later_release(
 pub(crate) fn attach_broken_lock_file(directory: &Path, files: Files<'_>, report: &mut UnitReport) {
     if files.get::<Locks>(directory).is_broken {
         report.attachments.push(directory.join(LOCK_FILE));
-        let reason =
-            format!("`{LOCK_FILE}` is broken, so the versions of the providers are not known");
-        report.omissions.add(OmissionKind::Resources, &reason, None);
+        let reason = SchemaLimit::BrokenLockFile { name: LOCK_FILE };
+        report.omissions.add(OmissionKind::Resources, reason, None);
     }
 }

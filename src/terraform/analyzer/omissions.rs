@@ -1,6 +1,9 @@
 //! The names, values and calls of a module that could not be checked.
 
-use crate::diagnostic::omission::{GapReasons, NO_MODULE, OmissionKind, Omissions};
+use crate::diagnostic::omission::{
+    GapReasons, OmissionKind, OmissionReason, Omissions, UncheckedCall, UncheckedEnvironment,
+    UncheckedInputs, UncheckedValues,
+};
 use crate::sort;
 use crate::terraform::environments::declared::{Environments, users_of};
 use crate::terraform::evaluation::add_declared_omissions;
@@ -35,7 +38,8 @@ fn add_names(module: &Module, references: &References, omissions: &mut Omissions
         }
     }
     if !addresses.is_empty() || (!module.is_complete && !module.gaps.is_empty()) {
-        omissions.add(OmissionKind::Names, &gap_reasons(module).to_string(), addresses);
+        let reason = OmissionReason::IncompleteModule { gaps: gap_reasons(module) };
+        omissions.add(OmissionKind::Names, reason, addresses);
     }
 }
 
@@ -64,17 +68,17 @@ fn add_values(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omis
         }
 
         let reason = if !references.unread.is_empty() {
-            "the parser rejects a value, such as one that is nested very deeply"
+            OmissionReason::Values(UncheckedValues::RejectedByParser)
         } else if !is_module && !file.values.is_empty() && queries.module_of_values(file).is_none()
         {
             if has_backend_settings(&file.path, files) {
                 continue;
             }
-            NO_MODULE
+            OmissionReason::Environment(UncheckedEnvironment::NoModule)
         } else if file.role == Role::Test && !is_module {
-            "a test is only compared with its module if it is next to that, or in its `tests`"
+            OmissionReason::Inputs(UncheckedInputs::TestWithoutModule)
         } else if file.role == Role::Test && file.is_json() {
-            "the values of a test or a query in JSON are not compared with its module"
+            OmissionReason::Inputs(UncheckedInputs::TestInJson)
         } else {
             continue;
         };
@@ -91,8 +95,8 @@ fn add_calls(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omiss
         if let Some(called) = queries.called(call)
             && !called.is_complete
         {
-            let reason = format!("a part of the module is not known: {}", gap_reasons(&called));
-            omissions.add(OmissionKind::ModuleCall, &reason, [call.symbol.address.to_string()]);
+            let reason = UncheckedCall::IncompleteModule { gaps: gap_reasons(&called) };
+            omissions.add(OmissionKind::ModuleCall, reason, [call.symbol.address.to_string()]);
         }
     }
 }

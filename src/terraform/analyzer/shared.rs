@@ -4,7 +4,7 @@ use super::CheckedModule;
 use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::omission::{OmissionKind, Omissions};
+use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
 use crate::languages::{FileType, Semantics};
 use crate::messages::{unknown_argument, unknown_symbol, unused_definition};
 use crate::span::Span;
@@ -80,7 +80,7 @@ fn add_unchecked_names(found: &[FullDiagnostic], text: &str, omissions: &mut Omi
     let names: BTreeSet<_> =
         unknown.map(|diagnostic| text[diagnostic.span.range()].to_owned()).collect();
     if !names.is_empty() {
-        omissions.add(OmissionKind::Names, "Terragrunt copies its files into other modules", names);
+        omissions.add(OmissionKind::Names, OmissionReason::CopiedIntoOtherModules, names);
     }
 }
 

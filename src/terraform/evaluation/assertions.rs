@@ -6,7 +6,7 @@ use super::question::Console;
 use super::test_runs::scenario_of_run;
 use super::value_files::ValueReader;
 use crate::db::Files;
-use crate::diagnostic::omission::OmissionKind;
+use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::messages::{failed_validation, invalid_call, invalid_index, missing_instance};
 use crate::syntax::document::Node;
 use crate::syntax::parse::unwrapped;
@@ -71,7 +71,7 @@ pub(super) fn check(
         }
     }
     if budget.is_exhausted() {
-        let reason = "the assertions of its tests need too many steps";
+        let reason = UncheckedValues::AssertionBudget;
         results.omissions.add(OmissionKind::Values, reason, None);
     }
 }

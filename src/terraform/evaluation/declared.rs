@@ -1,10 +1,12 @@
 //! Turns the [declared environments](crate::terraform::environments::declared) of a module into scenarios.
 
-use super::scenario::{Layer, Scenario, Unset, quoted_path};
+use super::scenario::{Layer, Scenario, Unset, from_repository};
 use super::value_files::ValueReader;
 use crate::config::terraform::InlineVariable;
 use crate::db::{Files, ParsedFile};
-use crate::diagnostic::omission::{MAY_SET_ANY, NO_ENVIRONMENT, OmissionKind, Omissions};
+use crate::diagnostic::omission::{
+    FileUnavailability, OmissionKind, Omissions, UncheckedEnvironment,
+};
 use crate::id::DeclarationId;
 use crate::languages::FileType;
 use crate::messages::invalid_value;
@@ -106,18 +108,22 @@ pub(crate) fn add_declared_omissions(
     files: Files<'_>,
 ) {
     if declared.present.is_empty() {
-        omissions.add(OmissionKind::Values, NO_ENVIRONMENT, None);
+        omissions.add(OmissionKind::Values, UncheckedEnvironment::NonePresent, None);
     }
 
     for source in declared.sources() {
-        let (path, reason) = match source {
-            ValueSource::Unavailable { path, reason } => (path, *reason),
+        let (path, cause) = match source {
+            ValueSource::Unavailable { path, cause } => (path, *cause),
             ValueSource::File(path) if files.get::<FileDefinitions>(path).is_broken() => {
-                (path, "cannot be read as HCL")
+                (path, FileUnavailability::Broken)
             }
             _ => continue,
         };
-        let reason = format!("{} {reason}, {MAY_SET_ANY}", quoted_path(path, files));
-        omissions.add(OmissionKind::Values, &reason, None);
+        let path = from_repository(path, files).to_owned();
+        omissions.add(
+            OmissionKind::Values,
+            UncheckedEnvironment::UnavailableFile { path, cause },
+            None,
+        );
     }
 }

@@ -1,6 +1,7 @@
 //! Evaluates a block in a scenario, once for each of its instances.
 
 use super::MAX_EVALUATIONS;
+use crate::diagnostic::omission::UncheckedValues;
 use crate::messages::failed_validation;
 use crate::syntax::document::{Dynamic, Node};
 use crate::terraform::model::Repetition;
@@ -183,9 +184,7 @@ pub(super) fn dynamic_elements(
 
     let is_complete = collection.length() <= Some(MAX_EVALUATIONS);
     if !is_complete {
-        let reason =
-            format!("only the first {MAX_EVALUATIONS} elements of a `dynamic` block are evaluated");
-        evaluator.omit(&reason);
+        evaluator.omit(UncheckedValues::TooManyDynamicBlocks { limit: MAX_EVALUATIONS });
     }
 
     for element in iterators(&collection) {

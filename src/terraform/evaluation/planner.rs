@@ -16,7 +16,7 @@ use super::{MAX_EVALUATIONS, ScenarioResults};
 use crate::analysis::cycles::{Order, dependencies_first};
 use crate::db::Files;
 use crate::diagnostic::Severity;
-use crate::diagnostic::omission::{OmissionKind, Omissions};
+use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
 use crate::diagnostic::run_names::RunNames;
 use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::messages::late_repetition;
@@ -244,15 +244,13 @@ impl<'m> Planner<'m> {
     ) -> HashMap<DeclarationId, Vec<Evaluation>> {
         results.omissions.extend(&self.omissions);
         if self.has_skipped_instances() {
-            let reason =
-                format!("only the first {MAX_EVALUATIONS} instances of a block are evaluated");
+            let reason = UncheckedValues::TooManyInstances { limit: MAX_EVALUATIONS };
             let addresses = self.with_skipped_instances.into_iter().map(str::to_owned);
-            results.omissions.add(OmissionKind::Values, &reason, addresses);
+            results.omissions.add(OmissionKind::Values, reason, addresses);
         }
         // A witness leaves those outputs unknown on purpose.
         if self.output_budget.is_exhausted() && self.values.witness.is_none() {
-            let reason = "the outputs of called modules need more steps than their budget has";
-            results.omissions.add(OmissionKind::Values, reason, None);
+            results.omissions.add(OmissionKind::Values, UncheckedValues::OutputBudget, None);
         }
 
         results.findings = self.reporter.into_findings();

@@ -93,7 +93,7 @@ impl Run {
     pub(crate) fn of_unit(unit: &Deployment, purpose: Purpose, files: Files<'_>) -> Self {
         let values = orchestrator(files).values_of(unit, purpose, files).map(Arc::new);
         let scenario = || {
-            let values = values.clone()?;
+            let values = values.clone().map_err(|reason| reason.to_string())?;
             let directory = unit.modules.first().unwrap_or(&unit.directory);
             let typing = Arc::clone(&files.get::<DeployedTyping>(directory).0);
             let mut reader = ValueReader::new(&typing, files);

@@ -236,7 +236,8 @@ pub(crate) fn quoted_path(path: &Path, files: Files<'_>) -> String {
     format!("`{}`", from_repository(path, files).display())
 }
 
-fn from_repository<'p>(path: &'p Path, files: Files<'_>) -> &'p Path {
+/// Returns a path relative to the top of its repository.
+pub(super) fn from_repository<'p>(path: &'p Path, files: Files<'_>) -> &'p Path {
     let directory = if files.directory(path, "").is_some() { path } else { parent(path) };
     path.strip_prefix(files.repository(directory)).unwrap_or(path)
 }

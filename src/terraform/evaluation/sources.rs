@@ -9,7 +9,7 @@ use super::units::scenario_of_unit;
 use super::value_files::{CheckedFiles, ValueReader};
 use super::{MAX_EVALUATIONS, Purpose, ScenarioResults, ScenarioValues};
 use crate::db::{Derived, Files};
-use crate::diagnostic::omission::{OmissionKind, Omissions};
+use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedInputs};
 use crate::diagnostic::run_names::RunNames;
 use crate::path::is_same_path;
 use crate::terraform::deployment::{Deployment, orchestrator};
@@ -88,8 +88,7 @@ impl FoundScenarios {
 
         self.is_complete &= guess.is_complete;
         if !guess.selected.is_empty() && only_shares_variables(module, files) {
-            let reason = "other modules link to these variables, but are not checked with the files of values; declare their environments";
-            self.omissions.add(OmissionKind::Values, reason, None);
+            self.omissions.add(OmissionKind::Values, UncheckedInputs::LinkedVariables, None);
         }
         for scenario in reader.scenarios(guess, automatic) {
             self.add(&scenario, files);
@@ -109,10 +108,9 @@ impl FoundScenarios {
 
         let is_unset = |variable: &Declaration| scenario.given(variable.id).is_none();
         if scenario.unset == Unset::Unknown && module.symbols(SymbolKind::Variable).any(is_unset) {
-            let reason =
-                "some keys of the `inputs` of a unit are not known, so these may set any variable";
             let name = files.shown(&unit.directory).display().to_string();
-            self.omissions.add(OmissionKind::Values, reason, (!name.is_empty()).then_some(name));
+            let names = (!name.is_empty()).then_some(name);
+            self.omissions.add(OmissionKind::Values, UncheckedInputs::UnknownKeys, names);
         }
         self.add(&Scenario { environment, ..scenario }, files);
     }
@@ -184,8 +182,7 @@ impl FoundScenarios {
                 }
             };
             if caller_scenarios.lacks_inputs {
-                let reason = "a caller or its inputs cannot be read completely";
-                self.omissions.add(OmissionKind::Values, reason, None);
+                self.omissions.add(OmissionKind::Values, UncheckedInputs::IncompleteCaller, None);
             }
 
             let calls = caller_scenarios.calls.iter();

@@ -8,7 +8,7 @@ use super::scenario::Scenario;
 use super::{ScenarioResults, sources};
 use super::{assertions, witnesses};
 use crate::db::{Derived, Files};
-use crate::diagnostic::omission::OmissionKind;
+use crate::diagnostic::omission::{OmissionKind, UncheckedInputs};
 use crate::diagnostic::run_names::RunNames;
 use crate::id::{DeclarationId, FileId, Id, ScenarioId};
 use crate::languages::FileType;
@@ -231,8 +231,7 @@ impl ScenarioValues {
         // If inference has already used up the budget, it has recorded an omission itself.
         let is_cut_short = !found.is_complete || planner.budget().is_exhausted();
         if is_cut_short && typing.is_complete() {
-            let reason = "the repository has more inputs for the module than are evaluated";
-            results.omissions.add(OmissionKind::Values, reason, None);
+            results.omissions.add(OmissionKind::Values, UncheckedInputs::TooManyScenarios, None);
         }
 
         let is_exhaustive = !is_cut_short && !planner.has_skipped_instances();

@@ -10,7 +10,7 @@ use super::planner::Planner;
 use super::scenario::{Layer, Scenario};
 use super::{Purpose, ScenarioResults};
 use crate::db::Files;
-use crate::diagnostic::omission::OmissionKind;
+use crate::diagnostic::omission::{OmissionKind, UncheckedValues};
 use crate::id::{DeclarationId, FileId};
 use crate::messages::{
     conflicting_attributes, failed_validation, invalid_value, missing_instance, out_of_bounds,
@@ -64,8 +64,7 @@ pub(super) fn check(
         search.check_optional_attributes(variable);
     }
     if search.budget.is_exhausted() {
-        let reason = "the module has too much code that no environment reaches";
-        results.omissions.add(OmissionKind::Values, reason, None);
+        results.omissions.add(OmissionKind::Values, UncheckedValues::WitnessBudget, None);
     }
 }
 

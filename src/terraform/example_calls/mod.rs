@@ -14,7 +14,7 @@ use crate::analysis::{Analyzer, Edge, Reason, UnitReport};
 use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Severity;
 use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::omission::{OmissionKind, Omissions};
+use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedExample};
 use crate::languages::FileType;
 use crate::messages::{failed_validation, unknown_argument, unknown_attribute, wrong_type};
 use crate::span::Span;
@@ -163,14 +163,14 @@ fn visit_arguments(
 
     let text = files.text(path).unwrap_or_default();
     let blocks = Markdown::parse(&text).blocks;
-    let mut skip = |call: &ShownCall, reason| {
+    let mut skip = |call: &ShownCall, reason: UncheckedExample| {
         skipped.add(OmissionKind::Example, reason, [format!("module.{}", call.name)]);
     };
 
     for block in &blocks {
         for call in ShownCall::all(&block.code) {
             if is_history {
-                skip(&call, "the path of its file suggests that it shows an old version");
+                skip(&call, UncheckedExample::OldVersion);
             } else if let Err(reason) = visit_call(&call, block, parent(path), files, visit) {
                 skip(&call, reason);
             }
@@ -179,7 +179,7 @@ fn visit_arguments(
     for call in ShownCall::all(&text) {
         let next = blocks.get(blocks.partition_point(|block| block.lines.end <= call.span.start));
         if next.is_none_or(|block| block.lines.start > call.span.start) {
-            skip(&call, "it is not in a fenced block with a language such as `hcl`");
+            skip(&call, UncheckedExample::NotFenced);
         }
     }
     skipped
@@ -192,23 +192,23 @@ fn visit_call(
     directory: &Path,
     files: Files<'_>,
     visit: &mut dyn FnMut(Node<'_>, &Example<'_>),
-) -> Result<(), &'static str> {
+) -> Result<(), UncheckedExample> {
     let code: String =
         block.code[shown.span.range()].split_inclusive('\n').map(without_gap).collect();
     let parsed = ParsedFile::new(code.into(), FileType::TERRAFORM);
     let call = parsed.valid_document().and_then(|document| document.top_level().find("module"));
-    let call = call.ok_or("it is not valid HCL")?;
+    let call = call.ok_or(UncheckedExample::InvalidSyntax)?;
 
     let source = call.attribute("source").and_then(Node::literal);
     let called = source.and_then(|source| called_directory(&source.text, directory, files));
-    let called = called.ok_or("its `source` does not lead to a module of this repository")?;
+    let called = called.ok_or(UncheckedExample::UnknownSource)?;
 
     let example = Example { block, start: shown.span.start, called: Interface::of(&called, files) };
     let is_input = |item: &Node<'_>| !item.is_block() && !META_ARGUMENTS.contains(&&*item.name());
     call.items().iter().filter(is_input).for_each(|argument| visit(argument, &example));
 
     let has_block = call.items().iter().any(|item| item.is_block() && !item.is("lifecycle"));
-    if has_block { Err("it has a block where a call can only have arguments") } else { Ok(()) }
+    if has_block { Err(UncheckedExample::NestedBlock) } else { Ok(()) }
 }
 
 /// Blanks a line of dots, and turns a value such as `[...]` or `<VPC ID>` into a name. All offsets stay the same.

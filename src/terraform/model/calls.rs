@@ -4,7 +4,7 @@ use super::{Call, ModuleSource, VersionText};
 use super::{CallingFiles, Declaration, FileDefinitions, Module, SymbolKind, installed};
 use super::{Constants, Sources};
 use crate::db::{Derived, Files};
-use crate::diagnostic::omission::{NOT_CHECKED_OUT, NOT_INSTALLED};
+use crate::diagnostic::omission::UnknownTarget;
 use crate::id::FileId;
 use crate::path::{absolute, is_same_path};
 use crate::types::partial::{MODULE_GAP, ROOT_GAP, UNKNOWN_GAP, UNKNOWN_TEXT};
@@ -44,25 +44,23 @@ impl Module {
         &self,
         call: &Declaration,
         files: Files<'_>,
-    ) -> Result<PathBuf, &'static str> {
-        let source = call.source().ok_or("the source is not a constant")?;
+    ) -> Result<PathBuf, UnknownTarget> {
+        let source = call.source().ok_or(UnknownTarget::ComputedSource)?;
         if let Some(path) = source.local_path() {
             if files.is_in_missing_submodule(&self.directory, Path::new(&*path)) {
-                return Err(NOT_CHECKED_OUT);
+                return Err(UnknownTarget::MissingSubmodule);
             }
-            return files
-                .directory(&self.directory, &*path)
-                .ok_or("the source is not a directory of the repository");
+            return files.directory(&self.directory, &*path).ok_or(UnknownTarget::MissingDirectory);
         }
 
         let version = match call.call().and_then(|call| call.version.as_ref()) {
             Some(version) if version.text.as_deref() == Some("") => None,
-            Some(version) => Some(version.constraint().ok_or("the version is not a constant")?),
+            Some(version) => Some(version.constraint().ok_or(UnknownTarget::ComputedVersion)?),
             None => None,
         };
 
         let remote = installed::RemoteCall { name: call.symbol.name(), source, version };
-        installed::find(&self.directory, &remote, files).ok_or(NOT_INSTALLED)
+        installed::find(&self.directory, &remote, files).ok_or(UnknownTarget::NotInstalled)
     }
 
     /// Returns the module that a call runs, if it is local or installed. A caller with `*.tofu` files is

@@ -8,7 +8,7 @@ use super::{Providers, SchemaFit, SecretArgument, is_used, secret_arguments};
 use crate::db::Files;
 use crate::diagnostic::Severity;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
-use crate::diagnostic::omission::{OmissionKind, Omissions};
+use crate::diagnostic::omission::{OmissionKind, Omissions, SchemaLimit};
 use crate::id::FileId;
 use crate::messages::{unknown_block, unresolved_schema};
 use crate::providers::{Kind, Member, flag};
@@ -320,24 +320,22 @@ impl<'m> Bindings<'m> {
             Ok(schema_fit) => {
                 let provider = &schema_fit.provider;
                 if provider.lacks_rules() {
-                    let reason = format!(
-                        "{}: unlike the built-in schema, an export has no rules for values",
-                        provider.address()
-                    );
-                    self.omissions.add(OmissionKind::Values, &reason, None);
+                    let reason =
+                        SchemaLimit::ExportWithoutRules { provider: provider.address().to_owned() };
+                    self.omissions.add(OmissionKind::Values, reason, None);
                 } else if provider.is_outdated() {
-                    let reason = format!(
-                        "{}: no rules for values are known for this major version",
-                        provider.label
-                    );
-                    self.omissions.add(OmissionKind::Values, &reason, None);
+                    let reason = SchemaLimit::MajorWithoutRules { schema: provider.label.clone() };
+                    self.omissions.add(OmissionKind::Values, reason, None);
                 }
                 Some(schema_fit)
             }
-            Err(reason) => {
+            Err(cause) => {
                 let address = self.module.requirements.address(name);
-                let provider = if address.is_empty() { name } else { &address };
-                self.record_unchecked_resource(definition, &format!("{provider}: {reason}"));
+                let provider = if address.is_empty() { name.to_owned() } else { address };
+                self.record_unchecked_resource(
+                    definition,
+                    SchemaLimit::NoSchema { provider, cause },
+                );
                 None
             }
         }
@@ -367,30 +365,27 @@ impl<'m> Bindings<'m> {
         let Some(member) = schema_fit.provider.get(schema_fit.kind, type_name) else {
             match self.diagnose_unknown_type(schema_fit, type_name, span()) {
                 Some(diagnostic) => self.report(block.file, about_type(diagnostic)),
-                None => self.record_unchecked_resource(definition, &schema_fit.unchecked_reason()),
+                None => self.record_unchecked_resource(definition, schema_fit.unchecked_reason()),
             }
             return None;
         };
 
         if member.body().is_none() {
-            let reason = format!(
-                "the saved schema of {} is damaged; save it again",
-                schema_fit.provider.label
-            );
-            self.record_unchecked_resource(definition, &reason);
+            let reason = SchemaLimit::Damaged { schema: schema_fit.provider.label.clone() };
+            self.record_unchecked_resource(definition, reason);
             return None;
         }
 
         if let Some(diagnostic) = schema_fit.deprecated_type(span, &member) {
             self.report(block.file, about_type(diagnostic));
         } else if member.is(flag::DEPRECATED) {
-            self.record_unchecked_resource(definition, &schema_fit.unchecked_deprecation_reason());
+            self.record_unchecked_resource(definition, schema_fit.unchecked_deprecation_reason());
         }
         Some(member)
     }
 
     /// Records that a resource is not checked.
-    fn record_unchecked_resource(&mut self, definition: &Definition, reason: &str) {
+    fn record_unchecked_resource(&mut self, definition: &Definition, reason: SchemaLimit) {
         if definition.resource().is_some() {
             self.omissions.add(
                 OmissionKind::Resources,

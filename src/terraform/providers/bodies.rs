@@ -204,7 +204,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             let name = format!("{}.{}", self.address, path[1..].join("."));
             self.bindings.omissions.add(
                 OmissionKind::Arguments,
-                &self.schema_fit.unchecked_deprecation_reason(),
+                self.schema_fit.unchecked_deprecation_reason(),
                 [name],
             );
         }

@@ -2,6 +2,7 @@
 
 use super::SchemaFit;
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::SchemaLimit;
 use crate::lint_files::migrations::{Migration, of_member};
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::providers::{Kind, Member, flag};
@@ -38,11 +39,9 @@ impl SchemaFit {
             && !self.provider.may_precede(Kind::Resource, &names)
     }
 
-    pub(crate) fn unchecked_deprecation_reason(&self) -> String {
-        format!(
-            "{} deprecates it, but the version in use may lack its replacement",
-            self.provider.newest_label()
-        )
+    /// Returns the reason why a deprecation is not reported.
+    pub(crate) fn unchecked_deprecation_reason(&self) -> SchemaLimit {
+        SchemaLimit::UncertainDeprecation { schema: self.provider.newest_label() }
     }
 
     /// Returns the member at `path` in the major version before this one.

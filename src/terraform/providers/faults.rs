@@ -177,7 +177,7 @@ impl<'m> BodyChecker<'_, 'm> {
         let path = [&[self.address], nested_blocks, &[&*name.text]].concat().join(".");
         self.bindings.omissions.add(
             OmissionKind::Arguments,
-            &self.schema_fit.unchecked_reason(),
+            self.schema_fit.unchecked_reason(),
             [path],
         );
     }

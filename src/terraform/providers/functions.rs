@@ -33,7 +33,7 @@ pub(crate) fn check_call(
             problems.push(Problem::mistake(diagnostic));
         } else {
             let called = format!("provider::{}::{name}", local_name.as_str());
-            omissions.add(OmissionKind::Values, &schema_fit.unchecked_reason(), [called]);
+            omissions.add(OmissionKind::Values, schema_fit.unchecked_reason(), [called]);
         }
         return None;
     };

@@ -4,7 +4,7 @@
 //! is dropped, if the version in use may accept what the schema rejects.
 
 use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::omission::SchemaLabel;
+use crate::diagnostic::omission::{SchemaLabel, SchemaLimit};
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::lint_files::migrations::Migration;
 use crate::messages::unknown_attribute;
@@ -46,18 +46,18 @@ impl SchemaFit {
         }
     }
 
-    /// Returns the reason that is shown when an unknown name is left unchecked.
-    pub(crate) fn unchecked_reason(&self) -> String {
-        let label = label_in_message(&self.provider.label);
+    /// Returns the reason why an unknown name is not reported.
+    pub(crate) fn unchecked_reason(&self) -> SchemaLimit {
+        let schema = self.provider.label.clone();
         if self.provider.is_from_bindings() && !self.is_uncertain() {
-            return format!("it is not in the bindings of {label}, which are incomplete");
+            return SchemaLimit::UnknownNameInBindings { schema };
         }
-        format!("it is not in {label}, but another version may be in use")
+        SchemaLimit::UnknownName { schema }
     }
 
-    /// Returns the reason that is shown when code breaks a rule that the version in use may not have.
-    pub(crate) fn unchecked_value_reason(&self) -> String {
-        format!("a rule of {} is broken, but the version in use may accept it", self.provider.label)
+    /// Returns the reason why code is not reported that breaks a rule which the version in use may not have.
+    pub(crate) fn unchecked_value_reason(&self) -> SchemaLimit {
+        SchemaLimit::UncertainRule { schema: self.provider.label.clone() }
     }
 
     /// Appends the name of the newest schema to a diagnostic that may not apply to older versions.
@@ -160,7 +160,7 @@ impl SchemaFit {
         diagnostic: impl Into<FullDiagnostic>,
         label: &SchemaLabel,
     ) -> FullDiagnostic {
-        let label = on_one_line(label_in_message(label));
+        let label = on_one_line(label.name_in_message());
 
         let mut diagnostic = diagnostic.into();
         diagnostic.text_mut().message = format!("{} ({label})", diagnostic.message);
@@ -168,9 +168,4 @@ impl SchemaFit {
         diagnostic.set_provider(&self.address);
         diagnostic
     }
-}
-
-/// Returns the name of a schema for a message. Users know the provider that is a part of Terraform as Terraform.
-fn label_in_message(label: &SchemaLabel) -> String {
-    if label.address == CORE { format!("Terraform {}", label.source) } else { label.to_string() }
 }

@@ -405,7 +405,7 @@ impl<'m> Providers<'m> {
             })?;
 
         match self.choose(address, || vec![nearest.clone()]) {
-            Err(NoSchema::Version(_)) => Some(vec![nearest]),
+            Err(NoSchema::Version { .. }) => Some(vec![nearest]),
             Ok(schema) if schema.is_outdated() => Some(vec![nearest, Constraint::default()]),
             _ => None,
         }

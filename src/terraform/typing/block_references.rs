@@ -121,12 +121,12 @@ pub(super) fn resolve_resource_instance(
     }
 
     if let Some(path) = followed.unchecked {
-        evaluator.omissions().add(OmissionKind::Arguments, &schema_fit.unchecked_reason(), [path]);
+        evaluator.omissions().add(OmissionKind::Arguments, schema_fit.unchecked_reason(), [path]);
     }
     if let Some(path) = followed.unchecked_deprecation {
         evaluator.omissions().add(
             OmissionKind::Arguments,
-            &schema_fit.unchecked_deprecation_reason(),
+            schema_fit.unchecked_deprecation_reason(),
             [path],
         );
     }

@@ -135,7 +135,7 @@ pub(crate) fn check_body_rules(
         let reason = bound.schema_fit.unchecked_value_reason();
         evaluator.omissions().add(
             OmissionKind::Values,
-            &reason,
+            reason,
             [resource.symbol.address.to_string()],
         );
     }

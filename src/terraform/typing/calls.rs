@@ -11,7 +11,7 @@ use super::repetition::check_repetition;
 use super::resources::check_lifecycle;
 use super::walk::Note;
 use crate::db::Files;
-use crate::diagnostic::omission::{OmissionKind, Omissions};
+use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, UncheckedCall};
 use crate::id::DeclarationId;
 use crate::messages::exposed_value;
 use crate::syntax::document::Node;
@@ -38,8 +38,8 @@ pub(super) fn called_modules(
                 called[call.id] = Some(Interface::of(&directory, files));
                 continue;
             }
-            Ok(_) => "the calls below the module do not end",
-            Err(reason) => reason,
+            Ok(_) => OmissionReason::Call(UncheckedCall::EndlessCalls),
+            Err(reason) => OmissionReason::Target(reason),
         };
         omissions.add(OmissionKind::ModuleCall, reason, [call.symbol.address.to_string()]);
     }

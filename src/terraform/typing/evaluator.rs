@@ -2,7 +2,7 @@
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::omission::{OmissionKind, Omissions};
+use crate::diagnostic::omission::{OmissionKind, Omissions, SchemaLimit, UncheckedValues};
 use crate::id::FileId;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
@@ -270,7 +270,7 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Records why the value of an argument is not checked.
-    pub(super) fn omit_argument(&mut self, argument: Node<'_>, reason: &str) {
+    pub(super) fn omit_argument(&mut self, argument: Node<'_>, reason: SchemaLimit) {
         let path = self
             .path_to(argument)
             .map_or_else(|| argument.name().into_owned(), |(_, path)| path.join("."));
@@ -290,7 +290,7 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Records why some values are not checked.
-    pub(crate) fn omit(&mut self, reason: &str) {
+    pub(crate) fn omit(&mut self, reason: UncheckedValues) {
         self.problems.omissions.add(OmissionKind::Values, reason, None);
     }
 }

@@ -4,6 +4,7 @@ use super::context::Section;
 use super::directories::{directory_of, split_path};
 use super::evaluator::Evaluator;
 use crate::db::{AllEntries, EntryKind, Files};
+use crate::diagnostic::omission::UncheckedValues;
 use crate::types::{Collection, Marks, Type, convert};
 use globset::GlobBuilder;
 use std::path::Path;
@@ -36,7 +37,7 @@ pub(super) fn evaluate_fileset(
 
     evaluator.values.budget.spend(STEPS_PER_PATTERN);
     let Some(mut names) = pattern.candidates(&directory, evaluator.facts.files) else {
-        evaluator.omit("`fileset` meets a symlink, or too many files");
+        evaluator.omit(UncheckedValues::IncompleteFileset);
         return None;
     };
     evaluator.values.budget.spend(STEPS_PER_FILE * names.len());

@@ -104,7 +104,7 @@ fn check_argument_value(
             broken.problems.is_empty() && (in_newest.has_doubt || !in_newest.problems.is_empty())
         };
         if broken.has_doubt || member.newest.as_ref().is_some_and(only_newest_rejects) {
-            evaluator.omit_argument(argument, &schema_fit.unchecked_value_reason());
+            evaluator.omit_argument(argument, schema_fit.unchecked_value_reason());
         }
         problems = broken.problems;
     }

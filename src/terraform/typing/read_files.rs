@@ -6,7 +6,7 @@ use super::directories::{directory_of, split_path};
 use super::evaluator::Evaluator;
 use super::walk::Note;
 use crate::db::{Derived, EntryKind, Files};
-use crate::diagnostic::omission::NOT_CHECKED_OUT;
+use crate::diagnostic::omission::UncheckedValues;
 use crate::terraform::evaluation::request::Request;
 use crate::terraform::model::{Module, SymbolKind, callers, reachable};
 use crate::types::partial::ROOT_GAP;
@@ -49,12 +49,12 @@ pub(super) fn find_file(
             return None;
         }
         if evaluator.facts.files.is_in_missing_submodule(directory, relative) {
-            evaluator.omit(NOT_CHECKED_OUT);
+            evaluator.omit(UncheckedValues::MissingSubmodule);
             return None;
         }
         if is_created_later(evaluator, directory, relative) {
             if request != FileRequest::Existence {
-                evaluator.omit("a file that Git ignores is not there");
+                evaluator.omit(UncheckedValues::MissingIgnoredFile);
             }
             return None;
         }
@@ -84,9 +84,9 @@ pub(super) fn find_file(
                 if is_only_passed { MAX_PASSED_SIZE } else { File::MAX_TEXT_SIZE },
             );
             if text.is_none() {
-                evaluator.omit("a data file is too large, or cannot be read");
+                evaluator.omit(UncheckedValues::UnreadableDataFile);
             } else if evaluator.facts.files.get::<IsBrokenJson>(&path).0 {
-                evaluator.omit("a data file is not valid JSON");
+                evaluator.omit(UncheckedValues::InvalidJson);
             }
             text.map(|text| File::Text(text, marks))
         }

@@ -12,7 +12,7 @@ use super::{Interface, Typing};
 use crate::db::Files;
 use crate::diagnostic::Severity;
 use crate::diagnostic::full::UnitDiagnostic;
-use crate::diagnostic::omission::OmissionKind;
+use crate::diagnostic::omission::{OmissionKind, SchemaLimit, UncheckedValues};
 use crate::id::{DeclarationId, FileId};
 use crate::messages::{deprecated_attribute, deprecated_block};
 use crate::span::{Areas, Span};
@@ -21,7 +21,7 @@ use crate::terraform::identifiers::plain_reference;
 use crate::terraform::model::{Module, Sources, SymbolKind};
 use crate::terraform::providers::{Bindings, Providers, SingleVersion};
 use crate::terraform::reporter::Finding;
-use crate::types::{StepBudget, Type, TypeTable};
+use crate::types::{Type, TypeTable};
 use foldhash::{HashMap, HashSet};
 use std::mem;
 use std::path::PathBuf;
@@ -138,9 +138,8 @@ pub(super) fn infer_module(module: &Arc<Module>, files: Files<'_>) -> Typing {
         typing.findings.extend(new.map(|found| only_for(version, found)));
     }
     if stricter.len() > MAX_VERSIONS {
-        let reason =
-            format!("only the first {MAX_VERSIONS} versions of providers are checked one by one");
-        typing.omissions.add(OmissionKind::Values, &reason, None);
+        let reason = SchemaLimit::TooManyVersions { limit: MAX_VERSIONS };
+        typing.omissions.add(OmissionKind::Values, reason, None);
     }
     typing
 }
@@ -203,7 +202,7 @@ fn infer_for(
 
     omissions.extend(&problems.omissions);
     if values.budget.is_exhausted() {
-        omissions.add(OmissionKind::Values, StepBudget::REASON, None);
+        omissions.add(OmissionKind::Values, UncheckedValues::InferenceBudget, None);
     }
     omissions.extend(&bindings.omissions);
 

@@ -10,6 +10,7 @@ use super::read_files::find_file;
 use super::test_files::problem_in_test;
 use super::walk::Note;
 use super::{EXPERIMENTAL_FUNCTIONS, FUNCTIONS};
+use crate::diagnostic::omission::UncheckedValues;
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
 use crate::messages::invalid_reference::terraform as invalid_reference;
 use crate::messages::unknown_attribute;
@@ -135,12 +136,12 @@ impl Scope for Evaluator<'_> {
     fn file(&mut self, path: &Type, request: FileRequest) -> File {
         let file = find_file(self, path, request).unwrap_or(File::Unknown);
         if matches!(&file, File::Template(template, _) if template.is_unread()) {
-            self.omit("a template is too large, or cannot be read");
+            self.omit(UncheckedValues::UnreadableTemplate);
         }
         file
     }
 
-    fn record_omission(&mut self, reason: &str) {
+    fn record_omission(&mut self, reason: UncheckedValues) {
         self.omit(reason);
     }
 

@@ -6,6 +6,7 @@ use super::passed_outputs;
 use super::read_inputs::misspellings;
 use super::unit_module::UnitModule;
 use crate::db::{Files, parent};
+use crate::diagnostic::omission::UncheckedCall;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::{missing_argument, unknown_argument};
 use crate::syntax::document::Document;
@@ -24,16 +25,16 @@ use std::borrow::Cow;
 use std::path::Path;
 
 /// Returns why the inputs of the unit with the configuration at `path` are not checked, if they are not.
-pub(crate) fn reason_for_unchecked_inputs(path: &Path, files: Files<'_>) -> Option<&'static str> {
+pub(crate) fn reason_for_unchecked_inputs(path: &Path, files: Files<'_>) -> Option<UncheckedCall> {
     let unit = files.get::<Unit>(parent(path));
     let reason = if files.file_type(path).is_json {
-        "the inputs in `terragrunt.hcl.json` are not compared with the module"
+        UncheckedCall::UnitInJson
     } else if unit.module().is_none() {
-        "the source of the unit is not one local module"
+        UncheckedCall::UnknownSourceOfUnit
     } else if files.get::<UnitModule>(&unit.directory).outputs.is_none() {
-        "a part of the module of the unit is not known"
+        UncheckedCall::IncompleteModuleOfUnit
     } else if is_template(path, files) {
-        "the unit is copied to the place where it is run"
+        UncheckedCall::CopiedUnit
     } else {
         return None;
     };

@@ -5,6 +5,7 @@ use super::rule::{self, Failure};
 use super::strings::pattern_to_match;
 use super::{Functions, Property, Signature};
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::omission::UncheckedValues;
 use crate::messages::{invalid_call, unknown_function, wrong_type};
 use crate::span::Span;
 use crate::suggest::similar_name;
@@ -289,12 +290,10 @@ impl<'a> Inference<'a> {
             Err(failure) => return self.fail_call(signature, call, arguments, &failure),
         };
         if result.is_none()
-            && matches!(signature.rule, "csvdecode" | "yamldecode")
+            && let Some(reason) = undecoded_file_reason(signature)
             && is_file_text(&arguments[0])
         {
-            let language = signature.rule.trim_end_matches("decode").to_uppercase();
-            self.scope
-                .record_omission(&format!("a {language} file has syntax that `rf` cannot decode"));
+            self.scope.record_omission(reason);
         }
 
         let result = result
@@ -351,5 +350,14 @@ impl<'a> Inference<'a> {
             return target.null();
         }
         self.require(&value, self.span(expr), &target, &"`convert`", Certainty::Always)
+    }
+}
+
+/// Returns the reason for a file that a function has not decoded, if `rf` only knows a part of its format.
+fn undecoded_file_reason(signature: &Signature) -> Option<UncheckedValues> {
+    match signature.rule {
+        "csvdecode" => Some(UncheckedValues::UnsupportedCsv),
+        "yamldecode" => Some(UncheckedValues::UnsupportedYaml),
+        _ => None,
     }
 }

@@ -12,6 +12,7 @@ use super::value_files::is_loaded_automatically;
 use crate::config::terraform::InlineVariable;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Location;
+use crate::diagnostic::omission::FileUnavailability;
 use crate::terraform::model::{Module, Role, callers};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -42,7 +43,7 @@ pub(crate) enum ValueSource {
     /// A file that is not available here, and so may set any variable.
     Unavailable {
         path: PathBuf,
-        reason: &'static str,
+        cause: FileUnavailability,
     },
     Variable(InlineVariable),
 }

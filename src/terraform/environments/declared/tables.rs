@@ -7,6 +7,7 @@ use crate::config::terraform::{
 use crate::config::{ConfigError, LoadedConfig, Located};
 use crate::db::{AllEntries, Derived, EntryKind, Files, parent};
 use crate::diagnostic::Location;
+use crate::diagnostic::omission::FileUnavailability;
 use crate::source::{absolute, is_outside};
 use crate::suggest::{did_you_mean, similar_name};
 use crate::terraform::model::{Role, missing_generated_files};
@@ -67,7 +68,9 @@ fn environment(
             None if written.contains(NAME_PLACEHOLDER) => return Err(path),
             None if has_placeholder(written) => {}
             // An editor goes on in spite of this error of the configuration.
-            None => sources.push(ValueSource::Unavailable { path, reason: "is missing" }),
+            None => {
+                sources.push(ValueSource::Unavailable { path, cause: FileUnavailability::Missing });
+            }
         }
     }
     for variable in &table.variables {
@@ -98,18 +101,18 @@ fn find_file(path: &Path, from: &Path, files: Files<'_>) -> Option<ValueSource> 
             .any(|file| file.name_glob.matches(name.as_ref()))
     };
 
-    let reason = match files.locate(from, path) {
+    let cause = match files.locate(from, path) {
         // A link to a file of values is checked under its own name.
         Some((_, EntryKind::File)) if Role::of_file(path) == Role::Values => {
             return Some(ValueSource::File(files.real_path(parent(path)).join(name)));
         }
         Some((target, EntryKind::File)) => return Some(ValueSource::File(target)),
-        Some((_, EntryKind::Unreadable)) => "is not a file of the repository",
-        None if files.is_ignored(path, false) => "is missing and ignored by Git",
-        None if is_generated() => "is not generated yet",
+        Some((_, EntryKind::Unreadable)) => FileUnavailability::OutsideRepository,
+        None if files.is_ignored(path, false) => FileUnavailability::Ignored,
+        None if is_generated() => FileUnavailability::NotGenerated,
         Some((_, EntryKind::Directory)) | None => return None,
     };
-    Some(ValueSource::Unavailable { path: path.to_owned(), reason })
+    Some(ValueSource::Unavailable { path: path.to_owned(), cause })
 }
 
 /// Returns an error for each missing file without a placeholder, for the configuration in `directory`.

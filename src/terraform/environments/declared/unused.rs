@@ -6,26 +6,27 @@ use super::{Environments, Flags, ValueSource};
 use crate::config::LoadedConfig;
 use crate::config::terraform::{EnvironmentTable, InlineVariable};
 use crate::db::Files;
+use crate::diagnostic::omission::{OmissionReason, UnusedSetting, VariableSetting};
 use crate::providers::is_misspelled;
-use crate::suggest::{did_you_mean, similar_name};
+use crate::suggest::similar_name;
 use crate::terraform::model::{Module, SymbolKind, has_configuration};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// Returns a message for each unused name, with the path of its configuration. `units` are the directories of the
+/// Returns a reason for each unused name, with the path of its configuration. `units` are the directories of the
 /// run.
 pub(crate) fn unused_names(
     configs: &[Arc<LoadedConfig>],
     units: &[&Path],
     files: Files<'_>,
-) -> Vec<(PathBuf, String)> {
-    let mut found = Vec::new();
+) -> Vec<(PathBuf, OmissionReason)> {
+    let mut unused = Vec::new();
     if let Some(Flags(flags)) = files.option() {
         for source in flags.sources() {
             if let ValueSource::Variable(inline) = source {
-                let message = unknown_variable(inline, "`--var`", units, files);
-                found.extend(message.map(|message| (PathBuf::from("."), message)));
+                let reason = unknown_variable(inline, VariableSetting::Flag, units, files);
+                unused.extend(reason.map(|reason| (PathBuf::from("."), reason)));
             }
         }
     }
@@ -48,17 +49,23 @@ pub(crate) fn unused_names(
             .filter(is_module)
             .chain(in_run)
             .collect();
-        let messages = unused_in_table(table, &all, files);
-        found.extend(messages.into_iter().map(|message| (table.source.path.clone(), message)));
+        let reasons = unused_in_table(table, &all, files);
+        unused.extend(reasons.into_iter().map(|reason| (table.source.path.clone(), reason)));
     }
-    found
+    unused
 }
 
-/// Returns a message for each name in a table that none of its `modules` has.
-fn unused_in_table(table: &EnvironmentTable, modules: &[&Path], files: Files<'_>) -> Vec<String> {
+/// Returns a reason for each name in a table that none of its `modules` has.
+fn unused_in_table(
+    table: &EnvironmentTable,
+    modules: &[&Path],
+    files: Files<'_>,
+) -> Vec<OmissionReason> {
     let variables = table.variables.iter();
-    let mut messages: Vec<_> = variables
-        .filter_map(|inline| unknown_variable(inline, "`variables`", modules, files))
+    let mut reasons: Vec<_> = variables
+        .filter_map(|inline| {
+            unknown_variable(inline, VariableSetting::EnvironmentTable, modules, files)
+        })
         .collect();
 
     let of_module = |module: &&Path| Environments::configured(module, files);
@@ -69,23 +76,23 @@ fn unused_in_table(table: &EnvironmentTable, modules: &[&Path], files: Files<'_>
     for name in table.names.iter().map(|name| &name.value).filter(|name| !present.contains(name)) {
         let mut absent = all.iter().flat_map(|found| &found.absent);
         if let Some((_, path)) = absent.find(|(absent, _)| absent == name) {
-            let (shown, help) =
-                (files.shown(path).display(), hint(similar_file(path, files).as_deref()));
-            messages.push(format!(
-                "no module has the environment `{name}`, since `{shown}` is missing{help}"
-            ));
+            let missing_file = files.shown(path).to_owned();
+            reasons.push(OmissionReason::Setting {
+                setting: UnusedSetting::AbsentEnvironment { name: name.clone(), missing_file },
+                suggestion: similar_file(path, files),
+            });
         }
     }
-    messages
+    reasons
 }
 
-/// Returns a message if none of the `modules` can have a variable. `place` says what sets it.
+/// Returns a reason if none of the `modules` can have the variable that a `setting` sets.
 fn unknown_variable(
     inline: &InlineVariable,
-    place: &str,
+    setting: VariableSetting,
     modules: &[&Path],
     files: Files<'_>,
-) -> Option<String> {
+) -> Option<OmissionReason> {
     let name = inline.name.as_str();
     let all = || modules.iter().map(|directory| files.get::<Module>(directory));
     if all().any(|module| {
@@ -100,12 +107,8 @@ fn unknown_variable(
         .map(|variable| variable.symbol.name())
         .filter(|known| is_misspelled(name, known))
         .collect();
-    let help = hint(similar_name(name, &near));
-    Some(format!(
-        "{place} sets `{name}`, but none of the modules that it applies to has this variable{help}"
-    ))
-}
-
-fn hint(similar: Option<&str>) -> String {
-    similar.map(|name| format!("; {}", did_you_mean(name))).unwrap_or_default()
+    Some(OmissionReason::Setting {
+        setting: UnusedSetting::UnknownVariable { name: name.to_owned(), setting },
+        suggestion: similar_name(name, &near).map(str::to_owned),
+    })
 }

@@ -1,0 +1,75 @@
+//! Why a call of a module is not compared with that module.
+
+use super::GapReasons;
+use thiserror::Error;
+
+/// Reason why the directory of the module that a call runs is not known.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
+pub(crate) enum UnknownTarget {
+    #[error("the source is not a constant")]
+    ComputedSource,
+    #[error("the version is not a constant")]
+    ComputedVersion,
+    #[error("the source is not a directory of the repository")]
+    MissingDirectory,
+    #[error("its Git submodule is not checked out; run `git submodule update --init`")]
+    MissingSubmodule,
+    #[error("the module is not installed; run `terraform get`")]
+    NotInstalled,
+}
+
+impl UnknownTarget {
+    pub(super) fn short_cause(self) -> String {
+        match self {
+            Self::MissingSubmodule => "its Git submodule is not checked out".to_owned(),
+            Self::NotInstalled => "the module is not installed".to_owned(),
+            _ => self.to_string(),
+        }
+    }
+}
+
+/// Reason why the arguments of a `module` block, or the inputs of a Terragrunt unit, are not checked.
+#[derive(Clone, PartialEq, Eq, Debug, Error)]
+pub(crate) enum UncheckedCall {
+    // `module` blocks.
+    #[error("the calls below the module do not end")]
+    EndlessCalls,
+    #[error("a part of the module is not known: {gaps}")]
+    IncompleteModule { gaps: GapReasons },
+
+    // Terragrunt.
+    #[error("a source of the stack is not in the repository")]
+    UnknownSourceOfStack,
+    #[error("the source of the unit is not one local module")]
+    UnknownSourceOfUnit,
+    #[error("a part of the module of the unit is not known")]
+    IncompleteModuleOfUnit,
+    #[error("the inputs in `terragrunt.hcl.json` are not compared with the module")]
+    UnitInJson,
+    #[error("the unit is copied to the place where it is run")]
+    CopiedUnit,
+}
+
+impl UncheckedCall {
+    pub(super) fn short_cause(&self) -> String {
+        match self {
+            Self::IncompleteModule { .. } => "a part of the module is not known".to_owned(),
+            _ => self.to_string(),
+        }
+    }
+}
+
+/// Reason why a `module` block in Markdown is not checked.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
+pub(crate) enum UncheckedExample {
+    #[error("the path of its file suggests that it shows an old version")]
+    OldVersion,
+    #[error("it is not in a fenced block with a language such as `hcl`")]
+    NotFenced,
+    #[error("it is not valid HCL")]
+    InvalidSyntax,
+    #[error("its `source` does not lead to a module of this repository")]
+    UnknownSource,
+    #[error("it has a block where a call can only have arguments")]
+    NestedBlock,
+}

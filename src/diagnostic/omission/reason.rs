@@ -1,0 +1,117 @@
+//! The reason of an omission. Each subject with many reasons has an enum of its own, in a file next to this one.
+
+use super::{
+    GapReasons, SchemaLimit, SkipCause, UncheckedCall, UncheckedEnvironment, UncheckedExample,
+    UncheckedInputs, UncheckedUpgradeStep, UncheckedValues, UnknownTarget, UnknownUnitInputs,
+    UnusedSetting,
+};
+use crate::suggest::did_you_mean;
+use thiserror::Error;
+
+/// Reason why something was not checked.
+///
+/// Omissions with equal reasons are merged, so two reasons that read the same have to be equal.
+#[derive(Clone, PartialEq, Eq, Debug, Error)]
+pub(crate) enum OmissionReason {
+    // Files.
+    #[error("it {cause}")]
+    SkippedFile { cause: SkipCause },
+    #[error("`{name}` cannot be read as HCL")]
+    BrokenFile { name: String },
+    #[error("only the syntax of Terraform Stacks is checked")]
+    TerraformStack,
+
+    // Files that are checked together.
+    #[error("one of its files cannot be read as HCL")]
+    BrokenUnit,
+    #[error("it is hidden, so it is not read with the other files of its directory")]
+    HiddenFile,
+    #[error("the other files of its source root or template are not known")]
+    UnknownUnit,
+    #[error("it is removed, so its module is not known; run `rf lint` without `--affected`")]
+    RemovedTerragruntFile,
+    #[error("Terragrunt copies its files into other modules")]
+    CopiedIntoOtherModules,
+    #[error("{gaps}")]
+    IncompleteModule { gaps: GapReasons },
+    #[error(transparent)]
+    Dialect(#[from] UnknownDialect),
+
+    // Module calls.
+    #[error(transparent)]
+    Target(#[from] UnknownTarget),
+    #[error(transparent)]
+    Call(#[from] UncheckedCall),
+    #[error(transparent)]
+    Example(#[from] UncheckedExample),
+
+    // Providers.
+    #[error(transparent)]
+    Schema(#[from] SchemaLimit),
+    #[error(transparent)]
+    Upgrade(#[from] UncheckedUpgradeStep),
+
+    // Values.
+    #[error(transparent)]
+    Values(#[from] UncheckedValues),
+    #[error(transparent)]
+    Inputs(#[from] UncheckedInputs),
+    #[error(transparent)]
+    Environment(#[from] UncheckedEnvironment),
+    #[error(transparent)]
+    UnitInputs(#[from] UnknownUnitInputs),
+
+    // The configuration.
+    #[error("{setting}{}", hint(.suggestion.as_deref()))]
+    Setting {
+        setting: UnusedSetting,
+        /// The name that is probably meant.
+        suggestion: Option<String>,
+    },
+    #[error("its `blocks` match no block that the language of any checked file has")]
+    UnmatchedCustomLint,
+}
+
+impl OmissionReason {
+    /// Returns the reason without its details and its advice. A summary counts the omissions under this text.
+    pub(crate) fn short_cause(&self) -> String {
+        match self {
+            Self::SkippedFile { cause: SkipCause::LfsPointer } => {
+                "it is a Git LFS pointer".to_owned()
+            }
+            Self::RemovedTerragruntFile => "it is removed, so its module is not known".to_owned(),
+            Self::IncompleteModule { gaps } => gaps.short_cause(),
+            Self::Dialect(reason) => reason.short_cause(),
+            Self::Target(reason) => reason.short_cause(),
+            Self::Call(reason) => reason.short_cause(),
+            Self::Schema(reason) => reason.short_cause(),
+            Self::Upgrade(reason) => reason.short_cause(),
+            Self::Values(reason) => reason.short_cause(),
+            Self::Inputs(reason) => reason.short_cause(),
+            Self::Setting { setting, .. } => setting.short_cause(),
+            _ => self.to_string(),
+        }
+    }
+}
+
+fn hint(suggestion: Option<&str>) -> String {
+    suggestion.map(|name| format!("; {}", did_you_mean(name))).unwrap_or_default()
+}
+
+/// Reason why the symbols of a Rootform dialect are not known.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
+pub(crate) enum UnknownDialect {
+    #[error("it is built into Rootform; to check its symbols, add a copy to `[link] dialects`")]
+    BuiltIn,
+    #[error("it is not in the repository; add its directory to `[link] dialects`")]
+    NotInRepository,
+}
+
+impl UnknownDialect {
+    fn short_cause(self) -> String {
+        match self {
+            Self::BuiltIn => "it is built into Rootform".to_owned(),
+            Self::NotInRepository => "it is not in the repository".to_owned(),
+        }
+    }
+}

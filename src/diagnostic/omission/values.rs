@@ -1,0 +1,59 @@
+//! Why a value stays unknown although the tool that runs the code knows it.
+
+use super::UnknownTarget;
+use thiserror::Error;
+
+/// Reason why some values are not inferred or evaluated.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
+pub(crate) enum UncheckedValues {
+    // Limits on sizes.
+    #[error("a value is too large, or is nested too deeply")]
+    TooLarge,
+    #[error("the parser rejects a value, such as one that is nested very deeply")]
+    RejectedByParser,
+    #[error("only the first {limit} instances of a block are evaluated")]
+    TooManyInstances { limit: usize },
+    #[error("only the first {limit} elements of a `dynamic` block are evaluated")]
+    TooManyDynamicBlocks { limit: usize },
+    #[error("a matrix has more than {limit} combinations")]
+    TooManyCombinations { limit: usize },
+
+    // Budgets of steps.
+    #[error("they need more steps than the budget for their inference has")]
+    InferenceBudget,
+    #[error("the outputs of called modules need more steps than their budget has")]
+    OutputBudget,
+    #[error("the assertions of its tests need too many steps")]
+    AssertionBudget,
+    #[error("the module has too much code that no environment reaches")]
+    WitnessBudget,
+    #[error("custom lints need more steps than their budget has")]
+    CustomLintBudget,
+
+    // Files that functions read.
+    #[error("{}", UnknownTarget::MissingSubmodule)]
+    MissingSubmodule,
+    #[error("a file that Git ignores is not there")]
+    MissingIgnoredFile,
+    #[error("a data file is too large, or cannot be read")]
+    UnreadableDataFile,
+    #[error("a template is too large, or cannot be read")]
+    UnreadableTemplate,
+    #[error("a data file is not valid JSON")]
+    InvalidJson,
+    #[error("a CSV file has syntax that `rf` cannot decode")]
+    UnsupportedCsv,
+    #[error("a YAML file has syntax that `rf` cannot decode")]
+    UnsupportedYaml,
+    #[error("`fileset` meets a symlink, or too many files")]
+    IncompleteFileset,
+}
+
+impl UncheckedValues {
+    pub(super) fn short_cause(self) -> String {
+        match self {
+            Self::MissingSubmodule => UnknownTarget::MissingSubmodule.short_cause(),
+            _ => self.to_string(),
+        }
+    }
+}

@@ -10,6 +10,7 @@ use crate::project::graph::affected_roots::Affected;
 use crate::report::logs;
 use crate::terraform::environments::listing::Overview;
 use crate::terraform::environments::overview::EnvironmentSummary;
+use crate::terraform::evaluation::UnknownInputReason;
 use crate::text::on_one_line;
 use clap::Args;
 use indexmap::IndexMap;
@@ -139,7 +140,7 @@ fn describe(
         None => files.join(", "),
     };
 
-    let mut by_reason: IndexMap<&str, Vec<&str>> = IndexMap::new();
+    let mut by_reason: IndexMap<&UnknownInputReason, Vec<&str>> = IndexMap::new();
     for variable in unknown {
         by_reason.entry(&variable.reason).or_default().push(&variable.name);
     }

@@ -69,6 +69,16 @@ pub(crate) enum FileUnavailability {
     Broken,
 }
 
+/// Reason why none of the inputs of one run of a module are known.
+#[derive(Clone, PartialEq, Eq, Debug, Error)]
+pub(crate) enum UnknownRunInputs {
+    /// The module lacks a variable file of a declared environment.
+    #[error("`{path}` is missing")]
+    MissingFile { path: PathBuf },
+    #[error(transparent)]
+    Unit(#[from] UnknownUnitInputs),
+}
+
 /// Reason why none of the inputs of a Terragrunt unit are known.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 pub(crate) enum UnknownUnitInputs {

@@ -14,7 +14,7 @@ mod values;
 pub(crate) use calls::{UncheckedCall, UncheckedExample, UnknownTarget};
 pub(crate) use gaps::{GapReason, GapReasons};
 pub(crate) use inputs::{
-    FileUnavailability, UncheckedEnvironment, UncheckedInputs, UnknownUnitInputs,
+    FileUnavailability, UncheckedEnvironment, UncheckedInputs, UnknownRunInputs, UnknownUnitInputs,
 };
 pub(crate) use reason::{OmissionReason, UnknownDialect};
 pub(crate) use schema_label::{CORE, SchemaLabel, SchemaSource};

@@ -9,7 +9,7 @@ use super::roots::{Reached, Roots};
 use crate::db::{Files, parent};
 use crate::project::discover::belongs_to_tool;
 use crate::terraform::editor::nearest_module;
-use crate::terraform::environments::listing::{Cause, Overview};
+use crate::terraform::environments::listing::{Cause, FileUse, Overview};
 use crate::terraform::environments::overview::is_uncalled_library;
 use crate::terraform::model::{Module, Role, SymbolKind};
 use serde::Serialize;
@@ -167,7 +167,7 @@ impl<'r> Placement<'_, 'r> {
         for root in roots {
             self.reached.entry(root).or_insert_with(|| Cause {
                 file: self.files.shown_name(&self.change.path),
-                reason: "may use",
+                reason: FileUse::MayUse,
                 is_certain: false,
                 loaded_as: Vec::new(),
                 variables: Arc::default(),

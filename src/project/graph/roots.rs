@@ -6,7 +6,7 @@ use crate::analysis::{Edge, Reason};
 use crate::db::{Files, parent};
 use crate::path::is_hidden;
 use crate::project::discover::belongs_to_tool;
-use crate::terraform::environments::listing::Cause;
+use crate::terraform::environments::listing::{Cause, FileUse};
 use crate::terraform::environments::overview::{is_planned, missing_variables};
 use crate::terraform::model::Module;
 use foldhash::HashMap;
@@ -141,10 +141,10 @@ impl Root {
 fn describe(edges: &[&Edge], change: &ChangedFile, files: Files<'_>) -> Option<Cause> {
     let best = edges.iter().min_by_key(|edge| !edge.is_certain)?;
     let reason = match (best.reason, best.is_certain) {
-        (Reason::Runs | Reason::Calls, true) => "runs",
-        (Reason::Runs | Reason::Calls, false) => "may run",
-        (_, true) => "reads",
-        (_, false) => "may read",
+        (Reason::Runs | Reason::Calls, true) => FileUse::Runs,
+        (Reason::Runs | Reason::Calls, false) => FileUse::MayRun,
+        (_, true) => FileUse::Reads,
+        (_, false) => FileUse::MayRead,
     };
 
     let mut loaded_as = Vec::new();

@@ -8,8 +8,9 @@ use crate::source::text::LineIndex;
 use crate::terraform::editor::nearest_module;
 use crate::terraform::model::{Module, Role};
 use crate::terraform::purpose::has_backend_settings;
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -37,8 +38,7 @@ pub(crate) struct Root {
 #[derive(Clone, Serialize)]
 pub(crate) struct Cause {
     pub(crate) file: String,
-    /// What the root does with the file, such as `reads`.
-    pub(crate) reason: &'static str,
+    pub(crate) reason: FileUse,
     #[serde(rename = "certain")]
     pub(crate) is_certain: bool,
     /// Its paths as a file of values, if the root has no other use for it.
@@ -65,6 +65,35 @@ impl Cause {
                 || environment.files.contains(path)
                 || users.any(|user| user.may_be_layer_of(environment))
         })
+    }
+}
+
+/// What a root does with a changed file. Its text continues a sentence whose subject is the root.
+#[derive(Clone, Copy)]
+pub(crate) enum FileUse {
+    Runs,
+    MayRun,
+    Reads,
+    MayRead,
+    /// No code leads to the file, but it is near the root.
+    MayUse,
+}
+
+impl fmt::Display for FileUse {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Runs => "runs",
+            Self::MayRun => "may run",
+            Self::Reads => "reads",
+            Self::MayRead => "may read",
+            Self::MayUse => "may use",
+        })
+    }
+}
+
+impl Serialize for FileUse {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
     }
 }
 

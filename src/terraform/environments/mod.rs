@@ -6,5 +6,6 @@
 pub(crate) mod declared;
 pub(crate) mod guess;
 pub(crate) mod listing;
+pub(crate) mod origin;
 pub(crate) mod overview;
 pub(crate) mod value_files;

@@ -2,32 +2,33 @@
 
 use super::declared::Environments;
 use super::guess::Guess;
+use super::origin::EnvironmentOrigin;
 use crate::db::Files;
+use crate::diagnostic::omission::UnknownRunInputs;
 use crate::terraform::deployment::orchestrator;
-use crate::terraform::evaluation::Purpose;
 use crate::terraform::evaluation::planner::Planner;
 use crate::terraform::evaluation::runs::Run;
 use crate::terraform::evaluation::sources::only_shares_variables;
+use crate::terraform::evaluation::{Purpose, UnknownInputReason};
 use crate::terraform::model::{Module, Sources, SymbolKind};
 use crate::terraform::providers::LOCK_FILE;
 use crate::terraform::purpose::is_library;
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::legacy::is_untyped;
 use crate::terraform::variable_setters::VariableSetters;
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 use std::collections::BTreeSet;
 use std::path::Path;
+use thiserror::Error;
 
-#[derive(Clone, Default, Serialize)]
+#[derive(Clone, Serialize)]
 pub(crate) struct EnvironmentSummary {
     pub(crate) name: String,
-    /// `declared`, `guessed` or `terragrunt`.
-    pub(crate) origin: &'static str,
+    pub(crate) origin: EnvironmentOrigin,
     /// In the order of loading.
     pub(crate) files: Vec<String>,
     pub(crate) unknown: Vec<Unknown>,
-    /// The reason why it is not evaluated.
-    pub(crate) skipped: Option<String>,
+    pub(crate) skipped: Option<SkippedEnvironment>,
     /// The required variables that none of its files sets, if these are guessed.
     #[serde(skip)]
     pub(crate) missing_variables: Vec<String>,
@@ -36,11 +37,26 @@ pub(crate) struct EnvironmentSummary {
     pub(crate) own_variables: BTreeSet<String>,
 }
 
+/// Reason why an environment is not evaluated.
+#[derive(Clone, Debug, Error)]
+pub(crate) enum SkippedEnvironment {
+    #[error(transparent)]
+    UnknownInputs(UnknownRunInputs),
+    #[error("the module is for Terraform 0.11")]
+    OldTerraform,
+}
+
+impl Serialize for SkippedEnvironment {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
+}
+
 /// A variable without a known value, or `terraform.workspace`.
 #[derive(Clone, Serialize)]
 pub(crate) struct Unknown {
     pub(crate) name: String,
-    pub(crate) reason: String,
+    pub(crate) reason: UnknownInputReason,
 }
 
 /// Checks whether a directory has a root module, a unit or a stack that can be planned there.
@@ -164,30 +180,40 @@ impl EnvironmentSummary {
 
     /// Describes a run of the module in a directory.
     fn of(run: Run, directory: &Path, files: Files<'_>) -> Self {
-        let named = Self { name: run.environment, origin: run.origin, ..Self::default() };
-        let scenario = match &run.scenario {
+        let named = Self {
+            name: run.environment,
+            origin: run.origin,
+            files: Vec::new(),
+            unknown: Vec::new(),
+            skipped: None,
+            missing_variables: Vec::new(),
+            own_variables: BTreeSet::new(),
+        };
+        let scenario = match run.scenario {
             Ok(scenario) => scenario,
-            Err(reason) => return Self { skipped: Some(reason.clone()), ..named },
+            Err(reason) => {
+                return Self { skipped: Some(SkippedEnvironment::UnknownInputs(reason)), ..named };
+            }
         };
 
         let typing = &files.get::<Typing>(directory);
         let module = &typing.interface.module;
         if is_untyped(module, files) {
-            return Self { skipped: Some("the module is for Terraform 0.11".to_owned()), ..named };
+            return Self { skipped: Some(SkippedEnvironment::OldTerraform), ..named };
         }
 
         let sources = Sources::new(module, files);
         let planner = Planner::new(typing, &sources, Purpose::Mistakes, files);
         let mut unknown = Vec::new();
         for variable in module.symbols(SymbolKind::Variable) {
-            if let Some(reason) = planner.why_unknown(variable, scenario) {
+            if let Some(reason) = planner.why_unknown(variable, &scenario) {
                 unknown.push(Unknown { name: variable.symbol.name().to_owned(), reason });
             }
         }
         if typing.interface.graph.needs_workspace && scenario.workspace.is_none() {
             unknown.push(Unknown {
                 name: "terraform.workspace".into(),
-                reason: "not declared".into(),
+                reason: UnknownInputReason::UndeclaredWorkspace,
             });
         }
 

@@ -36,6 +36,7 @@ pub(super) mod scenario;
 pub(super) mod sources;
 mod test_runs;
 mod units;
+mod unknown_input;
 mod unknowns;
 pub(super) mod value_files;
 mod values;
@@ -46,6 +47,7 @@ pub(crate) use causes::Cause;
 pub(crate) use declared::add_declared_omissions;
 pub(crate) use defaults::failures_with_defaults;
 pub(crate) use sources::evaluated_callers;
+pub(crate) use unknown_input::UnknownInputReason;
 pub(crate) use values::{AnswerValues, CauseSearch, Evaluation, Purpose, ScenarioValues};
 
 use super::reporter::Finding;

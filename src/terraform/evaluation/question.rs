@@ -18,6 +18,7 @@ use crate::messages::{
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::deployment::orchestrator;
+use crate::terraform::environments::origin::EnvironmentOrigin;
 use crate::terraform::model::{Declaration, FileReferences, Module, Reference, Sources};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::context::Occasions;
@@ -65,7 +66,7 @@ impl Subject {
             vec![Run::of_unit(&unit, Purpose::Answer, files)]
         };
         if runs.is_empty() {
-            runs.push(Run::new("default", "guessed", Ok(Scenario::default())));
+            runs.push(Run::new("default", EnvironmentOrigin::Guessed, Ok(Scenario::default())));
         }
         Ok(Self { typing: Arc::clone(&files.get::<DeployedTyping>(directory).0), runs })
     }
@@ -105,7 +106,7 @@ pub(crate) fn ask(
     let module = &typing.interface.module;
     let references = FileReferences::new(parsed.document(), Path::new("main.tf")).references;
     let of_unit = match &subject.runs[..] {
-        [run] if run.caller.is_none() && run.origin == "terragrunt" => {
+        [run] if run.caller.is_none() && run.origin == EnvironmentOrigin::Terragrunt => {
             values_of_unit(run, &references, module, files)
         }
         _ => HashMap::default(),

@@ -5,15 +5,17 @@
 use super::Purpose;
 use super::planner::Planner;
 use super::request::Request;
-use super::scenario::{Scenario, quoted_path};
+use super::scenario::{Scenario, from_repository};
 use super::sources::evaluated_callers;
 use super::units::scenario_of_unit;
 use super::value_files::ValueReader;
 use crate::db::{Derived, Files};
+use crate::diagnostic::omission::UnknownRunInputs;
 use crate::terraform::deployed::with_added_files;
 use crate::terraform::deployment::{Deployment, UnitValues, orchestrator};
 use crate::terraform::environments::declared::Flags;
 use crate::terraform::environments::guess::Guess;
+use crate::terraform::environments::origin::EnvironmentOrigin;
 use crate::terraform::model::{Declaration, Module, Sources, SymbolKind};
 use crate::terraform::typing::Typing;
 use std::path::Path;
@@ -27,12 +29,11 @@ pub(crate) const MAX_RUNS: usize = super::MAX_EVALUATIONS;
 pub(crate) struct Run {
     /// The environment of the root module, as `rf environments` lists it.
     pub(crate) environment: String,
-    /// `declared`, `guessed` or `terragrunt`.
-    pub(crate) origin: &'static str,
+    pub(crate) origin: EnvironmentOrigin,
     /// The root module or the unit with the calls that lead to the module, such as `shop: module.queue`.
     pub(crate) caller: Option<String>,
     /// The inputs, or the reason why they are not known.
-    pub(crate) scenario: Result<Scenario, String>,
+    pub(crate) scenario: Result<Scenario, UnknownRunInputs>,
     /// The values of the Terragrunt unit that runs the module itself.
     pub(super) unit: Option<Arc<UnitValues>>,
     /// What the evaluation of its callers has assumed.
@@ -42,8 +43,8 @@ pub(crate) struct Run {
 impl Run {
     pub(super) fn new(
         environment: &str,
-        origin: &'static str,
-        scenario: Result<Scenario, String>,
+        origin: EnvironmentOrigin,
+        scenario: Result<Scenario, UnknownRunInputs>,
     ) -> Self {
         Self {
             environment: environment.to_owned(),
@@ -68,11 +69,12 @@ impl Run {
             for environment in &declared.present {
                 let scenario = reader.declared_scenario(environment, &automatic);
                 let scenario = with_added_inputs(scenario, &mut reader);
-                all.push(Self::new(&environment.name, "declared", Ok(scenario)));
+                all.push(Self::new(&environment.name, EnvironmentOrigin::Declared, Ok(scenario)));
             }
             for (name, missing) in &declared.absent {
-                let reason = format!("{} is missing", quoted_path(missing, files));
-                all.push(Self::new(name, "declared", Err(reason)));
+                let path = from_repository(missing, files).to_owned();
+                let reason = UnknownRunInputs::MissingFile { path };
+                all.push(Self::new(name, EnvironmentOrigin::Declared, Err(reason)));
             }
             return all;
         }
@@ -83,7 +85,8 @@ impl Run {
                 let file = path.and_then(|path| path.strip_prefix(directory).ok());
                 let name = file.map_or("default".into(), Path::to_string_lossy).into_owned();
                 let name = name.trim_end_matches(".json").trim_end_matches(".tfvars");
-                all.push(Self::new(name, "guessed", Ok(with_added_inputs(scenario, &mut reader))));
+                let scenario = with_added_inputs(scenario, &mut reader);
+                all.push(Self::new(name, EnvironmentOrigin::Guessed, Ok(scenario)));
             }
         }
         all
@@ -93,7 +96,7 @@ impl Run {
     pub(crate) fn of_unit(unit: &Deployment, purpose: Purpose, files: Files<'_>) -> Self {
         let values = orchestrator(files).values_of(unit, purpose, files).map(Arc::new);
         let scenario = || {
-            let values = values.clone().map_err(|reason| reason.to_string())?;
+            let values = values.clone()?;
             let directory = unit.modules.first().unwrap_or(&unit.directory);
             let typing = Arc::clone(&files.get::<DeployedTyping>(directory).0);
             let mut reader = ValueReader::new(&typing, files);
@@ -105,7 +108,7 @@ impl Run {
             Ok(with_added_inputs(scenario, &mut reader))
         };
         let name = unit.directory.file_name().unwrap_or_default().to_string_lossy();
-        let run = Self::new(&name, "terragrunt", scenario());
+        let run = Self::new(&name, EnvironmentOrigin::Terragrunt, scenario());
         Self { unit: values.ok(), ..run }
     }
 

@@ -1,15 +1,17 @@
 //! The evaluation for a user who asks: why an input is not known, and what the answer assumes.
 
 use super::Purpose;
+use super::UnknownInputReason;
 use super::focus::Visit;
 use super::outputs::needed_declarations;
 use super::planner::Planner;
 use super::runs::Run;
-use super::scenario::{Scenario, Unset, quoted_path};
+use super::scenario::{Scenario, Unset, from_repository};
 use crate::db::Files;
 use crate::id::DeclarationId;
 use crate::terraform::environments::declared::ValueSource;
 use crate::terraform::environments::guess::stray_files;
+use crate::terraform::environments::origin::EnvironmentOrigin;
 use crate::terraform::model::{Declaration, Sources};
 use crate::terraform::typing::Typing;
 use crate::terraform::typing::facts::Facts;
@@ -45,26 +47,29 @@ impl<'m> Planner<'m> {
         &self,
         variable: &Declaration,
         scenario: &Scenario,
-    ) -> Option<String> {
-        let reason = match scenario.given(variable.id) {
-            Some((given, _)) if given.value.is_present() || given.value.is_null() => return None,
-            Some((given, layer)) if layer.is_inline() || !given.name_span.is_empty() => {
-                "the value is invalid, computed, too large or a placeholder"
+    ) -> Option<UnknownInputReason> {
+        let Some((given, layer)) = scenario.given(variable.id) else {
+            if scenario.unset == Unset::Unknown {
+                return Some(UnknownInputReason::UnknownKeys);
             }
-            Some((_, layer)) if scenario.environment.as_ref() == Some(&layer.path) => {
-                "the file is a sample, is broken, mostly sets other names, or may be combined with another"
-            }
-            Some((_, layer)) => {
-                let path = quoted_path(&layer.path, self.facts.files);
-                return Some(format!("{path} cannot be read"));
-            }
-            None if scenario.unset == Unset::Unknown => "some keys of `inputs` are not known",
-            None => match self.typing.given.defaults.get(&variable.id) {
-                Some(default) => self.doubt_about_default(default, variable.symbol.name())?,
-                None => "not set, and no default",
-            },
+            return match self.typing.given.defaults.get(&variable.id) {
+                Some(default) => self.doubt_about_default(default, variable.symbol.name()),
+                None => Some(UnknownInputReason::NoDefault),
+            };
         };
-        Some(reason.to_owned())
+
+        if given.value.is_present() || given.value.is_null() {
+            return None;
+        }
+        if layer.is_inline() || !given.name_span.is_empty() {
+            return Some(UnknownInputReason::UnusableValue);
+        }
+        if scenario.environment.as_ref() == Some(&layer.path) {
+            return Some(UnknownInputReason::DoubtfulFile);
+        }
+
+        let path = from_repository(&layer.path, self.facts.files).to_owned();
+        Some(UnknownInputReason::UnreadableFile { path })
     }
 
     /// Gives a cause to a variable that is not known, and to a block whose instances are not.
@@ -109,11 +114,10 @@ impl<'m> Planner<'m> {
             _ if scenario.layers.is_empty() && scenario.unset == Unset::Unknown => {
                 "no known run sets it".to_owned()
             }
-            _ => {
-                self.why_unknown(variable, scenario)
-                    .unwrap_or_else(|| "a part of it is a placeholder or invalid".to_owned())
-                    + "; pass `--var`"
-            }
+            _ => match self.why_unknown(variable, scenario) {
+                Some(reason) => format!("{reason}; pass `--var`"),
+                None => "a part of it is a placeholder or invalid; pass `--var`".to_owned(),
+            },
         }
     }
 
@@ -121,7 +125,7 @@ impl<'m> Planner<'m> {
     pub(super) fn assumptions(&self, run: &Run, scenario: &Scenario) -> Vec<String> {
         let Facts { module, files, .. } = self.facts;
         let mut notes = run.notes.clone();
-        let is_guessed = run.origin == "guessed" && scenario.callers.is_empty();
+        let is_guessed = run.origin == EnvironmentOrigin::Guessed && scenario.callers.is_empty();
         let stray = LazyCell::new(|| stray_files(module, files));
 
         let evaluated = self.order.vertices.iter().map(|id| &module.declarations[*id]);

@@ -1,5 +1,6 @@
 //! The values of variables in a scenario: what a layer gives them, or their defaults.
 
+use super::UnknownInputReason;
 use super::focus::Visit;
 use super::instances::plan_conditions;
 use super::planner::Planner;
@@ -143,16 +144,16 @@ impl Planner<'_> {
         &self,
         default: &DefaultValue,
         variable: &str,
-    ) -> Option<&'static str> {
+    ) -> Option<UnknownInputReason> {
         // Defaults such as `""` and `"CHANGE_ME"` are meant to be replaced.
         if (default.is_empty && !self.is_asked())
             || default.value.as_str().is_some_and(is_placeholder)
         {
-            return Some("the default is null, empty or a placeholder");
+            return Some(UnknownInputReason::PlaceholderDefault);
         }
 
         let search = || Scripts::around(&self.facts.module.directory, self.facts.files);
         let scripts = self.scripts.get_or_init(search);
-        scripts.passes(variable).then_some("a script may replace the default")
+        scripts.passes(variable).then_some(UnknownInputReason::PassedByScript)
     }
 }

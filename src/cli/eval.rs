@@ -211,16 +211,29 @@ fn report_notes_and_mistakes(results: &[(&Run, &Answer)], expression: &str, outp
         output.note("ask for a part of the value, or pass `--format json`, to see the other notes");
     }
 
-    let mistakes = || {
-        results
-            .iter()
-            .flat_map(|(run, answer)| answer.mistakes.iter().map(|mistake| (mistake, *run)))
-    };
-    for (message, labels) in by_key(mistakes().map(|(mistake, run)| (&mistake.message, run))) {
-        if let Some((mistake, _)) = mistakes().find(|(mistake, _)| mistake.message == *message) {
-            report_mistake(mistake, &only_in(&labels).unwrap_or_default(), expression, output);
+    for MistakeInRuns { first, labels } in merge_mistakes(results) {
+        report_mistake(first, &only_in(&labels).unwrap_or_default(), expression, output);
+    }
+}
+
+/// A mistake with the labels of the runs that have it.
+struct MistakeInRuns<'a> {
+    first: &'a Diagnostic,
+    labels: Vec<String>,
+}
+
+/// Merges the mistakes that would repeat the same message in the output.
+fn merge_mistakes<'a>(results: &[(&Run, &'a Answer)]) -> impl Iterator<Item = MistakeInRuns<'a>> {
+    let mut merged: IndexMap<&str, MistakeInRuns<'a>> = IndexMap::new();
+    for (run, answer) in results {
+        for mistake in &answer.mistakes {
+            let entry = merged
+                .entry(&mistake.message)
+                .or_insert_with(|| MistakeInRuns { first: mistake, labels: Vec::new() });
+            entry.labels.push(on_one_line(run.label()));
         }
     }
+    merged.into_values()
 }
 
 fn report_mistake(mistake: &Diagnostic, label: &str, expression: &str, output: &mut Output) {
@@ -244,7 +257,7 @@ struct Document<'a> {
 #[derive(Serialize)]
 struct Entry<'a> {
     environment: &'a str,
-    caller: Option<&'a str>,
+    caller: Option<String>,
     value: Option<Box<RawValue>>,
     /// The paths of the parts that are `null` in `value` because they are not known.
     unknown: Vec<Vec<Value>>,
@@ -258,7 +271,7 @@ impl<'a> Entry<'a> {
     fn new(run: &'a Run, answer: &'a Answer) -> Self {
         let mut entry = Self {
             environment: &run.environment,
-            caller: run.caller.as_deref(),
+            caller: run.caller.as_ref().map(ToString::to_string),
             value: None,
             unknown: Vec::new(),
             hidden: Vec::new(),

@@ -18,6 +18,7 @@ use crate::terraform::environments::guess::Guess;
 use crate::terraform::environments::origin::EnvironmentOrigin;
 use crate::terraform::model::{Declaration, Module, Sources, SymbolKind};
 use crate::terraform::typing::Typing;
+use std::fmt;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -30,14 +31,44 @@ pub(crate) struct Run {
     /// The environment of the root module, as `rf environments` lists it.
     pub(crate) environment: String,
     pub(crate) origin: EnvironmentOrigin,
-    /// The root module or the unit with the calls that lead to the module, such as `shop: module.queue`.
-    pub(crate) caller: Option<String>,
+    /// `None` if the module or the unit is run in its own directory.
+    pub(crate) caller: Option<CallChain>,
     /// The inputs, or the reason why they are not known.
     pub(crate) scenario: Result<Scenario, UnknownRunInputs>,
     /// The values of the Terragrunt unit that runs the module itself.
     pub(super) unit: Option<Arc<UnitValues>>,
     /// What the evaluation of its callers has assumed.
     pub(super) notes: Vec<String>,
+}
+
+/// A root module or a unit, with the calls that lead from it to a module. It is shown as `shop: module.queue`.
+#[derive(Clone)]
+pub(crate) struct CallChain {
+    /// The path of the root module or the unit, as it is shown.
+    root: String,
+    /// The addresses of the calls, starting with the outermost.
+    calls: Vec<String>,
+}
+
+impl CallChain {
+    fn starting_at(directory: &Path, files: Files<'_>) -> Self {
+        Self { root: files.shown_name(directory), calls: Vec::new() }
+    }
+
+    fn with_call(&self, address: String) -> Self {
+        let mut chain = self.clone();
+        chain.calls.push(address);
+        chain
+    }
+}
+
+impl fmt::Display for CallChain {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.calls.is_empty() {
+            return f.write_str(&self.root);
+        }
+        write!(f, "{}: {}", self.root, self.calls.join("."))
+    }
 }
 
 impl Run {
@@ -114,7 +145,7 @@ impl Run {
 
     /// Checks whether `name` is that of its environment, or the path of its root module or unit.
     pub(crate) fn is_selected_by(&self, name: &str) -> bool {
-        let root = self.caller.as_deref().and_then(|caller| caller.split(": ").next());
+        let root = self.caller.as_ref().map(|caller| caller.root.as_str());
         self.environment == name || root == Some(name.trim_end_matches('/'))
     }
 
@@ -168,7 +199,7 @@ impl Derived for Runs {
                 .filter(|unit| unit.modules.first().is_some_and(|module| module == directory))
             {
                 runs.push(Run {
-                    caller: Some(files.shown_directory(&unit.directory).display().to_string()),
+                    caller: Some(CallChain::starting_at(&unit.directory, files)),
                     ..Run::of_unit(unit, Purpose::Answer, files)
                 });
             }
@@ -200,22 +231,20 @@ fn add_calls(caller: &Path, module: &Path, runs: &mut Vec<Run>, files: Files<'_>
             return;
         }
 
-        let own_path = || files.shown_directory(caller).display().to_string();
-        let path = outer.caller.clone().unwrap_or_else(own_path);
+        let chain = outer.caller.clone().unwrap_or_else(|| CallChain::starting_at(caller, files));
         // A run that is not selected only has to keep its name.
-        let unevaluated = Run { caller: Some(path.clone()), unit: None, ..outer.clone() };
+        let unevaluated = Run { caller: Some(chain.clone()), unit: None, ..outer.clone() };
         let (Ok(scenario), true) = (&outer.scenario, is_selected(&&unevaluated)) else {
             runs.push(unevaluated);
             continue;
         };
 
-        let separator = if scenario.callers.is_empty() { ": " } else { "." };
         let mut planner = Planner::for_answer(&calls, &typing, &sources, files);
         planner.run(scenario);
         let notes = planner.assumptions(outer, scenario);
         for called in planner.calls.swap_remove(module).unwrap_or_default().all {
             let Some(site) = called.call_site() else { continue };
-            let caller = Some(format!("{path}{separator}{}", site.address()));
+            let caller = Some(chain.with_call(site.address()));
             let run = Run::new(&outer.environment, outer.origin, Ok(called));
             runs.push(Run { caller, notes: notes.clone(), ..run });
         }

@@ -67,7 +67,7 @@ fn is_meant_as_is(value: &Type) -> bool {
 /// Checks a regular expression of Go. An unknown part can close any group, so only constants are checked.
 fn check_pattern(value: &Type) -> Result<(), String> {
     match value.as_str() {
-        Some(source) => pattern::groups(source).map(drop),
+        Some(source) => pattern::groups(source).map(drop).map_err(|error| error.to_string()),
         None => Ok(()),
     }
 }

@@ -9,7 +9,7 @@ use crate::schema::rules::{BlockRules, LabelRule, Located, Pattern};
 use crate::schema::{Block, Body, BodyId, Item, Labels};
 use crate::sort;
 use crate::syntax::document::Block as Written;
-use crate::syntax::pattern::{compile, compile_within, is_too_large};
+use crate::syntax::pattern::{PatternError, compile, compile_within};
 use std::collections::HashSet;
 
 /// The further limits in bytes with which a pattern is compiled. Each repetition of a class such as `\pL` needs 43 KB,
@@ -208,9 +208,7 @@ impl Loader<'_> {
     ) -> Option<Pattern> {
         let mut result = compile(&source.value);
         for size in LARGE_PATTERN_SIZES {
-            if result.as_ref().is_err_and(|reason| is_too_large(reason))
-                && size <= self.pattern_budget
-            {
+            if matches!(result, Err(PatternError::TooLarge { .. })) && size <= self.pattern_budget {
                 self.pattern_budget -= size;
                 result = compile_within(&source.value, size);
             }
@@ -218,7 +216,8 @@ impl Loader<'_> {
 
         match result {
             Ok(regex) => Some(Pattern { regex, source: source.value.clone() }),
-            Err(reason) => {
+            Err(error) => {
+                let reason = error.to_string();
                 self.fault(reading.file, invalid_schema::invalid_pattern(source.span(), &reason));
                 None
             }

@@ -1,6 +1,6 @@
 //! Regular expressions in calls. Each is parsed and compiled once, and only if it is needed.
 
-use crate::syntax::pattern::{self, Groups};
+use crate::syntax::pattern::{self, Groups, PatternError};
 use foldhash::HashMap;
 use regex::Regex;
 use std::cell::{OnceCell, RefCell};
@@ -26,7 +26,7 @@ pub(super) struct GroupNames {
 pub(super) struct Pattern {
     source: String,
     /// The result of [`pattern::groups`].
-    pub(super) groups: Result<Option<GroupNames>, String>,
+    pub(super) groups: Result<Option<GroupNames>, PatternError>,
     /// The compiled pattern, with the limit that it needed. `None` if it is too large.
     compiled: OnceCell<Option<(Regex, usize)>>,
 }

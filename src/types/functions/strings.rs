@@ -77,8 +77,8 @@ fn replace(text: &str, old: &str, new: &str) -> Type {
 /// Applies `replace` with a regular expression.
 fn replace_matches(text: &Type, search: &Type, new: &Type) -> Outcome {
     let pattern = Pattern::get(search_pattern(search).unwrap_or_default());
-    if let Err(reason) = &pattern.groups {
-        return invalid(1, reason);
+    if let Err(error) = &pattern.groups {
+        return invalid(1, &error.to_string());
     }
 
     let (Some(text), Some(new)) = (text.as_str(), new.as_str()) else { return Ok(None) };
@@ -221,7 +221,7 @@ fn apply_regex(rule: &str, pattern: &Type, text: &Type) -> Outcome {
         Ok(Some(groups)) => groups,
         // The `regex` crate rejects the pattern, but RE2, which the tool uses, may accept it.
         Ok(None) => return Ok(None),
-        Err(reason) => return Err(Failure::Argument(0, reason.clone())),
+        Err(error) => return Err(Failure::Argument(0, error.to_string())),
     };
     if groups.unnamed > 0 && !groups.named.is_empty() {
         return Err(Failure::Argument(0, "named and unnamed groups cannot be mixed".into()));

@@ -3,6 +3,10 @@
 //! octal escapes are not supported, and literal braces must be escaped. Patterns that RE2 rejects
 //! are rejected even if the crate accepts them.
 
+mod error;
+
+pub(crate) use error::PatternError;
+
 use regex::{Regex, RegexBuilder};
 use std::fmt::Write as _;
 
@@ -13,18 +17,14 @@ const MAX_COUNT: u32 = 1000;
 /// are slow to compile.
 pub(crate) const MAX_SIZE: usize = 2 << 20;
 
-/// Compiles the pattern `source`, or returns a short description of the error.
-pub(crate) fn compile(source: &str) -> Result<Regex, String> {
+/// Compiles the pattern `source`.
+pub(crate) fn compile(source: &str) -> Result<Regex, PatternError> {
     compile_within(source, MAX_SIZE)
 }
 
 /// Like [`compile`], and fails if the result needs more than `size` bytes.
-pub(crate) fn compile_within(source: &str, size: usize) -> Result<Regex, String> {
+pub(crate) fn compile_within(source: &str, size: usize) -> Result<Regex, PatternError> {
     build(&Translation::of(source)?.out, size)
-}
-
-pub(crate) fn is_too_large(reason: &str) -> bool {
-    reason.starts_with("the compiled pattern")
 }
 
 /// Capture groups of a pattern.
@@ -36,38 +36,23 @@ pub(crate) struct Groups<'s> {
 
 /// Returns the groups of a pattern without compiling it. Fails if RE2 certainly rejects the pattern,
 /// and returns `None` if only the crate may reject it.
-pub(crate) fn groups(source: &str) -> Result<Option<Groups<'_>>, String> {
-    const SHARED_ERRORS: [&str; 5] = [
-        "look-around",
-        "unclosed",
-        "unopened",
-        "repetition operator missing",
-        "invalid character class range",
-    ];
-
+pub(crate) fn groups(source: &str) -> Result<Option<Groups<'_>>, PatternError> {
     let translation = Translation::of(source)?;
     match build(&translation.out, 0) {
+        // The size is only checked after the syntax.
+        Ok(_) | Err(PatternError::TooLarge { .. }) => Ok(Some(translation.groups)),
         // RE2 accepts a repetition after flags.
-        Err(reason) if reason.starts_with("repetition") && source.contains("(?") => Ok(None),
-        Err(reason) if SHARED_ERRORS.iter().any(|start| reason.starts_with(start)) => Err(reason),
-        Err(reason) if !is_too_large(&reason) => Ok(None),
-        _ => Ok(Some(translation.groups)),
+        Err(PatternError::NothingToRepeat { .. }) if source.contains("(?") => Ok(None),
+        Err(PatternError::Unsupported { .. }) => Ok(None),
+        Err(error) => Err(error),
     }
 }
 
-fn build(translated: &str, size: usize) -> Result<Regex, String> {
-    match RegexBuilder::new(translated).size_limit(size).build() {
-        Ok(regex) => Ok(regex),
-        Err(regex::Error::CompiledTooBig(_)) => {
-            Err(format!("the compiled pattern exceeds {size} bytes"))
-        }
-        Err(error) => {
-            // The error message includes the pattern; only its last line describes the problem.
-            let text = error.to_string();
-            let last = text.lines().last().unwrap_or_default();
-            Err(last.trim_start_matches("error: ").to_owned())
-        }
-    }
+fn build(translated: &str, size: usize) -> Result<Regex, PatternError> {
+    RegexBuilder::new(translated)
+        .size_limit(size)
+        .build()
+        .map_err(|error| PatternError::from_regex(&error, size))
 }
 
 /// State of the conversion of a pattern.
@@ -78,7 +63,7 @@ struct Translation<'s> {
 }
 
 impl<'s> Translation<'s> {
-    fn of(source: &'s str) -> Result<Self, String> {
+    fn of(source: &'s str) -> Result<Self, PatternError> {
         let mut of = Self {
             out: String::with_capacity(source.len()),
             rest: source,
@@ -113,7 +98,7 @@ impl<'s> Translation<'s> {
 
             if repeats {
                 if repeated {
-                    return Err("two repetition operators in a row".to_owned());
+                    return Err(PatternError::DoubleRepetition);
                 }
                 // A question mark after a repetition makes it lazy.
                 if of.rest.starts_with('?') {
@@ -139,7 +124,7 @@ impl<'s> Translation<'s> {
 
     /// Converts a repetition such as `{2,4}`, or escapes the brace if it is a literal. Returns
     /// whether it is a repetition.
-    fn count(&mut self) -> Result<bool, String> {
+    fn count(&mut self) -> Result<bool, PatternError> {
         let inside = self.rest.find('}').map_or("", |end| &self.rest[1..end]);
         let (least, most) = inside.split_once(',').unwrap_or((inside, inside));
         let digits = |text: &str| text.bytes().all(|b| b.is_ascii_digit());
@@ -151,14 +136,14 @@ impl<'s> Translation<'s> {
 
         let number = |text: &str| text.parse().unwrap_or(u32::MAX);
         if number(least) > MAX_COUNT || (!most.is_empty() && number(most) > MAX_COUNT) {
-            return Err(format!("expected at most {MAX_COUNT} repetitions"));
+            return Err(PatternError::TooManyRepetitions { limit: MAX_COUNT });
         }
         self.keep(inside.len() + 2);
         Ok(true)
     }
 
     /// Converts the start of a group, and checks its flags.
-    fn group(&mut self) -> Result<(), String> {
+    fn group(&mut self) -> Result<(), PatternError> {
         let flags = self.rest.strip_prefix("(?").unwrap_or_default();
         let name =
             flags.trim_start_matches('P').strip_prefix('<').and_then(|rest| rest.split_once('>'));
@@ -169,7 +154,7 @@ impl<'s> Translation<'s> {
         let length: usize = flags.chars().take_while(known).map(char::len_utf8).sum();
         match flags[length..].chars().next() {
             Some(c) if c.is_ascii_alphabetic() && !(length == 0 && c == 'P') => {
-                Err(format!("unknown flag `{c}`"))
+                Err(PatternError::UnknownFlag { flag: c })
             }
             _ => {
                 self.keep(1);
@@ -182,7 +167,7 @@ impl<'s> Translation<'s> {
     }
 
     /// Converts a character class, including its closing bracket.
-    fn class(&mut self) -> Result<(), String> {
+    fn class(&mut self) -> Result<(), PatternError> {
         self.keep(1);
         if self.rest.starts_with('^') {
             self.keep(1);
@@ -218,7 +203,7 @@ impl<'s> Translation<'s> {
     }
 
     /// Converts a single character or escape in a class.
-    fn class_character(&mut self) -> Result<(), String> {
+    fn class_character(&mut self) -> Result<(), PatternError> {
         match self.rest.chars().next() {
             Some('\\') => self.escape(true),
             Some(c) => {
@@ -234,9 +219,9 @@ impl<'s> Translation<'s> {
     }
 
     /// Converts an escape.
-    fn escape(&mut self, in_class: bool) -> Result<(), String> {
+    fn escape(&mut self, in_class: bool) -> Result<(), PatternError> {
         let Some(kind) = self.rest[1..].chars().next() else {
-            return Err("trailing backslash".to_owned());
+            return Err(PatternError::TrailingBackslash);
         };
 
         match kind {
@@ -277,7 +262,7 @@ impl<'s> Translation<'s> {
                 self.out.push_str(&regex::escape(&self.rest[1..=c.len_utf8()]));
                 self.skip(2);
             }
-            c => return Err(format!("unknown escape `\\{c}`")),
+            character => return Err(PatternError::UnknownEscape { character }),
         }
         Ok(())
     }
@@ -305,12 +290,12 @@ impl<'s> Translation<'s> {
 
     /// Converts an octal escape such as `\0`, `\012` or `\123`. A single digit other than 0 would
     /// be a backreference.
-    fn octal(&mut self) -> Result<(), String> {
+    fn octal(&mut self) -> Result<(), PatternError> {
         let digits = self.rest[1..].bytes().take(3).take_while(|b| matches!(b, b'0'..=b'7'));
         let digits: usize = digits.count();
         let spelled = &self.rest[1..=digits];
         if digits == 1 && !spelled.starts_with('0') {
-            return Err("backreferences are not supported".to_owned());
+            return Err(PatternError::Backreference);
         }
 
         let number = u32::from_str_radix(spelled, 8).unwrap_or_default();
@@ -370,7 +355,7 @@ mod tests {
 
     #[test]
     fn invalid_pattern_has_a_reason() {
-        assert_eq!(compile("(a").unwrap_err(), "unclosed group");
+        assert_eq!(compile("(a").unwrap_err().to_string(), "unclosed group");
         for bad in [
             "a{1,1000}{1,1000}",
             "(?=a)",

@@ -6,6 +6,7 @@ use super::files::{self, report_config_errors};
 use super::output::Output;
 use super::status::Status;
 use crate::project::Project;
+use crate::providers::InvalidExport;
 use crate::providers::saved::split_export;
 use crate::source::{Source, sentence};
 use crate::text::{counted, on_one_line};
@@ -60,9 +61,11 @@ fn read(path: &Path) -> Result<BTreeMap<String, String>, String> {
     let reason = match split_export(&decode(&bytes)) {
         Ok(providers) if !providers.is_empty() => return Ok(providers),
         Ok(_) => "it has no providers".to_owned(),
-        // A message with quotes can contain a part of the file.
-        Err(reason) if reason.contains('"') => "it has other values".to_owned(),
-        Err(reason) => reason,
+        // Their messages quote a part of the file.
+        Err(InvalidExport::UnexpectedString { .. } | InvalidExport::UnsupportedVersion { .. }) => {
+            "it has other values".to_owned()
+        }
+        Err(error) => error.to_string(),
     };
     Err(format!(
         "`{shown}` is not an export: {reason}; run `terraform providers schema -json` after `terraform init`"

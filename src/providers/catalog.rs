@@ -1,7 +1,7 @@
 //! The schemas that the command line and the configuration make available.
 
 use super::choice::choose;
-use super::export::Writer;
+use super::export::{InvalidExport, Writer};
 use super::release::Release;
 use super::saved::SavedFiles;
 use super::store::Stored;
@@ -30,7 +30,7 @@ struct Export(Result<Vec<Arc<Provider>>, ExportError>);
 struct ExportError {
     message: String,
     /// What is wrong with the content, which it can quote.
-    details: Option<String>,
+    details: Option<InvalidExport>,
 }
 
 impl Derived for Export {

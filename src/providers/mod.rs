@@ -24,6 +24,7 @@ pub(crate) use crate::diagnostic::omission::{CORE, NoSchema};
 pub(crate) use builtin::{main_address, original};
 pub(crate) use catalog::{Catalog, Options};
 pub(crate) use choice::stand_in;
+pub(crate) use export::InvalidExport;
 pub(crate) use format::{address, flag};
 pub(crate) use member::{Body, Leaf, Member};
 pub(crate) use rules::{Format, Rules};

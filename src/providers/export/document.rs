@@ -1,5 +1,6 @@
 //! The output of `terraform providers schema -json`.
 
+use super::InvalidExport;
 use serde::Deserialize;
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -85,14 +86,13 @@ pub(super) struct Function {
 }
 
 impl Export {
-    pub(super) fn parse(json: &str) -> Result<Self, String> {
-        let export: Self = serde_json::from_str(json.trim_start_matches('\u{feff}'))
-            .map_err(|error| error.to_string())?;
+    pub(super) fn parse(json: &str) -> Result<Self, InvalidExport> {
+        let export: Self = serde_json::from_str(json.trim_start_matches('\u{feff}'))?;
         if !matches!(export.format_version.split('.').next(), Some("0" | "1")) {
-            return Err(format!("unsupported `format_version` {:?}", export.format_version));
+            return Err(InvalidExport::UnsupportedVersion { version: export.format_version });
         }
         if export.provider_schemas.is_empty() && !export.others.is_empty() {
-            return Err("missing field `provider_schemas`".to_owned());
+            return Err(InvalidExport::MissingSchemas);
         }
         Ok(export)
     }

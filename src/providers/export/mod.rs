@@ -1,7 +1,10 @@
 //! Conversion of the output of `terraform providers schema -json` to [stored facts](super::format).
 
 mod document;
+mod error;
 mod replacement;
+
+pub(crate) use error::InvalidExport;
 
 use super::format::{LAYERS, LEAVES, MemberRecord, Shape, WORD, address, flag};
 use document::{Blocks, Export, Function, Item, Named, Schemas};
@@ -56,9 +59,8 @@ impl Writer {
         json: &str,
         version: &str,
         rules: Option<&str>,
-    ) -> Result<(), String> {
-        self.rules =
-            serde_json::from_str(rules.unwrap_or("{}")).map_err(|error| error.to_string())?;
+    ) -> Result<(), InvalidExport> {
+        self.rules = serde_json::from_str(rules.unwrap_or("{}"))?;
         for (source, schemas) in &Export::parse(json)?.provider_schemas {
             let numbers = self.provider(schemas);
             self.providers.push((address(source), version.to_owned(), numbers));
@@ -66,7 +68,7 @@ impl Writer {
         Ok(())
     }
 
-    pub(super) fn finish(mut self) -> Result<Vec<u8>, String> {
+    pub(super) fn finish(mut self) -> Result<Vec<u8>, InvalidExport> {
         // Each run reads all these records. Next to each other, they only take one or two pages of memory.
         let mut providers = Vec::new();
         for (address, version, numbers) in std::mem::take(&mut self.providers) {
@@ -76,8 +78,10 @@ impl Writer {
 
         let root = self.record(&providers);
         self.bytes.extend(&root.to_le_bytes()[..WORD]);
-        let fits = self.bytes.len() >> (8 * WORD) == 0;
-        fits.then_some(self.bytes).ok_or_else(|| "too many definitions for one file".to_owned())
+        if self.bytes.len() >> (8 * WORD) != 0 {
+            return Err(InvalidExport::TooLarge);
+        }
+        Ok(self.bytes)
     }
 
     fn entry(&mut self, content: &[u8]) -> usize {

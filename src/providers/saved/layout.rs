@@ -12,6 +12,7 @@
 //! So a diff shows what has changed, and a definition can be found without parsing the others.
 
 use crate::db::Files;
+use crate::providers::InvalidExport;
 use crate::providers::export::Writer;
 use crate::providers::{Kind, address};
 use crate::source::text::strip_bom;
@@ -42,10 +43,9 @@ const START: &str = r#"{"format_version":"1.0","provider_schemas":{"#;
 const END: &str = "}}}";
 
 /// Returns the text of the file for each provider in an export, by its address.
-pub(crate) fn split_export(json: &str) -> Result<BTreeMap<String, String>, String> {
+pub(crate) fn split_export(json: &str) -> Result<BTreeMap<String, String>, InvalidExport> {
     Writer::new().add(json, "", None)?;
-    let mut export: Value =
-        serde_json::from_str(strip_bom(json)).map_err(|error| error.to_string())?;
+    let mut export: Value = serde_json::from_str(strip_bom(json))?;
     remove_descriptions(&mut export);
     export.sort_all_objects();
 

@@ -24,11 +24,10 @@ pub(super) fn help(session: &mut Session, params: &SignatureHelpParams) -> Optio
     })?;
     let signature = place.function(call.start)?;
 
-    let (list, _) = signature.label.split_once('(')?.1.split_once(") -> ")?;
-    let parameter = |label: &str| ParameterInformation {
-        label: ParameterInformationLabel::String(label.to_owned()),
+    let parameters = signature.parameters.iter().map(|parameter| ParameterInformation {
+        label: ParameterInformationLabel::String(parameter.label.to_owned()),
         documentation: None,
-    };
+    });
     // All further arguments of a variadic function belong to its last parameter.
     let active = match signature.parameter(call.commas) {
         Some(_) => call.commas.min(signature.parameters.len() - 1),
@@ -38,7 +37,7 @@ pub(super) fn help(session: &mut Session, params: &SignatureHelpParams) -> Optio
         signatures: vec![SignatureInformation {
             label: signature.label.to_owned(),
             documentation: None,
-            parameters: Some(list.split_terminator(", ").map(parameter).collect()),
+            parameters: Some(parameters.collect()),
             active_parameter: None,
         }],
         active_signature: Some(0),

@@ -81,6 +81,8 @@ pub(crate) struct Signature {
 /// Parameter of a function.
 pub(crate) struct Parameter {
     pub(crate) name: &'static str,
+    /// The parameter as it is written in the table, such as `[b]: any`.
+    pub(crate) label: &'static str,
     pub(crate) of: Type,
     is_nullable: bool,
 }
@@ -142,7 +144,7 @@ impl Signature {
             is_variadic = written.ends_with("...");
             let is_nullable = of.ends_with('?');
             let of = parse_type(of.trim_end_matches('?'))?;
-            parameters.push(Parameter { name, of, is_nullable });
+            parameters.push(Parameter { name, label: parameter, of, is_nullable });
         }
 
         let result = parse_type(result)?;

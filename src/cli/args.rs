@@ -320,7 +320,5 @@ pub(super) enum TableFormat {
 
 pub(super) fn glob(pattern: &str) -> Result<Globs, String> {
     let located = Located { value: pattern.to_owned(), span: Span::default() };
-    Globs::for_exclusion(vec![located]).map_err(|mut faults| {
-        faults.swap_remove(0).value.replace("the directory of this file", "the current directory")
-    })
+    Globs::for_exclusion_flag(vec![located]).map_err(|mut faults| faults.swap_remove(0).value)
 }

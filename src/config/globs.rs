@@ -10,6 +10,23 @@ use std::path::{Path, PathBuf};
 /// The error messages for the invalid globs of a list.
 pub type BadGlobs = Vec<Located<String>>;
 
+/// The directory that globs are relative to.
+#[derive(Clone, Copy)]
+enum GlobBase {
+    ConfigDirectory,
+    CurrentDirectory,
+}
+
+impl GlobBase {
+    /// Returns the words for it in a message.
+    const fn description(self) -> &'static str {
+        match self {
+            Self::ConfigDirectory => "the directory of this file",
+            Self::CurrentDirectory => "the current directory",
+        }
+    }
+}
+
 /// A list of compiled globs.
 #[derive(Clone, Debug, Default)]
 pub struct Globs {
@@ -52,30 +69,30 @@ impl Part {
 impl Globs {
     /// Compiles `patterns`, or returns an error message for each invalid one.
     pub fn new(patterns: Vec<Located<String>>) -> Result<Self, BadGlobs> {
-        Self::compile(patterns, |pattern| vec![pattern])
+        Self::compile(patterns, GlobBase::ConfigDirectory, |pattern| vec![pattern])
     }
 
     /// Like [`Globs::new`], but for patterns that exclude whole directories: `dir`, `dir/` and
     /// `dir/**` all match the directory. Only the last one also matches the files in it, for a
     /// search that starts inside the directory.
     pub fn for_exclusion(patterns: Vec<Located<String>>) -> Result<Self, BadGlobs> {
-        Self::compile(patterns, |pattern| {
-            let mut directory = pattern;
-            while let Some(shorter) = directory.strip_suffix("/**") {
-                directory = shorter;
-            }
-            if directory == pattern { vec![pattern] } else { vec![directory, pattern] }
-        })
+        Self::compile(patterns, GlobBase::ConfigDirectory, with_directory)
+    }
+
+    /// Like [`Globs::for_exclusion`], for patterns from the command line.
+    pub(crate) fn for_exclusion_flag(patterns: Vec<Located<String>>) -> Result<Self, BadGlobs> {
+        Self::compile(patterns, GlobBase::CurrentDirectory, with_directory)
     }
 
     fn compile(
         patterns: Vec<Located<String>>,
+        base: GlobBase,
         variants: fn(&str) -> Vec<&str>,
     ) -> Result<Self, BadGlobs> {
         let mut builder = GlobSetBuilder::new();
         let mut faults = Vec::new();
         for pattern in &patterns {
-            match compile_one(&pattern.value, variants) {
+            match compile_one(&pattern.value, base, variants) {
                 Ok(globs) => {
                     for glob in globs {
                         builder.add(glob);
@@ -208,22 +225,38 @@ fn may_start_with(path: &Path, start: &str) -> bool {
     cfg!(windows) || path.as_os_str().as_encoded_bytes().starts_with(start.as_bytes())
 }
 
+/// Returns a pattern, and also `dir` for the pattern `dir/**`.
+fn with_directory(pattern: &str) -> Vec<&str> {
+    let mut directory = pattern;
+    while let Some(shorter) = directory.strip_suffix("/**") {
+        directory = shorter;
+    }
+    if directory == pattern { vec![pattern] } else { vec![directory, pattern] }
+}
+
 /// Compiles the variants of a pattern, or returns an error message.
-fn compile_one(written: &str, variants: fn(&str) -> Vec<&str>) -> Result<Vec<Glob>, String> {
+fn compile_one(
+    written: &str,
+    base: GlobBase,
+    variants: fn(&str) -> Vec<&str>,
+) -> Result<Vec<Glob>, String> {
     let mut pattern = written;
     while let Some(rest) = pattern.strip_prefix("./") {
         pattern = rest;
     }
-    let reason = if Path::new(pattern).has_root() {
-        "expected a path relative to the directory of this file"
-    } else if pattern.split('/').any(|part| part == "..") {
-        "expected a path in the directory of this file"
-    } else {
-        ""
-    };
-    if pattern.is_empty() || !reason.is_empty() {
-        return Err(invalid("glob", pattern, reason));
+
+    if pattern.is_empty() {
+        return Err("the glob must not be empty".to_owned());
     }
+    if Path::new(pattern).has_root() {
+        let reason = format!("expected a path relative to {}", base.description());
+        return Err(invalid("glob", pattern, &reason));
+    }
+    if pattern.split('/').any(|part| part == "..") {
+        let reason = format!("expected a path in {}", base.description());
+        return Err(invalid("glob", pattern, &reason));
+    }
+
     let compile = |pattern| GlobBuilder::new(pattern).literal_separator(true).build();
     let globs: Result<_, _> =
         variants(pattern.trim_end_matches('/')).into_iter().map(compile).collect();

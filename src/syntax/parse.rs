@@ -120,6 +120,7 @@ pub fn parse(text: &str) -> Result<Expression, Refusal> {
         return Ok(expr);
     }
 
+    // The errors of hcl-edit have no kind, so their messages are classified here.
     parse_expr(simplified(text).trim_end_matches(' ')).map_err(|error| {
         if error.message().contains("redefined") {
             Refusal::Keys

@@ -1,4 +1,6 @@
 //! The replacement that the message of a deprecation recommends.
+//!
+//! Providers only name a replacement in prose. That is read once, here, and only the name is stored.
 
 use super::document::{Item, Schemas};
 use regex::Regex;

@@ -168,7 +168,7 @@ pub(super) fn renamed<'s>(
 }
 
 /// Checks whether a deprecation `message` states that `name` is the replacement, without a negation
-/// or a condition.
+/// or a condition. The author of the schema has written the message, which is the only place that says so.
 fn is_replacement(message: &str, name: &str) -> bool {
     static STATEMENT: LazyLock<Regex> = LazyLock::new(|| {
         let pattern = r#"(?xi)

@@ -6,6 +6,47 @@ use crate::span::Span;
 use crate::syntax::invisible_chars::is_unseen;
 use crate::text::spelled;
 
+/// Kind of an error of `serde_json`.
+#[derive(Clone, Copy)]
+enum JsonErrorKind {
+    UnclosedArray,
+    UnclosedObject,
+    UnclosedString,
+    /// A string contains a line break or another control character.
+    ControlCharacter,
+    InvalidEscape,
+    UnquotedKey,
+    /// A word starts like a number, `true`, `false` or `null`, but is something else.
+    InvalidLiteral,
+    TrailingCharacters,
+    MissingColon,
+    MissingCommaInArray,
+    MissingCommaInObject,
+    /// Any other error, all of which are in the place of a value.
+    InvalidValue,
+}
+
+impl JsonErrorKind {
+    /// Classifies an error. `serde_json` keeps its codes private, so this has to read the message.
+    fn of(error: &serde_json::Error) -> Self {
+        let message = error.to_string();
+        match message.split(" at line ").next().unwrap_or_default() {
+            "EOF while parsing a list" => Self::UnclosedArray,
+            "EOF while parsing an object" => Self::UnclosedObject,
+            "EOF while parsing a string" => Self::UnclosedString,
+            "invalid escape" => Self::InvalidEscape,
+            "key must be a string" => Self::UnquotedKey,
+            "expected ident" | "invalid number" => Self::InvalidLiteral,
+            "trailing characters" => Self::TrailingCharacters,
+            "expected `:`" => Self::MissingColon,
+            "expected `,` or `]`" => Self::MissingCommaInArray,
+            "expected `,` or `}`" => Self::MissingCommaInObject,
+            other if other.starts_with("control character") => Self::ControlCharacter,
+            _ => Self::InvalidValue,
+        }
+    }
+}
+
 /// Returns the diagnostic for the error that `serde_json` found in `text` after `mark` bytes.
 pub(super) fn diagnostic(text: &str, mark: usize, error: &serde_json::Error) -> Diagnostic {
     let lines = text[mark..].split_inclusive('\n').take(error.line().saturating_sub(1));
@@ -13,34 +54,31 @@ pub(super) fn diagnostic(text: &str, mark: usize, error: &serde_json::Error) -> 
     // one.
     let read = mark + lines.map(str::len).sum::<usize>() + error.column();
 
-    let reason = error.to_string();
-    let reason = reason.split(" at line ").next().unwrap_or_default();
-    let span = match reason {
+    let kind = JsonErrorKind::of(error);
+    let span = match kind {
         _ if error.is_eof() => Span::at(text.trim_end().len()),
-        _ if reason.starts_with("control character") => Span::new(read, read + 1),
-        "invalid escape" => escape_before(text, read),
+        JsonErrorKind::ControlCharacter => Span::new(read, read + 1),
+        JsonErrorKind::InvalidEscape => escape_before(text, read),
         // The last byte may already be the delimiter after the word.
-        "expected ident" | "invalid number"
-            if read > 1 && text[read - 1..].starts_with(ends_word) =>
-        {
+        JsonErrorKind::InvalidLiteral if read > 1 && text[read - 1..].starts_with(ends_word) => {
             word_around(text, read - 2)
         }
         _ => word_around(text, read - 1),
     };
 
-    let expected = match reason {
-        "EOF while parsing a list" => "`]`",
-        "EOF while parsing an object" => "`}`",
-        "EOF while parsing a string" => "`\"`",
-        "invalid escape" => "an escape such as `\\n` or `\\\\`",
-        "key must be a string" => "a name in double quotes",
-        _ if reason.starts_with("control character") => "`\"`",
+    let expected = match kind {
+        JsonErrorKind::UnclosedArray => "`]`",
+        JsonErrorKind::UnclosedObject => "`}`",
+        JsonErrorKind::UnclosedString | JsonErrorKind::ControlCharacter => "`\"`",
+        JsonErrorKind::InvalidEscape => "an escape such as `\\n` or `\\\\`",
+        JsonErrorKind::UnquotedKey => "a name in double quotes",
+        JsonErrorKind::InvalidLiteral | JsonErrorKind::InvalidValue => "a value",
+        // The error is inside a word that starts like a value, such as `1x`.
         _ if !span.is_empty() && (span.start as usize) < read - 1 => "a value",
-        "trailing characters" => "the end of the file",
-        _ => reason
-            .strip_prefix("expected ")
-            .filter(|rest| rest.starts_with('`'))
-            .unwrap_or("a value"),
+        JsonErrorKind::TrailingCharacters => "the end of the file",
+        JsonErrorKind::MissingColon => "`:`",
+        JsonErrorKind::MissingCommaInArray => "`,` or `]`",
+        JsonErrorKind::MissingCommaInObject => "`,` or `}`",
     };
 
     let found = &text[span.range()];

@@ -49,8 +49,8 @@ impl<'t> Rules<'_, 't> {
         }
     }
 
-    /// Reports a name that is not an identifier. `noun` says what it names, such as `variable`.
-    fn check_identifier(&mut self, name: &Name<'_>, noun: &str) {
+    /// Reports a name that is not an identifier. `keyword` introduces the name, as `variable` or `alias` does.
+    fn check_identifier(&mut self, name: &Name<'_>, keyword: &str) {
         let is_valid =
             |byte: u8| byte.is_ascii_alphanumeric() || !byte.is_ascii() || b"_-".contains(&byte);
         let reason = match name.text.as_bytes() {
@@ -58,8 +58,8 @@ impl<'t> Rules<'_, 't> {
             bytes if bytes.iter().copied().all(is_valid) => return,
             _ => "only letters, digits, `_` and `-` are allowed",
         };
-        let assumed = if noun == "run" { Assumptions::TERRAFORM_1_7 } else { Assumptions::NONE };
-        self.out.push(invalid_name(name, noun, reason).given(assumed));
+        let assumed = if keyword == "run" { Assumptions::TERRAFORM_1_7 } else { Assumptions::NONE };
+        self.out.push(invalid_name(name, keyword, reason).given(assumed));
     }
 
     pub(super) fn check_provider_name(&mut self, name: &Name<'_>) {

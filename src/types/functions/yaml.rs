@@ -24,7 +24,7 @@ const ENTRIES_PER_BYTE: usize = 1;
 const NO_ANCHOR: usize = 0;
 
 /// The errors of the parser for which Terraform rejects the text too. For most others, such as a wrong
-/// indentation inside of brackets or quotes, its parser is more lenient.
+/// indentation inside of brackets or quotes, its parser is more lenient. These errors have no kind, only a message.
 const CERTAIN_ERRORS: [&str; 8] = [
     "block sequence entries are not allowed in this context",
     "mapping values are not allowed in this context",

@@ -115,3 +115,66 @@ impl UnknownDialect {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::diagnostic::omission::{
+        CancelledPart, GapReason, NoSchema, SchemaLabel, SchemaSource,
+    };
+
+    #[test]
+    fn a_short_cause_is_the_first_clause_of_its_reason() {
+        let provider = || "hashicorp/aws".to_owned();
+        let schema = || SchemaLabel {
+            address: provider(),
+            source: SchemaSource::Export { path: "a.json".into() },
+        };
+        let gaps = |reasons: &[GapReason]| GapReasons(reasons.iter().cloned().collect());
+        let cancelled = UnusedSetting::CancelledEntry {
+            name: "a".to_owned(),
+            part: CancelledPart::Level,
+            group: "all".to_owned(),
+        };
+        let absent = UnusedSetting::AbsentEnvironment {
+            name: "prd".to_owned(),
+            missing_file: "prd.tfvars".into(),
+        };
+
+        for reason in [
+            OmissionReason::SkippedFile { cause: SkipCause::LfsPointer },
+            OmissionReason::RemovedTerragruntFile,
+            OmissionReason::IncompleteModule { gaps: gaps(&[GapReason::StandardInput]) },
+            OmissionReason::IncompleteModule {
+                gaps: gaps(&[GapReason::Fragment, GapReason::CopiedByUnit]),
+            },
+            OmissionReason::Setting { setting: cancelled, suggestion: None },
+            OmissionReason::Setting { setting: absent, suggestion: Some("prod.tfvars".to_owned()) },
+            UnknownDialect::BuiltIn.into(),
+            UnknownDialect::NotInRepository.into(),
+            UnknownTarget::MissingSubmodule.into(),
+            UnknownTarget::NotInstalled.into(),
+            UncheckedCall::IncompleteModule { gaps: gaps(&[]) }.into(),
+            UncheckedValues::MissingSubmodule.into(),
+            UncheckedInputs::LinkedVariables.into(),
+            UncheckedInputs::RecipientsOutsideRun.into(),
+            UncheckedInputs::ModuleOutsideRun { module: "app".into() }.into(),
+            SchemaLimit::NoSchema { provider: provider(), cause: NoSchema::Disabled }.into(),
+            SchemaLimit::ExportWithoutRules { provider: provider() }.into(),
+            SchemaLimit::MajorWithoutRules { schema: schema() }.into(),
+            SchemaLimit::Damaged { schema: schema() }.into(),
+            UncheckedUpgradeStep::NoMigrations { provider: provider(), major: 6 }.into(),
+            UncheckedUpgradeStep::AlreadyLocked { provider: provider(), major: 6 }.into(),
+        ] {
+            let sentence = reason.to_string();
+            let (first_clause, _) = sentence.split_once([':', ';']).expect(&sentence);
+            assert_eq!(reason.short_cause(), first_clause);
+        }
+    }
+
+    #[test]
+    fn a_short_cause_keeps_the_whole_name_of_a_file() {
+        let reason = OmissionReason::BrokenFile { name: "a; b.tfvars".to_owned() };
+        assert_eq!(reason.short_cause(), "`a; b.tfvars` cannot be read as HCL");
+    }
+}

@@ -10,7 +10,8 @@ use thiserror::Error;
 
 /// Reason why something was not checked.
 ///
-/// Omissions with equal reasons are merged, so two reasons that read the same have to be equal.
+/// Omissions of a unit are merged if their kinds and reasons are equal. So a variant only has the fields that its
+/// sentence shows.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum OmissionReason {
     // Files.
@@ -91,6 +92,12 @@ impl OmissionReason {
             Self::Setting { setting, .. } => setting.short_cause(),
             _ => self.to_string(),
         }
+    }
+}
+
+impl From<UnusedSetting> for OmissionReason {
+    fn from(setting: UnusedSetting) -> Self {
+        Self::Setting { setting, suggestion: None }
     }
 }
 

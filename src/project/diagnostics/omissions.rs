@@ -71,10 +71,8 @@ fn removed_units(project: &Project) -> impl Iterator<Item = (PathBuf, Omission)>
 
     project.scope.changed.iter().flatten().filter(is_removed_unit).map(move |path| {
         let shown = project.workspace.files().shown(path);
-        (
-            shown.to_owned(),
-            Omission::new(OmissionKind::Names, OmissionReason::RemovedTerragruntFile),
-        )
+        let omission = Omission::new(OmissionKind::Names, OmissionReason::RemovedTerragruntFile);
+        (shown.to_owned(), omission)
     })
 }
 
@@ -107,7 +105,6 @@ fn unchecked_recipients(file: &File, project: &Project) -> Option<Omission> {
         .filter(is_unchecked)
         .map(|directory| files.shown_directory(&directory).display().to_string())
         .collect();
-
     if names.is_empty() {
         return None;
     }

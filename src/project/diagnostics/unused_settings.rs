@@ -94,10 +94,7 @@ fn cancelled_lints(config: &LoadedConfig) -> Vec<(PathBuf, OmissionReason)> {
                 part,
                 group: group.to_owned(),
             };
-            reasons.push((
-                table.source.clone(),
-                OmissionReason::Setting { setting, suggestion: None },
-            ));
+            reasons.push((table.source.clone(), setting.into()));
         }
     }
     reasons
@@ -105,10 +102,11 @@ fn cancelled_lints(config: &LoadedConfig) -> Vec<(PathBuf, OmissionReason)> {
 
 /// Returns a reason for each glob of a table that matches no file, if the run has all files of the configuration.
 fn unmatched_globs(config: &LoadedConfig, project: &Project) -> Vec<(PathBuf, OmissionReason)> {
-    let Some(source) = config.path.as_ref().filter(|_| config.globs_of_tables().next().is_some())
-    else {
+    let Some(source) = &config.path else { return Vec::new() };
+    if config.globs_of_tables().next().is_none() {
         return Vec::new();
-    };
+    }
+
     let files = project.workspace.files();
     let directory = files.real_path(&config.directory);
     if !project.scope.searched.iter().any(|searched| directory.starts_with(&searched.real)) {
@@ -125,8 +123,7 @@ fn unmatched_globs(config: &LoadedConfig, project: &Project) -> Vec<(PathBuf, Om
         for (table, globs) in config.globs_of_tables() {
             for glob in globs.unmatched(&paths) {
                 let setting = UnusedSetting::UnmatchedGlob { glob: glob.to_owned(), table };
-                reasons
-                    .push((source.clone(), OmissionReason::Setting { setting, suggestion: None }));
+                reasons.push((source.clone(), setting.into()));
             }
         }
         reasons

@@ -332,10 +332,8 @@ impl<'m> Bindings<'m> {
             Err(cause) => {
                 let address = self.module.requirements.address(name);
                 let provider = if address.is_empty() { name.to_owned() } else { address };
-                self.record_unchecked_resource(
-                    definition,
-                    SchemaLimit::NoSchema { provider, cause },
-                );
+                let reason = SchemaLimit::NoSchema { provider, cause };
+                self.record_unchecked_resource(definition, reason);
                 None
             }
         }

@@ -55,7 +55,7 @@ impl SchemaFit {
         SchemaLimit::UnknownName { schema }
     }
 
-    /// Returns the reason why code is not reported that breaks a rule which the version in use may not have.
+    /// Returns the reason why a broken rule is not reported: the version in use may not have it.
     pub(crate) fn unchecked_value_reason(&self) -> SchemaLimit {
         SchemaLimit::UncertainRule { schema: self.provider.label.clone() }
     }

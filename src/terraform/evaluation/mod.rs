@@ -25,6 +25,7 @@ mod defaults;
 mod distinct;
 mod focus;
 mod instances;
+mod mocks;
 mod optional_inputs;
 mod outputs;
 mod places;

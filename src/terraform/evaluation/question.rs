@@ -17,6 +17,7 @@ use crate::messages::{
 };
 use crate::span::Span;
 use crate::syntax::document::Node;
+use crate::syntax::reach::visit_parts;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::environments::origin::EnvironmentOrigin;
 use crate::terraform::model::{Declaration, FileReferences, Module, Reference, Sources};
@@ -27,11 +28,10 @@ use crate::terraform::typing::legacy::is_untyped;
 use crate::terraform::typing::walk::{Note, Walk};
 use crate::types::{Cause, Certainty, Marks, Problem, Type};
 use foldhash::HashMap;
+use hcl_edit::expr::{Expression, TraversalOperator};
+use hcl_edit::{Decorated, Span as _};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-
-/// The text before the expression in the file that it is parsed in.
-const PREFIX: &str = "locals {\nvalue = ";
 
 /// A module with the runs in which it can be asked for values.
 pub(crate) struct Subject {
@@ -93,152 +93,241 @@ pub(crate) fn ask(
     subject: &Subject,
     files: Files<'_>,
 ) -> Result<Vec<Answer>, Vec<Diagnostic>> {
-    let in_expression = |mut diagnostic: Diagnostic| {
-        let offset = |at: u32| (at as usize).saturating_sub(PREFIX.len()).min(expression.len());
-        diagnostic.span = Span::new(offset(diagnostic.span.start), offset(diagnostic.span.end));
-        diagnostic
-    };
+    let file = ExpressionFile::new(expression);
+    let attribute = file.attribute().map_err(|error| vec![file.relocate(*error)])?;
 
-    let parsed = ParsedFile::new(format!("{PREFIX}{expression}\n}}\n").into(), FileType::TERRAFORM);
-    let attribute = only_attribute(&parsed).map_err(|error| vec![in_expression(*error)])?;
+    let module = &subject.typing.interface.module;
+    let references = FileReferences::new(file.parsed.document(), Path::new("main.tf")).references;
 
-    let typing = &subject.typing;
-    let module = &typing.interface.module;
-    let references = FileReferences::new(parsed.document(), Path::new("main.tf")).references;
-    let of_unit = match &subject.runs[..] {
+    // In the directory of a Terragrunt unit, the expression can also use the values of that unit.
+    let unit_values = match &subject.runs[..] {
         [run] if run.caller.is_none() && run.origin == EnvironmentOrigin::Terragrunt => {
             values_of_unit(run, &references, module, files)
         }
         _ => HashMap::default(),
     };
-    let undefined: Vec<_> = references
-        .iter()
-        .filter(|reference| !of_unit.contains_key(&*reference.symbol.address))
-        .filter_map(|reference| undefined(reference, module))
-        .map(in_expression)
-        .collect();
-    if !undefined.is_empty() {
-        return Err(undefined);
+
+    let mut unknown_names = Vec::new();
+    for reference in &references {
+        let address = &*reference.symbol.address;
+        if module.symbol(address).is_none() && !unit_values.contains_key(address) {
+            unknown_names.push(file.relocate(unknown_name(reference, module)));
+        }
+    }
+    if !unknown_names.is_empty() {
+        return Err(unknown_names);
     }
 
-    let declarations = references.iter().filter_map(|used| module.symbol(&used.symbol.address));
     let question = Question {
+        file: &file,
         attribute,
-        referenced: declarations.collect(),
-        selects_attribute: selects_attribute(&parsed.text, &references),
+        references: &references,
+        unit_values,
+        typing: &subject.typing,
+        sources: &Sources::new(module, files),
+        files,
     };
-    let sources = Sources::new(module, files);
-    let answer = |run: &Run| {
-        let unknown = Scenario::default();
-        let scenario = run.scenario.as_ref().unwrap_or(&unknown);
-        let wanted: Vec<_> = question.referenced.iter().map(|found| found.id).collect();
-        let mut planner = Planner::for_answer(&wanted, typing, &sources, files);
-        planner.run(scenario);
-        planner.values.in_question.clone_from(&of_unit);
+    Ok(subject.runs.iter().map(|run| question.answer_in(run)).collect())
+}
 
-        let mut answer = question.answer(&mut planner, scenario);
-        answer.mistakes = answer.mistakes.into_iter().map(in_expression).collect();
-        if let (Err(reason), false) = (&run.scenario, answer.notes.is_empty()) {
-            answer.notes = vec![format!("the inputs are not known, since {reason}")];
+/// A Terraform file around an expression, so that the expression is read like any other value.
+struct ExpressionFile {
+    parsed: ParsedFile,
+    expression_length: usize,
+}
+
+impl ExpressionFile {
+    /// The text before the expression.
+    const PREFIX: &str = "locals {\nvalue = ";
+
+    fn new(expression: &str) -> Self {
+        let text = format!("{}{expression}\n}}\n", Self::PREFIX);
+        Self {
+            parsed: ParsedFile::new(text.into(), FileType::TERRAFORM),
+            expression_length: expression.len(),
         }
-        answer.notes.extend(planner.assumptions(run, scenario));
-        for Reference { symbol, .. } in &references {
-            if module.symbol(&symbol.address).is_none() {
-                answer.notes.extend(run.assumption_about(&symbol.address));
-            }
+    }
+
+    /// Returns the attribute with the expression, or the first syntax error.
+    fn attribute(&self) -> Result<Node<'_>, Box<Diagnostic>> {
+        if let Some(error) = self.parsed.errors().next() {
+            return Err(error.clone().into());
         }
-        if answer.value.all_marks().has(Marks::FROM_FILE)
-            && files.option::<Request>().is_some_and(|request| !request.shows_files)
+
+        // A line break in the expression can start another item, and a brace can start another block.
+        let blocks =
+            self.parsed.document().into_iter().flat_map(|document| document.top_level().iter());
+        let items: Vec<_> = blocks.flat_map(|block| block.items().iter()).collect();
+        if let [attribute] = items[..]
+            && attribute.tree().is_some()
         {
-            answer.notes.push("pass `--show-files` to see the content of files".to_owned());
+            return Ok(attribute);
         }
-        answer
+
+        let whole_file = Span::new(0, self.parsed.text.len());
+        Err(Diagnostic::new(syntax_error::NAME, whole_file, "expected one expression").into())
+    }
+
+    /// Moves the span of a diagnostic from the file to the text of the expression.
+    fn relocate(&self, mut diagnostic: Diagnostic) -> Diagnostic {
+        let in_expression = |offset: u32| {
+            (offset as usize).saturating_sub(Self::PREFIX.len()).min(self.expression_length)
+        };
+
+        let Span { start, end } = diagnostic.span;
+        diagnostic.span = Span::new(in_expression(start), in_expression(end));
+        diagnostic
+    }
+}
+
+/// Reports a reference to a symbol that the module lacks.
+fn unknown_name(reference: &Reference, module: &Module) -> Diagnostic {
+    let symbol = &reference.symbol;
+    let report = |name, suggestion| {
+        unknown_symbol::unknown(reference.span, symbol.kind.noun(), name, suggestion, false)
     };
-    Ok(subject.runs.iter().map(answer).collect())
-}
 
-/// Returns the attribute with the expression, or the first syntax error.
-fn only_attribute(parsed: &ParsedFile) -> Result<Node<'_>, Box<Diagnostic>> {
-    if let Some(error) = parsed.errors().next() {
-        return Err(error.clone().into());
-    }
-
-    let blocks = parsed.document().into_iter().flat_map(|document| document.top_level().iter());
-    let mut items = blocks.flat_map(|block| block.items().iter());
-    let whole = Span::new(0, parsed.text.len());
-    match (items.next(), items.next()) {
-        (Some(attribute), None) if attribute.tree().is_some() => Ok(attribute),
-        _ => Err(Diagnostic::new(syntax_error::NAME, whole, "expected one expression").into()),
+    let Some(intended) = module.intended(symbol) else { return report(&symbol.address, None) };
+    let differs_only_in_name =
+        intended.kind == symbol.kind && intended.type_name() == symbol.type_name();
+    if differs_only_in_name {
+        report(symbol.name(), Some(intended.name()))
+    } else {
+        report(&symbol.address, Some(&intended.address))
     }
 }
 
-fn undefined(Reference { symbol, span, .. }: &Reference, module: &Module) -> Option<Diagnostic> {
-    if module.symbol(&symbol.address).is_some() {
-        return None;
-    }
-
-    let (name, suggestion) = match module.intended(symbol) {
-        Some(meant) if meant.kind == symbol.kind && meant.type_name() == symbol.type_name() => {
-            (symbol.name(), Some(meant.name()))
-        }
-        meant => (&*symbol.address, meant.map(|meant| &*meant.address)),
-    };
-    Some(unknown_symbol::unknown(*span, symbol.kind.noun(), name, suggestion, false))
-}
-
-/// Checks for a name after a dot that is no part of an address, such as `id` in `aws_vpc.main.id`.
-fn selects_attribute(text: &str, references: &[Reference]) -> bool {
-    text.match_indices('.').any(|(at, _)| {
-        text[at + 1..].starts_with(char::is_alphabetic)
-            && !references.iter().any(|reference| reference.span.contains(at))
-    })
-}
-
+/// An expression whose names are all known, with the module that it is about.
 struct Question<'q> {
+    file: &'q ExpressionFile,
+    /// The attribute in that file whose value is the expression.
     attribute: Node<'q>,
-    referenced: Vec<&'q Declaration>,
-    selects_attribute: bool,
+    references: &'q [Reference],
+    /// The values of a Terragrunt unit that the expression uses, by their addresses.
+    unit_values: HashMap<String, Type>,
+    typing: &'q Typing,
+    sources: &'q Sources<'q>,
+    files: Files<'q>,
 }
 
 impl Question<'_> {
-    fn answer(&self, planner: &mut Planner<'_>, scenario: &Scenario) -> Answer {
-        let Planner { typing, facts, .. } = *planner;
+    fn answer_in(&self, run: &Run) -> Answer {
+        let without_inputs = Scenario::default();
+        let scenario = run.scenario.as_ref().unwrap_or(&without_inputs);
 
-        // A resource as a whole is shown with its written arguments alone. Other resources must not see that form.
+        let wanted: Vec<_> = self.declarations().map(|declaration| declaration.id).collect();
+        let mut planner = Planner::for_answer(&wanted, self.typing, self.sources, self.files);
+        planner.run(scenario);
+        planner.values.in_question.clone_from(&self.unit_values);
+        if !self.selects_attribute() {
+            self.reduce_resources_to_arguments(&mut planner, scenario);
+        }
+
+        let mut answer = self.evaluate(&planner, scenario);
+        if let Err(reason) = &run.scenario
+            && !answer.notes.is_empty()
+        {
+            answer.notes = vec![format!("the inputs are not known, since {reason}")];
+        }
+
+        answer.notes.extend(planner.assumptions(run, scenario));
+        answer.notes.extend(self.assumptions_of_unit(run));
+
+        let hides_files =
+            self.files.option::<Request>().is_some_and(|request| !request.shows_files);
+        if hides_files && answer.value.all_marks().has(Marks::FROM_FILE) {
+            answer.notes.push("pass `--show-files` to see the content of files".to_owned());
+        }
+        answer
+    }
+
+    /// Returns the declarations of the module that the expression refers to.
+    fn declarations(&self) -> impl Iterator<Item = &Declaration> {
+        let module = self.sources.module;
+        self.references.iter().filter_map(|reference| module.symbol(&reference.symbol.address))
+    }
+
+    /// Checks for an attribute that is not a part of an address, such as `id` in `aws_vpc.main.id`.
+    fn selects_attribute(&self) -> bool {
+        let Some(tree) = self.attribute.tree() else { return false };
+        let is_selection = |step: &Decorated<TraversalOperator>| {
+            let Some(range) = step.span() else { return false };
+            let span = tree.place(range.into());
+            matches!(step.value(), TraversalOperator::GetAttr(_))
+                && !self.references.iter().any(|reference| reference.span.overlaps(span))
+        };
+
+        let mut has_selection = false;
+        visit_parts(tree.expression(), &mut |part, _| {
+            if let Expression::Traversal(traversal) = part {
+                has_selection |= traversal.operators.iter().any(is_selection);
+            }
+        });
+        has_selection
+    }
+
+    /// Makes each resource in the expression stand for its written arguments, since the user wants to see these
+    /// and not a long list of unknown attributes.
+    fn reduce_resources_to_arguments(&self, planner: &mut Planner<'_>, scenario: &Scenario) {
+        let Planner { typing, facts, .. } = *planner;
         let arguments = Arguments { typing, is_complete: false, mock: None, is_for_test: false };
-        let mut written = Vec::new();
-        let resources = self.referenced.iter().filter(|found| found.resource().is_some());
-        for &resource in resources.filter(|_| !self.selects_attribute) {
+
+        // The results are added last, since the arguments of one resource can read the attributes of another.
+        let mut reduced = Vec::new();
+        for resource in self.declarations().filter(|declaration| declaration.resource().is_some()) {
             let walk = &mut Focus::on_all(scenario, planner.has_secret(resource), false);
             let (value, _) =
                 Evaluator::run(&facts, &planner.values, walk, Some(resource), |evaluator| {
                     arguments.of(resource, &facts.sources.items(resource), evaluator)
                 });
-            written.extend(value.map(|value| (resource.symbol.address.to_string(), value)));
+            if let Some(value) = value {
+                reduced.push((resource.symbol.address.to_string(), value));
+            }
         }
-        planner.values.in_question.extend(written);
+        planner.values.in_question.extend(reduced);
+    }
 
+    /// Evaluates the expression after a plan, and explains the parts of its value that are not known.
+    fn evaluate(&self, planner: &Planner<'_>, scenario: &Scenario) -> Answer {
         let walk = &mut Console { callers: &scenario.callers };
-        let (value, problems) = Evaluator::run(&facts, &planner.values, walk, None, |evaluator| {
-            evaluator.infer_from_outside(self.attribute)
-        });
-        let mut mistakes: Vec<_> =
-            problems.findings.into_iter().map(|finding| finding.diagnostic.into_public()).collect();
-        mistakes.iter_mut().for_each(Diagnostic::fix_in_words);
+        let (value, problems) =
+            Evaluator::run(&planner.facts, &planner.values, walk, None, |evaluator| {
+                evaluator.infer_from_outside(self.attribute)
+            });
 
+        let mut mistakes = Vec::new();
+        for finding in problems.findings {
+            let mut mistake = finding.diagnostic.into_public();
+            mistake.fix_in_words();
+            mistakes.push(self.file.relocate(mistake));
+        }
+
+        // A mistake in the expression itself already explains an unknown value.
         let mut notes = Vec::new();
-        let causes = planner.values.causes.as_ref().filter(|_| mistakes.is_empty());
-        for cause in causes.into_iter().flat_map(|causes| causes.of(&value)) {
-            match cause {
-                Cause::Unknown(reason) => notes.push(reason),
-                Cause::Failure(message) => mistakes.push(Diagnostic::new(
-                    invalid_value::NAME,
-                    self.attribute.value_span(),
-                    message,
-                )),
+        if mistakes.is_empty()
+            && let Some(causes) = &planner.values.causes
+        {
+            for cause in causes.of(&value) {
+                match cause {
+                    Cause::Unknown(reason) => notes.push(reason),
+                    Cause::Failure(message) => {
+                        let span = self.attribute.value_span();
+                        let failure = Diagnostic::new(invalid_value::NAME, span, message);
+                        mistakes.push(self.file.relocate(failure));
+                    }
+                }
             }
         }
         Answer { value, mistakes, notes }
+    }
+
+    /// Returns what the Terragrunt unit of a run has assumed for its own values in the expression.
+    fn assumptions_of_unit(&self, run: &Run) -> Vec<String> {
+        let addresses = self.references.iter().map(|reference| &*reference.symbol.address);
+        addresses
+            .filter(|address| self.sources.module.symbol(address).is_none())
+            .filter_map(|address| run.assumption_about(address))
+            .collect()
     }
 }
 

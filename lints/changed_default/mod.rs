@@ -3,6 +3,7 @@
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::refusal::MigrationRefusal;
 use crate::lint::declare_lint;
 use crate::lint_files::migrations::{Migration, of_provider};
 use crate::migration::{Match, is_fixable_block, matches_in, name_of};
@@ -49,7 +50,8 @@ fn check(context: &ModuleContext<'_>) {
                 .find(|root| !found.migration.is_required && !is_before(root, found.migration))
             {
                 let root = context.files().shown_directory(&ahead.directory).display();
-                diagnostic.withhold_fix(&format!("`{root}` may have objects with the new default"));
+                diagnostic
+                    .withhold_fix(MigrationRefusal::MayHaveNewDefault { root: root.to_string() });
             }
             context.report(found.block.file, diagnostic);
         }
@@ -89,7 +91,7 @@ fn diagnose(
     diagnostic.text_mut().help.clone_from(&migration.help);
 
     if migration.is_by_hand {
-        diagnostic.refuse_fix("a person has to decide on the change");
+        diagnostic.refuse_fix(MigrationRefusal::NeedsDecision);
     } else if let Some(reason) = context.why_not_rewritable(block.file) {
         diagnostic.refuse_fix(reason);
     } else if let Some(fix) =

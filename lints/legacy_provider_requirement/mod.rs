@@ -5,6 +5,7 @@ use super::unpinned_provider::uses::used_providers;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::refusal::{VersionRefusal, refuse_if};
 use crate::id::FileId;
 use crate::lint::declare_lint;
 use crate::providers::{address, is_built_in, main_address};
@@ -14,7 +15,7 @@ use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::literal::trimmed;
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{ModuleFile, Role};
-use crate::terraform::pass::{ModuleContext, ModulePass, refuse_if};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::providers::Locks;
 use crate::version::Release;
 use foldhash::{HashMap, HashSet};
@@ -107,17 +108,17 @@ fn add_sources(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagnostic]) {
         .collect();
 
     context.fix_each(found, &|file, span| {
-        refuse_if(context.toolchain().is_before(SOURCES), "Terraform only has sources since 0.13")?;
-        let entry = *entries.get(&(file, span)).ok_or(
-            "only entries of `required_providers` are rewritten, and not in override files",
-        )?;
+        refuse_if(context.toolchain().is_before(SOURCES), VersionRefusal::TooOldForSources)?;
+        let entry = *entries.get(&(file, span)).ok_or(VersionRefusal::NotInRequiredProviders)?;
         let name = entry.name();
-        refuse_if(!is_of_hashicorp(&name, context), "the namespace of the provider is not known")?;
-        refuse_if(other_source_in_caller(context, &name).is_some(), "a caller has another source")?;
+        refuse_if(!is_of_hashicorp(&name, context), VersionRefusal::UnknownNamespace)?;
+        refuse_if(
+            other_source_in_caller(context, &name).is_some(),
+            VersionRefusal::OtherSourceInCaller,
+        )?;
 
         let source = format!("source = \"hashicorp/{name}\"");
-        let edits =
-            with_source(entry, &source).ok_or("the entry is in JSON, or is not a literal")?;
+        let edits = with_source(entry, &source).ok_or(VersionRefusal::EntryNotLiteral)?;
         Ok((file, Fix { message: format!("add `{source}`"), safety, edits }))
     });
 }

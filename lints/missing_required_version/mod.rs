@@ -3,12 +3,13 @@
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
+use crate::diagnostic::refusal::{OrRefusal, VersionRefusal, refuse_if};
 use crate::id::{FileId, Id};
 use crate::lint::{TflintComments, declare_lint};
 use crate::schema::insertion::Position;
 use crate::span::Span;
 use crate::terraform::model::{Module, Pins};
-use crate::terraform::pass::{ModuleContext, ModulePass, OrReason, refuse_if};
+use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::scripts::Scripts;
 use crate::version::Release;
 
@@ -55,24 +56,27 @@ fn check(context: &ModuleContext<'_>) {
 }
 
 /// Requires the release that the repository selects for the module.
-fn add_constraint(context: &ModuleContext<'_>) -> OrReason<(FileId, Fix)> {
+fn add_constraint(context: &ModuleContext<'_>) -> OrRefusal<(FileId, Fix)> {
     let module = context.module;
     let files = context.files();
     let toolchain = context.toolchain();
     let pins = files.get::<Pins>(&module.directory);
     let has_version = pins.configured.iter().chain(&pins.in_files).any(|pin| pin.version.is_some());
-    refuse_if(!has_version, "neither a version file nor the configuration has a version")?;
+    refuse_if(!has_version, VersionRefusal::NoSelectedRelease)?;
 
     let version =
         toolchain.selected().and_then(|selected| pins.of(selected.tool)?.version.as_ref());
     let release = version.map(Release::of).filter(|release| toolchain.is_at_least(*release));
-    let release =
-        release.ok_or("the module may also be run with another tool or an older release")?;
+    let release = release.ok_or(VersionRefusal::OtherToolOrRelease)?;
 
     let scripts = Scripts::around(&module.directory, files);
     if let Some((older, script)) = scripts.releases.iter().find(|(other, _)| *other < release) {
         let script = files.shown(script).display();
-        return Err(format!("`{script}` names the older release {older}").into());
+        return Err(VersionRefusal::OlderReleaseInScript {
+            script: script.to_string(),
+            release: *older,
+        }
+        .into());
     }
     if !module.has_backend() {
         context.refuse_if_published()?;

@@ -1,12 +1,13 @@
 //! The fix that takes the source and the version of a provider from the lock file.
 
 use crate::diagnostic::edit::Fix;
+use crate::diagnostic::refusal::{OrRefusal, Refusal, VersionRefusal, refuse_if};
 use crate::id::FileId;
 use crate::providers::{is_built_in, main_address};
 use crate::schema::insertion::{Position, block_around, insert_into};
 use crate::span::Span;
 use crate::terraform::model::ModuleFile;
-use crate::terraform::pass::{ModuleContext, OrReason, UNREAD_CODE, refuse_if};
+use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::{Lock, Locks};
 use crate::version::Release;
 
@@ -15,20 +16,20 @@ pub(super) fn pin(
     context: &ModuleContext<'_>,
     file: FileId,
     span: Span,
-) -> OrReason<(FileId, Fix)> {
+) -> OrRefusal<(FileId, Fix)> {
     let module = context.module;
-    let name = provider_at(&module.files[file], span).ok_or(UNREAD_CODE)?;
+    let name = provider_at(&module.files[file], span).ok_or(Refusal::UnreadableCode)?;
     let locks = context.files().get::<Locks>(&module.directory);
-    refuse_if(locks.is_broken, "the lock file has mistakes")?;
-    let lock = lock_of(name, &locks, context).ok_or("no lock file has its version")?;
-    refuse_if(!lock.version.prerelease.is_empty(), "the locked version is a pre-release")?;
+    refuse_if(locks.is_broken, VersionRefusal::BrokenLockFile)?;
+    let lock = lock_of(name, &locks, context).ok_or(VersionRefusal::NotLocked)?;
+    refuse_if(!lock.version.prerelease.is_empty(), VersionRefusal::LockedPreRelease)?;
 
     // A lock file only applies to runs in its own directory.
+    refuse_if(module.is_deployed || !context.callers().is_empty(), VersionRefusal::OtherLockFile)?;
     refuse_if(
-        module.is_deployed || !context.callers().is_empty(),
-        "other code runs the module, with its own lock file",
+        module.may_be_overridden() || module.may_hide(&["required_providers"]),
+        Refusal::UnreadableCode,
     )?;
-    refuse_if(module.may_be_overridden() || module.may_hide(&["required_providers"]), UNREAD_CODE)?;
     context.refuse_if_published()?;
 
     let version = format!("version = \"~> {}\"", Release::of(&lock.version));
@@ -44,7 +45,7 @@ pub(super) fn pin(
             Some(written) => (list.file, insert_into(written, &version, Position::Last)?),
             None => (list.file, insert_into(list, &entry, Position::Last)?),
         },
-        _ => return Err("the module has several `required_providers` blocks".into()),
+        _ => return Err(VersionRefusal::SeveralRequiredProviders.into()),
     };
     Ok((file, Fix::risky(format!("add `{version}`, as in the lock file"), edits)))
 }

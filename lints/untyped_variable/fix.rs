@@ -3,10 +3,11 @@
 use super::uses::{Primitive, SimpleType, Uses, Verdict};
 use crate::diagnostic::edit::Fix;
 use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::refusal::{OrRefusal, Refusal, TypeRefusal, refuse_if};
 use crate::schema::insertion::{Position, insert_into};
 use crate::terraform::evaluation::{KnownInputs, known_inputs};
 use crate::terraform::model::{Declaration, Role};
-use crate::terraform::pass::{ModuleContext, OrReason, UNREAD_CODE, refuse_if};
+use crate::terraform::pass::ModuleContext;
 use crate::terraform::purpose::Examples;
 use crate::terraform::variable_setters::VariableSetters;
 use crate::types::{Type, convert};
@@ -15,8 +16,6 @@ use std::cell::OnceCell;
 
 /// The first release with types that are not quoted.
 const TYPE_EXPRESSIONS: Release = Release::new(0, 12);
-
-const OTHER_INPUT: &str = "an input or an example may have another type";
 
 pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagnostic]) {
     let module = context.module;
@@ -28,21 +27,18 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagn
         uses.map(|uses| Proof { context, uses, inputs: OnceCell::new(), setters: OnceCell::new() });
 
     context.fix_each(found, &|file, span| {
-        let proof = proof.as_ref().ok_or("not all of its uses can be read")?;
-        let variable = context.declaration_at(file, span).ok_or(UNREAD_CODE)?;
+        let proof = proof.as_ref().ok_or(TypeRefusal::UnreadableUses)?;
+        let variable = context.declaration_at(file, span).ok_or(Refusal::UnreadableCode)?;
         refuse_if(
             !variable.overrides.is_empty() || !variable.alternatives.is_empty(),
-            "it has several definitions",
+            TypeRefusal::SeveralDefinitions,
         )?;
-        refuse_if(module.may_hide(&[variable.symbol.name()]), UNREAD_CODE)?;
+        refuse_if(module.may_hide(&[variable.symbol.name()]), Refusal::UnreadableCode)?;
 
         let line = format!("type = {}", proof.type_of(variable)?.constraint());
-        refuse_if(
-            context.toolchain().is_before(TYPE_EXPRESSIONS),
-            "Terraform only has such types since 0.12",
-        )?;
+        refuse_if(context.toolchain().is_before(TYPE_EXPRESSIONS), TypeRefusal::OldTerraform)?;
 
-        let block = context.sources().nodes(variable).next().ok_or(UNREAD_CODE)?;
+        let block = context.sources().nodes(variable).next().ok_or(Refusal::UnreadableCode)?;
         let next = block
             .attribute("default")
             .or_else(|| block.items().iter().find(|item| !item.is("description")));
@@ -60,7 +56,7 @@ struct Proof<'a> {
 }
 
 impl<'a> Proof<'a> {
-    fn type_of(&self, variable: &Declaration) -> OrReason<SimpleType> {
+    fn type_of(&self, variable: &Declaration) -> OrRefusal<SimpleType> {
         let default = self.context.typing().default_of(variable).filter(|value| !value.is_null());
         let Some((default, primitive)) = default.zip(default.and_then(Primitive::of)) else {
             return self.type_from_uses(variable, default);
@@ -72,7 +68,9 @@ impl<'a> Proof<'a> {
 
         // With `type = number`, `-var release=1.30` becomes `1.3`, which `"v${var.release}"` shows.
         if primitive != Primitive::String && !is_converted_anyway {
-            return Err(self.why_no_common_type(variable, "the type of its default").into());
+            return Err(self
+                .why_no_common_type(variable, TypeRefusal::UsesDisagreeWithDefault)
+                .into());
         }
 
         match self.check_type_of_default(variable, default, primitive) {
@@ -82,12 +80,9 @@ impl<'a> Proof<'a> {
         }
     }
 
-    fn why_no_common_type(&self, variable: &Declaration, wanted: &str) -> String {
-        if self.uses.is_used(variable.id) {
-            format!("its uses do not all convert it to {wanted}")
-        } else {
-            "it has no use that shows its type".to_owned()
-        }
+    /// Returns `disagreement`, unless the variable has no uses that could disagree.
+    fn why_no_common_type(&self, variable: &Declaration, disagreement: TypeRefusal) -> TypeRefusal {
+        if self.uses.is_used(variable.id) { disagreement } else { TypeRefusal::NoUse }
     }
 
     /// Returns the type to which all uses convert the value anyway.
@@ -95,9 +90,10 @@ impl<'a> Proof<'a> {
         &self,
         variable: &Declaration,
         default: Option<&Type>,
-    ) -> OrReason<SimpleType> {
+    ) -> OrRefusal<SimpleType> {
         let common = self.uses.common_type(variable.id);
-        let common = common.ok_or_else(|| self.why_no_common_type(variable, "one type"))?;
+        let common =
+            common.ok_or_else(|| self.why_no_common_type(variable, TypeRefusal::UsesDisagree))?;
 
         let module = self.context.module;
         let files = module.files.iter().zip(&self.context.references().files);
@@ -107,7 +103,7 @@ impl<'a> Proof<'a> {
             .any(|used| used.symbol == variable.symbol);
         refuse_if(
             is_tested || self.setters().is_in_unread_text(variable.symbol.name()),
-            "a test or generated code may use it",
+            TypeRefusal::UsedInUnreadCode,
         )?;
 
         // A use that is turned off does not reject an input, but a type does.
@@ -117,12 +113,12 @@ impl<'a> Proof<'a> {
             (value.is_unknown() && !value.is_null())
                 || convert(value, &common.constraint()).is_err()
         };
-        refuse_if(values.any(may_be_rejected), OTHER_INPUT)?;
+        refuse_if(values.any(may_be_rejected), TypeRefusal::InputOfOtherType)?;
 
         // Without a type, text from the command line is not parsed.
         refuse_if(
             common.collection.is_some() && self.setters().may_set_as_text(variable.symbol.name()),
-            OTHER_INPUT,
+            TypeRefusal::InputOfOtherType,
         )?;
         Ok(common)
     }
@@ -133,12 +129,9 @@ impl<'a> Proof<'a> {
         variable: &Declaration,
         default: &Type,
         primitive: Primitive,
-    ) -> OrReason<()> {
+    ) -> OrRefusal<()> {
         let verdict = self.uses.verdict(variable.id, primitive);
-        refuse_if(
-            verdict == Verdict::Against,
-            "a use may depend on another type than that of its default",
-        )?;
+        refuse_if(verdict == Verdict::Against, TypeRefusal::UseNeedsOtherType)?;
 
         let inputs = self.inputs()?;
         let setters = self.setters();
@@ -149,25 +142,28 @@ impl<'a> Proof<'a> {
         } else {
             setters.may_set_outside(name, &inputs.paths)
         };
-        refuse_if(has_unknown_input, OTHER_INPUT)?;
+        refuse_if(has_unknown_input, TypeRefusal::InputOfOtherType)?;
 
         // A type also changes `null`, which then converts the other arguments of `coalesce`. And text from a
         // script or from Terragrunt only stays a string without one.
         let differs = |value: &Type| value.is_null() || Primitive::of(value) != Some(primitive);
-        refuse_if(values.iter().chain(&self.examples(variable)).any(differs), OTHER_INPUT)?;
-        refuse_if(primitive != Primitive::String && setters.may_set_as_text(name), OTHER_INPUT)?;
+        refuse_if(
+            values.iter().chain(&self.examples(variable)).any(differs),
+            TypeRefusal::InputOfOtherType,
+        )?;
+        refuse_if(
+            primitive != Primitive::String && setters.may_set_as_text(name),
+            TypeRefusal::InputOfOtherType,
+        )?;
 
         let is_empty = values.iter().chain([default]).all(|value| value.as_str() == Some(""));
-        refuse_if(
-            is_empty && verdict != Verdict::For,
-            "an empty string can mean \"not set\" for any type",
-        )
+        refuse_if(is_empty && verdict != Verdict::For, TypeRefusal::OnlyEmptyStrings)
     }
 
-    fn inputs(&self) -> OrReason<&KnownInputs> {
+    fn inputs(&self) -> OrRefusal<&KnownInputs> {
         let inputs =
             self.inputs.get_or_init(|| known_inputs(self.context.typing(), self.context.files()));
-        inputs.as_ref().ok_or("not all inputs of the module are known".into())
+        inputs.as_ref().ok_or(TypeRefusal::UnknownInputs.into())
     }
 
     fn setters(&self) -> &VariableSetters<'a> {

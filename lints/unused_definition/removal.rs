@@ -4,12 +4,13 @@ use super::comments::with_own_comments;
 use super::effects::{data_source_has_effect, may_fail};
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::refusal::{OrRefusal, Refusal, RemovalRefusal, refuse_if};
 use crate::schema::removal::removal_with_comments;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::pass::{ModuleContext, OrReason, UNREAD_CODE, refuse_if};
+use crate::terraform::pass::ModuleContext;
 use crate::terraform::purpose::Examples;
 use crate::terraform::scripts::{Scripts, script_that_copies};
 use crate::terraform::variable_setters::VariableSetters;
@@ -33,49 +34,43 @@ pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagn
         .map(|declaration| ((declaration.file, declaration.header), declaration))
         .collect();
 
-    let check_variable = |name: &str, block: Node<'_>| -> OrReason<()> {
-        refuse_if(
-            block.items().find("validation").is_some(),
-            "its `validation` can reject inputs",
-        )?;
+    let check_variable = |name: &str, block: Node<'_>| -> OrRefusal<()> {
+        refuse_if(block.items().find("validation").is_some(), RemovalRefusal::HasValidation)?;
         if let Some(setter) = setters.setter_of(name) {
-            return Err(format!("{setter} may set it").into());
+            return Err(RemovalRefusal::MayBeSet(setter).into());
         }
         refuse_if(
             files.get::<Examples>(&module.directory).set(name),
-            "a README or a sample sets it",
+            RemovalRefusal::SetInExample,
         )?;
         publication.clone()
     };
 
     context.fix_each(found, &|file, span| {
-        refuse_if(!module.gaps.is_empty(), UNREAD_CODE)?;
-        refuse_if(*has_invalid_reference, "an invalid reference may mean it")?;
+        refuse_if(!module.gaps.is_empty(), Refusal::UnreadableCode)?;
+        refuse_if(*has_invalid_reference, RemovalRefusal::InvalidReference)?;
         let declaration =
-            by_header.get(&(file, span)).ok_or("it has several definitions, or is in a test")?;
-        let node = sources.nodes(declaration).next().ok_or(UNREAD_CODE)?;
+            by_header.get(&(file, span)).ok_or(RemovalRefusal::NotSingleDefinition)?;
+        let node = sources.nodes(declaration).next().ok_or(Refusal::UnreadableCode)?;
         let symbol = &declaration.symbol;
 
-        refuse_if(scripts.mentions(&symbol.address), "a script or a template mentions it")?;
+        refuse_if(scripts.mentions(&symbol.address), RemovalRefusal::MentionedInScript)?;
         if let Some(script) = script_that_copies(&symbol.address, &module.files[file].path, files) {
             let script = files.shown(&script).display();
-            return Err(format!("`{script}` may copy files together that define and use it").into());
+            return Err(RemovalRefusal::CopiedByScript { script: script.to_string() }.into());
         }
 
         match symbol.kind {
-            SymbolKind::Local => {
-                refuse_if(may_fail(node, context), "its value can fail, and so may be a check")
-            }
+            SymbolKind::Local => refuse_if(may_fail(node, context), RemovalRefusal::ValueCanFail),
             SymbolKind::Data => refuse_if(
                 data_source_has_effect(declaration, node, context),
-                "reading it may have an effect, or be a check",
+                RemovalRefusal::DataSourceHasEffect,
             ),
             SymbolKind::Variable => check_variable(symbol.name(), node),
-            _ => Err("objects in the state may still need it".into()),
+            _ => Err(RemovalRefusal::NeededByState.into()),
         }?;
 
-        let edit = removal(node, symbol.name())
-            .ok_or("it is in JSON, or is the only item of its block")?;
+        let edit = removal(node, symbol.name()).ok_or(RemovalRefusal::CannotBeCutOut)?;
         Ok((file, Fix::risky(format!("remove the {}", symbol.kind.noun()), [edit])))
     });
 }

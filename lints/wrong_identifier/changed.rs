@@ -5,6 +5,7 @@
 use super::NAME;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::refusal::MigrationRefusal;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::lint_files::migrations::{Migration, OtherAttribute, of_provider};
 use crate::migration::{is_fixable_block, matches_in_sources};
@@ -180,15 +181,13 @@ fn report(
                 .any(|same| (&same.file, same.span) == (&name.file, name.span))
     };
     if own_file.is_none() {
-        diagnostic
-            .withhold_fix("the attribute is selected from a value that is passed on as a whole");
+        diagnostic.withhold_fix(MigrationRefusal::SelectedFromPassedValue);
     } else if all.iter().any(needs_it_as_it_is) {
-        diagnostic
-            .withhold_fix(&format!("another argument needs the `{from}` from the same value"));
+        diagnostic.withhold_fix(MigrationRefusal::NeededByOtherArgument { name: from.clone() });
     } else if let Some(reason) = context.why_not_rewritable(file) {
         diagnostic.withhold_fix(reason);
     } else if !owner.is_some_and(|owner| is_fixable_block(owner, context)) {
-        diagnostic.withhold_fix("other files may define the block too");
+        diagnostic.withhold_fix(MigrationRefusal::MayBeDefinedElsewhere);
     }
     context.report(file, diagnostic);
 }

@@ -18,7 +18,7 @@ pub(crate) use options::LintOptions;
 pub use options::Options;
 pub(crate) use pass::{CountsErrors, DocumentPass, EnabledPass, Pass, Passes, TextPass};
 pub(crate) use path_collector::PathCollector;
-pub(crate) use report::{FileReport, MemberReport, Summary, UnitReport, WithoutValues};
+pub(crate) use report::{FileReport, MemberReport, RefusedFix, Summary, UnitReport, WithoutValues};
 pub(crate) use unit_pass::{TypedUnit, UnitContext, UnitFile, UnitPass};
 
 use crate::db::{Files, ParsedFile};

@@ -4,6 +4,7 @@ use super::Analyzer;
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::Omissions;
+use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic, RelatedFile};
 use crate::languages::FileType;
 use crate::span::Span;
@@ -22,11 +23,26 @@ pub(crate) struct FileReport {
     pub(crate) text: Arc<str>,
     /// The diagnostics of all levels, before suppressions are applied.
     pub(crate) diagnostics: Vec<Diagnostic>,
+    /// The reasons why some of them have no fix, for which the public type has no room.
+    pub(crate) refusals: Vec<RefusedFix>,
     /// The spans of sensitive values, in order.
     pub(crate) sensitive: Vec<Span>,
     /// The data for the check of its unit. It is taken out before the report is stored; see
     /// [`Engine::summary`](super::Engine::summary).
     pub(crate) summary: Option<Summary>,
+}
+
+/// The reason why the diagnostic of a lint at a span has no fix.
+pub(crate) struct RefusedFix {
+    lint: &'static str,
+    span: Span,
+    refusal: Refusal,
+}
+
+impl RefusedFix {
+    pub(crate) const fn new(diagnostic: &Diagnostic, refusal: Refusal) -> Self {
+        Self { lint: diagnostic.lint, span: diagnostic.span, refusal }
+    }
 }
 
 /// The data that an analyzer keeps of a file for the check of its unit. Each analyzer has its own type.
@@ -39,9 +55,28 @@ impl FileReport {
             file_type: file.file_type,
             text: Arc::clone(&file.text),
             diagnostics: Vec::new(),
+            refusals: Vec::new(),
             sensitive: Vec::new(),
             summary: None,
         }
+    }
+
+    /// Returns the diagnostics with their refusals.
+    pub(crate) fn full_diagnostics(&self) -> Vec<FullDiagnostic> {
+        let refusals: HashMap<_, _> = self
+            .refusals
+            .iter()
+            .map(|refused| ((refused.lint, refused.span), &refused.refusal))
+            .collect();
+
+        let with_refusal = |diagnostic: &Diagnostic| {
+            let mut full = FullDiagnostic::from(diagnostic.clone());
+            if let Some(&refusal) = refusals.get(&(diagnostic.lint, diagnostic.span)) {
+                full.refuse_fix(refusal.clone());
+            }
+            full
+        };
+        self.diagnostics.iter().map(with_refusal).collect()
     }
 }
 

@@ -8,6 +8,7 @@ use super::status::Status;
 use super::upgrade::{Request, SharedArgs};
 use crate::languages::{FileType, Semantics};
 use crate::lint::Level;
+use crate::project::upgrade::Constraints;
 use crate::project::{Conflict, Migrated, Overrides, Project};
 use crate::providers::Upgrade;
 use crate::report::{Counts, FileReport, Format, Reporter};
@@ -51,7 +52,7 @@ pub(super) fn run(args: &MigrateArgs) -> Status {
         let request = Request {
             upgrades: args.provider_version.clone(),
             paths: args.paths.clone(),
-            raises_constraints: false,
+            constraints: Constraints::Keep,
             format: TextOrJson::Text,
             flags: &args.shared,
         };

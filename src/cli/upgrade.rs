@@ -11,7 +11,7 @@ use crate::config::Globs;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedUpgradeStep};
 use crate::lint::Level;
 use crate::lints::changed_default;
-use crate::project::upgrade::{LINTS, Upgraded};
+use crate::project::upgrade::{Constraints, LINTS, Upgraded};
 use crate::project::{LintOverrides, Project};
 use crate::providers::{Options, Upgrade, original};
 use crate::report::{Counts, FileReport, OutputFormat, Reporter, omissions};
@@ -84,7 +84,7 @@ pub(super) struct SharedArgs {
 pub(super) struct Request<'a> {
     pub(super) upgrades: Vec<Upgrade>,
     pub(super) paths: Vec<PathBuf>,
-    pub(super) raises_constraints: bool,
+    pub(super) constraints: Constraints,
     pub(super) format: TextOrJson,
     pub(super) flags: &'a SharedArgs,
 }
@@ -123,7 +123,7 @@ fn request(args: &UpgradeArgs) -> Result<Request<'_>, String> {
     Ok(Request {
         upgrades,
         paths,
-        raises_constraints: !args.keep_constraints,
+        constraints: if args.keep_constraints { Constraints::Keep } else { Constraints::Raise },
         format: args.format,
         flags: &args.shared,
     })
@@ -162,11 +162,9 @@ impl Request<'_> {
         project.load_providers(options).map_err(|error| output.usage_error(&error))?;
 
         let mut seen = BTreeSet::new();
-        if let Some(again) = project
-            .upgrades()
-            .iter()
-            .find(|upgrade| self.raises_constraints && !seen.insert(&upgrade.address))
-        {
+        if let Some(again) = project.upgrades().iter().find(|upgrade| {
+            self.constraints == Constraints::Raise && !seen.insert(&upgrade.address)
+        }) {
             return Err(output.usage_error(&format!("`{}` is named twice", again.address)));
         }
         Ok(project)
@@ -174,8 +172,7 @@ impl Request<'_> {
 
     fn upgrade(&self, project: &mut Project, output: &mut Output) -> Status {
         let reported_problems = project.problems().len();
-        let mut upgraded =
-            with_progress(project, |project| project.upgrade(self.raises_constraints));
+        let mut upgraded = with_progress(project, |project| project.upgrade(self.constraints));
 
         let mut status = Status::Success;
         if !self.flags.diff {
@@ -262,7 +259,7 @@ impl Request<'_> {
         output.print_error(&format!("{files}{by_hand}\n"));
 
         let roots = upgraded.roots_to_initialize(project);
-        if !self.raises_constraints {
+        if self.constraints == Constraints::Keep {
             let versions: Vec<_> = project
                 .upgrades()
                 .iter()

@@ -125,6 +125,9 @@ fn check(
     };
     let passes = wanted.passes(options.clone());
     let (mut report, directives) = lint::check_file(file, subject, analyzer, &passes);
+    report.diagnostics =
+        report.full_diagnostics().into_iter().map(FullDiagnostic::into_public).collect();
+
     if semantics == Semantics::Terraform
         && let Some(document) = file.valid_document()
     {

@@ -1,6 +1,7 @@
 //! The engine's own type for a report: the text that users see, and what the engine knows besides.
 
 use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::run_names::RunNames;
 use crate::diagnostic::{Assumptions, Diagnostic, FileDiagnostic, Location, RelatedFile, Severity};
 use crate::id::{FileId, Id};
@@ -14,9 +15,6 @@ use std::ops::Deref;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::{mem, slice};
-
-/// The words in a help before the reason for a missing fix.
-const NO_FIX: &str = "there is no fix, because ";
 
 /// A [`Diagnostic`], to which it dereferences, with what it is about and how it can be fixed.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -88,8 +86,12 @@ enum Remedy {
     Migration(Vec<Arc<FileEdits>>),
     /// All edits of the fix are in another file.
     Elsewhere(Arc<FileEdits>),
-    /// There is no fix, for this reason.
-    Withheld(String),
+    /// The formatter resolves it.
+    Formatting,
+    /// There is no fix, and the help says why.
+    Refused(Arc<Refusal>),
+    /// There is no fix, and only the JSON output says why.
+    QuietlyRefused(Arc<Refusal>),
 }
 
 /// The part of a fix that is in one file.
@@ -126,10 +128,6 @@ impl Borrow<Diagnostic> for FullDiagnostic {
 
 impl From<Diagnostic> for FullDiagnostic {
     fn from(text: Diagnostic) -> Self {
-        // The checks of single files keep only the text.
-        let refusal = text.help.as_ref().and_then(|help| help.split_once(NO_FIX));
-        let remedy =
-            refusal.map_or(Remedy::InText, |(_, reason)| Remedy::Withheld(reason.to_owned()));
         Self {
             text,
             subject: None,
@@ -138,7 +136,7 @@ impl From<Diagnostic> for FullDiagnostic {
             failing_runs: Vec::new(),
             provider: None,
             precedence: Precedence::Only,
-            remedy,
+            remedy: Remedy::InText,
             fix_needs: None,
             format_preview: None,
         }
@@ -350,38 +348,49 @@ impl FullDiagnostic {
         }
     }
 
-    /// Removes the fix, if there is one, and says why. `reason` follows "because".
-    pub(crate) fn withhold_fix(&mut self, reason: &str) {
+    /// Removes the fix, if there is one, and says why.
+    pub(crate) fn withhold_fix(&mut self, refusal: impl Into<Refusal>) {
         if self.fix.is_some() {
             self.text.fix_in_words();
-            self.refuse_fix(reason);
+            self.refuse_fix(refusal);
         }
     }
 
-    /// Says why there is no fix, after the help. `reason` follows "because".
-    pub(crate) fn refuse_fix(&mut self, reason: &str) {
-        let reason = on_one_line(reason.to_owned());
+    /// Says why there is no fix, after the help.
+    pub(crate) fn refuse_fix(&mut self, refusal: impl Into<Refusal>) {
+        let refusal = refusal.into();
         let advice = self.text.help.take().map(|help| format!("{help}; ")).unwrap_or_default();
+        let reason = on_one_line(refusal.to_string());
 
-        self.text.help = Some(format!("{advice}{NO_FIX}{reason}"));
-        self.remedy = Remedy::Withheld(reason);
+        self.text.help = Some(format!("{advice}there is no fix, because {reason}"));
+        self.remedy = Remedy::Refused(Arc::new(refusal));
     }
 
     /// Turns the fix into the help, if there is one, and records the reason without adding it there.
-    pub(crate) fn set_reason_for_no_fix(&mut self, reason: &str) {
+    pub(crate) fn refuse_fix_quietly(&mut self, refusal: Refusal) {
         self.text.fix_in_words();
-        self.remedy = Remedy::Withheld(reason.to_owned());
+        self.remedy = Remedy::QuietlyRefused(Arc::new(refusal));
     }
 
     /// Checks whether the help says why there is no fix.
-    pub(crate) fn is_fix_refused(&self) -> bool {
-        self.help.as_ref().is_some_and(|help| help.contains(NO_FIX))
+    pub(crate) const fn explains_missing_fix(&self) -> bool {
+        matches!(self.remedy, Remedy::Refused(_))
     }
 
-    pub(crate) fn reason_for_no_fix(&self) -> Option<&str> {
+    pub(crate) fn refusal(&self) -> Option<&Refusal> {
         match &self.remedy {
-            Remedy::Withheld(reason) => Some(reason),
+            Remedy::Refused(refusal) | Remedy::QuietlyRefused(refusal) => Some(refusal),
             _ => None,
         }
+    }
+
+    /// Records that formatting the file resolves it.
+    #[must_use]
+    pub(crate) fn fixed_by_formatting(self) -> Self {
+        Self { remedy: Remedy::Formatting, ..self }
+    }
+
+    pub(crate) const fn is_fixed_by_formatting(&self) -> bool {
+        matches!(self.remedy, Remedy::Formatting)
     }
 }

@@ -7,6 +7,7 @@ pub(crate) mod edit;
 pub(crate) mod full;
 pub(crate) mod omission;
 pub(crate) mod redact;
+pub(crate) mod refusal;
 pub(crate) mod run_names;
 
 use self::edit::{Edit, Fix};

@@ -4,6 +4,7 @@ use super::Group;
 use crate::analysis::{LintOptions, Options, Pass};
 use crate::config::OptionEntry;
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::Family;
 use crate::lints::{CATALOGUE, renamed};
@@ -180,22 +181,21 @@ impl Declaration {
     pub(crate) fn explain_missing_fix(
         &self,
         diagnostic: &mut FullDiagnostic,
-        obstacle: Option<&str>,
+        obstacle: Option<Refusal>,
     ) {
-        if self.fix == FixKind::None || diagnostic.reason_for_no_fix().is_some() {
+        if self.fix == FixKind::None || diagnostic.refusal().is_some() {
             return;
         }
 
         // People expect a fix for housekeeping. A mistake usually needs them, so its help does not say that each time.
         let is_housekeeping =
             matches!(self.group, Group::Style | Group::Pedantic | Group::Deprecated);
-        match obstacle.or(self.no_fix) {
+        match obstacle.or(self.no_fix.map(Refusal::UsualForLint)) {
             Some(reason) if is_housekeeping => diagnostic.refuse_fix(reason),
-            Some(reason) => diagnostic.set_reason_for_no_fix(reason),
+            Some(reason) => diagnostic.refuse_fix_quietly(reason),
             None if is_housekeeping => {}
             None => {
-                diagnostic
-                    .set_reason_for_no_fix("no edit is known to give the code that was meant");
+                diagnostic.refuse_fix_quietly(Refusal::NoKnownEdit);
             }
         }
     }

@@ -1,9 +1,10 @@
 //! Converts the value of an old attribute to the form that its replacement expects.
 
-use super::refusal::{Attempt, OrRefuse, Refusal};
+use super::error::{Attempt, MigrationError, OrRefuse};
 use super::rewriter::{Rewriter, Rule};
 use super::setting::comments_in;
 use crate::diagnostic::edit::Edit;
+use crate::diagnostic::refusal::ItemProblem;
 use crate::eval::Number;
 use crate::lint_files::migrations::{Need, NewValue, OtherAttribute};
 use crate::schema::bundle::literal;
@@ -11,7 +12,6 @@ use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::terraform::origins::Origin;
-use crate::text::listed;
 use crate::types::{NoScope, Type, convert, infer, infer_constant};
 use hcl_edit::expr::{Expression, UnaryOperator};
 
@@ -20,17 +20,18 @@ impl Rewriter<'_> {
     pub(super) fn value(&self, attribute: Node<'_>, rule: Rule<'_>) -> Attempt<String> {
         let change = rule.change;
         if !change.only.is_empty() && !is_one_of(attribute, &change.only) {
-            return Err(Refusal::of(
+            return Err(MigrationError::of(
                 attribute,
-                &format!("is not the literal {}", listed(&change.only, "or")),
+                ItemProblem::NotOneOf { literals: change.only.clone() },
             ));
         }
         if let Some(need) = change.needs {
             self.check_need(attribute, need)?;
         }
         if let Some(prefix) = &change.strip_prefix {
-            let refusal =
-                || Refusal::of(attribute, &format!("is not a string that starts with `{prefix}`"));
+            let refusal = || {
+                MigrationError::of(attribute, ItemProblem::LacksPrefix { prefix: prefix.clone() })
+            };
             return without_prefix(attribute, prefix).ok_or_else(refusal);
         }
 
@@ -38,7 +39,10 @@ impl Rewriter<'_> {
         if let Some(other) = &change.reference {
             let spans = self.old_names(attribute, other);
             let refusal = || {
-                Refusal::of(attribute, &format!("is not just the `{}` of a resource", other.from))
+                MigrationError::of(
+                    attribute,
+                    ItemProblem::NotReference { attribute: other.from.clone() },
+                )
             };
             for span in spans.ok_or_else(refusal)? {
                 edits.push(Edit::replace(span, &other.to));
@@ -83,7 +87,7 @@ impl Rewriter<'_> {
     fn convert(&self, attribute: Node<'_>, new: &NewValue, is_required: bool) -> Attempt<String> {
         let values = self.possible_values(attribute);
         if values.iter().any(|old| !old.is_null() && new.evaluate(old).is_none()) {
-            return Err(Refusal::of(attribute, "may have a value that cannot be converted"));
+            return Err(MigrationError::of(attribute, ItemProblem::NotConvertible));
         }
 
         let tree = attribute.tree().or_refuse(attribute)?;
@@ -96,16 +100,13 @@ impl Rewriter<'_> {
         let old = if has_comments { tree.expression() } else { unwrapped(tree.expression()) };
         let written = self.source(tree.span_of(old))?;
         if old.is_heredoc_template() || ValueTree::of_text(&written).is_none() {
-            return Err(Refusal::form_of(attribute));
+            return Err(MigrationError::form_of(attribute));
         }
 
         if is_required || values.iter().all(Type::is_never_null) {
             new.substitute(old, &written, self.line_break).or_refuse(attribute)
         } else if written.contains('\n') {
-            Err(Refusal::of(
-                attribute,
-                "may be `null`, and a test for that would repeat several lines",
-            ))
+            Err(MigrationError::of(attribute, ItemProblem::LongTestForNull))
         } else {
             new.substitute_unless_null(old, &written, self.line_break).or_refuse(attribute)
         }
@@ -144,17 +145,17 @@ impl Rewriter<'_> {
 
     pub(super) fn check_need(&self, attribute: Node<'_>, need: Need) -> Attempt<()> {
         let values = self.possible_values(attribute);
-        let (is_met, predicate) = match need {
-            Need::NotNull => (values.iter().all(Type::is_never_null), "may be `null`"),
-            Need::NotEmpty => (values.iter().all(is_set), "may be `null` or empty"),
+        let (is_met, problem) = match need {
+            Need::NotNull => (values.iter().all(Type::is_never_null), ItemProblem::MayBeNull),
+            Need::NotEmpty => (values.iter().all(is_set), ItemProblem::MayBeEmpty),
             // Callers in other repositories often pass `""` for no document.
             Need::Document => {
                 let is_never_empty =
                     self.module.is_some_and(|module| module.value_of(attribute).is_never_empty());
-                (is_never_empty && values.iter().all(is_set), "may be `null` or empty")
+                (is_never_empty && values.iter().all(is_set), ItemProblem::MayBeEmpty)
             }
         };
-        if is_met { Ok(()) } else { Err(Refusal::of(attribute, predicate)) }
+        if is_met { Ok(()) } else { Err(MigrationError::of(attribute, problem)) }
     }
 }
 

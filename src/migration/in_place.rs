@@ -1,10 +1,11 @@
 //! The edits that rename, convert, move, copy or remove a setting inside of its block.
 
+use super::error::{Attempt, MigrationError, OrRefuse};
 use super::fragment::{Fragment, indented};
-use super::refusal::{Attempt, OrRefuse, Refusal};
 use super::rewriter::{Rewriter, Rule};
 use super::setting::{Setting, Spacing, append, name_span, removals, replacement, selections_in};
 use crate::diagnostic::edit::Edit;
+use crate::diagnostic::refusal::ItemProblem;
 use crate::lint_files::migrations::{Change, Destination};
 use crate::source::text::indent_at;
 use crate::syntax::document::{Dynamic, Node};
@@ -48,7 +49,7 @@ impl Rewriter<'_> {
         let mut edits = vec![Edit::replace(name_span(item), new_name)];
         if !item.is_block() {
             if rule.change.body.is_some() {
-                return Err(Refusal::form_of(item));
+                return Err(MigrationError::form_of(item));
             }
             let value = self.value(item, rule)?;
             if value != item.text(item.value_span()) {
@@ -58,7 +59,7 @@ impl Rewriter<'_> {
         }
 
         match (item.dynamic_blocks().next(), &rule.change.body) {
-            _ if rule.change.value.is_some() => return Err(Refusal::form_of(item)),
+            _ if rule.change.value.is_some() => return Err(MigrationError::form_of(item)),
             (None, None) => {}
             (None, Some(_)) => {
                 let code = Fragment::join(self.item(item, rule)?, self.line_break);
@@ -128,7 +129,7 @@ impl Rewriter<'_> {
                     )?);
                 }
                 [.., last] => {
-                    return Err(Refusal::of(last, "is not a single block without `dynamic`"));
+                    return Err(MigrationError::of(last, ItemProblem::NotSingleBlock));
                 }
             }
         }
@@ -155,7 +156,7 @@ fn check_room_for(block: Node<'_>, fragment: &Fragment) -> Attempt<()> {
 
 pub(super) fn check_not_set(block: Node<'_>, name: &str) -> Attempt<()> {
     match Setting::of(block, name).items.first() {
-        Some(item) => Err(Refusal::of(*item, "is set too")),
+        Some(item) => Err(MigrationError::of(*item, ItemProblem::AlsoSet)),
         None => Ok(()),
     }
 }
@@ -172,8 +173,8 @@ fn rename_iterator(dynamic: &Dynamic<'_>, new_name: &str) -> Attempt<Vec<Edit>> 
     Ok(roots.map(|root| Edit::replace(root.span, new_name)).collect())
 }
 
-pub(super) fn iterator_refusal(dynamic: &Dynamic<'_>) -> Refusal {
-    Refusal::of(dynamic.block, "has an iterator whose uses cannot all be renamed")
+pub(super) fn iterator_refusal(dynamic: &Dynamic<'_>) -> MigrationError {
+    MigrationError::of(dynamic.block, ItemProblem::IteratorNotRenamable)
 }
 
 /// Returns the uses of the iterator in the content of a `dynamic` block, if it has no others.

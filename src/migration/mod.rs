@@ -7,10 +7,10 @@
 
 mod applied;
 mod conversion;
+mod error;
 mod fragment;
 mod in_place;
 mod own;
-mod refusal;
 mod rewriter;
 mod setting;
 mod terraform;

@@ -1,13 +1,15 @@
 //! Finds the blocks that migrations are for, and reports the settings that those of a team replace.
 
+use super::error::{Attempt, MigrationError};
 use super::in_place::title;
-use super::refusal::{Attempt, REPEATED, Refusal};
 use super::rewriter::{Rewriter, Rule};
 use super::setting::{Setting, name_span};
 use super::terraform::MAX_COPIES;
+use crate::analysis::{FileReport, RefusedFix};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Fix, are_disjoint};
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
+use crate::diagnostic::refusal::{MigrationRefusal, Refusal};
 use crate::id::{FileId, Id};
 use crate::languages::FileType;
 use crate::lint_files::custom::{BlockSchema, Condition, Header, KnownBlock, Recorded, nested};
@@ -19,7 +21,7 @@ use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::terraform::grammar;
 use crate::terraform::model::Sources;
-use crate::terraform::pass::{ModuleContext, NOT_BY_HAND, is_written_by_hand};
+use crate::terraform::pass::{ModuleContext, is_written_by_hand};
 use crate::terraform::upgrade::upgrades;
 use crate::types::Type;
 use foldhash::{HashMap, HashSet};
@@ -212,33 +214,49 @@ pub(crate) fn own_diagnostics(context: &ModuleContext<'_>, lint: &str) -> Vec<Un
     all
 }
 
-/// Returns the diagnostics for a file of any other language, with their fixes.
+/// Adds the diagnostics for a file of any other language to its report, with their fixes.
 pub(crate) fn check_file(
     migrations: &[Arc<Migration>],
     language: &str,
     document: Document<'_>,
     schema: BlockSchema<'_>,
-) -> Vec<Diagnostic> {
+    report: &mut FileReport,
+) {
     let migrations = &for_language(migrations, language);
     let mut search = Search::new(migrations, None).written_only();
     search.visit_top_level(&mut document.top_level().iter(), schema);
 
     let can_rewrite = is_written_by_hand(document);
-    let mut all = Vec::new();
-    for found in first_for_each_setting(search.found) {
-        let fix = if can_rewrite { found.fix() } else { Err(Refusal::new(NOT_BY_HAND)) };
-        for (index, mut diagnostic) in found.diagnostics().enumerate() {
-            match &fix {
-                Ok(fix) if index < MAX_COPIES => diagnostic.text_mut().set_fix(fix.clone()),
-                Ok(_) => diagnostic.refuse_fix(REPEATED),
-                Err(refusal) => {
-                    refusal.explain(&mut diagnostic, found.block.file, |_, span| span.into());
+    let mut diagnostics = Vec::new();
+    for matched in first_for_each_setting(search.found) {
+        let fix = if can_rewrite {
+            matched.fix()
+        } else {
+            Err(MigrationError::new(Refusal::NotWrittenByHand))
+        };
+
+        for (index, diagnostic) in matched.diagnostics().enumerate() {
+            let mut diagnostic = diagnostic.into_public();
+            let refusal = match &fix {
+                Ok(fix) if index < MAX_COPIES => {
+                    diagnostic.set_fix(fix.clone());
+                    None
                 }
-            }
-            all.push(diagnostic.into_public());
+                Ok(_) => Some(MigrationRefusal::FixedByEarlierDiagnostic.into()),
+                Err(error) => {
+                    error.add_place(&mut diagnostic, matched.block.file, |_, span| span.into());
+                    Some(error.refusal())
+                }
+            };
+            report.refusals.extend(refusal.map(|refusal| RefusedFix::new(&diagnostic, refusal)));
+            diagnostics.push(diagnostic);
         }
     }
-    all
+
+    // A schema may deprecate the same name.
+    let places: HashSet<_> = diagnostics.iter().map(|own| (own.lint, own.span)).collect();
+    report.diagnostics.retain(|other| !places.contains(&(other.lint, other.span)));
+    report.diagnostics.extend(diagnostics);
 }
 
 fn for_language<'a>(migrations: &'a [Arc<Migration>], language: &str) -> Vec<&'a Migration> {
@@ -286,7 +304,7 @@ impl Match<'_> {
         let rule = Rule { change, is_required: false };
         let edits = Rewriter::new(self.block, None).in_place(&self.setting, rule)?;
         if !are_disjoint(&edits) {
-            return Err(Refusal::overlap());
+            return Err(MigrationError::overlap());
         }
         Ok(Fix::risky(title(&self.setting.name, change), edits))
     }

@@ -1,16 +1,16 @@
 //! Turns old items into the fragments of new ones, as a migration describes. All comments are kept.
 
+use super::error::{Attempt, MigrationError, OrRefuse};
 use super::fragment::Fragment;
 use super::own::holds;
-use super::refusal::{Attempt, OrRefuse, Refusal};
 use super::setting::{Setting, comments_in, extent_with_comments, inside_of, name_of};
 use crate::diagnostic::edit::{Edit, apply};
+use crate::diagnostic::refusal::ItemProblem;
 use crate::lint_files::migrations::{Body, Change, Destination, Item};
 use crate::source::text::line_break;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::pass::ModuleContext;
-use crate::text::listed;
 
 /// A rewriter for the items of one file. Its methods refuse if a change does not cover an item as it is written.
 #[derive(Clone)]
@@ -52,7 +52,8 @@ impl<'a> Rewriter<'a> {
         let shifted = inside.map(|Edit { span: Span { start, end }, text }| {
             Edit::replace(Span { start: start - span.start, end: end - span.start }, text)
         });
-        apply(&self.text[span.range()], &shifted.collect::<Vec<_>>()).ok_or_else(Refusal::overlap)
+        apply(&self.text[span.range()], &shifted.collect::<Vec<_>>())
+            .ok_or_else(MigrationError::overlap)
     }
 
     /// Rewrites an item, with the comments directly above and after it.
@@ -94,13 +95,13 @@ impl<'a> Rewriter<'a> {
                 let rest = format!("{separator}{}", self.value(node, rule)?);
                 paths.iter().map(|path| Fragment::item(path, &rest)).collect()
             }
-            _ if rule.change.value.is_some() => return Err(Refusal::form_of(node)),
+            _ if rule.change.value.is_some() => return Err(MigrationError::form_of(node)),
             None if node.is("dynamic") => match rule.change.to {
                 Destination::SameName | Destination::Nowhere => {
                     let text = self.source(node.extent())?;
                     vec![Fragment { text, is_block: true, ..Fragment::item(&name, "") }]
                 }
-                _ => return Err(Refusal::form_of(node)),
+                _ => return Err(MigrationError::form_of(node)),
             },
             None => {
                 let rest = self.source(after_name)?;
@@ -126,7 +127,10 @@ impl<'a> Rewriter<'a> {
     pub(super) fn body(&self, block: Node<'_>, body: &Body) -> Attempt<Vec<Fragment>> {
         let is_written = |name: &String| block.items().find(name).is_some();
         if !body.needs_any.is_empty() && !body.needs_any.iter().any(is_written) {
-            return Err(Refusal::of(block, &format!("has no {}", listed(&body.needs_any, "or"))));
+            return Err(MigrationError::of(
+                block,
+                ItemProblem::LacksAllOf { names: body.needs_any.clone() },
+            ));
         }
 
         let mut fragments = if body.variants.is_empty() {
@@ -166,7 +170,7 @@ impl<'a> Rewriter<'a> {
             })
             .collect();
         self.items(block, &body.items, &lenient)?;
-        Err(Refusal::of(block, "has contents that the migration does not cover"))
+        Err(MigrationError::of(block, ItemProblem::UnknownContents))
     }
 
     /// Rewrites the items in a block, each of which must be among the described ones.
@@ -179,7 +183,10 @@ impl<'a> Rewriter<'a> {
         let known: Vec<_> = common.iter().chain(of_variant).collect();
         let mut required = known.iter().filter(|item| item.is_required);
         if let Some(missing) = required.find(|item| !Setting::of(block, &item.name).is_written()) {
-            return Err(Refusal::of(block, &format!("has no `{}`", missing.name)));
+            return Err(MigrationError::of(
+                block,
+                ItemProblem::LacksItem { name: missing.name.clone() },
+            ));
         }
 
         let mut rest = inside_of(block).or_refuse(block)?;
@@ -188,7 +195,7 @@ impl<'a> Rewriter<'a> {
             let Item { change, is_required, .. } = known
                 .iter()
                 .find(|item| item.name == name_of(node))
-                .ok_or_else(|| Refusal::of(node, "has no place in the new form"))?;
+                .ok_or_else(|| MigrationError::of(node, ItemProblem::NoNewPlace))?;
             fragments.extend(self.item_from(
                 rest.start,
                 node,

@@ -1,8 +1,9 @@
 //! An attribute of a body, or all its blocks of one type, and its place in the text.
 
+use super::error::{Attempt, MigrationError};
 use super::fragment::indented;
-use super::refusal::{Attempt, Refusal};
 use crate::diagnostic::edit::Edit;
+use crate::diagnostic::refusal::ItemProblem;
 use crate::lint::comment_allows;
 use crate::schema::removal::removal_with_comments;
 use crate::source::text::{indent_at, line_break};
@@ -60,10 +61,7 @@ impl<'a> Setting<'a> {
                 .any(|comment| comment_allows(comment, lint))
         };
         match self.items.iter().find(is_suppressed) {
-            Some(item) => Err(Refusal::of(
-                *item,
-                "is allowed by a comment in one place, and all must change together",
-            )),
+            Some(item) => Err(MigrationError::of(*item, ItemProblem::PartlySuppressed)),
             None => Ok(()),
         }
     }

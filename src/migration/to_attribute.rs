@@ -1,14 +1,15 @@
 //! Rewrites blocks as the attribute that a schema has in their place: an object, or a list of objects. A
 //! `dynamic` block becomes a `for` expression.
 
+use super::error::{Attempt, MigrationError, OrRefuse};
 use super::in_place::{is_free_in, iterator_refusal, iterator_uses};
-use super::refusal::{Attempt, OrRefuse, Refusal};
 use super::rewriter::Rewriter;
 use super::setting::{
     Setting, comments_in, extent_with_comments, heading_of, inside_of, name_of,
     removals_with_headings, replacement,
 };
 use crate::diagnostic::edit::Edit;
+use crate::diagnostic::refusal::ItemProblem;
 use crate::providers::{Member, flag};
 use crate::span::Span;
 use crate::syntax::document::{Dynamic, Node};
@@ -36,23 +37,23 @@ impl Rewriter<'_> {
         setting: &Setting<'_>,
         member: &Member,
     ) -> Attempt<Vec<Edit>> {
-        let (first, others) = setting.items.split_first().ok_or(Refusal::NoMigration)?;
+        let (first, others) = setting.items.split_first().ok_or(MigrationError::NoMigration)?;
         let name = &member.name;
         if !takes_objects(member) || !setting.items.iter().any(|item| item.is_block()) {
-            return Err(Refusal::NoMigration);
+            return Err(MigrationError::NoMigration);
         }
         let as_attribute = setting.items.iter().copied().find(|item| !item.is_block());
         if let Some(attribute) = as_attribute.or(setting.parent.attribute(name)) {
-            return Err(Refusal::of(attribute, "is set as an attribute too"));
+            return Err(MigrationError::of(attribute, ItemProblem::AlsoSetAsAttribute));
         }
 
         let form = match (&*member.layers, others) {
             ([], []) => Form::Object,
             ([], [second, ..]) => {
-                return Err(Refusal::of(*second, "is repeated, and can only be one object"));
+                return Err(MigrationError::of(*second, ItemProblem::RepeatedBlock));
             }
             ([Collection::List | Collection::Set], _) => Form::List,
-            _ => return Err(Refusal::of(*first, "is neither an object nor a list of objects")),
+            _ => return Err(MigrationError::of(*first, ItemProblem::NotObjects)),
         };
         let code = if others.is_empty() && (form == Form::Object || first.is("dynamic")) {
             self.with_comments(
@@ -158,7 +159,7 @@ impl Rewriter<'_> {
         let definition = |item| {
             member
                 .get(&name_of(item))
-                .ok_or_else(|| Refusal::of(item, "has no place in the new form"))
+                .ok_or_else(|| MigrationError::of(item, ItemProblem::NoNewPlace))
         };
         let mut nested = BTreeMap::new();
         for item in block.items().iter() {

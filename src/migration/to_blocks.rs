@@ -1,7 +1,7 @@
 //! Rewrites an attribute as blocks: one for each of its elements, or one with its value.
 
+use super::error::{Attempt, OrRefuse};
 use super::in_place::check_not_set;
-use super::refusal::{Attempt, OrRefuse};
 use super::rewriter::Rewriter;
 use super::setting::{Setting, comments_in, extent_with_comments, removals, replacement};
 use crate::diagnostic::edit::Edit;

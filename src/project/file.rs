@@ -12,6 +12,7 @@ use crate::db::parent;
 use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::SkipCause;
+use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::lint::{Declaration, Filter, Level, add_from_unit, is_error, is_syntax_error};
 use crate::messages::{skipped_file, unknown_argument, unknown_attribute, unknown_symbol};
@@ -166,7 +167,7 @@ impl File {
     }
 
     /// Returns the diagnostic for a file that is not formatted, if the run checks that.
-    pub(super) fn unformatted(&self) -> Option<&Diagnostic> {
+    pub(super) fn unformatted(&self) -> Option<&FullDiagnostic> {
         if !self.is_checked_as_a_whole() {
             return None;
         }
@@ -193,8 +194,7 @@ impl File {
         let checked = self.checked()?;
         let Linted { report, directives, settings, .. } = &*checked.linted;
 
-        let mut found: Vec<_> =
-            report.diagnostics.iter().cloned().map(FullDiagnostic::from).collect();
+        let mut found = report.full_diagnostics();
         add_from_unit(&mut found, &checked.from_unit);
         superseded::restore_outside_of_run(&mut found, project);
         found.extend_from_slice(&self.obstacles);
@@ -222,16 +222,16 @@ impl File {
         let mut diagnostics: Vec<_> =
             found.into_iter().map(|found| (settings.levels.of(&found), found)).collect();
 
-        let obstacle = self.state.is_broken().then_some("the file has syntax errors");
+        let obstacle = self.state.is_broken().then_some(Refusal::SyntaxErrors);
         for (level, diagnostic) in &mut diagnostics {
             if !settings.allows_fix(diagnostic.lint, *level) {
-                diagnostic.withhold_fix("the configuration has `fix = false`");
+                diagnostic.withhold_fix(Refusal::TurnedOff);
             }
             self.limit_fix(diagnostic, checked, project);
             if diagnostic.fix.is_none()
                 && let Some(lint) = Declaration::named(diagnostic.lint)
             {
-                lint.explain_missing_fix(diagnostic, obstacle);
+                lint.explain_missing_fix(diagnostic, obstacle.clone());
             }
         }
         Some(FileDiagnostics {
@@ -252,46 +252,63 @@ impl File {
         // These keep the title of the fix as their help, which says all that there is to say.
         let text = &checked.linted.report.text;
         if suggests_other_thing(diagnostic, text) {
-            return diagnostic.set_reason_for_no_fix("the similar name may mean something else");
+            return diagnostic.refuse_fix_quietly(Refusal::DoubtfulSuggestion);
         }
         if matches!(self.purpose, Purpose::Link | Purpose::Affected(_)) {
-            return diagnostic.set_reason_for_no_fix("this path is not one of the files to fix");
+            return diagnostic.refuse_fix_quietly(Refusal::PathNotRequested);
+        }
+
+        if let Some(refusal) = self.why_not_fixed(diagnostic, checked, project) {
+            diagnostic.withhold_fix(refusal);
+        }
+    }
+
+    /// Returns the reason why the fix of a diagnostic must not be applied, if there is one.
+    fn why_not_fixed(
+        &self,
+        diagnostic: &FullDiagnostic,
+        checked: &CheckedFile,
+        project: &Project,
+    ) -> Option<Refusal> {
+        if self.purpose == Purpose::ReadOnly {
+            return Some(Refusal::SymlinkToOutside);
+        }
+        if self.purpose == Purpose::Dependency {
+            let directory = parent(&self.key);
+            if project.files.requested().any(|file| parent(&file.key) == directory) {
+                return Some(Refusal::ExcludedFile);
+            }
+            let directory =
+                project.workspace.files().shown_directory(directory).display().to_string();
+            return Some(Refusal::DirectoryNotRequested { directory });
+        }
+
+        if self.is_generated() {
+            return Some(Refusal::MarkedAsGenerated);
+        }
+        if checked.is_pinned {
+            return Some(Refusal::PinnedByHash);
+        }
+        if checked.linted.template.is_some() {
+            return Some(Refusal::Placeholders);
         }
 
         let is_writable = |path| {
-            let Some(at) = project.position(path) else { return false };
-            project.files[at].purpose == Purpose::Requested && !project.files[at].is_generated()
+            let Some(position) = project.position(path) else { return false };
+            let file = &project.files[position];
+            file.purpose == Purpose::Requested && !file.is_generated()
         };
         let mut edited = diagnostic.other_edits().iter().map(|other| &*other.file.path);
-        let other = edited.find(|path| !is_writable(path));
-        let reason = if self.purpose == Purpose::ReadOnly {
-            "the file is a symlink that leaves the checked directories".to_owned()
-        } else if self.purpose == Purpose::Dependency
-            && project.files.requested().any(|file| parent(&file.key) == parent(&self.key))
-        {
-            "the file is excluded or ignored; add it to the paths".to_owned()
-        } else if self.purpose == Purpose::Dependency {
-            let directory = project.workspace.files().shown_directory(parent(&self.key));
-            format!("the file is not in the run; add `{}` to the paths", directory.display())
-        } else if self.is_generated() {
-            "the file is marked as generated".to_owned()
-        } else if checked.is_pinned {
-            "a hash pins the text of the file".to_owned()
-        } else if checked.linted.template.is_some() {
-            format!("the file {}", SkipCause::Placeholders)
-        } else if let Some(other) = other {
-            format!(
-                "`{}` has to change with it, and is not one of the files to fix",
-                other.display()
-            )
-        } else if !self.rejected_fixes.is_empty()
-            && let Some(error) = self.rejected_fixes.get(&FixId::of(diagnostic, text))
-        {
-            format!("it would cause an error: {error}")
-        } else {
-            return;
-        };
-        diagnostic.withhold_fix(&reason);
+        if let Some(other) = edited.find(|path| !is_writable(path)) {
+            return Some(Refusal::OtherFileNotRequested { path: other.display().to_string() });
+        }
+
+        // The id of a fix is costly, and fixes are rarely rejected.
+        if self.rejected_fixes.is_empty() {
+            return None;
+        }
+        let error = self.rejected_fixes.get(&FixId::of(diagnostic, &checked.linted.report.text))?;
+        Some(Refusal::CausesError { error: error.clone() })
     }
 
     /// Returns the `skipped-file` diagnostic, if it is reported.

@@ -309,7 +309,7 @@ pub(super) fn check_formatting(
     style: Style,
     omissions: &mut Omissions,
     files: Files<'_>,
-) -> Option<Box<Diagnostic>> {
+) -> Option<Box<FullDiagnostic>> {
     thread_local! {
         static FORMATTER: RefCell<Formatter> = RefCell::default();
     }

@@ -49,7 +49,7 @@ pub(crate) fn abridge<'a>(
     let mut unformatted = Vec::new();
     for report in reports.iter_mut() {
         let about_format =
-            report.diagnostics.extract_if(.., |(_, found)| unformatted::is_fixable(found));
+            report.diagnostics.extract_if(.., |(_, found)| found.is_fixed_by_formatting());
         unformatted.extend(about_format.map(|_| report.path));
 
         let is_folded = |(level, found): &mut (Level, FullDiagnostic)| {

@@ -9,6 +9,7 @@ use crate::diagnostic::omission::Omission;
 use crate::lint::Level;
 use crate::source::text::LineIndex;
 use crate::span::Span;
+use crate::text::on_one_line;
 use serde::Serialize;
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
@@ -63,7 +64,7 @@ struct JsonDiagnostic<'a> {
     help: Option<&'a str>,
     fix: Option<JsonFix<'a>>,
     /// The reason why a fix is withheld.
-    no_fix: Option<&'a str>,
+    no_fix: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -124,7 +125,7 @@ fn json_diagnostic<'a>(
         help: diagnostic.help.as_deref(),
         fix: json_fix(path, index, lines, diagnostic),
         environments: diagnostic.environments(),
-        no_fix: diagnostic.reason_for_no_fix(),
+        no_fix: diagnostic.refusal().map(|refusal| on_one_line(refusal.to_string())),
     }
 }
 

@@ -1,7 +1,8 @@
 //! Number of diagnostics in a run, and the summary line.
 
+use crate::diagnostic::Level;
 use crate::diagnostic::edit::Safety;
-use crate::diagnostic::{Diagnostic, Level};
+use crate::diagnostic::full::FullDiagnostic;
 use std::fmt;
 use std::ops::AddAssign;
 
@@ -20,13 +21,13 @@ pub struct Counts {
 
 impl Counts {
     /// Counts one diagnostic.
-    pub(crate) fn of(level: Level, diagnostic: &Diagnostic) -> Self {
+    pub(crate) fn of(level: Level, diagnostic: &FullDiagnostic) -> Self {
         let safety = diagnostic.fix.as_ref().map(|fix| fix.safety);
         Self {
             errors: usize::from(level == Level::Deny),
             warnings: usize::from(level == Level::Warn),
             fixable: usize::from(
-                safety == Some(Safety::Safe) || super::unformatted::is_fixable(diagnostic),
+                safety == Some(Safety::Safe) || diagnostic.is_fixed_by_formatting(),
             ),
             unsafely_fixable: usize::from(safety == Some(Safety::Unsafe)),
         }

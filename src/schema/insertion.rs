@@ -1,6 +1,7 @@
 //! The edits that add an item to a block, or to the object in an attribute.
 
 use crate::diagnostic::edit::Edit;
+use crate::diagnostic::refusal::{OrRefusal, Refusal};
 use crate::source::text::{indent_at, line_break};
 use crate::span::Span;
 use crate::syntax::document::{Document, Node};
@@ -25,14 +26,22 @@ pub(crate) fn insert_into(
     parent: Node<'_>,
     code: &str,
     position: Position,
-) -> Result<Vec<Edit>, &'static str> {
-    const FORM: &str = "the code is in JSON, or has a layout that the fix does not cover";
-
-    let Document::Native { text, tokens, .. } = parent.document() else { return Err(FORM) };
+) -> OrRefusal<Vec<Edit>> {
+    let Document::Native { text, tokens, .. } = parent.document() else {
+        return Err(Refusal::UnusualLayout);
+    };
     let index_at = |offset| tokens.partition_point(|token| token.span.start < offset);
     let own = &tokens[index_at(parent.extent().start)..index_at(parent.extent().end)];
-    let open = own.iter().find(|token| token.kind == TokenKind::OpenBrace).ok_or(FORM)?.span;
-    let close = own.last().filter(|token| token.kind == TokenKind::CloseBrace).ok_or(FORM)?.span;
+    let open = own
+        .iter()
+        .find(|token| token.kind == TokenKind::OpenBrace)
+        .ok_or(Refusal::UnusualLayout)?
+        .span;
+    let close = own
+        .last()
+        .filter(|token| token.kind == TokenKind::CloseBrace)
+        .ok_or(Refusal::UnusualLayout)?
+        .span;
 
     let inside = &tokens[index_at(open.end)..index_at(close.start)];
     let first = inside.iter().find(|token| !is_trivia(token.kind));
@@ -52,7 +61,8 @@ pub(crate) fn insert_into(
             Position::Last => close.start,
         };
         let gap = tokens[..index_at(next)].iter().rev().take_while(|token| is_trivia(token.kind));
-        let line_end = gap.filter(|token| token.kind.ends_line()).last().ok_or(FORM)?;
+        let line_end =
+            gap.filter(|token| token.kind.ends_line()).last().ok_or(Refusal::UnusualLayout)?;
         return Ok(vec![Edit::insert(line_end.span.end as usize, lines)]);
     }
 
@@ -64,7 +74,7 @@ pub(crate) fn insert_into(
         )]);
     };
     if is_trivia(first.kind) || is_trivia(last.kind) {
-        return Err(FORM);
+        return Err(Refusal::UnusualLayout);
     }
     let (above, below) =
         if matches!(position, Position::Last) { ("", &*lines) } else { (&*lines, "") };

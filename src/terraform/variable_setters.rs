@@ -11,6 +11,7 @@ use super::model::{
 };
 use super::scripts::Scripts;
 use crate::db::{Derived, Files, Listing};
+use crate::diagnostic::refusal::VariableSetter;
 use crate::languages::{FileType, Semantics};
 use crate::syntax::comments::without_comments;
 use crate::text::find_word;
@@ -49,18 +50,18 @@ impl<'a> VariableSetters<'a> {
         Self { directory, files, is_called, arguments, unread_texts, assignments, scripts }
     }
 
-    /// Returns what in the repository may set the variable `name`, such as "a script".
-    pub(crate) fn setter_of(&self, name: &str) -> Option<&'static str> {
+    /// Returns what in the repository may set the variable `name`.
+    pub(crate) fn setter_of(&self, name: &str) -> Option<VariableSetter> {
         if self.arguments.0.contains(name) {
-            Some("a caller")
+            Some(VariableSetter::Caller)
         } else if self.may_set_in_code(name) {
-            Some("a file of values, a test or other code")
+            Some(VariableSetter::Code)
         } else if self.scripts.may_need(name) {
-            Some("a script")
+            Some(VariableSetter::Script)
         } else {
             orchestrator(self.files)
                 .may_set_variable(self.directory, name, self.files)
-                .then_some("Terragrunt")
+                .then_some(VariableSetter::Terragrunt)
         }
     }
 

@@ -293,7 +293,12 @@ fn upgraded(code: &str, old: &Upgrade, new: &Upgrade, migration: &Migration) -> 
     let mut project =
         Project::in_memory(texts, Overrides { threads: 1, ..Overrides::default() }).unwrap();
     project.load_providers(Options { upgrades: vec![new.clone()], ..Options::default() }).unwrap();
-    project.upgrade(false).fixes.changes.pop().map(|change| change.after.text)
+    project
+        .upgrade(crate::project::upgrade::Constraints::Keep)
+        .fixes
+        .changes
+        .pop()
+        .map(|change| change.after.text)
 }
 
 /// Returns the items of a block, as the judge takes them.

@@ -2,10 +2,11 @@
 
 use super::{Fixer, Target};
 use crate::diagnostic::edit::Edit;
+use crate::diagnostic::refusal::{ItemProblem, MigrationRefusal};
 use crate::lint_files::migrations::{Change, Migration};
 use crate::messages::{invalid_value, wrong_type};
+use crate::migration::error::{Attempt, MigrationError};
 use crate::migration::own::holds;
-use crate::migration::refusal::{Attempt, Refusal};
 use crate::migration::rewriter::{Rewriter, Rule};
 use crate::migration::setting::Setting;
 use crate::migration::to_attribute::takes_objects;
@@ -40,7 +41,7 @@ impl<'a> Fixer<'a> {
         };
 
         let mut migrations: Vec<_> = own.copied().into_iter().filter(is_for_lint).collect();
-        let mut refusal = Refusal::NoMigration;
+        let mut refusal = MigrationError::NoMigration;
         for migration in target.built_in.iter().copied().filter(is_for_lint) {
             match self.check_applies(target, setting, migration) {
                 Ok(()) => migrations.push(migration),
@@ -62,10 +63,7 @@ impl<'a> Fixer<'a> {
         if !holds(migration.resource_condition.as_ref(), target.block, definition, module)
             || !holds(migration.condition.as_ref(), setting.parent, target.parent_member(), module)
         {
-            return Err(Refusal::of(
-                setting.items[0],
-                "is only migrated with certain values in its block, and these are not known to be set",
-            ));
+            return Err(MigrationError::of(setting.items[0], ItemProblem::ConditionNotMet));
         }
         self.check_available(target, migration)
     }
@@ -100,7 +98,7 @@ impl<'a> Fixer<'a> {
             return Ok(rewrites);
         }
         // The first migration is the usual one, so its reason is the most useful.
-        Err(rewrite(rest, migrations[0]).err().unwrap_or_else(Refusal::overlap))
+        Err(rewrite(rest, migrations[0]).err().unwrap_or_else(MigrationError::overlap))
     }
 
     /// Returns the edits of one setting, if the provider accepts the result.
@@ -116,10 +114,7 @@ impl<'a> Fixer<'a> {
             // A path leads into a block, which a call cannot have.
             let is_nested = change.paths(&setting.name).iter().any(|path| path.contains('.'));
             if is_nested && target.block.is("module") {
-                return Err(Refusal::of(
-                    first,
-                    "would move into a block, which a `module` block cannot have",
-                ));
+                return Err(MigrationError::of(first, ItemProblem::BlockInModuleCall));
             }
             return rewriter.in_place(setting, Rule { change, is_required: false });
         };
@@ -127,25 +122,24 @@ impl<'a> Fixer<'a> {
         if let Some(key) = &migration.unique
             && self.has_equal_keys(setting, key)
         {
-            return Err(Refusal::of(
-                first,
-                &format!("has one `{key}` twice, and the order would start to matter"),
-            ));
+            return Err(MigrationError::of(first, ItemProblem::RepeatedKey { key: key.clone() }));
         }
         for path in change.paths(&setting.name) {
             let member = path
                 .split('.')
                 .try_fold(parent, |member, name| member.get(name).map(Arc::as_ref))
                 .ok_or_else(|| {
-                    Refusal::new(format!("this version of the provider has no `{path}`"))
+                    MigrationError::new(MigrationRefusal::MissingInProvider {
+                        name: path.to_string(),
+                    })
                 })?;
             if first.is_block() && takes_objects(member) {
                 return rewriter.to_attribute(setting, member);
             }
             if !self.accepts(target, member, setting, change) {
-                return Err(Refusal::of(
+                return Err(MigrationError::of(
                     first,
-                    &format!("may have a value that `{path}` does not take"),
+                    ItemProblem::RejectedByNewName { path: path.to_string() },
                 ));
             }
         }

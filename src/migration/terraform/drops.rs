@@ -2,8 +2,9 @@
 
 use super::{Fixer, Target};
 use crate::diagnostic::edit::Edit;
+use crate::diagnostic::refusal::ItemProblem;
 use crate::lint_files::migrations::{Change, Destination};
-use crate::migration::refusal::{Attempt, Refusal};
+use crate::migration::error::{Attempt, MigrationError};
 use crate::migration::rewriter::{Rewriter, Rule};
 use crate::migration::setting::Setting;
 use crate::sort;
@@ -30,9 +31,9 @@ impl<'a> Fixer<'a> {
             if resources.is_empty()
                 || !resources.iter().all(|resource| self.agrees_with(argument, resource))
             {
-                return Err(Refusal::of(
+                return Err(MigrationError::of(
                     argument,
-                    &format!("is not known to be that of the resource in `{}`", setting.name),
+                    ItemProblem::NotOfSameResource { argument: setting.name.clone() },
                 ));
             }
 

@@ -5,8 +5,9 @@ use super::Fixer;
 use super::patch::Edits;
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::edit::Edit;
+use crate::diagnostic::refusal::{MigrationRefusal, TestProblem};
 use crate::languages::{FileType, Semantics};
-use crate::migration::refusal::{Attempt, Refusal};
+use crate::migration::error::{Attempt, MigrationError};
 use crate::migration::setting::line_start;
 use crate::source::text::{indent_at, line_break};
 use crate::syntax::document::{Items, Node, ValueTree};
@@ -51,9 +52,9 @@ pub(super) struct TestFile {
 
 impl TestFile {
     /// Returns a refusal that is due to this file, which may not be one of the module.
-    fn refusal(&self, predicate: &str) -> Refusal {
+    fn refusal(&self, problem: TestProblem) -> MigrationError {
         let name = self.path.file_name().unwrap_or_default().display();
-        Refusal::new(format!("the test `{name}` {predicate}"))
+        MigrationError::new(MigrationRefusal::Test { file_name: name.to_string(), problem })
     }
 }
 
@@ -82,7 +83,7 @@ impl Fixer<'_> {
             self.test_files.get_or_init(|| self.find_test_files()).iter().filter(is_foreign);
         if let Some(file) = foreign.find(|file| find_word(&file.parsed.text, &reference).is_some())
         {
-            return Err(file.refusal(&format!("in another directory reads `{reference}`")));
+            return Err(file.refusal(TestProblem::ReadsFromOtherDirectory { reference }));
         }
 
         let mut all = Edits::new();
@@ -94,8 +95,7 @@ impl Fixer<'_> {
             let edits = values
                 .tree()
                 .and_then(|tree| mock.rename_key(&tree, tree.expression(), path, new_name));
-            let edits =
-                edits.ok_or_else(|| mock.file.refusal("has a mock whose values are not clear"))?;
+            let edits = edits.ok_or_else(|| mock.file.refusal(TestProblem::UnclearMock))?;
             mock.add_edits(&mut all, edits)?;
         }
         Ok(all)
@@ -110,7 +110,7 @@ impl Fixer<'_> {
         let mut all = Edits::new();
         for mock in self.mocks(source)? {
             if mock.is_shared {
-                return Err(mock.file.refusal("has a mock that other data sources may need"));
+                return Err(mock.file.refusal(TestProblem::SharedMock));
             }
             if let Some(label) = mock.block.label() {
                 let span = mock.block.document().without_quotes(label.span);
@@ -135,7 +135,7 @@ impl Fixer<'_> {
 
         let mut mocks = Vec::new();
         for file in self.test_files.get_or_init(|| self.find_test_files()) {
-            let unreadable = || file.refusal("may have a mock that cannot be read");
+            let unreadable = || file.refusal(TestProblem::UnreadableMock);
             // A test that is encrypted as a whole has no code to search.
             if file.parsed.valid_document().is_none() && !file.parsed.text.contains('{') {
                 return Err(unreadable());
@@ -287,7 +287,7 @@ impl Mock<'_> {
             return Ok(());
         }
         if !is_written_by_hand(self.block.document()) {
-            return Err(self.file.refusal("has a mock, and is generated"));
+            return Err(self.file.refusal(TestProblem::GeneratedMock));
         }
         all.entry(self.file.path.clone()).or_default().extend(edits);
         Ok(())

@@ -13,11 +13,12 @@ mod split;
 mod uses;
 mod versions;
 
+use super::error::{Attempt, MigrationError};
 use super::own::{Match, matches_in, own_matches};
-use super::refusal::{Attempt, REPEATED, Refusal};
 use super::setting::Setting;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::{FullDiagnostic, Subject, UnitDiagnostic};
+use crate::diagnostic::refusal::MigrationRefusal;
 use crate::id::FileId;
 use crate::lint_files::migrations::{Migration, of_provider};
 use crate::messages::{deprecated_attribute, deprecated_block};
@@ -82,13 +83,20 @@ pub(crate) fn is_fixable_block(declaration: &Declaration, context: &ModuleContex
 fn check_only_definition(declaration: &Declaration, context: &ModuleContext<'_>) -> Attempt<()> {
     let address = &declaration.symbol.address;
     if let Some(other) = declaration.overrides.first() {
-        return Err(Refusal::at((other.file, other.span), format!("`{address}` has an override")));
+        return Err(MigrationError::at(
+            (other.file, other.span),
+            MigrationRefusal::Overridden { address: address.to_string() },
+        ));
     }
     if !declaration.alternatives.is_empty() {
-        return Err(Refusal::new(format!("`{address}` has several definitions")));
+        return Err(MigrationError::new(MigrationRefusal::SeveralDefinitions {
+            address: address.to_string(),
+        }));
     }
     if context.module.absence(declaration.symbol.name()) == Absence::Unlikely {
-        return Err(Refusal::new(format!("a file that cannot be read mentions `{address}`")));
+        return Err(MigrationError::new(MigrationRefusal::MentionedInBrokenFile {
+            address: address.to_string(),
+        }));
     }
     Ok(())
 }
@@ -122,12 +130,14 @@ fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic
         let (patch, copies) = patches.entry(subject).or_insert_with(|| (fixer.patch(&target), 0));
         *copies += 1;
         let result = match patch {
-            Ok(Patch::Together { .. }) if *copies > MAX_COPIES => Err(Refusal::new(REPEATED)),
+            Ok(Patch::Together { .. }) if *copies > MAX_COPIES => {
+                Err(MigrationError::new(MigrationRefusal::FixedByEarlierDiagnostic))
+            }
             Ok(patch) => fixer.set_fix(patch, *file, diagnostic),
-            Err(refusal) => Err(refusal.clone()),
+            Err(error) => Err(error.clone()),
         };
-        if let Err(refusal) = result {
-            fixer.explain(&refusal, &target, *file, diagnostic);
+        if let Err(error) = result {
+            fixer.explain(&error, &target, *file, diagnostic);
         }
         fixer.record_needed_release(&target, diagnostic);
     }
@@ -276,7 +286,7 @@ impl<'a> Fixer<'a> {
     /// Tells a person what to do about a diagnostic in `file`, and why that is not done for them.
     fn explain(
         &self,
-        refusal: &Refusal,
+        error: &MigrationError,
         target: &Target<'_>,
         file: FileId,
         diagnostic: &mut FullDiagnostic,
@@ -296,9 +306,12 @@ impl<'a> Fixer<'a> {
 
         // An unknown name or a wrong type is usually a typo, for which nobody expects a migration.
         let is_expected = target.is_deprecated() && diagnostic.help.is_none();
-        if diagnostic.fix.is_none() && (is_expected || !matches!(refusal, Refusal::NoMigration)) {
-            refusal
-                .explain(diagnostic, file, |other, span| self.context.location(other, span, file));
+        if diagnostic.fix.is_none()
+            && (is_expected || !matches!(error, MigrationError::NoMigration))
+        {
+            let locate = |other, span| self.context.location(other, span, file);
+            error.add_place(diagnostic.text_mut(), file, locate);
+            diagnostic.refuse_fix(error.refusal());
         }
     }
 

@@ -5,7 +5,8 @@
 
 use super::links;
 use super::split::Split;
-use crate::migration::refusal::{Attempt, Refusal};
+use crate::diagnostic::refusal::MigrationRefusal;
+use crate::migration::error::{Attempt, MigrationError};
 use crate::migration::setting::Setting;
 use crate::terraform::model::{Declaration, SymbolKind, callers};
 use crate::terraform::pass::ModuleContext;
@@ -49,11 +50,9 @@ impl<'a> Dependents<'a> {
     /// Refuses if anything that waits for the old resource may need the setting.
     pub(super) fn check_order(&self, split: Split<'_>) -> Attempt<()> {
         let Some(user) = self.first_in_need(split) else { return Ok(()) };
-        let reason = format!(
-            "`{}` may need the setting, and would not wait for the new resource",
-            user.symbol.address
-        );
-        Err(Refusal::at((user.file, user.header), reason))
+        let reason =
+            MigrationRefusal::DependentWouldNotWait { address: user.symbol.address.to_string() };
+        Err(MigrationError::at((user.file, user.header), reason))
     }
 
     fn first_in_need<'s>(&'s self, split: Split<'s>) -> Option<&'s Declaration> {

@@ -4,17 +4,17 @@ use super::choice::Rewrite;
 use super::{Fixer, Target, check_only_definition};
 use crate::diagnostic::edit::{Edit, are_disjoint};
 use crate::diagnostic::full::FileEdits;
+use crate::diagnostic::refusal::{MigrationRefusal, Refusal};
 use crate::id::FileId;
 use crate::lint_files::migrations::Migration;
+use crate::migration::error::{Attempt, MigrationError, OrRefuse};
 use crate::migration::in_place::title;
-use crate::migration::refusal::{Attempt, OrRefuse, Refusal};
 use crate::migration::rewriter::{Rewriter, Rule};
 use crate::migration::setting::Setting;
 use crate::migration::to_attribute::takes_objects;
 use crate::providers::Kind;
 use crate::span::Span;
 use crate::terraform::model::{Declaration, SymbolKind};
-use crate::terraform::pass::NOT_BY_HAND;
 use crate::types::Collection;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -42,9 +42,9 @@ impl<'a> Fixer<'a> {
     pub(super) fn patch(&self, target: &Target<'a>) -> Attempt<Patch> {
         if target.block.is_json() {
             return Err(if target.built_in.is_empty() {
-                Refusal::NoMigration
+                MigrationError::NoMigration
             } else {
-                Refusal::new(NOT_BY_HAND)
+                MigrationError::new(Refusal::NotWrittenByHand)
             });
         }
 
@@ -81,7 +81,9 @@ impl<'a> Fixer<'a> {
                 .and_then(|migrations| self.rewrite_with_any(target, setting, &migrations))
             {
                 Ok(more) => rewrites.extend(more),
-                Err(other) => refusal = Some(refusal.unwrap_or(Refusal::NoMigration).or(other)),
+                Err(other) => {
+                    refusal = Some(refusal.unwrap_or(MigrationError::NoMigration).or(other));
+                }
             }
         }
 
@@ -100,7 +102,7 @@ impl<'a> Fixer<'a> {
         &self,
         target: &Target<'a>,
         rewrites: Vec<Rewrite<'_>>,
-        refusal: Option<Refusal>,
+        refusal: Option<MigrationError>,
     ) -> Attempt<Patch> {
         let first = rewrites[0].migration;
         let mut all = self.edits_of_uses(target, first)?;
@@ -109,11 +111,9 @@ impl<'a> Fixer<'a> {
         let is_uniform =
             refusal.is_none() && rewrites.iter().all(|other| other.migration.name == first.name);
         if !is_uniform && !all.is_empty() {
-            let reason = format!(
-                "`{}` is read, and its blocks would change in different ways",
-                target.name()
-            );
-            return Err(refusal.unwrap_or_else(|| Refusal::new(reason)));
+            let reason =
+                MigrationRefusal::BlocksChangeDifferently { name: target.name().to_owned() };
+            return Err(refusal.unwrap_or_else(|| MigrationError::new(reason)));
         }
 
         self.add_edits(
@@ -130,8 +130,8 @@ impl<'a> Fixer<'a> {
 
     /// Returns the patch for blocks that are an attribute in the schema. That needs no migration.
     fn patch_from_schema(&self, target: &Target<'a>, settings: &[Setting<'a>]) -> Attempt<Patch> {
-        let parent = target.parent_member().ok_or(Refusal::NoMigration)?;
-        let member = parent.get(target.name()).ok_or(Refusal::NoMigration)?;
+        let parent = target.parent_member().ok_or(MigrationError::NoMigration)?;
+        let member = parent.get(target.name()).ok_or(MigrationError::NoMigration)?;
         let rewriter = Rewriter::new(target.block, Some(self.context));
 
         let mut all = Edits::new();
@@ -144,12 +144,12 @@ impl<'a> Fixer<'a> {
     /// Returns the patch for an attribute that is only read.
     fn patch_references(&self, target: &Target<'a>) -> Attempt<Patch> {
         let has_migration = !target.built_in.is_empty();
-        let resource = target.resource().filter(|_| has_migration).ok_or(Refusal::NoMigration)?;
+        let resource =
+            target.resource().filter(|_| has_migration).ok_or(MigrationError::NoMigration)?;
         let no_new_name = || {
-            Refusal::new(format!(
-                "no attribute of this resource has the value of `{}`",
-                target.name()
-            ))
+            MigrationError::new(MigrationRefusal::NoEquivalentAttribute {
+                name: target.name().to_owned(),
+            })
         };
 
         let is_plain = |row: &&Migration| row.condition.is_none() && row.companion.is_none();
@@ -180,7 +180,7 @@ impl<'a> Fixer<'a> {
         target: &Target<'a>,
         migrations: impl Iterator<Item = &'a Migration>,
     ) -> Attempt<&'a Migration> {
-        let mut refusal = Refusal::NoMigration;
+        let mut refusal = MigrationError::NoMigration;
         for migration in migrations {
             match self.check_available(target, migration) {
                 Ok(()) => return Ok(migration),
@@ -211,15 +211,19 @@ impl<'a> Fixer<'a> {
 
         let mut all = self.edits_of_mocks(resource, &target.path, new_name.unwrap_or_default())?;
         if !all.is_empty() && (!change.keeps_value() || new_name.is_none()) {
-            return Err(Refusal::new(format!("a mock in a test sets `{name}`")));
+            return Err(MigrationError::new(MigrationRefusal::SetByMock { name: name.to_owned() }));
         }
 
         let references = self.references(resource, &target.path)?;
         for place @ (file, span) in
             references.into_iter().chain(self.ignored_changes(resource, &target.path))
         {
-            let new_name = new_name
-                .ok_or_else(|| Refusal::at(place, format!("`ignore_changes` names `{name}`")))?;
+            let new_name = new_name.ok_or_else(|| {
+                MigrationError::at(
+                    place,
+                    MigrationRefusal::InIgnoreChanges { name: name.to_owned() },
+                )
+            })?;
             self.add_edits(&mut all, file, [Edit::replace(span, new_name)])?;
         }
         Ok(all)
@@ -227,10 +231,10 @@ impl<'a> Fixer<'a> {
 
     /// Returns the patch for the type of a data source.
     fn rename_type(&self, target: &Target<'a>) -> Attempt<Patch> {
-        let source = target.resource().ok_or(Refusal::NoMigration)?;
+        let source = target.resource().ok_or(MigrationError::NoMigration)?;
         let migration = self.first_available(target, target.built_in.iter().copied())?;
-        let old_type = source.symbol.type_name().ok_or(Refusal::NoMigration)?;
-        let new_type = migration.replacement(old_type).ok_or(Refusal::NoMigration)?;
+        let old_type = source.symbol.type_name().ok_or(MigrationError::NoMigration)?;
+        let new_type = migration.replacement(old_type).ok_or(MigrationError::NoMigration)?;
         self.check_new_type(source, &new_type)?;
 
         let mut all = self.edits_of_mocked_type(source, &new_type)?;
@@ -269,7 +273,8 @@ impl<'a> Fixer<'a> {
         }
 
         // A set is sorted and can be a `for_each`, so the references must still get one.
-        let schema_fit = self.context.typing().schema_fit(source).ok_or(Refusal::NoMigration)?;
+        let schema_fit =
+            self.context.typing().schema_fit(source).ok_or(MigrationError::NoMigration)?;
         let current = target.schema.map(|schema| Arc::clone(schema.member));
         let old = current.or_else(|| schema_fit.former(&target.schema_path()));
         let (old, new) =
@@ -289,20 +294,22 @@ impl<'a> Fixer<'a> {
 
     fn check_new_type(&self, source: &Declaration, new_type: &str) -> Attempt<()> {
         if source.symbol.kind != SymbolKind::Data {
-            return Err(Refusal::new("a resource with another type would be created anew"));
+            return Err(MigrationError::new(MigrationRefusal::WouldBeReplaced));
         }
 
         let schema_fit = self.context.typing().schema_fit(source);
         if schema_fit
             .is_none_or(|schema_fit| schema_fit.provider.get(Kind::Data, new_type).is_none())
         {
-            return Err(Refusal::new(format!("this version of the provider has no `{new_type}`")));
+            return Err(MigrationError::new(MigrationRefusal::MissingInProvider {
+                name: new_type.to_owned(),
+            }));
         }
 
         match self.context.module.named(SymbolKind::Data, &[new_type, source.symbol.name()]) {
-            Some(other) => Err(Refusal::at(
+            Some(other) => Err(MigrationError::at(
                 (other.file, other.header),
-                format!("`{}` exists already", other.symbol.address),
+                MigrationRefusal::AddressDefined { address: other.symbol.address.to_string() },
             )),
             None => Ok(()),
         }
@@ -312,7 +319,7 @@ impl<'a> Fixer<'a> {
     pub(super) fn check_rewritable(&self, file: FileId, span: Span) -> Attempt<()> {
         self.context
             .why_not_rewritable(file)
-            .map_or(Ok(()), |reason| Err(Refusal::at((file, span), reason)))
+            .map_or(Ok(()), |reason| Err(MigrationError::at((file, span), reason)))
     }
 
     /// Adds edits in a file of the module.
@@ -336,7 +343,7 @@ impl<'a> Fixer<'a> {
         let mut files = Vec::new();
         for (path, edits) in all {
             if !are_disjoint(&edits) {
-                return Err(Refusal::overlap());
+                return Err(MigrationError::overlap());
             }
             files.push(Arc::new(FileEdits { file: self.context.files().get(&path), edits }));
         }

@@ -4,11 +4,12 @@
 use super::patch::{Edits, Patch};
 use super::{Fixer, Target};
 use crate::diagnostic::edit::Edit;
+use crate::diagnostic::refusal::{ItemProblem, MigrationRefusal};
 use crate::id::Id;
 use crate::lint_files::migrations::{self, Companion, Destination, Migration};
+use crate::migration::error::{Attempt, MigrationError, OrRefuse};
 use crate::migration::fragment::{Fragment, indented};
 use crate::migration::in_place::check_not_set;
-use crate::migration::refusal::{Attempt, OrRefuse, Refusal};
 use crate::migration::rewriter::{Rewriter, Rule};
 use crate::migration::setting::{Setting, extent_with_comments, name_of, removals};
 use crate::span::Span;
@@ -32,7 +33,7 @@ impl<'a> Fixer<'a> {
         let (Some(resource), Some(schema), Some(companion)) =
             (target.resource(), target.schema, &migration.companion)
         else {
-            return Err(Refusal::NoMigration);
+            return Err(MigrationError::NoMigration);
         };
         let split = Split { resource, block: target.block, companion };
         let rewriter = Rewriter::new(split.block, Some(self.context));
@@ -55,10 +56,7 @@ impl<'a> Fixer<'a> {
             items.push(item);
 
             if item.is("dynamic") {
-                return Err(Refusal::of(
-                    item,
-                    "is a `dynamic` block, and the new resource cannot be empty",
-                ));
+                return Err(MigrationError::of(item, ItemProblem::DynamicBlock));
             }
             self.check_unused(split, name, sibling)?;
         }
@@ -93,7 +91,7 @@ impl<'a> Fixer<'a> {
         if let Some(list) = self.context.lifecycle(split.resource, "ignore_changes")
             && may_cover(list, &name)
         {
-            return Err(Refusal::of(list, &format!("covers `{name}`")));
+            return Err(MigrationError::of(list, ItemProblem::Covers { name: name.clone() }));
         }
         self.check_not_read(split.resource, &[name])?;
         let mut paths = migration.derived.chunks(1);
@@ -107,23 +105,26 @@ impl<'a> Fixer<'a> {
 
         let address = split.address();
         if let Some(other) = self.context.module.symbol(&address) {
-            return Err(Refusal::at(
+            return Err(MigrationError::at(
                 (other.file, other.header),
-                format!("`{address}` exists already"),
+                MigrationRefusal::AddressDefined { address },
             ));
         }
         if let Some((file, found)) =
             self.context.references().all().find(|(_, found)| *found.symbol.address == address)
         {
-            return Err(Refusal::at((file, found.span), format!("the name `{address}` is in use")));
+            return Err(MigrationError::at(
+                (file, found.span),
+                MigrationRefusal::AddressInUse { address },
+            ));
         }
 
         // Unlike dependencies, links include those by name, such as `bucket = "logs"`.
         let mut linked_types = [resource_type].into_iter().chain(not_with).chain(needed_by);
         match linked_types.find(|linked| self.links.may_include(linked, split, self.context)) {
-            Some(linked) => {
-                Err(Refusal::new(format!("a resource of type `{linked}` may belong to this one")))
-            }
+            Some(linked) => Err(MigrationError::new(MigrationRefusal::CompanionMayExist {
+                resource_type: linked.clone(),
+            })),
             None => Ok(()),
         }
     }

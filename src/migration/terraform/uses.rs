@@ -2,9 +2,10 @@
 
 use super::Fixer;
 use crate::db::{Files, ParsedFile};
+use crate::diagnostic::refusal::MigrationRefusal;
 use crate::id::{DeclarationId, FileId};
 use crate::languages::FileType;
-use crate::migration::refusal::{Attempt, OrRefuse, Refusal};
+use crate::migration::error::{Attempt, MigrationError, OrRefuse};
 use crate::migration::setting::selections_in;
 use crate::span::{Name, Span};
 use crate::syntax::document::Node;
@@ -74,9 +75,12 @@ impl Fixer<'_> {
             && self.may_select_indirectly(resource, name)
         {
             let address = &resource.symbol.address;
-            return Err(Refusal::at(
+            return Err(MigrationError::at(
                 place,
-                format!("`{address}` is passed on as a whole, and `{name}` may be read from that"),
+                MigrationRefusal::PassedAsWhole {
+                    address: address.to_string(),
+                    name: name.clone(),
+                },
             ));
         }
         self.in_own_module(places)
@@ -102,9 +106,9 @@ impl Fixer<'_> {
                 let span = root.span.to(last.span);
                 let written = &self.context.sources().text(*file)[span.range()];
                 if written.contains(['*', '(']) || !written.ends_with(&format!(".{name}")) {
-                    return Err(Refusal::at(
+                    return Err(MigrationError::at(
                         (*file, span),
-                        format!("`{name}` is read in a form that the migration does not cover"),
+                        MigrationRefusal::ReadInUnusualForm { name: name.to_owned() },
                     ));
                 }
                 spans.push((*file, span));
@@ -116,9 +120,9 @@ impl Fixer<'_> {
     /// Refuses if the attribute at `path` may be read.
     pub(super) fn check_not_read(&self, resource: &Declaration, path: &[String]) -> Attempt<()> {
         match self.references(resource, path)?.first() {
-            Some(place) => Err(Refusal::at(
+            Some(place) => Err(MigrationError::at(
                 *place,
-                format!("`{}` is read, and would lose its value", path.join(".")),
+                MigrationRefusal::WouldLoseValue { path: path.join(".") },
             )),
             None => Ok(()),
         }
@@ -127,7 +131,7 @@ impl Fixer<'_> {
     /// Refuses if the uses in a file of the module are not known.
     pub(super) fn check_readable(&self) -> Attempt<()> {
         match self.context.module.unreadable_file() {
-            Some(gap) => Err(Refusal::new(gap.reason.to_string())),
+            Some(gap) => Err(MigrationError::new(MigrationRefusal::Gap(gap.reason.clone()))),
             None => Ok(()),
         }
     }
@@ -161,9 +165,7 @@ impl Fixer<'_> {
     fn in_own_module(&self, places: Vec<(FileId, Span)>) -> Attempt<Vec<(FileId, Span)>> {
         let files = &self.context.references().files;
         match places.iter().find(|(file, _)| !files[*file].runs.is_empty()) {
-            Some(place) => {
-                Err(Refusal::at(*place, "a test that also runs other modules has this address"))
-            }
+            Some(place) => Err(MigrationError::at(*place, MigrationRefusal::InTestOfOtherModules)),
             None => Ok(places),
         }
     }
@@ -214,10 +216,9 @@ impl Fixer<'_> {
             let all =
                 sources.valid_document(file).map(|document| Selections::with_name(document, name));
             let Some(all) = all.filter(|all| all.is_complete) else {
-                return Err(Refusal::new(format!(
-                    "a value in `{}` cannot be read",
-                    module.files[file].name()
-                )));
+                return Err(MigrationError::new(MigrationRefusal::UnreadableValue {
+                    file_name: module.files[file].name(),
+                }));
             };
 
             for selection in all.found.into_iter().filter(|found| found.root_named("var").is_none())

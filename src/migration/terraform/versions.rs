@@ -2,8 +2,9 @@
 
 use super::{Fixer, Target};
 use crate::db::Files;
+use crate::diagnostic::refusal::MigrationRefusal;
 use crate::lint_files::migrations::Migration;
-use crate::migration::refusal::{Attempt, Refusal};
+use crate::migration::error::{Attempt, MigrationError};
 use crate::terraform::model::{Module, callers, reachable};
 use crate::terraform::providers::{Locks, usage};
 use crate::terraform::purpose::may_rely_on_lock_file;
@@ -17,13 +18,15 @@ impl Fixer<'_> {
         migration: &Migration,
     ) -> Attempt<()> {
         if migration.is_by_hand {
-            return Err(Refusal::new("a person has to decide on the change"));
+            return Err(MigrationError::new(MigrationRefusal::NeedsDecision));
         }
         match self.oldest_version(target) {
-            Some(oldest) if oldest < migration.since => Err(Refusal::new(format!(
-                "the new form needs version {} of the provider, and the module allows {oldest}",
-                migration.since
-            ))),
+            Some(oldest) if oldest < migration.since => {
+                Err(MigrationError::new(MigrationRefusal::ProviderTooOld {
+                    needed: migration.since.clone(),
+                    allowed: oldest,
+                }))
+            }
             _ => Ok(()),
         }
     }

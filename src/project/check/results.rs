@@ -27,7 +27,6 @@ use crate::syntax::generated::is_markdown_marked_as_generated;
 use crate::terraform::purpose::Template;
 use crate::terraform::upgrade::UpgradeRun;
 use crate::types::StepBudget;
-use foldhash::HashSet;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -35,7 +34,7 @@ use std::sync::Arc;
 pub(crate) struct Linted {
     pub(crate) report: Arc<FileReport>,
     /// The diagnostic for a file that is not formatted, if the run checks that.
-    pub(crate) unformatted: Option<Box<Diagnostic>>,
+    pub(crate) unformatted: Option<Box<FullDiagnostic>>,
     /// The checks of this file alone that could not run. The report of the unit has its own list.
     pub(crate) omissions: Omissions,
     pub(crate) directives: Arc<Directives>,
@@ -134,12 +133,7 @@ impl SingleCheck {
         {
             let schema =
                 BlockSchema::of(analyzer.and_then(|analyzer| analyzer.grammar(path, files)));
-            let found = migration::check_file(migrations, language, document, schema);
-
-            // A schema may deprecate the same name.
-            let places: HashSet<_> = found.iter().map(|found| (found.lint, found.span)).collect();
-            report.diagnostics.retain(|other| !places.contains(&(other.lint, other.span)));
-            report.diagnostics.extend(found);
+            migration::check_file(migrations, language, document, schema, &mut report);
         }
 
         let checks_format = files.option::<RunOptions>().is_some_and(|run| run.checks_format);

@@ -134,7 +134,7 @@ impl Project {
             let formatted = self.formatted_text(&file.entry.path, found.text, None);
             let preview = formatted
                 .and_then(|text| format_preview::first_change(found.text, found.sensitive, &text));
-            let diagnostic = FullDiagnostic::from(unformatted.clone()).with_format_preview(preview);
+            let diagnostic = unformatted.clone().with_format_preview(preview);
             found.diagnostics.push((Level::Deny, diagnostic));
         }
         Some(found)

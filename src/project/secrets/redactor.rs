@@ -4,6 +4,7 @@ use super::{spans_to_hide, whole_text_spans, with_hidden};
 use crate::db::Files;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::redact::{SecretSource, hide_related_labels};
+use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::messages::{unknown_attribute, unknown_function, unknown_symbol};
 use crate::span::{Span, merged};
@@ -66,7 +67,7 @@ impl<'a> Redactor<'a> {
             self.source.hide_title(diagnostic.text_mut());
         }
         if !self.keeps_fixes && self.shows_secret_in_fix(diagnostic) {
-            diagnostic.set_reason_for_no_fix("it would show a secret; `--fix` can still apply it");
+            diagnostic.refuse_fix_quietly(Refusal::ShowsSecret);
         }
     }
 

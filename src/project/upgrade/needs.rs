@@ -11,13 +11,13 @@ use crate::project::Project;
 use crate::providers::Upgrade;
 use crate::span::Span;
 use crate::terraform::model::{Directories, Module, Sources, callers, reachable};
-use crate::terraform::upgrade::UpgradeRun;
+use crate::terraform::upgrade::{UpgradeRun, need_of};
 use crate::version::Version;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
 /// Records that the module in a directory needs a version of a provider.
-pub(super) fn record(
+fn record(
     directory: &Path,
     address: &str,
     version: &Version,
@@ -33,6 +33,27 @@ pub(super) fn record(
     for module in reachable(directory, relied_on) {
         let needed = run.needed.entry((module, address.to_owned())).or_default();
         *needed = version.max(needed).clone();
+    }
+}
+
+/// Records the needs of the fixes that the last check has offered.
+pub(super) fn record_fixes(upgrades: &[Upgrade], run: &mut UpgradeRun, project: &Project) {
+    for file in project.full_diagnostics() {
+        let path = project.workspace.key(file.path);
+
+        for (_, diagnostic) in &file.diagnostics {
+            for upgrade in upgrades {
+                if let Some(version) = need_of(diagnostic, upgrade) {
+                    record(
+                        parent(&path),
+                        &upgrade.address,
+                        version,
+                        run,
+                        project.workspace.files(),
+                    );
+                }
+            }
+        }
     }
 }
 
@@ -59,14 +80,14 @@ pub(super) fn record_migrated_code(upgrade: &Upgrade, run: &mut UpgradeRun, file
 
 /// Code that the schema of a provider rejects.
 #[derive(PartialEq, Eq, Hash)]
-pub(super) struct RejectedCode {
+struct RejectedCode {
     path: PathBuf,
     span: Span,
     provider: String,
 }
 
 /// Returns the code that a schema has rejected in the last check.
-pub(super) fn rejected_code(project: &Project) -> HashSet<RejectedCode> {
+fn rejected_code(project: &Project) -> HashSet<RejectedCode> {
     let mut rejected = HashSet::default();
     for file in project.full_diagnostics() {
         for (_, diagnostic) in &file.diagnostics {
@@ -84,14 +105,15 @@ pub(super) fn rejected_code(project: &Project) -> HashSet<RejectedCode> {
     rejected
 }
 
-/// Records the needs of code that the old versions have `rejected`, and that the major version of one of the
+/// Records the needs of code that the last check has rejected with the old versions, and that the major version of one of the
 /// `steps` accepts. No migration is written for a change that the schema shows, such as from blocks to a list.
 pub(super) fn record_newer_code(
-    mut rejected: HashSet<RejectedCode>,
     steps: &[Vec<Upgrade>],
     run: &mut UpgradeRun,
     project: &mut Project,
 ) {
+    let mut rejected = rejected_code(project);
+
     for step in steps {
         if rejected.is_empty() {
             return;

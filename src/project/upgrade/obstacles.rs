@@ -4,6 +4,7 @@
 use crate::analysis::Analyzer;
 use crate::db::{Files, parent};
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::refusal::UpgradeRefusal;
 use crate::diagnostic::{Diagnostic, Location};
 use crate::lint::is_of_error_lint;
 use crate::messages::{invalid_version, syntax_error};
@@ -114,7 +115,7 @@ fn in_installed(call: &Declaration, caller: &Module, files: Files<'_>) -> Vec<Fu
         let diagnostic = Diagnostic::new(first.lint, call.header, message)
             .related_at(place, "the first one")
             .help("use a release of the module that supports the new version, and run `terraform get`");
-        Some(leftover(diagnostic, "installed modules are not changed"))
+        Some(leftover(diagnostic, UpgradeRefusal::InstalledModule))
     };
     [(constraints, "version constraint"), (errors, "place")]
         .into_iter()
@@ -148,7 +149,10 @@ fn in_generated(
 
     let report = |inner: Diagnostic| {
         let message = format!("in the generated `{}`: {}", generated.name.display(), inner.message);
-        leftover(Diagnostic::new(inner.lint, generated.header, message), "the code is in a string")
+        leftover(
+            Diagnostic::new(inner.lint, generated.header, message),
+            UpgradeRefusal::CodeInString,
+        )
     };
     found.into_iter().map(report).collect()
 }
@@ -177,17 +181,14 @@ fn in_test_providers(module: &Module, files: Files<'_>) -> Vec<(PathBuf, FullDia
                 found.span.shifted(block.extent().start),
                 &found.message,
             );
-            all.push((
-                origin.clone(),
-                leftover(diagnostic, "the providers of tests are not changed"),
-            ));
+            all.push((origin.clone(), leftover(diagnostic, UpgradeRefusal::ProviderOfTest)));
         }
     }
     all
 }
 
-fn leftover(diagnostic: Diagnostic, reason: &str) -> FullDiagnostic {
+fn leftover(diagnostic: Diagnostic, refusal: UpgradeRefusal) -> FullDiagnostic {
     let mut diagnostic = FullDiagnostic::from(diagnostic);
-    diagnostic.refuse_fix(reason);
+    diagnostic.refuse_fix(refusal);
     diagnostic
 }

@@ -1,6 +1,6 @@
 //! What an upgrade could not check: the major versions without migrations, and the defaults of some roots.
 
-use super::{Upgraded, roots_in_run};
+use super::Upgraded;
 use crate::diagnostic::omission::{Omission, OmissionKind, UncheckedUpgradeStep};
 use crate::lint_files::migrations::of_provider;
 use crate::project::Project;
@@ -15,7 +15,7 @@ impl Upgraded {
     pub(crate) fn omissions(&self, project: &Project) -> Vec<(PathBuf, Omission)> {
         let mut own = Vec::new();
         for upgrade in &self.upgrades {
-            for root in roots_in_run(&self.run, upgrade) {
+            for root in self.run.requested_roots(upgrade) {
                 let path = project.workspace.files().shown_directory(&root.directory);
                 let reasons = (1..=upgrade.first.major)
                     .filter_map(|major| self.gap_in_step(major, upgrade, root));

@@ -5,6 +5,7 @@
 
 use crate::db::{Files, Listing, parent};
 use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::refusal::WaitReason;
 use crate::project::Project;
 use crate::project::file::Purpose;
 use crate::providers::Upgrade;
@@ -22,8 +23,8 @@ pub(super) fn find_waiting_roots(
 ) {
     let files = project.workspace.files();
     for directory in modules {
-        if let Some(part) = unreadable_part(directory, files) {
-            wait_for(directory, &format!("{part} cannot be read"), run, project);
+        if let Some(reason) = unreadable_part(directory, files) {
+            wait_for(directory, &reason, run, project);
         }
     }
 
@@ -36,7 +37,7 @@ pub(super) fn find_waiting_roots(
         if file.purpose != Purpose::Dependency {
             in_run.extend(for_upgrade.map(|found| (parent(&file.key), found)));
         } else if for_upgrade.next().is_some() {
-            let reason = format!("`{}` is not in the run", file.entry.path.display());
+            let reason = WaitReason::NotInRun { path: file.entry.path.display().to_string() };
             wait_for(parent(&file.key), &reason, run, project);
         }
     }
@@ -49,10 +50,9 @@ pub(super) fn find_waiting_roots(
             let roots = run.roots_before.get(&(directory.to_path_buf(), needed.address.clone()));
             let mut behind = roots.into_iter().flatten().filter(|root| !run.upgrades(root));
             if behind.any(|root| root.stays_before(&needed.version)) {
-                let reason = format!(
-                    "`{}` has a caller that is not upgraded",
-                    files.shown_directory(directory).display()
-                );
+                let reason = WaitReason::CallerNotUpgraded {
+                    module: files.shown_directory(directory).display().to_string(),
+                };
                 wait_for(directory, &reason, run, project);
             }
         }
@@ -63,33 +63,37 @@ pub(super) fn find_waiting_roots(
 }
 
 /// Makes the requested roots wait that run the module in `directory`.
-fn wait_for(directory: &Path, reason: &str, run: &mut UpgradeRun, project: &Project) {
+fn wait_for(directory: &Path, reason: &WaitReason, run: &mut UpgradeRun, project: &Project) {
     for Upgrade { address, .. } in project.upgrades() {
         for root in roots_before(directory, address, project.workspace.files()) {
             if run.upgrades(&root) {
-                run.waiting.insert(root.directory, reason.to_owned());
+                run.waiting.insert(root.directory, reason.clone());
             }
         }
     }
 }
 
-/// Names a file of a module, or a local module that it calls, whose code is not known.
-fn unreadable_part(directory: &Path, files: Files<'_>) -> Option<String> {
+/// Finds a file of a module, or a local module that it calls, whose code is not known.
+fn unreadable_part(directory: &Path, files: Files<'_>) -> Option<WaitReason> {
     let module = files.get::<Module>(directory);
     if files.get::<Listing>(directory).is_unreadable {
-        return Some(format!("`{}`", files.shown_directory(directory).display()));
+        return Some(WaitReason::Unreadable {
+            path: files.shown_directory(directory).display().to_string(),
+        });
     }
     if let Some((_, broken)) = module.configuration().find(|(_, file)| file.is_broken()) {
-        return Some(format!("`{}`", files.shown(&broken.path).display()));
+        return Some(WaitReason::Unreadable {
+            path: files.shown(&broken.path).display().to_string(),
+        });
     }
 
     if calls(directory, files).iter().any(|call| !call.is_certain) {
-        return Some(format!("a computed source in `{}`", files.shown_name(directory)));
+        return Some(WaitReason::ComputedSource { module: files.shown_name(directory) });
     }
 
     let missing = module.symbols(SymbolKind::Module).find(|call| {
         call.source().is_some_and(|source| source.local_path().is_some())
             && module.target(call, files).is_err()
     });
-    missing.map(|call| format!("the source of `{}`", call.symbol.address))
+    missing.map(|call| WaitReason::MissingSource { call: call.symbol.address.to_string() })
 }

@@ -47,7 +47,7 @@ impl Analyzer for Rootform {
     }
 
     fn check_file(&self, file: &SingleFile<'_>, report: &mut FileReport) {
-        report.summary = Some(Arc::new(check_source(file, &mut report.diagnostics)));
+        report.summary = Some(Arc::new(check_source(file, report)));
     }
 
     fn prerequisites(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {

@@ -2,8 +2,10 @@
 //!
 //! An assertion that is always true has a wrong operator or bound. Such a fix would erase what it was meant to test.
 
+use crate::analysis::RefusedFix;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, apply};
+use crate::diagnostic::refusal::Refusal;
 use crate::rootform::condition::constant;
 use crate::rootform::expression::{Expr, Kind, parse_native};
 use crate::rootform::model::File;
@@ -12,18 +14,24 @@ use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::TokenKind;
 
-const HELP: &str = "correct the assertion; there is no fix, because the policy would never fail";
-
-pub(super) fn withhold_erasing_fixes(text: &str, file: &File<'_>, diagnostics: &mut [Diagnostic]) {
+/// Removes such fixes from the diagnostics of a file, and returns their refusals.
+pub(super) fn withhold_erasing_fixes(
+    text: &str,
+    file: &File<'_>,
+    diagnostics: &mut [Diagnostic],
+) -> Vec<RefusedFix> {
+    let mut refusals = Vec::new();
     for diagnostic in diagnostics {
         let Some(fix) = &diagnostic.fix else { continue };
 
         let mut assertions = file.policies.iter().filter_map(|policy| policy.assertion.as_ref());
         if assertions.any(|field| is_erased(&field.value.0.expr, &fix.edits, text)) {
             diagnostic.fix = None;
-            diagnostic.help = Some(HELP.to_owned());
+            diagnostic.help = Some("correct the assertion".to_owned());
+            refusals.push(RefusedFix::new(diagnostic, Refusal::PolicyNeverFails));
         }
     }
+    refusals
 }
 
 /// Checks whether `edits` are in an assertion that is more than a literal, and leave it always true.

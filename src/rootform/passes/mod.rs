@@ -15,6 +15,7 @@ use super::evidence::ProviderBinding;
 use super::model::{File, decode_with_keywords};
 use super::root::{FileIndex, Root};
 use super::typing::SymbolKind;
+use crate::analysis::FileReport;
 use crate::analysis::{Options, Pass, Passes, SingleFile};
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Texts};
 use crate::languages::FileType;
@@ -116,7 +117,8 @@ impl<'t> Source<'_, 't> {
 }
 
 /// Decodes a source, and runs the passes for its model. Returns its index.
-pub(crate) fn check_source(single: &SingleFile<'_>, out: &mut Vec<Diagnostic>) -> FileIndex {
+pub(crate) fn check_source(single: &SingleFile<'_>, report: &mut FileReport) -> FileIndex {
+    let out = &mut report.diagnostics;
     let SingleFile { document, file_type, syntax_errors, passes, .. } = *single;
     let first_of_decoding = out.len();
     let (file, keywords) = decode_with_keywords(document, syntax_errors, out);
@@ -136,7 +138,7 @@ pub(crate) fn check_source(single: &SingleFile<'_>, out: &mut Vec<Diagnostic>) -
 
     assumptions::keep_outside(&file.refused, first_of_passes, passes, out);
     assumptions::add_to_diagnostics(&file, first_of_decoding, passes, out);
-    assertions::withhold_erasing_fixes(document.text(), &file, out);
+    report.refusals.extend(assertions::withhold_erasing_fixes(document.text(), &file, out));
     if let Document::Native { text, tokens, outline } = document {
         one_line::mark_unsafe_fixes(text, tokens, outline, out);
     }

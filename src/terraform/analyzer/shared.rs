@@ -5,6 +5,7 @@ use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions};
+use crate::diagnostic::refusal::Refusal;
 use crate::languages::{FileType, Semantics};
 use crate::messages::{unknown_argument, unknown_symbol, unused_definition};
 use crate::span::Span;
@@ -13,8 +14,6 @@ use crate::terraform::model::{Module, ModuleFile, Role, module_directory};
 use foldhash::{HashMap, HashSet};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-
-const NOT_FOR_ALL: &str = "it is not right for all modules that share the file";
 
 /// Removes the diagnostics and fixes of a file that do not hold in the other modules that contain it. For
 /// example, a variable is only unused if none of them uses it.
@@ -43,7 +42,7 @@ pub(super) fn reconcile(
         let common = sharing.common.get(&Identity::of(diagnostic));
         // A fix has to be right in all modules.
         if common.is_none_or(|common| common.fix != diagnostic.fix) {
-            diagnostic.withhold_fix(NOT_FOR_ALL);
+            diagnostic.withhold_fix(Refusal::WrongForSomeModules);
         }
 
         // A directory that is never run may lack definitions, so the modules that link the file must agree.
@@ -156,7 +155,7 @@ fn intersection(
         let Some(mut earlier) = before.remove(&identity) else { continue };
 
         if earlier.fix != diagnostic.fix {
-            earlier.withhold_fix(NOT_FOR_ALL);
+            earlier.withhold_fix(Refusal::WrongForSomeModules);
         }
         common.insert(identity, earlier);
     }

@@ -15,6 +15,7 @@ use crate::db::{Files, ParsedFile, parent};
 use crate::diagnostic::Severity;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedExample};
+use crate::diagnostic::refusal::Refusal;
 use crate::languages::FileType;
 use crate::messages::{failed_validation, unknown_argument, unknown_attribute, wrong_type};
 use crate::span::Span;
@@ -75,7 +76,7 @@ impl Analyzer for ExampleCalls {
         report.omissions = visit_arguments(unit, files, &mut |argument, example| {
             for mut found in check_argument(argument, example, &budget, files) {
                 // The spans of fixes and of related places in the example are those of its code.
-                found.set_reason_for_no_fix("examples in Markdown are not fixed");
+                found.refuse_fix_quietly(Refusal::MarkdownExample);
                 found.text_mut().related.retain(|related| related.file.is_some());
                 found.text_mut().span = example.in_file(found.span);
                 report.add(unit, found.at_most(Severity::Warning));

@@ -3,29 +3,13 @@
 use super::{Fixer, ModuleContext};
 use crate::diagnostic::edit::Fix;
 use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::refusal::{OrRefusal, Refusal};
 use crate::id::FileId;
 use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::Role;
 use crate::terraform::purpose::sign_of_publication;
-use std::borrow::Cow;
-
-/// The reason why a file that is not [written by hand](is_written_by_hand) gets no fix.
-pub(crate) const NOT_BY_HAND: &str = "the file is generated, or is in JSON";
-
-/// The reason why a file gets no fix that is only known to be right for one module.
-pub(crate) const SHARED_FILE: &str = "other modules share the file";
-
-/// The reason why a module gets no fix that needs to know all of its code.
-pub(crate) const UNREAD_CODE: &str = "a part of the module cannot be read";
-
-/// The result of a step towards a fix, or the reason why there is no fix. That follows "because".
-pub(crate) type OrReason<T> = Result<T, Cow<'static, str>>;
-
-pub(crate) fn refuse_if(is_obstacle: bool, reason: &'static str) -> OrReason<()> {
-    if is_obstacle { Err(reason.into()) } else { Ok(()) }
-}
 
 impl ModuleContext<'_> {
     /// Calls `fixer` with the diagnostics of `lint`, if there are any.
@@ -46,34 +30,40 @@ impl ModuleContext<'_> {
     pub(crate) fn fix_each(
         &self,
         found: &mut [&mut UnitDiagnostic],
-        fix_at: &dyn Fn(FileId, Span) -> OrReason<(FileId, Fix)>,
+        fix_at: &dyn Fn(FileId, Span) -> OrRefusal<(FileId, Fix)>,
     ) {
         let mut obstacles = vec![None; self.module.files.len()];
         for UnitDiagnostic { file, diagnostic } in found.iter_mut().map(|found| &mut **found) {
-            match fix_at(*file, diagnostic.span) {
-                Ok((edited, fix)) => {
-                    match *obstacles[edited].get_or_insert_with(|| self.why_not_rewritable(edited))
-                    {
-                        Some(reason) => diagnostic.refuse_fix(reason),
-                        None => diagnostic
-                            .set_fix_in((edited != *file).then(|| self.related(edited)), fix),
-                    }
+            let (edited, fix) = match fix_at(*file, diagnostic.span) {
+                Ok(fix_in_file) => fix_in_file,
+                Err(refusal) => {
+                    diagnostic.refuse_fix(refusal);
+                    continue;
                 }
-                Err(reason) => diagnostic.refuse_fix(&reason),
+            };
+
+            if let Some(refusal) =
+                obstacles[edited].get_or_insert_with(|| self.why_not_rewritable(edited))
+            {
+                diagnostic.refuse_fix(refusal.clone());
+            } else if edited == *file {
+                diagnostic.set_fix_in(None, fix);
+            } else {
+                diagnostic.set_fix_in(Some(self.related(edited)), fix);
             }
         }
     }
 
     /// Refuses a fix that could break the callers in other repositories. Searches the repository.
-    pub(crate) fn refuse_if_published(&self) -> OrReason<()> {
-        let sign = sign_of_publication(self.module, self.files());
-        sign.map_or(Ok(()), |sign| {
-            Err(format!("the module may have callers elsewhere: {sign}").into())
-        })
+    pub(crate) fn refuse_if_published(&self) -> OrRefusal<()> {
+        match sign_of_publication(self.module, self.files()) {
+            Some(sign) => Err(Refusal::Published(sign)),
+            None => Ok(()),
+        }
     }
 
     /// Returns the reason why fixes must not edit a file, if there is one.
-    pub(crate) fn why_not_rewritable(&self, index: FileId) -> Option<&'static str> {
+    pub(crate) fn why_not_rewritable(&self, index: FileId) -> Option<Refusal> {
         let files = self.files();
         let file = &self.module.files[index];
         let mut words_of_name = file.stem.split(['.', '_', '-']);
@@ -82,13 +72,13 @@ impl ModuleContext<'_> {
             || words_of_name.any(|word| matches!(word, "gen" | "generated"))
             || !self.sources().valid_document(index).is_some_and(is_written_by_hand)
         {
-            Some(NOT_BY_HAND)
+            Some(Refusal::NotWrittenByHand)
         } else if !file.is_primary() && file.role != Role::Test {
-            Some("the file overrides or replaces other files")
+            Some(Refusal::OverrideFile)
         } else if files.aliases(&file.path).len() > 1
             || orchestrator(files).is_template(&file.path, files)
         {
-            Some(SHARED_FILE)
+            Some(Refusal::SharedFile)
         } else {
             None
         }

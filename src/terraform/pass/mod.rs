@@ -11,9 +11,7 @@ mod values;
 pub(crate) use super::reporter::InstanceId;
 pub(crate) use analysis::Analysis;
 pub(crate) use equal_blocks::{ArgumentKey, EqualPair, may_be_random};
-pub(crate) use fixes::{
-    NOT_BY_HAND, OrReason, SHARED_FILE, UNREAD_CODE, is_written_by_hand, refuse_if,
-};
+pub(crate) use fixes::is_written_by_hand;
 pub(crate) use values::{Instance, Value};
 
 use super::evaluation::ScenarioResults;

@@ -1,7 +1,8 @@
 //! The edits that add to the `terraform` block of a module, and create it if there is none.
 
-use super::{ModuleContext, NOT_BY_HAND, OrReason, UNREAD_CODE, refuse_if};
+use super::ModuleContext;
 use crate::diagnostic::edit::Edit;
+use crate::diagnostic::refusal::{OrRefusal, Refusal, refuse_if};
 use crate::id::FileId;
 use crate::schema::insertion::{Position, block_around, insert_into};
 use crate::source::text::line_break;
@@ -15,8 +16,8 @@ impl ModuleContext<'_> {
         &self,
         code: &str,
         position: Position,
-    ) -> OrReason<(FileId, Vec<Edit>)> {
-        refuse_if(self.module.may_be_overridden(), UNREAD_CODE)?;
+    ) -> OrRefusal<(FileId, Vec<Edit>)> {
+        refuse_if(self.module.may_be_overridden(), Refusal::UnreadableCode)?;
 
         // A block that only has the backend is the last choice, since scripts often replace its file.
         let blocks = self.sources().blocks("terraform", ModuleFile::is_primary);
@@ -30,7 +31,9 @@ impl ModuleContext<'_> {
             Some(block) => Ok((block.file, insert_into(block, code, position)?)),
             None => self.add_block(&block_around("terraform", code)).ok_or_else(|| {
                 let mut files = self.module.configuration();
-                files.find_map(|(id, _)| self.why_not_rewritable(id)).unwrap_or(NOT_BY_HAND).into()
+                files
+                    .find_map(|(id, _)| self.why_not_rewritable(id))
+                    .unwrap_or(Refusal::NotWrittenByHand)
             }),
         }
     }

@@ -14,6 +14,7 @@ pub(crate) use values::{
 
 use super::model::{Module, Role, callers};
 use crate::db::Files;
+use crate::diagnostic::refusal::PublicationSign;
 use std::path::Path;
 
 /// The last words in the names of directories with code that is only shown.
@@ -48,17 +49,17 @@ pub(crate) fn may_rely_on_lock_file(module: &Module, files: Files<'_>) -> bool {
 }
 
 /// Returns the evidence that a module is published, and so has callers in other repositories. Searches the repository.
-pub(crate) fn sign_of_publication(module: &Module, files: Files<'_>) -> Option<&'static str> {
+pub(crate) fn sign_of_publication(module: &Module, files: Files<'_>) -> Option<PublicationSign> {
     let examples = files.get::<Examples>(&module.directory);
     let is_only_shown =
         || callers(&module.directory, files).iter().all(|caller| is_example(caller, files));
 
     if examples.lists_inputs {
-        Some("its README lists its inputs")
+        Some(PublicationSign::InputsInReadme)
     } else if examples.has_remote_source {
-        Some("a README gives its remote source")
+        Some(PublicationSign::RemoteSourceInReadme)
     } else if is_below_modules(module, files) && is_only_shown() {
-        Some("it is below `modules`, and nothing here deploys it")
+        Some(PublicationSign::BelowModules)
     } else {
         None
     }

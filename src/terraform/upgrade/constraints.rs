@@ -4,10 +4,11 @@ use super::UpgradeRun;
 use crate::db::parent;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
+use crate::diagnostic::refusal::{Refusal, UpgradeRefusal};
 use crate::id::FileId;
 use crate::messages::invalid_version;
 use crate::providers::Upgrade;
-use crate::terraform::pass::{ModuleContext, SHARED_FILE};
+use crate::terraform::pass::ModuleContext;
 use crate::version::{Clause, Constraint, Operator, Version};
 
 /// Checks whether a constraint only allows versions before that of an upgrade.
@@ -60,7 +61,7 @@ pub(super) fn check(
             });
         let obstacle = context
             .why_not_rewritable(file)
-            .filter(|reason| *reason != SHARED_FILE || !is_only_shared_in_run);
+            .filter(|reason| *reason != Refusal::SharedFile || !is_only_shared_in_run);
 
         let written = &context.sources().text(file)[demand.span.range()];
         match (obstacle, raised(written, constraint, upgrade, needed)) {
@@ -76,7 +77,7 @@ pub(super) fn check(
             _ if !is_excluding => continue,
             (Some(reason), _) => diagnostic.refuse_fix(reason),
             (None, None) => {
-                diagnostic.refuse_fix("it is not a plain string with bounds that can be raised");
+                diagnostic.refuse_fix(UpgradeRefusal::ComplexConstraint);
             }
         }
         found.push(UnitDiagnostic { file, diagnostic });

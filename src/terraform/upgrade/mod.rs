@@ -11,6 +11,7 @@ use super::pass::ModuleContext;
 use super::providers::{Bindings, Providers, RootVersion};
 use crate::db::Files;
 use crate::diagnostic::full::{FullDiagnostic, ProviderRelease, UnitDiagnostic};
+use crate::diagnostic::refusal::{UpgradeRefusal, WaitReason};
 use crate::providers::{Options, Upgrade};
 use crate::version::Version;
 use foldhash::{HashMap, HashSet};
@@ -30,12 +31,24 @@ pub(crate) struct UpgradeRun {
     /// The first release that a module works with after its fixes. The fixed code does not show that any more.
     pub(crate) needed: HashMap<ModuleProvider, Version>,
     /// The requested roots that keep their constraints, each with the reason why its modules are not all migrated.
-    pub(crate) waiting: HashMap<PathBuf, String>,
+    pub(crate) waiting: HashMap<PathBuf, WaitReason>,
     /// The addresses of the providers that a requested root still locks at the old version that the user has named.
     pub(crate) with_old_lock: HashSet<String>,
 }
 
 impl UpgradeRun {
+    /// Returns the requested roots that use the provider of an upgrade. A root can occur several times.
+    pub(crate) fn requested_roots<'a>(
+        &'a self,
+        upgrade: &'a Upgrade,
+    ) -> impl Iterator<Item = &'a RootVersion> {
+        self.roots_before
+            .iter()
+            .filter(|((_, address), _)| *address == upgrade.address)
+            .flat_map(|(_, roots)| roots)
+            .filter(|root| self.directories.contains(&root.directory))
+    }
+
     pub(crate) fn upgrades(&self, root: &RootVersion) -> bool {
         self.directories.contains(&root.directory) && !self.waiting.contains_key(&root.directory)
     }
@@ -142,15 +155,15 @@ fn protect_roots(
             continue;
         };
 
-        let name = context.files().shown_directory(&root.directory).display();
+        let name = context.files().shown_directory(&root.directory).display().to_string();
         let reason = match run.waiting.get(&root.directory) {
-            Some(cause) => format!("`{name}` keeps its version while {cause}"),
-            None if root.stays_before(needed) => format!(
-                "`{name}` calls the module too and stays on a version before {needed}; add it to the paths"
-            ),
-            None => format!("`{name}` has no other bound for its version; add it to the paths"),
+            Some(cause) => UpgradeRefusal::RootWaits { root: name, reason: cause.clone() },
+            None if root.stays_before(needed) => {
+                UpgradeRefusal::RootStaysBehind { root: name, needed: needed.clone() }
+            }
+            None => UpgradeRefusal::RootHasNoOtherBound { root: name },
         };
-        diagnostic.withhold_fix(&reason);
+        diagnostic.withhold_fix(reason);
     }
 }
 

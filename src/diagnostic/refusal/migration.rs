@@ -1,0 +1,196 @@
+//! The reasons why a migration or an upgrade has no fix.
+
+use crate::diagnostic::omission::GapReason;
+use crate::text::listed;
+use crate::version::Version;
+use thiserror::Error;
+
+/// The reason why a migration has no fix.
+#[derive(Clone, PartialEq, Eq, Debug, Error)]
+pub(crate) enum MigrationRefusal {
+    #[error("no migration is known; see the documentation of the provider")]
+    Unknown,
+    #[error("a person has to decide on the change")]
+    NeedsDecision,
+    #[error("`{name}` {problem}")]
+    Item { name: String, problem: ItemProblem },
+    #[error("the test `{file_name}` {problem}")]
+    Test { file_name: String, problem: TestProblem },
+    #[error("its edits would overlap")]
+    OverlappingEdits,
+    #[error("the fix of an earlier report also changes this place")]
+    FixedByEarlierDiagnostic,
+
+    // The provider may not accept the result.
+    #[error("the new form needs version {needed} of the provider, and the module allows {allowed}")]
+    ProviderTooOld { needed: Version, allowed: Version },
+    #[error("this version of the provider has no `{name}`")]
+    MissingInProvider { name: String },
+
+    // Other code defines the same thing.
+    #[error("`{address}` has an override")]
+    Overridden { address: String },
+    #[error("`{address}` has several definitions")]
+    SeveralDefinitions { address: String },
+    #[error("other files may define the block too")]
+    MayBeDefinedElsewhere,
+    #[error("`{address}` exists already")]
+    AddressDefined { address: String },
+    #[error("the name `{address}` is in use")]
+    AddressInUse { address: String },
+    #[error("a resource of type `{resource_type}` may belong to this one")]
+    CompanionMayExist { resource_type: String },
+
+    // Some code cannot be read.
+    #[error("{0}")]
+    Gap(GapReason),
+    #[error("a file that cannot be read mentions `{address}`")]
+    MentionedInBrokenFile { address: String },
+    #[error("a value in `{file_name}` cannot be read")]
+    UnreadableValue { file_name: String },
+
+    // Other code uses the old form.
+    #[error("`{address}` is passed on as a whole, and `{name}` may be read from that")]
+    PassedAsWhole { address: String, name: String },
+    #[error("the attribute is selected from a value that is passed on as a whole")]
+    SelectedFromPassedValue,
+    #[error("another argument needs the `{name}` from the same value")]
+    NeededByOtherArgument { name: String },
+    #[error("`{name}` is read in a form that the migration does not cover")]
+    ReadInUnusualForm { name: String },
+    #[error("`{path}` is read, and would lose its value")]
+    WouldLoseValue { path: String },
+    #[error("`{name}` is read, and its blocks would change in different ways")]
+    BlocksChangeDifferently { name: String },
+    #[error("no attribute of this resource has the value of `{name}`")]
+    NoEquivalentAttribute { name: String },
+    #[error("`ignore_changes` names `{name}`")]
+    InIgnoreChanges { name: String },
+    #[error("a mock in a test sets `{name}`")]
+    SetByMock { name: String },
+    #[error("a test that also runs other modules has this address")]
+    InTestOfOtherModules,
+
+    // The plan could change.
+    #[error("a resource with another type would be created anew")]
+    WouldBeReplaced,
+    #[error("`{address}` may need the setting, and would not wait for the new resource")]
+    DependentWouldNotWait { address: String },
+    #[error("`{root}` may have objects with the new default")]
+    MayHaveNewDefault { root: String },
+}
+
+/// What prevents the migration of an attribute or a block. The sentence follows its name.
+#[derive(Clone, PartialEq, Eq, Debug, Error)]
+pub(crate) enum ItemProblem {
+    // Its value.
+    #[error("may be `null`")]
+    MayBeNull,
+    #[error("may be `null` or empty")]
+    MayBeEmpty,
+    #[error("may be `null`, and a test for that would repeat several lines")]
+    LongTestForNull,
+    #[error("may have a value that cannot be converted")]
+    NotConvertible,
+    #[error("may have a value that `{path}` does not take")]
+    RejectedByNewName { path: String },
+    #[error("is not the literal {}", listed(.literals, "or"))]
+    NotOneOf { literals: Vec<String> },
+    #[error("is not a string that starts with `{prefix}`")]
+    LacksPrefix { prefix: String },
+    #[error("is not just the `{attribute}` of a resource")]
+    NotReference { attribute: String },
+    #[error("is not known to be that of the resource in `{argument}`")]
+    NotOfSameResource { argument: String },
+    #[error("is neither an object nor a list of objects")]
+    NotObjects,
+    #[error("covers `{name}`")]
+    Covers { name: String },
+
+    // Its contents.
+    #[error("has no `{name}`")]
+    LacksItem { name: String },
+    #[error("has no {}", listed(.names, "or"))]
+    LacksAllOf { names: Vec<String> },
+    #[error("has contents that the migration does not cover")]
+    UnknownContents,
+    #[error("has no place in the new form")]
+    NoNewPlace,
+    #[error("has one `{key}` twice, and the order would start to matter")]
+    RepeatedKey { key: String },
+    #[error("is only migrated with certain values in its block, and these are not known to be set")]
+    ConditionNotMet,
+
+    // The way in which it is written.
+    #[error("is written in a form that the migration does not cover")]
+    UnusualForm,
+    #[error("is not a single block without `dynamic`")]
+    NotSingleBlock,
+    #[error("is repeated, and can only be one object")]
+    RepeatedBlock,
+    #[error("is a `dynamic` block, and the new resource cannot be empty")]
+    DynamicBlock,
+    #[error("has an iterator whose uses cannot all be renamed")]
+    IteratorNotRenamable,
+    #[error("is set too")]
+    AlsoSet,
+    #[error("is set as an attribute too")]
+    AlsoSetAsAttribute,
+    #[error("would move into a block, which a `module` block cannot have")]
+    BlockInModuleCall,
+    #[error("is allowed by a comment in one place, and all must change together")]
+    PartlySuppressed,
+}
+
+/// What prevents the migration of a test. The sentence follows the name of its file.
+#[derive(Clone, PartialEq, Eq, Debug, Error)]
+pub(crate) enum TestProblem {
+    #[error("in another directory reads `{reference}`")]
+    ReadsFromOtherDirectory { reference: String },
+    #[error("has a mock whose values are not clear")]
+    UnclearMock,
+    #[error("has a mock that other data sources may need")]
+    SharedMock,
+    #[error("may have a mock that cannot be read")]
+    UnreadableMock,
+    #[error("has a mock, and is generated")]
+    GeneratedMock,
+}
+
+/// The reason why `rf upgrade` leaves something as it is.
+#[derive(Clone, PartialEq, Eq, Debug, Error)]
+pub(crate) enum UpgradeRefusal {
+    #[error("no migration is known for it")]
+    NoMigration,
+    #[error("it is not a plain string with bounds that can be raised")]
+    ComplexConstraint,
+    #[error("installed modules are not changed")]
+    InstalledModule,
+    #[error("the code is in a string")]
+    CodeInString,
+    #[error("the providers of tests are not changed")]
+    ProviderOfTest,
+    #[error("`{root}` keeps its version while {reason}")]
+    RootWaits { root: String, reason: WaitReason },
+    #[error(
+        "`{root}` calls the module too and stays on a version before {needed}; add it to the paths"
+    )]
+    RootStaysBehind { root: String, needed: Version },
+    #[error("`{root}` has no other bound for its version; add it to the paths")]
+    RootHasNoOtherBound { root: String },
+}
+
+/// The reason why the constraints of a root module cannot be raised yet.
+#[derive(Clone, PartialEq, Eq, Debug, Error)]
+pub(crate) enum WaitReason {
+    #[error("`{path}` cannot be read")]
+    Unreadable { path: String },
+    #[error("a computed source in `{module}` cannot be read")]
+    ComputedSource { module: String },
+    #[error("the source of `{call}` cannot be read")]
+    MissingSource { call: String },
+    #[error("`{path}` is not in the run")]
+    NotInRun { path: String },
+    #[error("`{module}` has a caller that is not upgraded")]
+    CallerNotUpgraded { module: String },
+}

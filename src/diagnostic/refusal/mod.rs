@@ -1,0 +1,94 @@
+//! The reasons why a diagnostic has no fix.
+//!
+//! Each sentence follows "there is no fix, because". It may contain names, but never a value, which could be secret.
+
+mod housekeeping;
+mod migration;
+
+pub(crate) use housekeeping::{
+    PublicationSign, RemovalRefusal, TypeRefusal, VariableSetter, VersionRefusal,
+};
+pub(crate) use migration::{
+    ItemProblem, MigrationRefusal, TestProblem, UpgradeRefusal, WaitReason,
+};
+
+use thiserror::Error;
+
+/// The result of a step towards a fix.
+pub(crate) type OrRefusal<T> = Result<T, Refusal>;
+
+/// The reason why a diagnostic has no fix.
+#[derive(Clone, PartialEq, Eq, Debug, Error)]
+pub(crate) enum Refusal {
+    // The file must not change.
+    #[error("the file has syntax errors")]
+    SyntaxErrors,
+    #[error("the file is marked as generated")]
+    MarkedAsGenerated,
+    #[error("the file is generated, or is in JSON")]
+    NotWrittenByHand,
+    #[error("a hash pins the text of the file")]
+    PinnedByHash,
+    #[error("the file has placeholders in `${{…}}`")]
+    Placeholders,
+    #[error("the file overrides or replaces other files")]
+    OverrideFile,
+    #[error("other modules share the file")]
+    SharedFile,
+    #[error("it is not right for all modules that share the file")]
+    WrongForSomeModules,
+    #[error("examples in Markdown are not fixed")]
+    MarkdownExample,
+
+    // The run does not allow the change.
+    #[error("the configuration has `fix = false`")]
+    TurnedOff,
+    #[error("this path is not one of the files to fix")]
+    PathNotRequested,
+    #[error("the file is a symlink that leaves the checked directories")]
+    SymlinkToOutside,
+    #[error("the file is excluded or ignored; add it to the paths")]
+    ExcludedFile,
+    #[error("the file is not in the run; add `{directory}` to the paths")]
+    DirectoryNotRequested { directory: String },
+    #[error("`{path}` has to change with it, and is not one of the files to fix")]
+    OtherFileNotRequested { path: String },
+    #[error("it would show a secret; `--fix` can still apply it")]
+    ShowsSecret,
+
+    // The fix is not known to be right.
+    #[error("no edit is known to give the code that was meant")]
+    NoKnownEdit,
+    #[error("the similar name may mean something else")]
+    DoubtfulSuggestion,
+    #[error("it would cause an error: {error}")]
+    CausesError { error: String },
+    #[error("a part of the module cannot be read")]
+    UnreadableCode,
+    #[error("the code is in JSON, or has a layout that the fix does not cover")]
+    UnusualLayout,
+    #[error("the module may have callers elsewhere: {0}")]
+    Published(PublicationSign),
+    #[error("the policy would never fail")]
+    PolicyNeverFails,
+
+    /// The lint has not given a reason for this diagnostic, so the `no_fix` of its declaration applies.
+    #[error("{0}")]
+    UsualForLint(&'static str),
+
+    #[error(transparent)]
+    Removal(#[from] RemovalRefusal),
+    #[error(transparent)]
+    Type(#[from] TypeRefusal),
+    #[error(transparent)]
+    Version(#[from] VersionRefusal),
+    #[error(transparent)]
+    Migration(#[from] MigrationRefusal),
+    #[error(transparent)]
+    Upgrade(#[from] UpgradeRefusal),
+}
+
+/// Ends the attempt at a fix if there is an obstacle.
+pub(crate) fn refuse_if(has_obstacle: bool, refusal: impl Into<Refusal>) -> OrRefusal<()> {
+    if has_obstacle { Err(refusal.into()) } else { Ok(()) }
+}

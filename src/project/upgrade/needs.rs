@@ -4,11 +4,12 @@
 //! The result must not depend on whether this run migrates the code, or an earlier one has done that.
 
 use crate::db::{Files, parent};
+use crate::diagnostic::omission::{OmissionReason, SchemaLimit};
 use crate::lint::is_error;
 use crate::lint_files::migrations::of_provider;
 use crate::migration::release_needed_by;
 use crate::project::Project;
-use crate::providers::Upgrade;
+use crate::providers::{Upgrade, original};
 use crate::span::Span;
 use crate::terraform::model::{Directories, Module, Sources, callers, reachable};
 use crate::terraform::upgrade::{UpgradeRun, need_of};
@@ -78,35 +79,57 @@ pub(super) fn record_migrated_code(upgrade: &Upgrade, run: &mut UpgradeRun, file
     }
 }
 
-/// Code that the schema of a provider rejects.
+/// Code that the schema of a provider does not accept.
 #[derive(PartialEq, Eq, Hash)]
 struct RejectedCode {
-    path: PathBuf,
-    span: Span,
+    module: PathBuf,
+    /// The address of the provider that the schema describes.
     provider: String,
+    place: RejectedPlace,
 }
 
-/// Returns the code that a schema has rejected in the last check.
+#[derive(PartialEq, Eq, Hash)]
+enum RejectedPlace {
+    /// The code has an error.
+    Error { path: PathBuf, span: Span },
+    /// The schema lacks this name, which is not reported because the version in use may be newer.
+    UnknownName(String),
+}
+
+/// Returns the code that a schema has not accepted in the last check.
 fn rejected_code(project: &Project) -> HashSet<RejectedCode> {
     let mut rejected = HashSet::default();
+
     for file in project.full_diagnostics() {
+        let path = project.workspace.key(file.path);
         for (_, diagnostic) in &file.diagnostics {
             if let Some(provider) = diagnostic.provider()
                 && is_error(diagnostic)
             {
                 rejected.insert(RejectedCode {
-                    path: project.workspace.key(file.path),
-                    span: diagnostic.span,
-                    provider: provider.to_owned(),
+                    module: parent(&path).to_owned(),
+                    provider: original(provider).to_owned(),
+                    place: RejectedPlace::Error { path: path.clone(), span: diagnostic.span },
                 });
             }
         }
     }
+
+    for (module, omission) in project.omissions() {
+        let OmissionReason::Schema(SchemaLimit::UnknownName { schema }) = &omission.reason else {
+            continue;
+        };
+        rejected.extend(omission.names.iter().map(|name| RejectedCode {
+            module: project.workspace.key(&module),
+            provider: schema.address.clone(),
+            place: RejectedPlace::UnknownName(name.clone()),
+        }));
+    }
     rejected
 }
 
-/// Records the needs of code that the last check has rejected with the old versions, and that the major version of one of the
-/// `steps` accepts. No migration is written for a change that the schema shows, such as from blocks to a list.
+/// Records the needs of code that the last check has rejected with the old versions, and that the major version of
+/// one of the `steps` accepts. Such code can be the result of any migration, such as from blocks to a list.
 pub(super) fn record_newer_code(
     steps: &[Vec<Upgrade>],
     run: &mut UpgradeRun,
@@ -121,16 +144,12 @@ pub(super) fn record_newer_code(
 
         project.check_with(step, run);
         let still_rejected = rejected_code(project);
+
         for code in rejected.difference(&still_rejected) {
-            if let Some(upgrade) = step.iter().find(|upgrade| upgrade.address == code.provider) {
-                let version = Version::start_of(upgrade.first.major);
-                record(
-                    parent(&code.path),
-                    &code.provider,
-                    &version,
-                    run,
-                    project.workspace.files(),
-                );
+            let upgrade = step.iter().find(|upgrade| original(&upgrade.address) == code.provider);
+            if let Some(Upgrade { address, first, .. }) = upgrade {
+                let version = Version::start_of(first.major);
+                record(&code.module, address, &version, run, project.workspace.files());
             }
         }
         rejected.retain(|code| still_rejected.contains(code));

@@ -3,7 +3,9 @@
 /// Maximum number of candidates that a name is compared with. A file can contain very many names.
 pub const MOST: usize = 1000;
 /// Maximum length of a name in characters. The time of a comparison is quadratic in it.
-const LONGEST: usize = 200;
+const MAX_LENGTH: usize = 200;
+/// Maximum number of typos in a name that gets a suggestion.
+const MAX_TYPOS: usize = 2;
 
 /// Returns the candidate that is most similar to `word`, or `None` if there is none or several are
 /// equally similar.
@@ -14,29 +16,127 @@ const LONGEST: usize = 200;
 /// many candidates or the word is too long.
 pub fn similar_name<'c>(word: &str, candidates: &[&'c str]) -> Option<&'c str> {
     let length = word.chars().count();
-    if candidates.len() > MOST || length > LONGEST {
+    if candidates.len() > MOST || length > MAX_LENGTH {
         return None;
     }
-    // Messages are on one line, so names with line breaks are not suggested.
-    let printable = candidates.iter().filter(|candidate| !candidate.contains(char::is_control));
-    let near = printable.filter(|candidate| candidate.chars().count().abs_diff(length) <= 2);
-    let near: Vec<&'c str> =
-        near.copied().filter(|near| has_similar_characters(word, near)).collect();
-    let lower = word.to_lowercase();
-    let folded: Vec<String> = near.iter().map(|candidate| candidate.to_lowercase()).collect();
-    let same = |at: usize| (folded[at] == lower).then_some(0);
-    let written = |at: usize| slips(word, near[at]);
-    let in_lower = |at: usize| slips(&lower, &folded[at]);
-    let ways: [&dyn Fn(usize) -> Option<usize>; 3] = [&same, &written, &in_lower];
-    for slips_of in ways {
-        let ranked = (0..near.len()).filter_map(|at| Some((slips_of(at)?, near[at])));
-        let ranked: Vec<_> = ranked.collect();
-        let Some(least) = ranked.iter().map(|(slips, _)| *slips).min() else { continue };
-        let mut nearest = ranked.iter().filter(|(slips, _)| *slips == least).map(|(_, name)| *name);
-        let first = nearest.next()?;
-        return nearest.all(|other| other == first).then_some(first);
+
+    let candidates: Vec<Spelling<'c>> = candidates
+        .iter()
+        .filter(|candidate| may_be_suggested(candidate, word, length))
+        .map(|candidate| Spelling::new(candidate))
+        .collect();
+    let word = Spelling::new(word);
+
+    for comparison in CaseComparison::IN_ORDER {
+        let matches: Vec<SimilarName<'c>> = candidates
+            .iter()
+            .filter_map(|candidate| comparison.compare(&word, candidate))
+            .collect();
+        if !matches.is_empty() {
+            return unique_best(&matches);
+        }
     }
     None
+}
+
+/// Returns the help for a misspelled name.
+pub fn did_you_mean(name: &str) -> String {
+    format!("did you mean `{name}`?")
+}
+
+/// A name, both as it is written and in lower case.
+struct Spelling<'a> {
+    original: &'a str,
+    lowercase: String,
+}
+
+impl<'a> Spelling<'a> {
+    fn new(name: &'a str) -> Self {
+        Self { original: name, lowercase: name.to_lowercase() }
+    }
+}
+
+/// A candidate that is within a few typos of the misspelled word.
+struct SimilarName<'a> {
+    name: &'a str,
+    typos: usize,
+}
+
+/// A way to treat the case of letters when two names are compared.
+#[derive(Clone, Copy)]
+enum CaseComparison {
+    /// The names differ in nothing but case.
+    OnlyCaseDiffers,
+    /// A letter in the wrong case counts as a typo.
+    Sensitive,
+    /// A letter in the wrong case does not count.
+    Insensitive,
+}
+
+impl CaseComparison {
+    /// A comparison is only tried if the comparisons before it match no candidate.
+    const IN_ORDER: [Self; 3] = [Self::OnlyCaseDiffers, Self::Sensitive, Self::Insensitive];
+
+    fn compare<'c>(self, word: &Spelling<'_>, candidate: &Spelling<'c>) -> Option<SimilarName<'c>> {
+        let typos = match self {
+            Self::OnlyCaseDiffers if word.lowercase == candidate.lowercase => 0,
+            Self::OnlyCaseDiffers => return None,
+            Self::Sensitive => count_typos(word.original, candidate.original)?,
+            Self::Insensitive => count_typos(&word.lowercase, &candidate.lowercase)?,
+        };
+        Some(SimilarName { name: candidate.original, typos })
+    }
+}
+
+/// Returns the name with the fewest typos, unless a different name has equally few.
+fn unique_best<'c>(matches: &[SimilarName<'c>]) -> Option<&'c str> {
+    let best = matches.iter().min_by_key(|similar| similar.typos)?;
+    let is_tied = matches.iter().any(|other| other.typos == best.typos && other.name != best.name);
+    if is_tied { None } else { Some(best.name) }
+}
+
+/// Rules out most candidates quickly. `word_length` is the number of characters in `word`.
+fn may_be_suggested(candidate: &str, word: &str, word_length: usize) -> bool {
+    // Messages are on one line, so names with line breaks are not suggested.
+    !candidate.contains(char::is_control)
+        && candidate.chars().count().abs_diff(word_length) <= MAX_TYPOS
+        && has_similar_characters(word, candidate)
+}
+
+/// Checks quickly whether two words can be within [`MAX_TYPOS`]: each typo adds and removes at most one
+/// character.
+fn has_similar_characters(word: &str, candidate: &str) -> bool {
+    // The last five bits do not depend on the case of an ASCII letter.
+    let bucket = |byte: u8| usize::from(byte % 32);
+
+    let mut surplus = [0_i16; 32];
+    for byte in word.bytes().filter(u8::is_ascii) {
+        surplus[bucket(byte)] += 1;
+    }
+    for byte in candidate.bytes().filter(u8::is_ascii) {
+        surplus[bucket(byte)] -= 1;
+    }
+
+    let differences: u16 = surplus.iter().map(|count| count.unsigned_abs()).sum();
+    usize::from(differences) <= 2 * MAX_TYPOS
+}
+
+/// Returns the number of typos between two words, if it is small for their length.
+fn count_typos(word: &str, candidate: &str) -> Option<usize> {
+    // Skipping the common prefix only saves time.
+    let common_prefix = word.chars().zip(candidate.chars()).take_while(|(a, b)| a == b);
+    let start = common_prefix.map(|(character, _)| character.len_utf8()).sum();
+    let typos = strsim::damerau_levenshtein(&word[start..], &candidate[start..]);
+
+    let word_length = word.chars().count();
+    let candidate_length = candidate.chars().count();
+    let is_plausible = match typos {
+        0 => true,
+        1 => word_length.max(candidate_length) > 1,
+        MAX_TYPOS => word_length.min(candidate_length) > 3,
+        _ => false,
+    };
+    if is_plausible { Some(typos) } else { None }
 }
 
 /// Maximum number of searches for a similar name in a unit. Each takes time in proportion to the size
@@ -45,13 +145,15 @@ const MAX_SEARCHES: usize = 100;
 
 /// Limit for the searches of one lint in one unit.
 #[derive(Default)]
-pub(crate) struct Budget(usize);
+pub(crate) struct Budget {
+    searches: usize,
+}
 
 impl Budget {
     /// Counts a search, and returns whether it is allowed.
     pub(crate) fn spend(&mut self) -> bool {
-        self.0 += 1;
-        self.0 <= MAX_SEARCHES
+        self.searches += 1;
+        self.searches <= MAX_SEARCHES
     }
 
     /// Calls [`similar_name`] if another search is allowed.
@@ -60,19 +162,14 @@ impl Budget {
         word: &str,
         candidates: impl Iterator<Item = &'c str>,
     ) -> Option<&'c str> {
-        self.spend().then(|| similar_name(word, &candidates.take(MOST + 1).collect::<Vec<_>>()))?
-    }
-}
+        if !self.spend() {
+            return None;
+        }
 
-/// Checks quickly whether two words can be within two typos: each typo adds and removes at most one
-/// character.
-fn has_similar_characters(word: &str, other: &str) -> bool {
-    let mut counts = [0_i16; 32];
-    // The last five bits do not depend on the case of an ASCII letter.
-    for (text, change) in [(word, 1), (other, -1)] {
-        text.bytes().filter(u8::is_ascii).for_each(|byte| counts[usize::from(byte % 32)] += change);
+        // One candidate above the limit is enough to show that there are too many.
+        let candidates: Vec<_> = candidates.take(MOST + 1).collect();
+        similar_name(word, &candidates)
     }
-    counts.iter().map(|count| count.abs()).sum::<i16>() <= 4
 }
 
 /// Checks whether two names are only similar in the way that the names of two things of one kind are, such
@@ -87,16 +184,19 @@ pub(crate) fn are_siblings(a: &str, b: &str) -> bool {
         return true;
     }
 
-    let (a, b) = (words(a), words(b));
-    if a.len() == b.len() {
-        return a.iter().zip(&b).any(|(a, b)| are_different_words(a, b));
+    let a_words = words(a);
+    let b_words = words(b);
+    if a_words.len() == b_words.len() {
+        return a_words.iter().zip(&b_words).any(|(a, b)| are_different_words(a, b));
     }
 
     // A typo can drop a separator, but not a whole word.
-    let (shorter, longer) = if a.len() < b.len() { (a, b) } else { (b, a) };
+    let (shorter, longer) =
+        if a_words.len() < b_words.len() { (a_words, b_words) } else { (b_words, a_words) };
     longer.starts_with(&shorter) || longer.ends_with(&shorter)
 }
 
+/// Checks whether two similar words mean different things, so that neither is a typo of the other.
 fn are_different_words(a: &str, b: &str) -> bool {
     /// Maximum length of a word in which each letter tells it from another word.
     const SHORT_WORD: usize = 3;
@@ -114,6 +214,11 @@ fn are_different_words(a: &str, b: &str) -> bool {
 
 /// Checks whether two words only differ in a part that reverses a meaning, as `urlencode` and `urldecode` do.
 fn may_be_opposites(a: &str, b: &str) -> bool {
+    turns_into_opposite(a, b) || turns_into_opposite(b, a)
+}
+
+/// Checks whether replacing one part of `word` with its opposite gives `other`.
+fn turns_into_opposite(word: &str, other: &str) -> bool {
     const OPPOSITES: [(&str, &str); 10] = [
         ("en", "de"),
         ("in", "de"),
@@ -127,13 +232,15 @@ fn may_be_opposites(a: &str, b: &str) -> bool {
         ("east", "west"),
     ];
 
-    let turns_into = |word: &str, other: &str| {
-        OPPOSITES.iter().any(|(part, opposite)| {
-            word.match_indices(part)
-                .any(|(at, _)| [&word[..at], opposite, &word[at + part.len()..]].concat() == other)
-        })
-    };
-    turns_into(a, b) || turns_into(b, a)
+    for (part, opposite) in OPPOSITES {
+        for (start, _) in word.match_indices(part) {
+            let replaced = [&word[..start], opposite, &word[start + part.len()..]].concat();
+            if replaced == other {
+                return true;
+            }
+        }
+    }
+    false
 }
 
 /// Checks whether one name is the plural of the other. They then rarely stand for the same value.
@@ -147,29 +254,10 @@ pub(crate) fn is_plural_of(plural: &str, singular: &str) -> bool {
 
 /// Splits a name into its words, in lower case.
 fn words(name: &str) -> Vec<String> {
-    let parts = name.split(|c: char| !c.is_alphanumeric());
-    parts.filter(|part| !part.is_empty()).map(str::to_lowercase).collect()
-}
-
-/// Returns the help for a misspelled name.
-pub fn did_you_mean(name: &str) -> String {
-    format!("did you mean `{name}`?")
-}
-
-/// Returns the number of typos between the two words, if it is small.
-fn slips(word: &str, candidate: &str) -> Option<usize> {
-    let word_length = word.chars().count();
-    let length = candidate.chars().count();
-    let common = word.chars().zip(candidate.chars()).take_while(|(a, b)| a == b);
-    let start = common.map(|(c, _)| c.len_utf8()).sum();
-    let slips = strsim::damerau_levenshtein(&word[start..], &candidate[start..]);
-    let few = match slips {
-        0 => true,
-        1 => word_length.max(length) > 1,
-        2 => word_length.min(length) > 3,
-        _ => false,
-    };
-    few.then_some(slips)
+    name.split(|c: char| !c.is_alphanumeric())
+        .filter(|part| !part.is_empty())
+        .map(str::to_lowercase)
+        .collect()
 }
 
 #[cfg(test)]
@@ -184,7 +272,7 @@ mod tests {
 
     #[test]
     fn siblings_are_told_from_typos() {
-        for (written, name, expected) in [
+        for (word, name, expected) in [
             ("regoin", "region", false),
             ("vcp_id", "vpc_id", false),
             ("subnet_id", "subnet_ids", false),
@@ -203,7 +291,7 @@ mod tests {
             ("lengthmin", "lengthmax", true),
             ("jsonencod", "jsonencode", false),
         ] {
-            assert_eq!(are_siblings(written, name), expected, "{written}");
+            assert_eq!(are_siblings(word, name), expected, "{word}");
         }
     }
 
@@ -264,7 +352,7 @@ mod tests {
         assert_eq!(similar_name("inclde", &many), Some("include"));
         many.push("exclude");
         assert_eq!(similar_name("inclde", &many), None);
-        let long = "x".repeat(LONGEST + 1);
+        let long = "x".repeat(MAX_LENGTH + 1);
         assert_eq!(similar_name(&long, &[&format!("{long}y")]), None);
     }
 

@@ -15,27 +15,42 @@ pub(crate) struct Version {
 
 impl Version {
     pub(crate) fn parse(text: &str) -> Option<Self> {
-        Self::with_precision(text).map(|(version, _)| version)
+        Self::parse_with_precision(text).map(|(version, _)| version)
     }
 
     /// Parses a version, and counts the numbers that are written.
-    fn with_precision(text: &str) -> Option<(Self, usize)> {
-        let is_tag = |tag: &str| {
-            let is_valid = |byte: u8| byte.is_ascii_alphanumeric() || b"-~".contains(&byte);
-            tag.split('.').all(|part| !part.is_empty() && part.bytes().all(is_valid))
-        };
+    fn parse_with_precision(text: &str) -> Option<(Self, usize)> {
         let text = text.strip_prefix('v').unwrap_or(text);
-        let (text, build) = text.split_once('+').unwrap_or((text, "0"));
-        let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
-        let (numbers, tag) = text.split_at(end);
+
+        // The build in `1.5.0+linux` has to be valid, but is not kept.
+        let text = match text.split_once('+') {
+            Some((version, build)) if is_valid_tag(build) => version,
+            Some(_) => return None,
+            None => text,
+        };
+
+        // The dash before a prerelease is optional: `1.5.0-rc1` or `1.5.0rc1`.
+        let end_of_numbers =
+            text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
+        let (numbers, tag) = text.split_at(end_of_numbers);
+        if !tag.is_empty() && !is_valid_tag(tag) {
+            return None;
+        }
+
         let numbers: Vec<u64> =
-            numbers.split('.').map(|n| n.parse().ok()).collect::<Option<_>>()?;
-        let [major, minor, patch] = [0, 1, 2].map(|at| numbers.get(at).copied().unwrap_or(0));
-        let prerelease = tag.strip_prefix('-').unwrap_or(tag).to_owned();
-        (is_tag(build) && (tag.is_empty() || is_tag(tag)))
-            .then_some((Self { major, minor, patch, prerelease }, numbers.len()))
+            numbers.split('.').map(|number| number.parse().ok()).collect::<Option<_>>()?;
+        let number_at = |index: usize| numbers.get(index).copied().unwrap_or(0);
+
+        let version = Self {
+            major: number_at(0),
+            minor: number_at(1),
+            patch: number_at(2),
+            prerelease: tag.strip_prefix('-').unwrap_or(tag).to_owned(),
+        };
+        Some((version, numbers.len()))
     }
 
+    /// Returns the first release of a major version, such as `6.0.0`.
     pub(crate) fn start_of(major: u64) -> Self {
         Self { major, ..Self::default() }
     }
@@ -54,15 +69,30 @@ impl Version {
     fn numbers(&self) -> [u64; 3] {
         [self.major, self.minor, self.patch]
     }
+
+    fn is_release(&self) -> bool {
+        self.prerelease.is_empty()
+    }
+
+    /// Returns the keys by which the parts of a prerelease such as `rc.1` are ordered. A number comes before a word.
+    fn prerelease_keys(&self) -> impl Iterator<Item = (u64, &str)> {
+        self.prerelease.split('.').map(|part| (part.parse().unwrap_or(u64::MAX), part))
+    }
+}
+
+/// Checks whether `tag` is a valid prerelease or build, such as `-rc.1`.
+fn is_valid_tag(tag: &str) -> bool {
+    let is_valid_byte = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'~');
+    tag.split('.').all(|part| !part.is_empty() && part.bytes().all(is_valid_byte))
 }
 
 impl Ord for Version {
     fn cmp(&self, other: &Self) -> Ordering {
-        fn tags(version: &Version) -> impl Iterator<Item = (u64, &str)> {
-            version.prerelease.split('.').map(|tag| (tag.parse().unwrap_or(u64::MAX), tag))
-        }
-        let key = |version: &Self| (version.numbers(), version.prerelease.is_empty());
-        key(self).cmp(&key(other)).then_with(|| tags(self).cmp(tags(other)))
+        // A release comes after its prereleases.
+        self.numbers()
+            .cmp(&other.numbers())
+            .then(self.is_release().cmp(&other.is_release()))
+            .then_with(|| self.prerelease_keys().cmp(other.prerelease_keys()))
     }
 }
 
@@ -74,7 +104,7 @@ impl PartialOrd for Version {
 
 impl fmt::Display for Version {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let dash = if self.prerelease.is_empty() { "" } else { "-" };
+        let dash = if self.is_release() { "" } else { "-" };
         write!(f, "{}.{}.{}{dash}{}", self.major, self.minor, self.patch, self.prerelease)
     }
 }
@@ -106,7 +136,7 @@ impl fmt::Display for Release {
     }
 }
 
-/// The order is that of clauses with the same version in a lock file.
+/// The operator of a clause. A lock file lists clauses with the same version in the order of these variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Operator {
     Greater,
@@ -119,7 +149,7 @@ pub(crate) enum Operator {
     NotEqual,
 }
 
-/// The signs of the operators, each before those that it starts with.
+/// The signs of the operators, in the order in which they are tried: `>=` has to come before `>`.
 const OPERATORS: [(&str, Operator); 8] = [
     ("~>", Operator::Pessimistic),
     (">=", Operator::GreaterOrEqual),
@@ -143,7 +173,7 @@ pub(crate) struct Clause {
 impl Clause {
     fn parse(text: &str) -> Option<Self> {
         let (sign, operator) = OPERATORS.into_iter().find(|(sign, _)| text.starts_with(sign))?;
-        let (version, precision) = Version::with_precision(text[sign.len()..].trim_start())?;
+        let (version, precision) = Version::parse_with_precision(text[sign.len()..].trim_start())?;
         Some(Self { operator, version, precision })
     }
 
@@ -157,9 +187,40 @@ impl Clause {
             Operator::Less => order.is_lt(),
             Operator::LessOrEqual => order.is_le(),
             Operator::Pessimistic => {
+                // `~> 1.5` fixes one number, and `~> 1.5.2` fixes two numbers.
                 let fixed = self.precision.clamp(2, 4) - 1;
                 order.is_ge() && version.numbers()[..fixed] == self.version.numbers()[..fixed]
             }
+        }
+    }
+
+    const fn is_lower_bound(&self) -> bool {
+        !matches!(self.operator, Operator::Less | Operator::LessOrEqual | Operator::NotEqual)
+    }
+
+    /// Checks whether it has the form `~> 1`, about whose meaning tools disagree.
+    fn is_pessimistic_major(&self) -> bool {
+        self.operator == Operator::Pessimistic && self.precision == 1
+    }
+
+    /// Checks whether tools disagree about the versions that it allows.
+    fn is_ambiguous(&self) -> bool {
+        !self.version.is_release() || self.precision > 3 || self.is_pessimistic_major()
+    }
+
+    /// Checks whether it only allows versions before `release`.
+    fn is_before(&self, release: Release) -> bool {
+        let first_version =
+            Version { major: release.major, minor: release.minor, ..Version::default() };
+        let has_earlier_version = Release::of(&self.version) < release;
+
+        match self.operator {
+            Operator::Equal | Operator::LessOrEqual => has_earlier_version,
+            Operator::Less => self.version <= first_version,
+            Operator::Pessimistic => {
+                !self.is_pessimistic_major() && has_earlier_version && !self.allows(&first_version)
+            }
+            Operator::NotEqual | Operator::Greater | Operator::GreaterOrEqual => false,
         }
     }
 }
@@ -177,14 +238,7 @@ impl fmt::Display for Clause {
     }
 }
 
-impl fmt::Display for Constraint {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let clauses: Vec<String> = self.clauses.iter().map(ToString::to_string).collect();
-        f.write_str(&clauses.join(", "))
-    }
-}
-
-/// Clauses that must all hold.
+/// Clauses that must all hold, such as `>= 1.5, < 2`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Constraint {
     pub(crate) clauses: Vec<Clause>,
@@ -197,10 +251,13 @@ impl Constraint {
         Self { clauses: vec![clause] }
     }
 
-    /// Parses clauses that are separated by commas. The error is the first invalid one.
+    /// Parses clauses that are separated by commas. The error is the first invalid clause.
     pub(crate) fn parse(text: &str) -> Result<Self, &str> {
-        let clauses = text.split(',').map(str::trim).map(|text| Clause::parse(text).ok_or(text));
-        let mut clauses: Vec<Clause> = clauses.collect::<Result<_, _>>()?;
+        let mut clauses = Vec::new();
+        for clause in text.split(',').map(str::trim) {
+            clauses.push(Clause::parse(clause).ok_or(clause)?);
+        }
+
         clauses.shrink_to_fit();
         Ok(Self { clauses })
     }
@@ -209,53 +266,51 @@ impl Constraint {
         self.clauses.iter().all(|clause| clause.allows(version))
     }
 
-    /// Returns its lower bound, if it has one.
     /// Returns the first version from `start` on that it allows.
     pub(crate) fn lowest_from(&self, start: &Version) -> Option<Version> {
-        let bounds =
-            self.clauses.iter().flat_map(|clause| [clause.version.clone(), clause.version.next()]);
-        bounds.chain([start.clone()]).filter(|bound| bound >= start && self.allows(bound)).min()
+        // That version is `start`, a version that is written, or the release after a written version.
+        self.clauses
+            .iter()
+            .flat_map(|clause| [clause.version.clone(), clause.version.next()])
+            .chain([start.clone()])
+            .filter(|candidate| candidate >= start && self.allows(candidate))
+            .min()
     }
 
+    /// Returns its lower bound, if it has one.
     pub(crate) fn oldest(&self) -> Option<&Version> {
-        let lower_bounds = self.clauses.iter().filter(|clause| {
-            !matches!(clause.operator, Operator::Less | Operator::LessOrEqual | Operator::NotEqual)
-        });
-        lower_bounds.map(|clause| &clause.version).max()
+        self.clauses
+            .iter()
+            .filter(|clause| clause.is_lower_bound())
+            .map(|clause| &clause.version)
+            .max()
     }
 
-    /// Checks whether it only allows `release` and later ones.
+    /// Checks whether it only allows `release` and later releases.
     pub(crate) fn is_at_least(&self, release: Release) -> bool {
         self.oldest().is_some_and(|oldest| Release::of(oldest) >= release)
     }
 
     /// Checks whether it only allows versions before `release`.
     pub(crate) fn is_before(&self, release: Release) -> bool {
-        let first = Version { major: release.major, minor: release.minor, ..Version::default() };
-        self.clauses.iter().any(|clause| match clause.operator {
-            Operator::Equal | Operator::LessOrEqual => Release::of(&clause.version) < release,
-            Operator::Less => clause.version <= first,
-            // Tools disagree about `~> 1`.
-            Operator::Pessimistic if clause.precision == 1 => false,
-            Operator::Pessimistic => {
-                Release::of(&clause.version) < release && !clause.allows(&first)
-            }
-            Operator::NotEqual | Operator::Greater | Operator::GreaterOrEqual => false,
-        })
+        self.clauses.iter().any(|clause| clause.is_before(release))
     }
 
     /// Checks whether it is certain that no version is allowed.
     pub(crate) fn is_contradictory(&self) -> bool {
-        // Tools disagree about these. Long constraints would take quadratic time.
-        let is_unclear = |clause: &Clause| {
-            !clause.version.prerelease.is_empty()
-                || clause.precision > 3
-                || (clause.operator == Operator::Pessimistic && clause.precision == 1)
-        };
-        if self.clauses.len() > 16 || self.clauses.iter().any(is_unclear) {
+        /// The time of the search is quadratic in the number of clauses.
+        const MAX_CLAUSES: usize = 16;
+
+        if self.clauses.len() > MAX_CLAUSES || self.clauses.iter().any(Clause::is_ambiguous) {
             return false;
         }
-        // The lowest allowed version is 0, one that is written, or the one after that.
         self.lowest_from(&Version::default()).is_none()
+    }
+}
+
+impl fmt::Display for Constraint {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let clauses: Vec<String> = self.clauses.iter().map(ToString::to_string).collect();
+        f.write_str(&clauses.join(", "))
     }
 }

@@ -37,7 +37,7 @@ pub(crate) fn is_hidden(path: impl AsRef<Path>) -> bool {
 }
 
 /// Returns the current directory, which is empty if it is not known. A browser has none, so its files are
-/// in a fixed one.
+/// in a fixed directory.
 pub(crate) fn current_directory() -> PathBuf {
     if cfg!(target_family = "wasm") {
         return PathBuf::from("/project");
@@ -64,6 +64,7 @@ pub fn absolute(current: &Path, path: &Path) -> PathBuf {
         joined.extend([current, path]);
         return joined;
     }
+
     let mut absolute = PathBuf::with_capacity(current.as_os_str().len() + 64);
 
     // Parsing components is slow, and `current` usually has most of them.
@@ -79,38 +80,49 @@ pub fn absolute(current: &Path, path: &Path) -> PathBuf {
     for component in rest.components() {
         match component {
             Component::CurDir => {}
-            Component::ParentDir => drop(absolute.pop()),
+            Component::ParentDir => {
+                absolute.pop();
+            }
             other => absolute.push(other),
         }
     }
     absolute
 }
 
-/// Fast check for paths without empty, `.` and `..` components. May return false for others too.
+/// Checks quickly whether a path has no empty, `.` and `..` components. It also rejects a name that only ends with
+/// a dot.
 fn is_plain(path: &Path) -> bool {
     let bytes = path.as_os_str().as_encoded_bytes();
-    !(memchr::memchr_iter(b'/', bytes).any(|at| matches!(bytes[..at], [.., b'.' | b'/']))
-        || bytes.is_empty()
-        || bytes.ends_with(b".")
-        || bytes.ends_with(b"/"))
+    let has_unusual_directory =
+        memchr::memchr_iter(b'/', bytes).any(|slash| matches!(bytes[..slash], [.., b'.' | b'/']));
+
+    !has_unusual_directory && ends_with_plain_name(bytes)
+}
+
+/// Checks whether the last component of a path is certainly not empty, `.` or `..`.
+fn ends_with_plain_name(path: &[u8]) -> bool {
+    !matches!(path.last(), None | Some(b'/' | b'.'))
 }
 
 /// Returns the parent and the name of most paths, without parsing their components, which is slow.
 #[cfg(unix)]
 pub(crate) fn split_plain(path: &Path) -> Option<(&Path, &OsStr)> {
     use std::os::unix::ffi::OsStrExt;
+
     let bytes = path.as_os_str().as_bytes();
-    let at = memchr::memrchr(b'/', bytes)?;
-    let parent = &bytes[..at];
-    let name = &bytes[at + 1..];
-    let is_plain = |part: &[u8]| !matches!(part.last(), None | Some(b'/' | b'.'));
-    (is_plain(parent) && is_plain(name))
-        .then(|| (OsStr::from_bytes(parent).as_ref(), OsStr::from_bytes(name)))
+    let slash = memchr::memrchr(b'/', bytes)?;
+    let parent = &bytes[..slash];
+    let name = &bytes[slash + 1..];
+
+    if !ends_with_plain_name(parent) || !ends_with_plain_name(name) {
+        return None;
+    }
+    Some((Path::new(OsStr::from_bytes(parent)), OsStr::from_bytes(name)))
 }
 
 #[cfg(not(unix))]
 pub(crate) fn split_plain(path: &Path) -> Option<(&Path, &OsStr)> {
-    path.parent().zip(path.file_name())
+    Some((path.parent()?, path.file_name()?))
 }
 
 /// Compares two [`absolute`] paths as text, which is much faster than by their components.
@@ -131,16 +143,19 @@ pub(crate) fn is_within(path: &Path, directory: &Path) -> bool {
 }
 
 /// Compares paths byte by byte, with separators before all other bytes. This keeps the files of a
-/// directory together, before those of directories whose names start with its name.
+/// directory together, before the files of directories whose names start with its name.
 pub fn by_path(a: &Path, b: &Path) -> Ordering {
     let a = a.as_os_str().as_encoded_bytes();
     let b = b.as_os_str().as_encoded_bytes();
     let rank = |byte: u8| if is_separator(byte.into()) { 0 } else { u16::from(byte) + 1 };
 
     // Paths often have a long common start, which is skipped 8 bytes at a time.
-    let words = a.as_chunks::<8>().0.iter().zip(b.as_chunks::<8>().0);
-    let same = 8 * words.take_while(|(a, b)| a == b).count();
-    match a[same..].iter().zip(&b[same..]).find(|(a, b)| a != b) {
+    let (a_chunks, _) = a.as_chunks::<8>();
+    let (b_chunks, _) = b.as_chunks::<8>();
+    let skipped = 8 * a_chunks.iter().zip(b_chunks).take_while(|(a, b)| a == b).count();
+
+    let first_difference = a[skipped..].iter().zip(&b[skipped..]).find(|(a, b)| a != b);
+    match first_difference {
         Some((&a, &b)) => rank(a).cmp(&rank(b)),
         None => a.len().cmp(&b.len()),
     }
@@ -148,15 +163,16 @@ pub fn by_path(a: &Path, b: &Path) -> Ordering {
 
 /// Like [`Path::file_name`], but faster.
 pub(crate) fn file_name(path: &Path) -> Option<&OsStr> {
-    split_plain(path).map(|(_, name)| name).or_else(|| path.file_name())
+    match split_plain(path) {
+        Some((_, name)) => Some(name),
+        None => path.file_name(),
+    }
 }
 
 /// Checks whether the name of a file is a URL and not a path.
 pub fn is_url(name: &str) -> bool {
-    let scheme = name.split_once("://").map(|(scheme, _)| scheme);
-    scheme.is_some_and(|scheme| {
-        !scheme.is_empty() && scheme.chars().all(|c| c.is_ascii_alphanumeric() || c == '+')
-    })
+    let Some((scheme, _)) = name.split_once("://") else { return false };
+    !scheme.is_empty() && scheme.chars().all(|c| c.is_ascii_alphanumeric() || c == '+')
 }
 
 /// Returns a path with `/` as its separator, as Terragrunt does on all systems.

@@ -55,12 +55,12 @@ mod tests {
 
         #[test]
         fn the_order_is_that_of_the_standard_library(keys in vec(0..8_u8, 0..40)) {
-            let mut found: Vec<_> = keys.into_iter().enumerate().collect();
-            let mut expected = found.clone();
+            let mut sorted: Vec<_> = keys.into_iter().enumerate().collect();
+            let mut expected = sorted.clone();
 
-            super::by_key(&mut found, |(_, key)| *key);
+            super::by_key(&mut sorted, |(_, key)| *key);
             expected.sort_by_key(|(_, key)| *key);
-            prop_assert_eq!(found, expected);
+            prop_assert_eq!(sorted, expected);
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::sort;
 use std::borrow::Cow;
+use std::cmp::Reverse;
 use std::ops::Range;
 
 /// A half-open range of byte offsets in a text, starting at 0.
@@ -21,9 +22,9 @@ impl Span {
         Self { start: start as u32, end: end as u32 }
     }
 
-    /// Creates the empty span at byte `at`.
-    pub const fn at(at: usize) -> Self {
-        Self::new(at, at)
+    /// Creates the empty span at byte `offset`.
+    pub const fn at(offset: usize) -> Self {
+        Self::new(offset, offset)
     }
 
     /// Returns the span as a range that can index a `str`.
@@ -76,7 +77,13 @@ impl Span {
     }
 }
 
-/// Sorts spans, and joins those that overlap.
+impl From<Range<usize>> for Span {
+    fn from(range: Range<usize>) -> Self {
+        Self::new(range.start, range.end)
+    }
+}
+
+/// Sorts spans, and joins the spans that overlap.
 pub(crate) fn merged(mut spans: Vec<Span>) -> Vec<Span> {
     spans.sort_unstable();
     spans.dedup_by(|next, previous| {
@@ -89,42 +96,32 @@ pub(crate) fn merged(mut spans: Vec<Span>) -> Vec<Span> {
     spans
 }
 
-/// Returns those of [`merged`] spans that overlap `span`, or contain it if it is empty.
+/// Returns the `spans` that overlap `span`, or contain it if it is empty. They must be [`merged`].
 pub(crate) fn overlapping(spans: &[Span], span: Span) -> &[Span] {
     let first = spans.partition_point(|other| other.end <= span.start);
     let end = spans.partition_point(|other| other.start < span.end.max(span.start + 1));
     &spans[first..end.max(first)]
 }
 
-impl From<Range<usize>> for Span {
-    fn from(range: Range<usize>) -> Self {
-        Self::new(range.start, range.end)
-    }
-}
-
-/// Set of spans that can be searched for one that encloses another span. Two spans of the set are
+/// Set of spans that can be searched for a span that encloses another span. Two spans of the set are
 /// either disjoint or nested.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Areas(Vec<Span>);
 
 impl Areas {
     /// Creates the set of these spans.
-    pub fn of(mut places: Vec<Span>) -> Self {
-        sort::by_key(&mut places, |place| (place.start, std::cmp::Reverse(place.end)));
-        let mut end = None;
-        places.retain(|place| {
-            let outermost = end.is_none_or(|end| end < place.end);
-            end = end.max(Some(place.end));
-            outermost
-        });
-        Self(places)
+    pub fn of(mut spans: Vec<Span>) -> Self {
+        // Only the outermost spans are kept. In this order, each comes before the spans that it encloses.
+        sort::by_key(&mut spans, |span| (span.start, Reverse(span.end)));
+        spans.dedup_by(|span, outer| span.end <= outer.end);
+        Self(spans)
     }
 
     /// Returns the outermost span of the set that encloses `span`.
     pub fn around(&self, span: Span) -> Option<Span> {
-        let after = self.0.partition_point(|place| place.start <= span.start);
-        let last = self.0[..after].last()?;
-        (span.end <= last.end).then_some(*last)
+        let first_after = self.0.partition_point(|area| area.start <= span.start);
+        let area = *self.0[..first_after].last()?;
+        if span.end <= area.end { Some(area) } else { None }
     }
 }
 
@@ -145,7 +142,7 @@ mod tests {
     fn finds_the_surrounding_area() {
         let span = |start, end| Span { start, end };
         let areas = Areas::of(vec![span(20, 30), span(2, 9), span(3, 5), span(2, 4)]);
-        for (asked, around) in [
+        for (inner, around) in [
             (span(2, 9), Some(span(2, 9))),
             (span(4, 8), Some(span(2, 9))),
             (span(9, 9), Some(span(2, 9))),
@@ -155,7 +152,7 @@ mod tests {
             (span(30, 30), Some(span(20, 30))),
             (span(19, 25), None),
         ] {
-            assert_eq!(areas.around(asked), around, "{asked:?}");
+            assert_eq!(areas.around(inner), around, "{inner:?}");
         }
         assert_eq!(Areas::of(Vec::new()).around(span(0, 0)), None);
     }

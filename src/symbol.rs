@@ -1,4 +1,4 @@
-//! Symbols as editors see them, in any language: which names in a file define or refer to one.
+//! Symbols as editors see them, in any language: which names in a file define or refer to a symbol.
 
 use crate::span::Span;
 
@@ -30,7 +30,7 @@ pub struct Symbol {
 impl Symbol {
     /// Checks whether the symbols are the same if they belong to the same files.
     pub fn has_same_name(&self, other: &Self) -> bool {
-        (self.kind, &self.type_name, &self.name) == (other.kind, &other.type_name, &other.name)
+        self.kind == other.kind && self.type_name == other.type_name && self.name == other.name
     }
 }
 

@@ -1,19 +1,26 @@
 //! Helpers for the text of messages: lists, articles, numbers, and source on one line.
 
 use std::cmp::Ordering;
+use std::ops::Range;
 
 /// Maximum number of names that a message lists.
 const MAX_LISTED: usize = 12;
 
-/// Returns a list such as "`a`, `b` and `c`", where `last` is the word before the last name. If
-/// there are too many names, the remaining ones are only counted.
-pub fn listed(names: &[impl AsRef<str>], last: &str) -> String {
+/// Maximum number of characters that a message quotes from a value.
+const MAX_EXCERPT: usize = 60;
+
+/// Returns a list such as "`a`, `b` and `c`", with the `conjunction` before the last name. If
+/// there are too many names, the remaining names are only counted.
+pub fn listed(names: &[impl AsRef<str>], conjunction: &str) -> String {
     match names {
-        [start @ .., end] if (1..=MAX_LISTED).contains(&start.len()) => {
-            format!("{} {last} `{}`", quoted(start), end.as_ref())
-        }
         [] | [_] => quoted(names),
-        _ => format!("{} {last} {} others", quoted(&names[..MAX_LISTED]), names.len() - MAX_LISTED),
+        [leading @ .., last] if leading.len() <= MAX_LISTED => {
+            format!("{} {conjunction} `{}`", quoted(leading), last.as_ref())
+        }
+        _ => {
+            let (shown, others) = names.split_at(MAX_LISTED);
+            format!("{} {conjunction} {} others", quoted(shown), others.len())
+        }
     }
 }
 
@@ -24,7 +31,8 @@ pub fn quoted(names: &[impl AsRef<str>]) -> String {
 
 /// Returns "1 label", "1,024 labels".
 pub fn counted(count: usize, noun: &str) -> String {
-    format!("{} {noun}{}", grouped(count), if count == 1 { "" } else { "s" })
+    let plural = if count == 1 { "" } else { "s" };
+    format!("{} {noun}{plural}", grouped(count))
 }
 
 /// Returns the message about an invalid `text`, which is a `noun`: "invalid version `1`: …".
@@ -37,7 +45,10 @@ pub fn invalid(noun: &str, text: &str, reason: &str) -> String {
 
 /// Returns "in `rule`" for a block type, or "at the top level" for none.
 pub fn in_body(block_type: Option<&str>) -> String {
-    block_type.map_or("at the top level".to_owned(), |block_type| format!("in `{block_type}`"))
+    match block_type {
+        Some(block_type) => format!("in `{block_type}`"),
+        None => "at the top level".to_owned(),
+    }
 }
 
 /// Returns `noun` with its article, such as "a rule" or "an identity".
@@ -51,46 +62,59 @@ pub const MAX_IDENTIFIER: usize = 64;
 
 /// Converts `text` to an identifier in kebab-case, if possible.
 pub fn to_identifier(text: &str) -> Option<String> {
-    let mut out = String::new();
-    let mut before = '-';
-    let mut chars = text.chars().peekable();
-    while let Some(written) = chars.next() {
-        let c = match written {
+    let mut identifier = String::new();
+    let mut previous = '-';
+    let mut characters = text.chars().peekable();
+
+    while let Some(character) = characters.next() {
+        match character {
             'A'..='Z' => {
-                // A word begins after a lowercase letter or digit, and at the last of several
-                // capitals.
-                let begins = chars.peek().is_some_and(char::is_ascii_lowercase);
-                let after = before.is_ascii_lowercase() || before.is_ascii_digit();
-                if after || (before.is_ascii_uppercase() && begins) {
-                    out.push('-');
+                if capital_starts_word(previous, characters.peek().copied()) {
+                    identifier.push('-');
                 }
-                written.to_ascii_lowercase()
+                identifier.push(character.to_ascii_lowercase());
             }
-            'a'..='z' | '0'..='9' => written,
-            '_' | ' ' | '-' | '.' | '/' => '-',
+            'a'..='z' | '0'..='9' => identifier.push(character),
+            '_' | ' ' | '-' | '.' | '/' => {
+                if !identifier.is_empty() && !identifier.ends_with('-') {
+                    identifier.push('-');
+                }
+            }
             _ => return None,
-        };
-        if c != '-' || !(out.is_empty() || out.ends_with('-')) {
-            out.push(c);
         }
-        before = if c == '-' { '-' } else { written };
+        previous = character;
     }
-    let out = out.trim_end_matches('-').to_owned();
-    (out.starts_with(|c: char| c.is_ascii_lowercase()) && out.len() <= MAX_IDENTIFIER)
-        .then_some(out)
+
+    let identifier = identifier.trim_end_matches('-');
+    let is_valid = identifier.starts_with(|c: char| c.is_ascii_lowercase())
+        && identifier.len() <= MAX_IDENTIFIER;
+    if is_valid { Some(identifier.to_owned()) } else { None }
+}
+
+/// Checks whether a capital letter between two characters starts a word.
+fn capital_starts_word(previous: char, next: Option<char>) -> bool {
+    // The `N` of `VirtualNetwork`, and the `B` of `S3Bucket`.
+    if previous.is_ascii_lowercase() || previous.is_ascii_digit() {
+        return true;
+    }
+
+    // The last of several capitals, such as the second `Q` of `SQSQueue`.
+    previous.is_ascii_uppercase() && next.is_some_and(|next| next.is_ascii_lowercase())
 }
 
 /// Formats a number with commas between the thousands.
 pub fn grouped(number: usize) -> String {
     let digits = number.to_string();
-    let mut out = String::with_capacity(digits.len() + digits.len() / 3);
-    for (at, digit) in digits.char_indices() {
-        if at > 0 && (digits.len() - at).is_multiple_of(3) {
-            out.push(',');
+
+    let mut grouped = String::with_capacity(digits.len() + digits.len() / 3);
+    for (index, digit) in digits.char_indices() {
+        let remaining_digits = digits.len() - index;
+        if index > 0 && remaining_digits.is_multiple_of(3) {
+            grouped.push(',');
         }
-        out.push(digit);
+        grouped.push(digit);
     }
-    out
+    grouped
 }
 
 /// Returns `text` on one line for a message, truncated after about 60 characters.
@@ -104,43 +128,50 @@ pub fn spelled(text: &str) -> String {
     on_one_line(excerpt(text))
 }
 
-/// Returns at most 60 characters of `text`, without backticks, which would end the quotation.
+/// Returns the first [`MAX_EXCERPT`] characters of `text`, without backticks, which would end the quotation.
 fn excerpt(text: &str) -> String {
-    let mut out = String::new();
-    for (n, c) in text.chars().enumerate() {
-        if n == 60 {
-            out.push('…');
+    let mut excerpt = String::new();
+    for (index, character) in text.chars().enumerate() {
+        if index == MAX_EXCERPT {
+            excerpt.push('…');
             break;
         }
-        out.push(if c == '`' { '\'' } else { c });
+        excerpt.push(if character == '`' { '\'' } else { character });
     }
-    out
+    excerpt
 }
 
 /// Escapes line breaks and control characters in `text`: names can come from strings, but a message
 /// must be on one line.
 pub fn on_one_line(text: String) -> String {
     // Without an early exit, the compiler checks many bytes at a time.
-    let is_plain = text.bytes().fold(true, |all, byte| all & (b' '..=b'~').contains(&byte));
-    if is_plain || !text.contains(leaves_line) {
+    let is_printable_ascii =
+        text.bytes().fold(true, |is_printable, byte| is_printable & (b' '..=b'~').contains(&byte));
+    if is_printable_ascii || !text.contains(needs_escape) {
         return text;
     }
-    let mut out = String::with_capacity(text.len() + 8);
-    for c in text.chars() {
-        if leaves_line(c) { out.extend(c.escape_default()) } else { out.push(c) }
+
+    let mut escaped = String::with_capacity(text.len() + 8);
+    for character in text.chars() {
+        if needs_escape(character) {
+            escaped.extend(character.escape_default());
+        } else {
+            escaped.push(character);
+        }
     }
-    out
+    escaped
 }
 
 /// Checks whether a character is a control character or a line break.
-fn leaves_line(c: char) -> bool {
-    c.is_control() || matches!(c, '\u{2028}' | '\u{2029}')
+fn needs_escape(character: char) -> bool {
+    character.is_control() || matches!(character, '\u{2028}' | '\u{2029}')
 }
 
 /// Like [`str::contains`], but faster if the first character of `part` is rare.
 pub(crate) fn contains_rare(text: &str, part: &str) -> bool {
-    let start = part.bytes().next().map_or(Some(0), |first| memchr::memchr(first, text.as_bytes()));
-    start.is_some_and(|start| text[start..].contains(part))
+    let Some(first_byte) = part.bytes().next() else { return true };
+    let Some(start) = memchr::memchr(first_byte, text.as_bytes()) else { return false };
+    text[start..].contains(part)
 }
 
 /// Like [`str::contains`], but faster for a text of the size of a file.
@@ -159,10 +190,10 @@ pub(crate) fn compare_names(a: &str, b: &str) -> Ordering {
 }
 
 /// Returns the first occurrence of `word` that is not a part of a longer name.
-pub(crate) fn find_word(text: &str, word: &str) -> Option<std::ops::Range<usize>> {
+pub(crate) fn find_word(text: &str, word: &str) -> Option<Range<usize>> {
     let is_name_part = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
-    let mut ranges = text.match_indices(word).map(|(start, _)| start..start + word.len());
-    ranges.find(|range| {
+
+    text.match_indices(word).map(|(start, _)| start..start + word.len()).find(|range| {
         !text[..range.start].ends_with(is_name_part) && !text[range.end..].starts_with(is_name_part)
     })
 }
@@ -222,7 +253,7 @@ mod tests {
 
     #[test]
     fn identifiers_are_converted_to_kebab_case() {
-        for (text, made) in [
+        for (text, expected) in [
             ("VirtualNetwork", Some("virtual-network")),
             ("route_table", Some("route-table")),
             ("S3 Bucket", Some("s3-bucket")),
@@ -234,7 +265,7 @@ mod tests {
             ("é", None),
             ("", None),
         ] {
-            assert_eq!(to_identifier(text).as_deref(), made, "{text}");
+            assert_eq!(to_identifier(text).as_deref(), expected, "{text}");
         }
     }
 }

@@ -20,9 +20,9 @@ impl Edit {
         Self { span, text: text.into() }
     }
 
-    /// Creates an edit that inserts `text` before the byte at offset `at`.
-    pub fn insert(at: usize, text: impl Into<String>) -> Self {
-        Self::replace(Span::at(at), text)
+    /// Creates an edit that inserts `text` before the byte at `offset`.
+    pub fn insert(offset: usize, text: impl Into<String>) -> Self {
+        Self::replace(Span::at(offset), text)
     }
 
     /// Creates the edits that insert texts before and after `span`.
@@ -93,18 +93,20 @@ impl Fix {
 /// Edits can be in any order. Insertions at the same offset keep their order, and an insertion at
 /// the start of a replaced span comes before the replacement.
 pub fn apply(text: &str, edits: &[Edit]) -> Option<String> {
-    let mut order: Vec<&Edit> = edits.iter().collect();
-    sort::by_key(&mut order, |e| (e.span.start, e.span.end));
-    let mut out = String::with_capacity(text.len());
-    let mut done = 0;
-    for edit in order {
+    let mut sorted_edits: Vec<&Edit> = edits.iter().collect();
+    sort::by_key(&mut sorted_edits, |edit| edit.span);
+
+    let mut output = String::with_capacity(text.len());
+    let mut last_end = 0;
+    for edit in sorted_edits {
         let range = edit.span.range();
-        out.push_str(text.get(done..range.start)?);
-        out.push_str(&edit.text);
-        done = range.end;
+        output.push_str(text.get(last_end..range.start)?);
+        output.push_str(&edit.text);
+        last_end = range.end;
     }
-    out.push_str(text.get(done..)?);
-    Some(out)
+
+    output.push_str(text.get(last_end..)?);
+    Some(output)
 }
 
 /// Checks whether edits can be [applied](apply) together.

@@ -3,77 +3,29 @@
 
 // `edit` has the fix of a diagnostic, `full` what the engine knows besides its text, and `redact` hides the
 // secrets in it. An `omission` is what a run reports in place of diagnostics if it cannot check something.
+mod assumptions;
 pub(crate) mod edit;
 pub(crate) mod full;
+mod level;
 pub(crate) mod omission;
 pub(crate) mod redact;
 pub(crate) mod refusal;
+mod related;
 pub(crate) mod run_names;
 
+pub use assumptions::Assumptions;
+pub use level::Level;
+pub(crate) use level::Severity;
+pub use related::{Location, Related, RelatedFile};
+
 use self::edit::{Edit, Fix};
-use crate::span::{Span, merged};
+use crate::span::Span;
 use crate::suggest::{did_you_mean, is_plural_of};
 use crate::text::on_one_line;
-use std::path::PathBuf;
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 /// Placeholder that is shown instead of a sensitive value.
 pub const HIDDEN: &str = "(sensitive value)";
-
-/// Severity level of a lint.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Level {
-    /// Diagnostics are dropped.
-    Allow,
-    /// Diagnostics are reported.
-    Warn,
-    /// Diagnostics are reported and make the run fail.
-    Deny,
-}
-
-impl Level {
-    /// Returns the name used in configurations: `allow`, `warn` or `deny`.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Allow => "allow",
-            Self::Warn => "warn",
-            Self::Deny => "deny",
-        }
-    }
-
-    /// Returns the level with this name.
-    pub fn from_name(name: &str) -> Option<Self> {
-        [Self::Allow, Self::Warn, Self::Deny].into_iter().find(|level| level.name() == name)
-    }
-
-    /// Returns the word for diagnostics of this level: `error` for deny, `warning` for the others.
-    pub const fn word(self) -> &'static str {
-        match self {
-            Self::Deny => "error",
-            Self::Allow | Self::Warn => "warning",
-        }
-    }
-}
-
-/// How sure a check is that a problem makes the real tool fail. It decides this when it reports one.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
-pub(crate) enum Severity {
-    /// The tool may accept it. By default it is a warning, even if its lint is denied.
-    Warning,
-    /// It has the level of its lint.
-    #[default]
-    Error,
-}
-
-impl Severity {
-    pub(crate) const fn error_if(is_certain: bool) -> Self {
-        if is_certain { Self::Error } else { Self::Warning }
-    }
-
-    pub(crate) const fn warning_if(is_uncertain: bool) -> Self {
-        Self::error_if(!is_uncertain)
-    }
-}
 
 /// A problem at one place in a file.
 ///
@@ -104,110 +56,6 @@ pub struct Diagnostic {
     pub mild: bool,
     /// What it assumes about the source root.
     pub assumptions: Assumptions,
-}
-
-/// Assumptions that a diagnostic in one file makes about its source root, and that only a check of
-/// the whole root can refute. A diagnostic is dropped if one of its assumptions is refuted, unless the
-/// constant names another effect.
-#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-pub struct Assumptions(u16);
-
-impl Assumptions {
-    /// No assumptions.
-    pub const NONE: Self = Self(0);
-    /// The blocks of a dialect are allowed in the file.
-    pub const IN_DIALECT: Self = Self(1);
-    /// The blocks of a policy pack are allowed in the file.
-    pub const IN_PACK: Self = Self(2);
-    /// The manifest in the file is the first of its kind.
-    pub const FIRST_MANIFEST: Self = Self(4);
-    /// The owner `rf` is the built-in one.
-    pub const BUILT_IN: Self = Self(8);
-    /// The name of the dialect that contains the file is not known.
-    pub const UNKNOWN_DIALECT: Self = Self(16);
-    /// The policies in the file are not checked against dialects.
-    pub(crate) const UNLINKED: Self = Self(32);
-    /// The tool is not newer than the tables of its language. If it is, the diagnostic is only
-    /// [doubtful](Diagnostic::doubt).
-    pub(crate) const KNOWN_RELEASE: Self = Self(64);
-    /// It is not known which dialects define the symbol that a reference names without its owner.
-    pub(crate) const UNKNOWN_OWNER: Self = Self(128);
-    /// The name that the fix replaces is a typo of the new one. If that is not likely, only the fix is dropped.
-    pub(crate) const TYPO: Self = Self(256);
-    /// The release of Terraform can be 1.7 or later. Earlier ones accept the code.
-    pub(crate) const TERRAFORM_1_7: Self = Self(512);
-
-    /// Returns the union of both sets.
-    #[must_use]
-    pub const fn and(self, others: Self) -> Self {
-        Self(self.0 | others.0)
-    }
-
-    pub(crate) const fn remove(&mut self, others: Self) {
-        self.0 &= !others.0;
-    }
-
-    /// Checks whether the two sets have an assumption in common.
-    pub const fn meet(self, others: Self) -> bool {
-        self.0 & others.0 != 0
-    }
-}
-
-/// Another place that a diagnostic refers to, such as the first of two definitions.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Related {
-    /// The file, unless it is the file of the diagnostic.
-    pub file: Option<Arc<RelatedFile>>,
-    /// The span in that file.
-    pub span: Span,
-    /// The label, such as "first set here".
-    pub message: String,
-}
-
-/// A place in the file of a diagnostic or in another file.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Location {
-    /// The file, unless it is the file of the diagnostic.
-    pub file: Option<Arc<RelatedFile>>,
-    /// The span in that file.
-    pub span: Span,
-}
-
-impl From<Span> for Location {
-    /// Returns a location in the file of the diagnostic.
-    fn from(span: Span) -> Self {
-        Self { file: None, span }
-    }
-}
-
-/// Another file that a diagnostic refers to, with the text that its spans refer to.
-#[derive(PartialEq, Eq, Debug)]
-pub struct RelatedFile {
-    /// The path, as it is shown.
-    pub path: PathBuf,
-    /// The text.
-    pub text: String,
-    /// The spans of sensitive values, in order. They are set later, because diagnostics may refer
-    /// to a file before all of it was read.
-    hidden: OnceLock<Vec<Span>>,
-}
-
-impl RelatedFile {
-    /// Creates a file without sensitive values.
-    pub fn new(path: impl Into<PathBuf>, text: impl Into<String>) -> Self {
-        Self { path: path.into(), text: text.into(), hidden: OnceLock::new() }
-    }
-
-    /// Sets the spans of sensitive values, unless they were set before.
-    pub fn hide(&self, spans: Vec<Span>) {
-        // If they were set before, it was from the same text.
-        let _ = self.hidden.set(merged(spans));
-    }
-
-    /// Returns the spans of sensitive values, in order.
-    pub fn hidden(&self) -> &[Span] {
-        self.hidden.get().map_or(&[], Vec::as_slice)
-    }
 }
 
 /// Diagnostic in one of several files that are checked together.
@@ -267,7 +115,9 @@ impl Diagnostic {
     /// Lowers the severity to `severity`, unless it is lower already.
     #[must_use]
     pub(crate) fn at_most(mut self, severity: Severity) -> Self {
-        self.mild |= severity == Severity::Warning;
+        if severity == Severity::Warning {
+            self.mild = true;
+        }
         self
     }
 
@@ -297,8 +147,8 @@ impl Diagnostic {
         self
     }
 
-    /// Declares that its texts only quote names, syntax, and values whose marks allow it. So they are also shown if it
-    /// is at a secret.
+    /// Declares that its texts only quote names, syntax, and values whose marks allow it. The texts are then shown
+    /// even if the diagnostic points at a secret.
     #[must_use]
     pub(crate) fn quoting_no_secret(mut self) -> Self {
         self.mark_as_quoting_no_secret();
@@ -310,6 +160,7 @@ impl Diagnostic {
         self.about = Some(Span::default());
     }
 
+    /// Checks whether its texts may quote a secret, which they may unless [`Self::quoting_no_secret`] was called.
     pub(crate) fn may_quote_secret(&self) -> bool {
         self.about != Some(Span::default())
     }
@@ -381,7 +232,7 @@ impl Diagnostic {
         }
     }
 
-    /// Adds a fix that replaces the unknown name at `span` with a similar one.
+    /// Adds a fix that replaces the unknown name at `span` with a similar `name`.
     #[must_use]
     pub(crate) fn suggest(self, span: Span, name: &str) -> Self {
         self.suggest_edit(name, Edit::replace(span, name))
@@ -393,10 +244,10 @@ impl Diagnostic {
         self.fix(Fix::risky(did_you_mean(name), [edit])).given(Assumptions::TYPO)
     }
 
-    /// Records that the value of the attribute `written` fits the suggested name. That settles the doubt
-    /// between a singular and a plural.
-    pub(crate) fn confirm_suggestion(&mut self, written: &str, suggestion: &str) {
-        if is_plural_of(suggestion, written) {
+    /// Records that the value of the attribute `unknown_name` fits the suggested name. That settles the
+    /// doubt between a singular and a plural.
+    pub(crate) fn confirm_suggestion(&mut self, unknown_name: &str, suggestion: &str) {
+        if is_plural_of(suggestion, unknown_name) {
             self.assumptions.remove(Assumptions::TYPO);
         }
     }
@@ -419,8 +270,11 @@ impl Diagnostic {
     /// Makes the help the title of an unsafe fix, if there are edits that do what it says.
     #[must_use]
     pub(crate) fn fix_from_help(self, edits: Option<impl Into<Vec<Edit>>>) -> Self {
-        let fix = self.help.as_ref().zip(edits).map(|(help, edits)| Fix::risky(help, edits));
-        self.fix_if_any(fix)
+        let Some(help) = &self.help else { return self };
+        let Some(edits) = edits else { return self };
+
+        let fix = Fix::risky(help, edits);
+        self.fix(fix)
     }
 
     /// Removes the fix and keeps its title as the help, for edits that cannot be applied.

@@ -2,18 +2,18 @@
 //!
 //! A computed value carries its secrecy, so a message never gets it. Source code does not: syntax errors and the
 //! lints of single files are reported before it is known what is secret. So a diagnostic says which source it
-//! [is about](Diagnostic::about), and loses all its texts if that is secret. No text is searched or rewritten.
+//! [is about](Diagnostic::about), and loses all its texts if that source is secret. No text is searched or rewritten.
 //! Excerpts of the source are masked by [`crate::report`].
 
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, RelatedFile};
 use crate::span::{Span, merged, overlapping};
 
-/// The label that replaces one at a secret.
+/// The label that replaces a label at a secret.
 const HIDDEN_LABEL: &str = "the details would show a sensitive value";
 
 /// Withholds the texts of `diagnostics` that may show one of the `sensitive` values of their file, and the fixes
-/// that contain one.
+/// that contain such a value.
 pub fn hide(diagnostics: &mut [Diagnostic], sensitive: &[Span]) {
     let source = SecretSource { text: "", secrets: &merged(sensitive.to_vec()) };
     for diagnostic in diagnostics {
@@ -25,7 +25,7 @@ pub fn hide(diagnostics: &mut [Diagnostic], sensitive: &[Span]) {
 #[derive(Clone, Copy)]
 pub(crate) struct SecretSource<'a> {
     pub(crate) text: &'a str,
-    /// In order, and without overlaps.
+    /// The spans of the secrets, in order and without overlaps.
     pub(crate) secrets: &'a [Span],
 }
 
@@ -36,30 +36,20 @@ impl<'a> SecretSource<'a> {
 
     /// Withholds the texts and the fix of a diagnostic in this file, as far as they may show a secret.
     pub(crate) fn hide_in(self, diagnostic: &mut Diagnostic) {
-        let edits = diagnostic.fix.as_ref().map_or(&[][..], |fix| &fix.edits);
-        let shows_secret = self.is_shown_by(edits);
+        let fix_shows_secret =
+            diagnostic.fix.as_ref().is_some_and(|fix| self.is_shown_by(&fix.edits));
 
         self.hide_title(diagnostic);
         self.hide_texts(diagnostic);
         hide_related_labels(diagnostic);
-        if shows_secret {
+        if fix_shows_secret {
             diagnostic.fix_in_words();
         }
     }
 
     /// Withholds the texts of a diagnostic that may quote a secret at one of its places in this file.
     pub(crate) fn hide_texts(self, diagnostic: &mut Diagnostic) {
-        let related = diagnostic.related.iter().filter(|related| related.file.is_none());
-        let may_quote_secret = match diagnostic.about {
-            Some(about) => {
-                diagnostic.may_quote_secret() && self.is_secret(about.to(diagnostic.span))
-            }
-            None => related
-                .map(|related| related.span)
-                .chain([diagnostic.span])
-                .any(|place| self.is_secret(place)),
-        };
-        if !may_quote_secret {
+        if !self.may_be_quoted_by(diagnostic) {
             return;
         }
 
@@ -72,37 +62,60 @@ impl<'a> SecretSource<'a> {
         replace_title(diagnostic);
     }
 
+    /// Checks whether the texts of a diagnostic may quote a secret in this file.
+    fn may_be_quoted_by(self, diagnostic: &Diagnostic) -> bool {
+        if let Some(about) = diagnostic.about {
+            return diagnostic.may_quote_secret() && self.is_secret(about.to(diagnostic.span));
+        }
+
+        // Without `about`, the texts may quote any place that the diagnostic points at.
+        self.is_secret(diagnostic.span)
+            || diagnostic
+                .related
+                .iter()
+                .any(|related| related.file.is_none() && self.is_secret(related.span))
+    }
+
     /// Withholds the title of a fix that edits a secret, as in "replace it with `…`".
     pub(crate) fn hide_title(self, diagnostic: &mut Diagnostic) {
-        let mut edits = diagnostic.fix.iter().flat_map(|fix| &fix.edits);
-        if diagnostic.may_quote_secret() && edits.any(|edit| self.is_touched_by(edit)) {
+        if diagnostic.may_quote_secret()
+            && let Some(fix) = &diagnostic.fix
+            && fix.edits.iter().any(|edit| self.is_touched_by(edit))
+        {
             replace_title(diagnostic);
         }
     }
 
-    /// Checks whether the edits of one fix may show a secret. One that is only deleted is not shown, but any new text
-    /// can be a copy of it.
+    /// Checks whether the edits of one fix may show a secret. A secret that is deleted as a whole is not shown,
+    /// but any new text can be a copy of it.
     pub(crate) fn is_shown_by(self, edits: &[Edit]) -> bool {
         let has_new_text = edits.iter().any(|edit| !edit.text.trim().is_empty());
-        edits.iter().any(|edit| {
-            self.touched(edit.span).any(|secret| has_new_text || !edit.span.covers(secret))
-        })
+
+        for edit in edits {
+            for &secret in self.secrets_at(edit.span) {
+                if has_new_text || !edit.span.covers(secret) {
+                    return true;
+                }
+            }
+        }
+        false
     }
 
     pub(crate) fn is_touched_by(self, edit: &Edit) -> bool {
         self.is_secret(edit.span)
     }
 
-    fn is_secret(self, place: Span) -> bool {
-        self.touched(place).next().is_some()
+    fn is_secret(self, span: Span) -> bool {
+        !self.secrets_at(span).is_empty()
     }
 
-    /// Returns the secrets that overlap a span, or that start at an empty one.
-    fn touched(self, span: Span) -> impl Iterator<Item = Span> {
-        overlapping(self.secrets, span).iter().copied()
+    /// Returns the secrets that overlap `span`, or that contain it if it is empty.
+    fn secrets_at(self, span: Span) -> &'a [Span] {
+        overlapping(self.secrets, span)
     }
 }
 
+/// Gives the fix a title that only names the lint.
 fn replace_title(diagnostic: &mut Diagnostic) {
     if let Some(fix) = &mut diagnostic.fix {
         fix.message = format!("fix the {}", diagnostic.lint.replace('-', " "));
@@ -136,10 +149,13 @@ mod tests {
 
     #[test]
     fn text_that_may_quote_a_secret_is_withheld_as_a_whole() {
-        let found = hidden(
+        let diagnostic = hidden(
             Diagnostic::new("wrong-type", SECRET, "found `hunter2`").help("write `HUNTER2`"),
         );
-        assert_eq!((&*found.message, found.help), ("wrong type in a sensitive value", None));
+        assert_eq!(
+            (&*diagnostic.message, diagnostic.help),
+            ("wrong type in a sensitive value", None)
+        );
     }
 
     #[test]
@@ -156,9 +172,9 @@ mod tests {
 
     #[test]
     fn a_quotation_needs_no_backticks() {
-        let mut all = [Diagnostic::new("one", SECRET, "expected at most 9, found 4711")];
-        hide(&mut all, &[SECRET]);
-        assert_eq!(all[0].message, "one in a sensitive value");
+        let mut diagnostics = [Diagnostic::new("one", SECRET, "expected at most 9, found 4711")];
+        hide(&mut diagnostics, &[SECRET]);
+        assert_eq!(diagnostics[0].message, "one in a sensitive value");
     }
 
     #[test]

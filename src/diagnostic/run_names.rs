@@ -13,36 +13,36 @@ const MAX_PARTS: usize = 20_000;
 
 /// A set of runs. A clone is the same set, and sees the runs that are added later.
 #[derive(Clone, Default)]
-pub(crate) struct RunNames(Arc<Mutex<Vec<Part>>>);
+pub(crate) struct RunNames(Arc<Mutex<Vec<RunSetPart>>>);
 
+/// Some of the runs of a set.
 #[derive(Clone)]
-enum Part {
+enum RunSetPart {
     /// An environment of a root module.
     Root(Arc<str>),
     /// Each run of `caller`, continued by the call at `address`.
-    Call {
-        caller: RunNames,
-        address: Arc<str>,
-    },
+    Call { caller: RunNames, address: Arc<str> },
+    /// All runs of another set.
     Subset(RunNames),
 }
 
 impl RunNames {
+    /// Creates the set that only has the environment `name` of a root module.
     pub(crate) fn of_root(name: &str) -> Self {
-        Self::of(Part::Root(name.into()))
+        Self::with_part(RunSetPart::Root(name.into()))
     }
 
     /// Returns the runs of the module that the call at `address` calls in these runs.
     pub(crate) fn through_call(&self, address: &str) -> Self {
-        Self::of(Part::Call { caller: self.clone(), address: address.into() })
+        Self::with_part(RunSetPart::Call { caller: self.clone(), address: address.into() })
     }
 
-    /// Returns a new set with the same runs, which can grow without changing this one.
+    /// Returns a new set with the same runs, which can grow without changing this set.
     pub(crate) fn superset(&self) -> Self {
-        Self::of(Part::Subset(self.clone()))
+        Self::with_part(RunSetPart::Subset(self.clone()))
     }
 
-    fn of(part: Part) -> Self {
+    fn with_part(part: RunSetPart) -> Self {
         Self(Arc::new(Mutex::new(vec![part])))
     }
 
@@ -51,44 +51,49 @@ impl RunNames {
         let mut parts = self.parts();
 
         // Each instance of a block adds the same runs.
-        if !matches!(parts.last(), Some(Part::Subset(last)) if last == other) {
-            parts.push(Part::Subset(other.clone()));
+        if !matches!(parts.last(), Some(RunSetPart::Subset(last)) if last == other) {
+            parts.push(RunSetPart::Subset(other.clone()));
         }
     }
 
     /// Returns the names of the runs in any of `sets`, or `None` if there are too many.
     pub(crate) fn list(sets: &[Self]) -> Option<BTreeSet<String>> {
         let mut names = BTreeSet::new();
-        let mut visited = 0;
+        let mut visited_parts = 0;
 
         // Each set comes with the calls that follow its runs, such as `.module.disk`.
         let mut pending: Vec<_> = sets.iter().map(|set| (set.clone(), String::new())).collect();
         while let Some((set, calls)) = pending.pop() {
             for part in set.parts().iter() {
-                visited += 1;
-                if visited > MAX_PARTS {
+                visited_parts += 1;
+                if visited_parts > MAX_PARTS {
                     return None;
                 }
 
                 match part {
-                    Part::Root(root) => {
-                        names.insert(match calls.strip_prefix('.') {
-                            Some(calls) => format!("{root}: {calls}"),
-                            None => root.to_string(),
-                        });
+                    RunSetPart::Root(root) => {
+                        names.insert(run_name(root, &calls));
                     }
-                    Part::Call { caller, address } => {
+                    RunSetPart::Call { caller, address } => {
                         pending.push((caller.clone(), format!(".{address}{calls}")));
                     }
-                    Part::Subset(subset) => pending.push((subset.clone(), calls.clone())),
+                    RunSetPart::Subset(subset) => pending.push((subset.clone(), calls.clone())),
                 }
             }
         }
         Some(names)
     }
 
-    fn parts(&self) -> MutexGuard<'_, Vec<Part>> {
+    fn parts(&self) -> MutexGuard<'_, Vec<RunSetPart>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// Returns a name such as `envs/prod: module.disk`. Each of the `calls` starts with a dot.
+fn run_name(root: &str, calls: &str) -> String {
+    match calls.strip_prefix('.') {
+        Some(calls) => format!("{root}: {calls}"),
+        None => root.to_owned(),
     }
 }
 

@@ -1,0 +1,217 @@
+//! The engine's own type for a diagnostic: the text that users see, and what the engine knows besides.
+
+mod precedence;
+mod remedy;
+
+pub(crate) use precedence::Precedence;
+pub(crate) use remedy::{FileEdits, FormatPreview, ProviderRelease};
+
+use crate::diagnostic::run_names::RunNames;
+use crate::diagnostic::{Diagnostic, FileDiagnostic, Severity};
+use crate::id::{FileId, Id};
+use crate::span::Span;
+use crate::text::listed;
+use remedy::Remedy;
+use smol_str::SmolStr;
+use std::borrow::Borrow;
+use std::collections::BTreeSet;
+use std::ops::Deref;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+/// A [`Diagnostic`], to which it dereferences, with what it is about and how it can be fixed.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct FullDiagnostic {
+    /// What users see. Its `fix` only has the edits in the file of the diagnostic.
+    text: Diagnostic,
+    subject: Option<Arc<Subject>>,
+    /// The environments whose inputs cause it, such as `prod` or `env/prod.tfvars`.
+    environments: Vec<String>,
+    /// The files with the inputs of the scenarios in which it shows.
+    input_files: BTreeSet<PathBuf>,
+    /// The runs in which it shows. There are none if it does not depend on the inputs of a run.
+    failing_runs: Vec<RunNames>,
+    /// The address of the provider on whose version it depends.
+    provider: Option<SmolStr>,
+    precedence: Precedence,
+    remedy: Remedy,
+    /// The first release of a provider that accepts the result of its fix.
+    fix_needs: Option<Arc<ProviderRelease>>,
+    format_preview: Option<Arc<FormatPreview>>,
+}
+
+/// The part of a top-level block that a diagnostic is about, wherever that is reported. Both `acl = "private"` and
+/// `aws_s3_bucket.logs.acl` have the `acl` of that bucket as their subject.
+#[derive(PartialEq, Eq, Hash, Debug)]
+pub(crate) struct Subject {
+    pub(crate) file: FileId,
+    /// The span of the type and the labels of the block.
+    pub(crate) header: Span,
+    /// The types of nested blocks, and then the name of an item. It is empty for the type of the block itself.
+    pub(crate) path: Vec<String>,
+}
+
+impl FullDiagnostic {
+    pub(crate) const fn text(&self) -> &Diagnostic {
+        &self.text
+    }
+
+    pub(crate) const fn text_mut(&mut self) -> &mut Diagnostic {
+        &mut self.text
+    }
+
+    /// Converts it to the public type. A fix in several files is only described, since applying the edits in one
+    /// file alone would break the code.
+    pub(crate) fn into_public(mut self) -> Diagnostic {
+        if !self.other_edits().is_empty()
+            && let Some(fix) = self.text.fix.take()
+        {
+            self.text.help = Some(format!("{}, with `rf lint --fix --unsafe-fixes`", fix.message));
+        }
+        self.text
+    }
+
+    pub(crate) fn environments(&self) -> &[String] {
+        &self.environments
+    }
+
+    pub(crate) const fn input_files(&self) -> &BTreeSet<PathBuf> {
+        &self.input_files
+    }
+
+    /// Adds the environments and the files with whose inputs it shows.
+    pub(crate) fn add_inputs(&mut self, environments: &[String], files: &BTreeSet<PathBuf>) {
+        for environment in environments {
+            if !self.environments.contains(environment) {
+                self.environments.push(environment.clone());
+            }
+        }
+        self.input_files.extend(files.iter().cloned());
+    }
+
+    /// Returns the names of all runs in which it shows. Returns `None` if it does not depend on the inputs of a
+    /// run, or if there are too many runs.
+    pub(crate) fn failing_runs(&self) -> Option<BTreeSet<String>> {
+        let names = RunNames::list(&self.failing_runs)?;
+        if names.is_empty() { None } else { Some(names) }
+    }
+
+    pub(crate) fn set_failing_runs(&mut self, runs: RunNames) {
+        self.failing_runs = vec![runs];
+    }
+
+    /// Adds the runs of `repeat`, which is another diagnostic about the same mistake.
+    pub(crate) fn add_failing_runs(&mut self, repeat: &Self) {
+        // If either diagnostic shows with any inputs, the mistake does not depend on a run.
+        if self.failing_runs.is_empty() || repeat.failing_runs.is_empty() {
+            self.failing_runs.clear();
+        } else if self.failing_runs.last() != repeat.failing_runs.last() {
+            self.failing_runs.extend_from_slice(&repeat.failing_runs);
+        }
+    }
+
+    pub(crate) fn provider(&self) -> Option<&str> {
+        self.provider.as_deref()
+    }
+
+    /// Records that it depends on the version of the provider with this address.
+    pub(crate) fn set_provider(&mut self, address: &str) {
+        self.provider = Some(address.into());
+    }
+
+    /// Returns the message for a format that has no room for related places.
+    pub(crate) fn message_with_environments(&self) -> String {
+        if self.environments.is_empty() {
+            return self.message.clone();
+        }
+        format!("{} (fails with {})", self.message, listed(&self.environments, "and"))
+    }
+
+    /// Changes the text with one of the methods of [`Diagnostic`].
+    #[must_use]
+    pub(crate) fn map(self, change: impl FnOnce(Diagnostic) -> Diagnostic) -> Self {
+        Self { text: change(self.text), ..self }
+    }
+
+    /// See [`Diagnostic::warning`].
+    #[must_use]
+    pub(crate) fn warning(self) -> Self {
+        self.map(Diagnostic::warning)
+    }
+
+    /// See [`Diagnostic::at_most`].
+    #[must_use]
+    pub(crate) fn at_most(self, severity: Severity) -> Self {
+        self.map(|text| text.at_most(severity))
+    }
+
+    pub(crate) const fn subject(&self) -> Option<&Arc<Subject>> {
+        self.subject.as_ref()
+    }
+
+    /// Removes the [`Subject`], so that no migration applies.
+    pub(crate) fn remove_subject(&mut self) {
+        self.subject = None;
+    }
+
+    /// Sets the [`Subject`], for the block with a `header` in a file.
+    #[must_use]
+    pub(crate) fn with_subject(
+        self,
+        (file, header): (FileId, Span),
+        path: &[impl AsRef<str>],
+    ) -> Self {
+        let path = path.iter().map(|name| name.as_ref().to_owned()).collect();
+        Self { subject: Some(Arc::new(Subject { file, header, path })), ..self }
+    }
+}
+
+impl Borrow<Diagnostic> for FullDiagnostic {
+    fn borrow(&self) -> &Diagnostic {
+        &self.text
+    }
+}
+
+impl From<Diagnostic> for FullDiagnostic {
+    fn from(text: Diagnostic) -> Self {
+        Self {
+            text,
+            subject: None,
+            environments: Vec::new(),
+            input_files: BTreeSet::new(),
+            failing_runs: Vec::new(),
+            provider: None,
+            precedence: Precedence::Only,
+            remedy: Remedy::InText,
+            fix_needs: None,
+            format_preview: None,
+        }
+    }
+}
+
+impl Deref for FullDiagnostic {
+    type Target = Diagnostic;
+
+    fn deref(&self) -> &Diagnostic {
+        &self.text
+    }
+}
+
+/// A diagnostic in one file of a unit.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct UnitDiagnostic {
+    pub(crate) file: FileId,
+    pub(crate) diagnostic: FullDiagnostic,
+}
+
+impl UnitDiagnostic {
+    pub(crate) fn new(file: FileId, diagnostic: impl Into<FullDiagnostic>) -> Self {
+        Self { file, diagnostic: diagnostic.into() }
+    }
+}
+
+impl From<UnitDiagnostic> for FileDiagnostic {
+    fn from(UnitDiagnostic { file, diagnostic }: UnitDiagnostic) -> Self {
+        Self { file: file.index(), diagnostic: diagnostic.into_public() }
+    }
+}

@@ -1,0 +1,67 @@
+//! Decides which diagnostic is shown if one mistake is reported at several places.
+//!
+//! ```hcl
+//! # prod.tfvars: this diagnostic is shown
+//! port = "http"
+//!
+//! # variables.tf: this diagnostic is superseded
+//! variable "port" { type = number }
+//! ```
+
+use super::FullDiagnostic;
+use crate::diagnostic::Location;
+use crate::span::Span;
+use std::path::PathBuf;
+
+/// The role of a diagnostic if its mistake has several places, such as a wrong value and its variable.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) enum Precedence {
+    /// There is no other diagnostic about the mistake.
+    #[default]
+    Only,
+    /// It is shown in place of the diagnostic at this location, unless that diagnostic is suppressed or is in
+    /// the baseline.
+    Supersedes(Location),
+    /// It is not shown, but the suppressions and the baseline entries for its place count as used.
+    Superseded {
+        /// The places of the better diagnostics that are in variable files. If one of these files is not in the
+        /// run, this diagnostic is shown after all.
+        by: Vec<(PathBuf, Span)>,
+    },
+}
+
+impl FullDiagnostic {
+    pub(crate) const fn precedence(&self) -> &Precedence {
+        &self.precedence
+    }
+
+    pub(crate) fn set_precedence(&mut self, precedence: Precedence) {
+        self.precedence = precedence;
+    }
+
+    pub(crate) const fn is_superseded(&self) -> bool {
+        matches!(self.precedence, Precedence::Superseded { .. })
+    }
+
+    /// Marks it as [superseded](Precedence::Superseded).
+    #[must_use]
+    pub(crate) fn superseded(self) -> Self {
+        Self { precedence: Precedence::Superseded { by: Vec::new() }, ..self }
+    }
+
+    /// Makes it supersede the diagnostic at `place`, and adds that place as a related place.
+    #[must_use]
+    pub(crate) fn superseding(mut self, place: Location, label: &str) -> Self {
+        self.precedence = Precedence::Supersedes(place.clone());
+        self.map(|text| text.related_at(place, label))
+    }
+
+    /// Adds the diagnostics that supersede `repeat`, which is another diagnostic about the same mistake.
+    pub(crate) fn add_superseders(&mut self, repeat: &Self) {
+        if let Precedence::Superseded { by } = &mut self.precedence
+            && let Precedence::Superseded { by: superseders } = &repeat.precedence
+        {
+            by.extend_from_slice(superseders);
+        }
+    }
+}

@@ -1,0 +1,159 @@
+//! How a diagnostic is resolved: by edits in one or several files, by the formatter, or only by a person.
+
+use super::FullDiagnostic;
+use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::refusal::Refusal;
+use crate::diagnostic::{Assumptions, Location, RelatedFile};
+use crate::text::on_one_line;
+use crate::version::Version;
+use std::sync::Arc;
+use std::{mem, slice};
+
+/// What there is to know about the fix of a diagnostic, besides the edits in its own file.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) enum Remedy {
+    /// The fix, if there is any, only has edits in the file of the diagnostic.
+    InText,
+    /// The fix comes from a migration, and has these further edits in other files.
+    Migration(Vec<Arc<FileEdits>>),
+    /// All edits of the fix are in another file.
+    Elsewhere(Arc<FileEdits>),
+    /// The formatter resolves the diagnostic.
+    Formatting,
+    /// There is no fix, and the help says why.
+    Refused(Arc<Refusal>),
+    /// There is no fix, and only the JSON output says why.
+    QuietlyRefused(Arc<Refusal>),
+}
+
+/// The part of a fix that is in one file.
+#[derive(PartialEq, Eq, Debug)]
+pub(crate) struct FileEdits {
+    pub(crate) file: Arc<RelatedFile>,
+    pub(crate) edits: Vec<Edit>,
+}
+
+/// A version of the provider with an address.
+#[derive(PartialEq, Eq, Debug)]
+pub(crate) struct ProviderRelease {
+    pub(crate) address: String,
+    pub(crate) version: Version,
+}
+
+/// The first lines that formatting would change, without their secrets.
+#[derive(PartialEq, Eq, Debug)]
+pub(crate) struct FormatPreview {
+    /// The number of the first line, from 1.
+    pub(crate) first_line: usize,
+    pub(crate) removed: Vec<String>,
+    pub(crate) added: Vec<String>,
+}
+
+impl FullDiagnostic {
+    /// Sets the fix of a migration. `fix` has the edits in the file of the diagnostic.
+    pub(crate) fn set_migration(&mut self, fix: Fix, other_files: Vec<Arc<FileEdits>>) {
+        for other in &other_files {
+            let place = Location { file: Some(Arc::clone(&other.file)), span: other.edits[0].span };
+            self.text.add_related(place, "this has to change with it");
+        }
+
+        self.text.set_fix(fix);
+        self.text.assumptions.remove(Assumptions::TYPO);
+        self.remedy = Remedy::Migration(other_files);
+    }
+
+    /// Checks whether it has a fix that comes from a migration.
+    pub(crate) const fn has_migration(&self) -> bool {
+        self.text.fix.is_some() && matches!(self.remedy, Remedy::Migration(_))
+    }
+
+    /// Sets a fix whose edits are in `other_file`, or else in the file of the diagnostic.
+    pub(crate) fn set_fix_in(&mut self, other_file: Option<Arc<RelatedFile>>, mut fix: Fix) {
+        if let Some(file) = other_file {
+            let edits = mem::take(&mut fix.edits);
+            self.remedy = Remedy::Elsewhere(Arc::new(FileEdits { file, edits }));
+        }
+        self.text.set_fix(fix);
+    }
+
+    /// Returns the parts of its fix in other files. They must be applied in all files, or in none.
+    pub(crate) fn other_edits(&self) -> &[Arc<FileEdits>] {
+        if self.fix.is_none() {
+            return &[];
+        }
+
+        match &self.remedy {
+            Remedy::Migration(other_files) => other_files,
+            Remedy::Elsewhere(other_file) => slice::from_ref(other_file),
+            _ => &[],
+        }
+    }
+
+    /// Returns the first release of a provider that accepts the result of its fix.
+    pub(crate) fn fix_needs(&self) -> Option<&ProviderRelease> {
+        self.fix_needs.as_deref()
+    }
+
+    pub(crate) fn set_fix_needs(&mut self, address: &str, version: &Version) {
+        let release = ProviderRelease { address: address.to_owned(), version: version.clone() };
+        self.fix_needs = Some(Arc::new(release));
+    }
+
+    /// Removes the fix, if there is one, and says why.
+    pub(crate) fn withhold_fix(&mut self, refusal: impl Into<Refusal>) {
+        if self.fix.is_some() {
+            self.text.fix_in_words();
+            self.refuse_fix(refusal);
+        }
+    }
+
+    /// Says why there is no fix, after the help.
+    pub(crate) fn refuse_fix(&mut self, refusal: impl Into<Refusal>) {
+        let refusal = refusal.into();
+        let reason = on_one_line(refusal.to_string());
+
+        self.text.help = Some(match &self.text.help {
+            Some(advice) => format!("{advice}; there is no fix, because {reason}"),
+            None => format!("there is no fix, because {reason}"),
+        });
+        self.remedy = Remedy::Refused(Arc::new(refusal));
+    }
+
+    /// Turns the fix into the help, if there is a fix, and records the reason without adding it to the help.
+    pub(crate) fn refuse_fix_quietly(&mut self, refusal: Refusal) {
+        self.text.fix_in_words();
+        self.remedy = Remedy::QuietlyRefused(Arc::new(refusal));
+    }
+
+    /// Checks whether the help says why there is no fix.
+    pub(crate) const fn explains_missing_fix(&self) -> bool {
+        matches!(self.remedy, Remedy::Refused(_))
+    }
+
+    /// Returns the reason why there is no fix, whether or not the help has it.
+    pub(crate) fn refusal(&self) -> Option<&Refusal> {
+        match &self.remedy {
+            Remedy::Refused(refusal) | Remedy::QuietlyRefused(refusal) => Some(refusal),
+            _ => None,
+        }
+    }
+
+    /// Records that formatting the file resolves it.
+    #[must_use]
+    pub(crate) fn fixed_by_formatting(self) -> Self {
+        Self { remedy: Remedy::Formatting, ..self }
+    }
+
+    pub(crate) const fn is_fixed_by_formatting(&self) -> bool {
+        matches!(self.remedy, Remedy::Formatting)
+    }
+
+    pub(crate) fn format_preview(&self) -> Option<&FormatPreview> {
+        self.format_preview.as_deref()
+    }
+
+    #[must_use]
+    pub(crate) fn with_format_preview(self, preview: Option<FormatPreview>) -> Self {
+        Self { format_preview: preview.map(Arc::new), ..self }
+    }
+}

@@ -1,0 +1,57 @@
+//! The level of a lint, and the severity of a single diagnostic.
+
+/// Severity level of a lint.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum Level {
+    /// Diagnostics are dropped.
+    Allow,
+    /// Diagnostics are reported.
+    Warn,
+    /// Diagnostics are reported and make the run fail.
+    Deny,
+}
+
+impl Level {
+    /// Returns the name used in configurations: `allow`, `warn` or `deny`.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Allow => "allow",
+            Self::Warn => "warn",
+            Self::Deny => "deny",
+        }
+    }
+
+    /// Returns the level with this name.
+    pub fn from_name(name: &str) -> Option<Self> {
+        [Self::Allow, Self::Warn, Self::Deny].into_iter().find(|level| level.name() == name)
+    }
+
+    /// Returns the word for diagnostics of this level: `error` for deny, `warning` for warn and allow.
+    pub const fn word(self) -> &'static str {
+        match self {
+            Self::Deny => "error",
+            Self::Allow | Self::Warn => "warning",
+        }
+    }
+}
+
+/// How sure a check is that a problem makes the real tool fail. The check decides this for each diagnostic.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub(crate) enum Severity {
+    /// The tool may accept the code. By default the diagnostic is a warning, even if its lint is denied.
+    Warning,
+    /// The diagnostic has the level of its lint.
+    #[default]
+    Error,
+}
+
+impl Severity {
+    /// Returns `Error` if the tool is certain to fail, and `Warning` otherwise.
+    pub(crate) const fn error_if(is_certain: bool) -> Self {
+        if is_certain { Self::Error } else { Self::Warning }
+    }
+
+    pub(crate) const fn warning_if(is_uncertain: bool) -> Self {
+        Self::error_if(!is_uncertain)
+    }
+}

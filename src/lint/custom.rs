@@ -1,11 +1,11 @@
 //! Reading custom lints, which users define in `*.lint.hcl` files, and reporting errors in them.
 
-use super::{Declaration, Level, known_names};
+use super::{Declaration, Level, is_error, known_names};
 use crate::config::{ConfigError, FILE_NAME, LintFile, LoadedConfig};
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
-use crate::lint_files::custom::{CustomLint, Reader, normalize};
+use crate::lint_files::custom::{CustomLint, LintFileReader, normalize_text};
 use crate::lint_files::migrations::{EarlierMigrations, Migration};
 use crate::messages::invalid_label;
 use crate::schema::built_in::BuiltIn;
@@ -23,12 +23,26 @@ static GRAMMAR: BuiltIn = BuiltIn::new(include_str!("custom.schema.hcl"));
 /// The end of the names of the files that have this grammar.
 const EXTENSION: &str = ".lint.hcl";
 
-/// Names that a custom lint cannot have, because reports use them besides those of lints and groups.
+/// Names that a custom lint cannot have, because reports use them besides the names of lints and groups.
 const RESERVED: [&str; 3] = [CustomLint::GROUP, "unchecked-file", "unformatted-file"];
 
 /// Returns the grammar of the file at `path`, if its name is that of a file with custom lints.
 pub(crate) fn grammar_of(path: &Path) -> Option<(&'static Schema, BodyId)> {
-    path.as_os_str().as_encoded_bytes().ends_with(EXTENSION.as_bytes()).then(|| GRAMMAR.root())
+    let is_lint_file = path.as_os_str().as_encoded_bytes().ends_with(EXTENSION.as_bytes());
+    if is_lint_file { Some(GRAMMAR.root()) } else { None }
+}
+
+/// Returns the errors in a `*.lint.hcl` file that is checked like any other file.
+pub(super) fn check_lint_file(document: Document<'_>) -> Vec<Diagnostic> {
+    CustomLints::default().add_document(document, LintSource::Shown)
+}
+
+/// Whether the page of a custom lint shows the source of its `lint` block.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum LintSource {
+    Shown,
+    /// The file is outside of the repository, and so is not quoted.
+    Hidden,
 }
 
 /// The custom lints and migrations of a configuration.
@@ -37,6 +51,7 @@ pub(crate) struct CustomLints {
     pub(crate) all: Vec<Arc<CustomLint>>,
     pub(crate) migrations: Vec<Arc<Migration>>,
     pub(super) errors: Vec<ConfigError>,
+    /// The names that are taken, including those of invalid `lint` blocks.
     lint_names: HashSet<String>,
     earlier_migrations: EarlierMigrations,
 }
@@ -72,10 +87,10 @@ impl CustomLints {
         let parsed = ParsedFile::new(Arc::clone(text), FileType::HCL);
 
         let mut errors: Vec<_> =
-            parsed.diagnostics.iter().filter(|found| super::is_error(found)).cloned().collect();
+            parsed.diagnostics.iter().filter(|diagnostic| is_error(diagnostic)).cloned().collect();
         if let Some(document) = parsed.valid_document() {
-            let shows_source = !is_outside;
-            errors.extend(self.add(document, shows_source));
+            let source = if *is_outside { LintSource::Hidden } else { LintSource::Shown };
+            errors.extend(self.add_document(document, source));
         }
 
         // A CR alone does not end a line, so a comment in the first line would hide all lints.
@@ -93,33 +108,33 @@ impl CustomLints {
         }));
     }
 
-    /// Adds the lints in a document, and returns its errors. If `shows_source`, the page of each
-    /// lint shows its definition.
-    pub(super) fn add(&mut self, document: Document<'_>, shows_source: bool) -> Vec<Diagnostic> {
-        let mut reader = Reader { errors: GRAMMAR.check(document, &|_, _| {}) };
+    /// Adds the lints and the migrations in a document, and returns its errors.
+    fn add_document(&mut self, document: Document<'_>, source: LintSource) -> Vec<Diagnostic> {
+        let mut reader = LintFileReader { errors: GRAMMAR.check(document, &|_, _| {}) };
 
         for block in document.top_level().blocks("lint", 1) {
             let Some(mut lint) = reader.read_lint(block, &mut self.lint_names) else { continue };
-            if !shows_source {
+            if source == LintSource::Hidden {
                 lint.source = None;
             }
             self.all.push(Arc::new(lint));
         }
 
         for block in document.top_level().blocks("migration", 1) {
-            self.migrations.extend(reader.read_own_migration(block, &mut self.earlier_migrations));
+            self.migrations
+                .extend(reader.read_custom_migration(block, &mut self.earlier_migrations));
         }
         reader.errors
     }
 }
 
-impl Reader {
-    /// Reads a block, and adds its name to the `taken` ones. The grammar reports what is missing.
+impl LintFileReader {
+    /// Reads a `lint` block, and adds its name to the `taken` names. The grammar reports what is missing.
     fn read_lint(&mut self, block: Node<'_>, taken: &mut HashSet<String>) -> Option<CustomLint> {
         let name = block.label()?;
         self.check_name(&name, taken);
 
-        // All attributes are read before a missing one ends the function, to report all errors.
+        // All attributes are read before a missing attribute ends the function, to report all errors.
         let level = self.read_text(block, "level").and_then(|name| Level::from_name(&name));
         let blocks = self.read_blocks(block);
         let languages = self.read_languages(block);
@@ -135,7 +150,7 @@ impl Reader {
             condition,
             message: message?,
             help,
-            source: Some(normalize(block.text(block.extent()))),
+            source: Some(normalize_text(block.text(block.extent()))),
         })
     }
 
@@ -146,9 +161,7 @@ impl Reader {
 
         let reason = if text.is_empty() || !text.chars().all(is_name_part) {
             "expected letters, digits, `-` and `_`"
-        } else if Declaration::named(text).is_some()
-            || known_names().chain(RESERVED).any(|known| known == text)
-        {
+        } else if is_built_in_name(text) {
             "`rf` has a lint or a group with this name"
         } else if !taken.insert(text.to_owned()) {
             "another custom lint has this name"
@@ -160,13 +173,18 @@ impl Reader {
     }
 }
 
+fn is_built_in_name(name: &str) -> bool {
+    Declaration::named(name).is_some()
+        || known_names().chain(RESERVED).any(|built_in| built_in == name)
+}
+
 /// Returns `name` as a `&'static str`, which diagnostics need. Each name is leaked only once.
 fn intern(name: &str) -> &'static str {
     static NAMES: Mutex<BTreeSet<&str>> = Mutex::new(BTreeSet::new());
 
     let mut names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
-    if let Some(known) = names.get(name) {
-        return known;
+    if let Some(interned) = names.get(name) {
+        return interned;
     }
 
     let name: &str = String::leak(name.to_owned());

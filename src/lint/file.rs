@@ -1,7 +1,6 @@
 //! Checking a single file: its syntax, its schema, and the passes that need no other file.
 
-use super::custom::{self, CustomLints};
-use super::{Directives, is_syntax_error};
+use super::{Directives, custom, is_syntax_error};
 use crate::analysis::{Analyzer, DocumentPass, FileReport, Passes, SingleFile, TextPass};
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
@@ -32,30 +31,17 @@ pub(crate) fn check_file(
     let mut report = FileReport::without_checks(file);
     report.diagnostics.clone_from(&file.diagnostics);
 
-    let custom_names = &passes.custom_names;
+    let mut directives = collect_directives(file, &passes.custom_names);
     if file.file_type == FileType::MARKDOWN {
-        let mut directives = Directives::markdown(&file.text, custom_names);
         report.diagnostics = directives.take_faults();
         return (report, directives);
     }
 
-    let mut directives = Directives::default();
-    let mut heredocs = Vec::new();
-    if let Some(reader @ Reader { tokens, outline }) = &file.native {
-        directives = Directives::native_with(&file.text, tokens, outline, custom_names);
-        if contains_rare(&file.text, "<<") {
-            heredocs = reader.heredoc_texts();
-        }
-    } else if let Some(tree) = &file.json {
-        directives = Directives::json_with(&file.text, tree, custom_names);
+    if let Some(tree) = &file.json {
         check_json(file, tree, &mut report.diagnostics);
     }
-
-    let checker = FileChecker { subject, analyzer, passes };
-    checker.check_document(file, &mut report);
-    for (_, TextPass(check)) in passes.of_type() {
-        check(&file.text, &heredocs, &mut report.diagnostics);
-    }
+    DocumentChecker { subject, analyzer, passes }.check(file, &mut report);
+    run_text_passes(file, passes, &mut report.diagnostics);
     report.diagnostics.extend(directives.take_faults());
 
     // A file with a merge conflict contains two versions at once, so only its syntax errors are kept.
@@ -67,42 +53,78 @@ pub(crate) fn check_file(
         report.diagnostics.iter_mut().for_each(Diagnostic::fix_in_words);
     }
 
-    // This comes last, so that the fix for the mark stays. The grammar of Terraform reports it itself.
-    let is_json_of_hcl = |subject: &Subject<'_>| {
-        [".rf.json", ".hcl.json"].iter().any(|end| subject.path.to_string_lossy().ends_with(end))
-    };
-    if file.text.starts_with(BOM) && subject.is_some_and(is_json_of_hcl) {
+    // This comes last, so that the fix for the mark stays.
+    if file.text.starts_with(BOM)
+        && let Some(subject) = subject
+        && rejects_byte_order_mark(subject.path)
+    {
         let mark = Span::new(0, BOM.len_utf8());
         report.diagnostics.push(syntax_error::byte_order_mark(mark, "the HCL library"));
     }
     (report, directives)
 }
 
+/// Collects the suppressions of a file in any syntax. `custom_names` are the names of the custom lints.
+fn collect_directives(file: &ParsedFile, custom_names: &[&'static str]) -> Directives {
+    if file.file_type == FileType::MARKDOWN {
+        Directives::markdown(&file.text, custom_names)
+    } else if let Some(Reader { tokens, outline }) = &file.native {
+        Directives::native_with(&file.text, tokens, outline, custom_names)
+    } else if let Some(tree) = &file.json {
+        Directives::json_with(&file.text, tree, custom_names)
+    } else {
+        Directives::default()
+    }
+}
+
+fn run_text_passes(file: &ParsedFile, passes: &Passes, diagnostics: &mut Vec<Diagnostic>) {
+    // The search of the text only saves a walk over the tokens.
+    let heredocs = match &file.native {
+        Some(reader) if contains_rare(&file.text, "<<") => reader.heredoc_texts(),
+        _ => Vec::new(),
+    };
+
+    for (_, TextPass(check)) in passes.of_type() {
+        check(&file.text, &heredocs, diagnostics);
+    }
+}
+
+/// Checks whether the HCL library reads the file at `path` as JSON, which must not start with a byte order mark.
+/// The files of Terraform are left out, since its grammar reports the mark itself.
+fn rejects_byte_order_mark(path: &Path) -> bool {
+    let path = path.to_string_lossy();
+    path.ends_with(".rf.json") || path.ends_with(".hcl.json")
+}
+
 /// Reports duplicate properties, and a text that is not an object or an array of objects.
-fn check_json(file: &ParsedFile, tree: &json::Document, out: &mut Vec<Diagnostic>) {
+fn check_json(file: &ParsedFile, tree: &json::Document, diagnostics: &mut Vec<Diagnostic>) {
     let dialect = file.file_type.json_dialect();
-    out.extend(json::duplicates(&file.text, tree, dialect));
+    diagnostics.extend(json::duplicates(&file.text, tree, dialect));
 
     if dialect == json::Dialect::Hcl && !is_bodies(&tree.value) {
         // In an array, point at the first element that is not an object.
         let mut elements = tree.value.as_array().unwrap_or_default().iter();
         let value = elements.find(|element| element.as_object().is_none()).unwrap_or(&tree.value);
-        out.push(syntax_error::not_a_body(value.span, value.noun()));
+        diagnostics.push(syntax_error::not_a_body(value.span, value.noun()));
     }
 }
 
 /// The checks that read the document of a file, and not only its text.
-struct FileChecker<'a> {
+struct DocumentChecker<'a> {
     /// The file, if a schema may apply to it.
     subject: Option<&'a Subject<'a>>,
     analyzer: Option<&'a dyn Analyzer>,
     passes: &'a Passes,
 }
 
-impl FileChecker<'_> {
-    fn check_document(&self, file: &ParsedFile, report: &mut FileReport) {
-        let syntax_errors: Vec<Diagnostic> =
-            report.diagnostics.iter().filter(|found| is_syntax_error(found)).cloned().collect();
+impl DocumentChecker<'_> {
+    fn check(&self, file: &ParsedFile, report: &mut FileReport) {
+        let syntax_errors: Vec<Diagnostic> = report
+            .diagnostics
+            .iter()
+            .filter(|diagnostic| is_syntax_error(diagnostic))
+            .cloned()
+            .collect();
 
         let mut grammar_path = None;
         // A syntax error can hide attributes, which would then be reported as missing.
@@ -122,7 +144,7 @@ impl FileChecker<'_> {
         if let Some(analyzer) = self.analyzer
             && let Some(document) = file.document()
         {
-            let single = SingleFile {
+            let single_file = SingleFile {
                 document,
                 file_type: file.file_type,
                 syntax_errors: &syntax_errors,
@@ -130,7 +152,7 @@ impl FileChecker<'_> {
                 grammar_errors: &file.grammar_errors,
                 passes: self.passes,
             };
-            analyzer.check_file(&single, report);
+            analyzer.check_file(&single_file, report);
         }
     }
 
@@ -157,8 +179,7 @@ fn check_schema<'a>(
     }
 
     if custom::grammar_of(subject.path).is_some() {
-        let shows_source = true;
-        report.diagnostics.extend(CustomLints::default().add(document, shows_source));
+        report.diagnostics.extend(custom::check_lint_file(document));
     }
     Some(subject.path)
 }
@@ -172,16 +193,18 @@ fn remove_diagnostics_in_literals(
 ) {
     const ABOUT_EXPRESSIONS: [&str; 2] = [constant_conditional::NAME, legacy_index::NAME];
 
-    if document.is_json() {
-        let literals = literal_values(document, path);
-        diagnostics.retain(|found| {
-            !ABOUT_EXPRESSIONS.contains(&found.lint) || literals.around(found.span).is_none()
-        });
+    if !document.is_json() {
+        return;
     }
+
+    let literals = literal_values(document, path);
+    diagnostics.retain(|diagnostic| {
+        !ABOUT_EXPRESSIONS.contains(&diagnostic.lint) || literals.around(diagnostic.span).is_none()
+    });
 }
 
 /// Adds the diagnostics of a schema. It detects duplicate attributes more precisely than the syntax
-/// check, so its diagnostics about them replace those at the same span.
+/// check, so its diagnostic about a duplicate replaces the earlier diagnostic at that span.
 fn add_schema_diagnostics(diagnostics: &mut Vec<Diagnostic>, from_schema: Vec<Diagnostic>) {
     let is_duplicate = |diagnostic: &Diagnostic| diagnostic.lint == duplicate_attribute::NAME;
     let (mut duplicates, others): (Vec<_>, Vec<_>) =
@@ -214,8 +237,9 @@ mod tests {
         for (text, file_type) in
             [("\u{feff}a = \n", FileType::HCL), ("\u{feff}{\"a\": }\n", FileType::HCL_JSON)]
         {
-            let found = Linter::default().lint(text, file_type).diagnostics;
-            let mark = found.iter().find(|f| f.lint == "byte-order-mark").expect("the mark");
+            let diagnostics = Linter::default().lint(text, file_type).diagnostics;
+            let mark = diagnostics.iter().find(|diagnostic| diagnostic.lint == "byte-order-mark");
+            let mark = mark.expect("the mark");
             assert_eq!(mark.fix, None);
             assert!(mark.help.is_some());
         }
@@ -231,35 +255,37 @@ mod tests {
     fn legacy_index_is_found_after_spaces_and_comments() {
         for gap in ["", " ", "/* a. */", "# a\n"] {
             let text = format!("concept \"a\" {{\n  description = ([\"b\"].{gap}0)\n}}\n");
-            let found = Linter::default().lint(&text, FileType::ROOTFORM).diagnostics;
-            assert!(found.iter().any(|found| found.lint == "legacy-index"), "{text}");
+            let diagnostics = Linter::default().lint(&text, FileType::ROOTFORM).diagnostics;
+            assert!(
+                diagnostics.iter().any(|diagnostic| diagnostic.lint == "legacy-index"),
+                "{text}"
+            );
         }
     }
 
     #[test]
     fn disabled_lints_do_not_run() {
         let text = "a = \"${b.c}\"\r\nc = 1\n";
-        let found = |wanted: LintSet| {
+        let reported = |wanted: LintSet| {
             let file = ParsedFile::new(text.into(), FileType::HCL);
-            let found =
-                check_file(&file, None, None, &wanted.passes(Options::default())).0.diagnostics;
-            found.into_iter().map(|diagnostic| diagnostic.lint).collect::<Vec<_>>()
+            let (report, _) = check_file(&file, None, None, &wanted.passes(Options::default()));
+            report.diagnostics.into_iter().map(|diagnostic| diagnostic.lint).collect::<Vec<_>>()
         };
-        assert_eq!(found(LintSet::ALL), ["interpolation-only", "mixed-line-endings"]);
-        assert_eq!(found(LintSet::of(|lint| lint.name == "mixed-line-endings")).len(), 1);
-        assert_eq!(found(LintSet::NONE), [""; 0]);
+        assert_eq!(reported(LintSet::ALL), ["interpolation-only", "mixed-line-endings"]);
+        assert_eq!(reported(LintSet::of(|lint| lint.name == "mixed-line-endings")).len(), 1);
+        assert_eq!(reported(LintSet::NONE), [""; 0]);
     }
 
     #[test]
     fn diagnostics_are_filtered_by_lint_and_directive() {
         let text = "# rf-lint: allow(duplicate-attribute)\nb {\n  a = 1\n  a = 2\n}\n\
                     # rf-lint: allow(duplicate-object-key)\nc = 1\n";
-        let found = |ran: &dyn Fn(&Lint) -> bool| {
+        let reported = |ran: &dyn Fn(&Lint) -> bool| {
             let kept = Linter::default().lint(text, FileType::HCL).apply(ran, true);
             kept.into_iter().map(|diagnostic| diagnostic.lint).collect::<Vec<_>>()
         };
-        assert_eq!(found(&|_| true), ["unused-allow"]);
-        assert_eq!(found(&|lint| lint.name != "duplicate-object-key"), [""; 0]);
-        assert_eq!(found(&|lint| lint.name != "unused-allow"), [""; 0]);
+        assert_eq!(reported(&|_| true), ["unused-allow"]);
+        assert_eq!(reported(&|lint| lint.name != "duplicate-object-key"), [""; 0]);
+        assert_eq!(reported(&|lint| lint.name != "unused-allow"), [""; 0]);
     }
 }

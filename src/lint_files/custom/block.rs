@@ -1,10 +1,18 @@
 //! Converts a block to the object that the condition of a custom lint reads as `self`.
+//!
+//! ```hcl
+//! resource "aws_security_group" "web" {
+//!   name = "web"              # self.name
+//!   ingress { to_port = 443 } # self.ingress[0].to_port
+//! }
+//! ```
 
 use super::Values;
 use crate::providers::{Member, flag};
 use crate::schema::{BodyId, Labels, Schema};
 use crate::syntax::document::Node;
 use crate::types::{Collection, Field, Type, convert};
+use std::borrow::Cow;
 
 /// Maximum depth of nested blocks whose values are known.
 const MAX_DEPTH: usize = 16;
@@ -12,7 +20,7 @@ const MAX_DEPTH: usize = 16;
 /// The attribute in which a provider merges its `default_tags` with the `tags` of a resource.
 pub(super) const ALL_TAGS: &str = "tags_all";
 
-/// The schemas of a block. They tell which of its names are those of nested blocks.
+/// The schemas of a block. They tell which of its names belong to nested blocks.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct BlockSchema<'a> {
     /// Its body in the grammar of its language.
@@ -29,6 +37,7 @@ struct BlockType<'a> {
 }
 
 impl<'a> BlockSchema<'a> {
+    /// Creates the schema of a block that no provider defines.
     pub(crate) const fn of(grammar: Option<(&'a Schema, BodyId)>) -> Self {
         Self { grammar, member: None }
     }
@@ -77,6 +86,11 @@ impl<'a> KnownBlock<'a> {
     pub(crate) fn new(node: Node<'a>, schema: BlockSchema<'a>) -> Self {
         Self { node, items: node.items().iter().collect(), schema, default_tags: None }
     }
+
+    /// Returns the types of the blocks that its `dynamic` blocks generate.
+    fn generated_types(&self) -> impl Iterator<Item = Cow<'a, str>> {
+        self.items.iter().flat_map(|item| item.dynamic_blocks()).map(|dynamic| dynamic.label.text)
+    }
 }
 
 /// Returns the blocks among the items of a body that have a wanted type. The `content` of a
@@ -86,73 +100,59 @@ pub(crate) fn nested<'a>(
     schema: BlockSchema<'a>,
     is_wanted: &dyn Fn(&str) -> bool,
 ) -> Vec<KnownBlock<'a>> {
-    let mut found = Vec::new();
-    let mut add = |item: Node<'a>| {
+    let mut blocks = Vec::new();
+    let mut add_if_wanted = |item: Node<'a>| {
         let name = item.name();
         if item.is_block() && is_wanted(&name) {
-            let BlockType { label_count, schema } = schema.block_type(&name).unwrap_or_default();
-            let blocks = item.blocks(label_count).into_iter();
-            found.extend(blocks.map(|block| KnownBlock::new(block, schema)));
+            let block_type = schema.block_type(&name).unwrap_or_default();
+            for block in item.blocks(block_type.label_count) {
+                blocks.push(KnownBlock::new(block, block_type.schema));
+            }
         }
     };
 
     for item in items {
         if item.is("dynamic") {
             for dynamic in item.dynamic_blocks() {
-                dynamic.generated().for_each(&mut add);
+                dynamic.generated().for_each(&mut add_if_wanted);
             }
         } else {
-            add(item);
+            add_if_wanted(item);
         }
     }
-    found
+    blocks
 }
 
 /// The conversion of blocks to objects.
-pub(super) struct Objects<'o, 'a> {
+pub(super) struct BlockConverter<'o, 'a> {
     pub(super) values: &'o mut dyn Values<'a>,
     /// The names that the condition selects. Every object gets a field for each of them, so that an argument
     /// that is not set is `null` and not an error.
-    pub(super) names: &'o [String],
+    pub(super) selected_names: &'o [String],
 }
 
-impl<'a> Objects<'_, 'a> {
+impl<'a> BlockConverter<'_, 'a> {
     /// Returns a block as an object, with a field for each argument and each type of nested blocks.
-    pub(super) fn object(&mut self, block: &KnownBlock<'a>, depth: usize) -> Type {
-        let dynamic_blocks = block.items.iter().flat_map(|item| item.dynamic_blocks());
-        let generated = dynamic_blocks.map(|dynamic| dynamic.label.text);
-        let written = block.items.iter().filter(|item| !item.is("dynamic")).map(|item| item.name());
-        let selected = self.names.iter().map(Into::into);
-
-        let mut names: Vec<_> = written.chain(generated).chain(selected).collect();
+    pub(super) fn convert_block(&mut self, block: &KnownBlock<'a>, depth: usize) -> Type {
+        let mut names: Vec<Cow<'_, str>> =
+            block.items.iter().filter(|item| !item.is("dynamic")).map(|item| item.name()).collect();
+        names.extend(block.generated_types());
+        names.extend(self.selected_names.iter().map(Cow::from));
         names.sort_unstable();
         names.dedup();
 
-        Type::object(names.iter().map(|name| Field::new(&**name, self.item(block, name, depth))))
-    }
-
-    /// Returns the tags of a resource with those of its provider, if its type has tags and all keys are known.
-    fn all_tags(&mut self, block: &KnownBlock<'a>, default_tags: &Type) -> Option<Type> {
-        block.schema.member?.get(ALL_TAGS)?;
-
-        let mut fields = Vec::new();
-        for tags in
-            [default_tags, &self.item(block, "tags", 0)].into_iter().filter(|tags| !tags.is_null())
-        {
-            for field in tags
-                .fields()
-                .filter(|_| tags.is_present())?
-                .iter()
-                .filter(|field| !field.of.is_null())
-            {
-                fields.push(field.with(convert(&field.of, &Type::STRING).ok()?));
-            }
-        }
-        Some(Type::object(fields).hidden())
+        let fields =
+            names.iter().map(|name| Field::new(&**name, self.convert_item(block, name, depth)));
+        Type::object(fields)
     }
 
     /// Returns the value of an argument, or the list of the nested blocks of a type.
-    pub(super) fn item(&mut self, block: &KnownBlock<'a>, name: &str, depth: usize) -> Type {
+    pub(super) fn convert_item(
+        &mut self,
+        block: &KnownBlock<'a>,
+        name: &str,
+        depth: usize,
+    ) -> Type {
         if name == ALL_TAGS
             && let Some(default_tags) = &block.default_tags
             && block.node.is("resource")
@@ -161,26 +161,52 @@ impl<'a> Objects<'_, 'a> {
         }
 
         // A `dynamic` block can generate any number of blocks.
-        let mut dynamic = block.items.iter().flat_map(|item| item.dynamic_blocks());
-        if dynamic.any(|dynamic| dynamic.label.text == name) {
+        if block.generated_types().any(|block_type| block_type == name) {
             return Type::collection(Collection::Sequence, Type::UNKNOWN);
         }
 
         let is_block_type = block.schema.block_type(name).is_some();
-        match block.items.iter().find(|item| item.is(name)) {
-            None if is_block_type => Type::tuple([]),
-            None => Type::NULL,
-            // In JSON, only a schema tells a block from an object.
-            Some(item) if !item.is_block() || (item.is_json() && !is_block_type) => {
-                // The value is hidden: it may be a secret, and the error of a condition could quote it.
-                block.schema.converted(name, self.values.value_of(*item)).hidden()
+        let Some(&item) = block.items.iter().find(|item| item.is(name)) else {
+            return if is_block_type { Type::tuple([]) } else { Type::NULL };
+        };
+
+        // In JSON, only a schema tells a block from an object.
+        let is_argument = !item.is_block() || (item.is_json() && !is_block_type);
+        if is_argument {
+            // The value is hidden: it may be a secret, and the error of a condition could quote it.
+            return block.schema.converted(name, self.values.value_of(item)).hidden();
+        }
+
+        if depth == MAX_DEPTH {
+            return Type::UNKNOWN;
+        }
+        let blocks =
+            nested(block.items.iter().copied(), block.schema, &|block_type| block_type == name);
+        Type::tuple(blocks.iter().map(|inner| self.convert_block(inner, depth + 1)))
+    }
+
+    /// Returns the tags of a resource together with the `default_tags` of its provider. Returns `None` if its
+    /// type has no tags, or if a key is not known.
+    fn all_tags(&mut self, block: &KnownBlock<'a>, default_tags: &Type) -> Option<Type> {
+        block.schema.member?.get(ALL_TAGS)?;
+        let resource_tags = self.convert_item(block, "tags", 0);
+
+        let mut fields = Vec::new();
+        for tags in [default_tags, &resource_tags] {
+            if tags.is_null() {
+                continue;
             }
-            Some(_) if depth == MAX_DEPTH => Type::UNKNOWN,
-            Some(_) => {
-                let blocks =
-                    nested(block.items.iter().copied(), block.schema, &|other| other == name);
-                Type::tuple(blocks.iter().map(|nested| self.object(nested, depth + 1)))
+            if !tags.is_present() {
+                return None;
+            }
+
+            for tag in tags.fields()? {
+                if !tag.of.is_null() {
+                    let value = convert(&tag.of, &Type::STRING).ok()?;
+                    fields.push(tag.with(value));
+                }
             }
         }
+        Some(Type::object(fields).hidden())
     }
 }

@@ -1,7 +1,7 @@
 //! The condition of a custom lint, and its evaluation for a block.
 
 use super::Values;
-use super::block::{ALL_TAGS, KnownBlock, Objects};
+use super::block::{ALL_TAGS, BlockConverter, KnownBlock};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{unknown_function, unknown_symbol, wrong_type};
 use crate::span::{Name, Span};
@@ -24,9 +24,16 @@ pub(crate) struct Condition {
     source: String,
     functions: &'static Functions,
     /// The names of all attributes that it selects, such as `a` and `b` for `self.a[0].b`.
-    attributes: Vec<String>,
-    /// The names of the items of `self` that it reads; `None` if it uses `self` as a whole.
-    items: Option<Vec<String>>,
+    selected_names: Vec<String>,
+    read_items: ReadItems,
+}
+
+/// The items of `self` that a condition reads.
+enum ReadItems {
+    /// It only selects the items with these names, as in `self.tags`.
+    Named(Vec<String>),
+    /// It uses `self` as a whole, as in `keys(self)`.
+    All,
 }
 
 impl Condition {
@@ -36,7 +43,7 @@ impl Condition {
         functions: &'static Functions,
         errors: &mut Vec<Diagnostic>,
     ) -> Self {
-        let mut scope = AnyBlock { functions, items: Some(Vec::new()) };
+        let mut scope = AnyBlockScope { functions, read_items: ReadItems::Named(Vec::new()) };
         let Inferred { of: result, problems } = infer_tree(&mut scope, tree);
         errors.extend(problems.into_iter().map(|problem| problem.diagnostic.into_public()));
 
@@ -45,32 +52,27 @@ impl Condition {
             errors.push(wrong_type::mismatch(span, "condition", &mismatches[0].reason, None));
         }
 
-        let mut attributes = Vec::new();
-        visit_parts(tree.expression(), &mut |part, _| {
-            for step in part.as_traversal().iter().flat_map(|traversal| &traversal.operators) {
-                if let TraversalOperator::GetAttr(name) = step.value() {
-                    attributes.push(name.as_str().to_owned());
-                }
-            }
-        });
-
         Self {
             expression: tree.expression().clone(),
             source: tree.source().to_owned(),
             functions,
-            attributes,
-            items: scope.items,
+            selected_names: selected_names(tree.expression()),
+            read_items: scope.read_items,
         }
     }
 
     /// Checks whether the result of the condition can depend on an item of the block.
     pub(super) fn reads(&self, item: Node<'_>) -> bool {
-        let Some(names) = &self.items else { return true };
+        let ReadItems::Named(names) = &self.read_items else { return true };
         names.iter().any(|name| item.is(name) || (name == ALL_TAGS && item.is("tags")))
     }
 
+    /// Checks whether the condition selects `name` from any value, or reads it as `self["NAME"]`.
     pub(super) fn selects(&self, name: &str) -> bool {
-        self.attributes.iter().chain(self.items.iter().flatten()).any(|selected| selected == name)
+        let has_name = |names: &[String]| names.iter().any(|selected| selected == name);
+
+        has_name(&self.selected_names)
+            || matches!(&self.read_items, ReadItems::Named(items) if has_name(items))
     }
 
     /// Evaluates the condition for a block. Returns `None` if it holds, or if that depends on unknown values.
@@ -89,19 +91,21 @@ impl Condition {
             return Some(Violation::Fails(failure.diagnostic.into_public().message));
         }
 
-        match convert(&result, &Type::BOOL) {
-            Ok(result) if !result.is_null() => match result.as_bool() {
-                Some(false) => Some(Violation::IsFalse),
-                Some(true) | None => None,
-            },
-            _ => Some(Violation::Fails("its result is neither `true` nor `false`".to_owned())),
-        }
+        let result = match convert(&result, &Type::BOOL) {
+            Ok(result) if !result.is_null() => result,
+            _ => {
+                let reason = "its result is neither `true` nor `false`";
+                return Some(Violation::Fails(reason.to_owned()));
+            }
+        };
+        if result.as_bool() == Some(false) { Some(Violation::IsFalse) } else { None }
     }
 
     /// Checks whether the condition is known to be true for a block.
     pub(crate) fn is_true<'a>(&self, block: &KnownBlock<'a>, values: &mut dyn Values<'a>) -> bool {
         let budget = StepBudget::for_size(block.node.extent().len()).into();
-        self.evaluate(block, &block.node.labels(), values, &budget).of.as_bool() == Some(true)
+        let result = self.evaluate(block, &block.node.labels(), values, &budget).of;
+        result.as_bool() == Some(true)
     }
 
     fn evaluate<'a>(
@@ -111,8 +115,8 @@ impl Condition {
         values: &mut dyn Values<'a>,
         budget: &Rc<StepBudget>,
     ) -> Inferred {
-        let objects = Objects { values, names: &self.attributes };
-        let mut scope = OneBlock { functions: self.functions, block, labels, objects, budget };
+        let converter = BlockConverter { values, selected_names: &self.selected_names };
+        let mut scope = BlockScope { functions: self.functions, block, labels, converter, budget };
         infer(&mut scope, &self.expression, &self.source, &|span| span)
     }
 }
@@ -122,6 +126,20 @@ pub(super) enum Violation {
     IsFalse,
     /// The condition cannot be evaluated, for this reason.
     Fails(String),
+}
+
+/// Returns the name after each dot in an expression.
+fn selected_names(expression: &Expression) -> Vec<String> {
+    let mut names = Vec::new();
+    visit_parts(expression, &mut |part, _| {
+        let Some(traversal) = part.as_traversal() else { return };
+        for step in &traversal.operators {
+            if let TraversalOperator::GetAttr(name) = step.value() {
+                names.push(name.as_str().to_owned());
+            }
+        }
+    });
+    names
 }
 
 /// Returns the name in `self.NAME` or `self["NAME"]`.
@@ -134,20 +152,20 @@ fn item_name<'a>(reference: &Reference<'a>) -> Option<&'a str> {
 }
 
 /// The scope of a condition for one block.
-struct OneBlock<'s, 'a> {
+struct BlockScope<'s, 'a> {
     functions: &'static Functions,
     block: &'s KnownBlock<'a>,
     labels: &'s [Name<'s>],
-    objects: Objects<'s, 'a>,
+    converter: BlockConverter<'s, 'a>,
     budget: &'s Rc<StepBudget>,
 }
 
-impl Scope for OneBlock<'_, '_> {
+impl Scope for BlockScope<'_, '_> {
     fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
         match (reference.root, item_name(reference)) {
             // Only this item is converted, so the first step counts as a part of the name.
-            (SELF, Some(name)) => (self.objects.item(self.block, name, 0), 1),
-            (SELF, None) => (self.objects.object(self.block, 0), 0),
+            (SELF, Some(name)) => (self.converter.convert_item(self.block, name, 0), 1),
+            (SELF, None) => (self.converter.convert_block(self.block, 0), 0),
             // `labels` is the only other name that `Condition::new` accepts.
             _ => (Type::tuple(self.labels.iter().map(|label| Type::string(&*label.text))), 0),
         }
@@ -172,28 +190,40 @@ impl Scope for OneBlock<'_, '_> {
 }
 
 /// The scope in which a condition is checked before there is a block. It records the items that are read.
-struct AnyBlock {
+struct AnyBlockScope {
     functions: &'static Functions,
-    /// See [`Condition::items`].
-    items: Option<Vec<String>>,
+    read_items: ReadItems,
 }
 
-impl Scope for AnyBlock {
-    fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
-        match (reference.root, item_name(reference), &mut self.items) {
-            (SELF, Some(name), Some(items)) => items.push(name.to_owned()),
-            (SELF, ..) => self.items = None,
-            (LABELS, ..) => return (Type::collection(Collection::List, Type::STRING), 0),
-            (other, ..) => {
-                let help = "a condition can only use `self` and `labels`";
-                problems.push(Problem::mistake(unknown_symbol::unavailable(
-                    reference.span,
-                    other,
-                    help,
-                )));
-            }
+impl AnyBlockScope {
+    /// Records a reference that starts with `self`.
+    fn record_read(&mut self, reference: &Reference<'_>) {
+        let Some(name) = item_name(reference) else {
+            self.read_items = ReadItems::All;
+            return;
+        };
+        if let ReadItems::Named(names) = &mut self.read_items {
+            names.push(name.to_owned());
         }
-        (Type::UNKNOWN, 0)
+    }
+}
+
+impl Scope for AnyBlockScope {
+    fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
+        let value = match reference.root {
+            SELF => {
+                self.record_read(reference);
+                Type::UNKNOWN
+            }
+            LABELS => Type::collection(Collection::List, Type::STRING),
+            name => {
+                let help = "a condition can only use `self` and `labels`";
+                let diagnostic = unknown_symbol::unavailable(reference.span, name, help);
+                problems.push(Problem::mistake(diagnostic));
+                Type::UNKNOWN
+            }
+        };
+        (value, 0)
     }
 
     fn functions(&self) -> Option<&'static Functions> {
@@ -203,7 +233,7 @@ impl Scope for AnyBlock {
     fn intercept_call(&mut self, call: &FuncCall, span: Span, problems: &mut Vec<Problem>) -> bool {
         let name = call.name.name.as_str();
         let is_never_known = !call.name.namespace.is_empty()
-            || self.functions.get(name).is_some_and(|found| !found.is_evaluated());
+            || self.functions.get(name).is_some_and(|function| !function.is_evaluated());
         if is_never_known {
             problems.push(Problem::mistake(unknown_function::not_evaluated(span, name)));
         }

@@ -1,5 +1,13 @@
 //! Custom lints: conditions on blocks, which a team writes in `*.lint.hcl`.
 //!
+//! ```hcl
+//! lint "untagged-queue" {
+//!   blocks    = ["resource.aws_sqs_queue"]
+//!   condition = self.tags != null
+//!   message   = "the queue has no tags"
+//! }
+//! ```
+//!
 //! A language hands each block to a [`CustomCheck`], with what it knows about the [`Values`] in it.
 
 mod block;
@@ -10,7 +18,7 @@ mod reader;
 pub(crate) use block::{BlockSchema, KnownBlock, nested};
 pub(crate) use condition::Condition;
 pub(crate) use pattern::{BlockPattern, Header};
-pub(crate) use reader::{Reader, normalize};
+pub(crate) use reader::{LintFileReader, normalize_text};
 
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, UncheckedValues};
@@ -27,6 +35,7 @@ pub(crate) struct CustomLint {
     pub(crate) name: &'static str,
     /// The level unless a configuration or the command line sets another.
     pub(crate) level: Level,
+    /// The patterns of the blocks that it checks.
     pub(crate) blocks: Vec<BlockPattern>,
     /// The names of the languages whose files it checks; `None` for all.
     pub(crate) languages: Option<Vec<String>>,
@@ -41,6 +50,7 @@ impl CustomLint {
     /// The name of the group of all custom lints.
     pub(crate) const GROUP: &str = "custom";
 
+    /// Checks whether it is for the files of the language with this name.
     pub(crate) fn applies_to(&self, language: &str) -> bool {
         let Some(names) = &self.languages else { return true };
         names.iter().any(|name| name == language)
@@ -49,12 +59,12 @@ impl CustomLint {
     /// Returns the documentation in Markdown.
     pub(crate) fn page(&self) -> String {
         let Self { name, source, .. } = self;
-        let about = self.help.as_ref().unwrap_or(&self.message).trim_end();
+        let description = self.help.as_ref().unwrap_or(&self.message).trim_end();
         let definition = match source {
             Some(source) => format!("This is a custom lint:\n\n```hcl\n{source}\n```"),
             None => "This is a custom lint from outside of the repository.".to_owned(),
         };
-        format!("# {name}\n\n{about}\n\n{definition}\n")
+        format!("# {name}\n\n{description}\n\n{definition}\n")
     }
 }
 
@@ -89,17 +99,18 @@ impl<'a, F: Fn(Node<'a>) -> Option<Type>> Values<'a> for Recorded<F> {
 /// A lint with the rest of one of its patterns: the parts that the enclosing blocks have not matched. Inside
 /// of `job "web" { … }`, the rest of `job.*.group` is `group`.
 #[derive(Clone, Copy)]
-struct Candidate<'l> {
+struct PartialMatch<'l> {
     lint: &'l CustomLint,
     parts: &'l [String],
 }
 
-impl Candidate<'_> {
+impl PartialMatch<'_> {
+    /// Checks whether the next part of the pattern matches `block_type`.
     fn matches_type(self, block_type: &str) -> bool {
         part_matches(&self.parts[0], block_type)
     }
 
-    /// Matches the type and the labels of a block, and returns the candidate without these parts. If no part
+    /// Matches the type and the labels of a block, and returns the match without these parts. If no part
     /// is left, the lint applies to that block.
     fn enter(self, header: &Header<'_>) -> Option<Self> {
         Some(Self { parts: header.strip_from(self.parts)?, ..self })
@@ -108,7 +119,8 @@ impl Candidate<'_> {
 
 /// The custom lints for the files of one language.
 pub(crate) struct CustomCheck<'l> {
-    candidates: Vec<Candidate<'l>>,
+    /// The whole patterns of all lints, with which the search starts at the top level.
+    candidates: Vec<PartialMatch<'l>>,
     budget: Rc<StepBudget>,
 }
 
@@ -122,8 +134,9 @@ impl<'l> CustomCheck<'l> {
     ) -> Option<Self> {
         let mut candidates = Vec::new();
         for lint in lints.iter().filter(|lint| lint.applies_to(language)) {
-            let patterns = lint.blocks.iter();
-            candidates.extend(patterns.map(|pattern| Candidate { lint, parts: &pattern.parts }));
+            for pattern in &lint.blocks {
+                candidates.push(PartialMatch { lint, parts: &pattern.parts });
+            }
         }
 
         if candidates.is_empty() {
@@ -155,7 +168,7 @@ impl<'l> CustomCheck<'l> {
         nested(top_level.iter(), schema, &is_wanted)
     }
 
-    /// Checks a block at the top level, and those inside of it.
+    /// Checks a block at the top level, and the blocks inside of it.
     pub(crate) fn check<'a>(
         &self,
         block: &KnownBlock<'a>,
@@ -174,7 +187,7 @@ impl<'l> CustomCheck<'l> {
     ) -> Vec<UnitDiagnostic> {
         let mut diagnostics = Vec::new();
         for block in self.blocks(top_level, schema) {
-            self.check(&block, values, &mut |found| diagnostics.push(found));
+            self.check(&block, values, &mut |diagnostic| diagnostics.push(diagnostic));
         }
         diagnostics
     }
@@ -183,7 +196,7 @@ impl<'l> CustomCheck<'l> {
 /// Runs the lints whose patterns end at a block, and searches its nested blocks for the other `candidates`.
 fn check_block<'a>(
     block: &KnownBlock<'a>,
-    candidates: &[Candidate<'_>],
+    candidates: &[PartialMatch<'_>],
     values: &mut dyn Values<'a>,
     budget: &Rc<StepBudget>,
     report: &mut dyn FnMut(UnitDiagnostic),
@@ -193,13 +206,15 @@ fn check_block<'a>(
     }
 
     let header = Header::of(block.node);
-    let matching = candidates.iter().filter_map(|candidate| candidate.enter(&header));
-    let (mut here, deeper): (Vec<_>, Vec<_>) =
-        matching.partition(|candidate| candidate.parts.is_empty());
-    // Several patterns of one lint can match the same block.
-    here.dedup_by_key(|candidate| candidate.lint.name);
+    let (mut complete, incomplete): (Vec<_>, Vec<_>) = candidates
+        .iter()
+        .filter_map(|candidate| candidate.enter(&header))
+        .partition(|candidate| candidate.parts.is_empty());
 
-    for Candidate { lint, .. } in here {
+    // Several patterns of one lint can match the same block.
+    complete.dedup_by_key(|candidate| candidate.lint.name);
+
+    for PartialMatch { lint, .. } in complete {
         let mut read_items = block.items.iter().copied().filter(|item| lint.condition.reads(*item));
         if values.may_have_new_values(&mut read_items)
             && let Some(violation) = lint.condition.violation(block, &header.labels, values, budget)
@@ -208,10 +223,11 @@ fn check_block<'a>(
         }
     }
 
-    if !deeper.is_empty() {
-        let is_wanted = |name: &str| deeper.iter().any(|candidate| candidate.matches_type(name));
+    if !incomplete.is_empty() {
+        let is_wanted =
+            |name: &str| incomplete.iter().any(|candidate| candidate.matches_type(name));
         for inner in nested(block.items.iter().copied(), block.schema, &is_wanted) {
-            check_block(&inner, &deeper, values, budget, report);
+            check_block(&inner, &incomplete, values, budget, report);
         }
     }
 }

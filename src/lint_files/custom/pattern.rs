@@ -1,4 +1,10 @@
 //! The patterns that select the blocks which a custom lint checks.
+//!
+//! ```hcl
+//! job "web" {       # `job`, `job.web` and `job.*` select this block
+//!   group "app" {}  # `job.*.group` selects this block
+//! }
+//! ```
 
 use crate::providers::{Kind, corrected_name};
 use crate::schema::{BodyId, Item, Labels, Schema};
@@ -7,7 +13,7 @@ use crate::suggest::similar_name;
 use crate::syntax::document::Node;
 use crate::types::may_equal;
 use std::borrow::Cow;
-use std::fmt;
+use std::{fmt, iter};
 
 /// The marker that [`may_equal`] matches with any text.
 const WILDCARD: &str = "\0";
@@ -23,7 +29,10 @@ impl BlockPattern {
     /// Parses a pattern. Returns `None` if a part is empty.
     pub(crate) fn parse(text: &str) -> Option<Self> {
         let parts: Vec<String> = text.split('.').map(|part| part.replace('*', WILDCARD)).collect();
-        parts.iter().all(|part| !part.is_empty()).then_some(Self { parts })
+        if parts.iter().any(String::is_empty) {
+            return None;
+        }
+        Some(Self { parts })
     }
 
     /// Checks whether a file with this grammar can have a block that it selects.
@@ -31,6 +40,7 @@ impl BlockPattern {
         declares_match(&self.parts, schema, top_level)
     }
 
+    /// Checks whether its first part matches `block_type`.
     pub(crate) fn starts_with(&self, block_type: &str) -> bool {
         part_matches(&self.parts[0], block_type)
     }
@@ -40,32 +50,48 @@ impl BlockPattern {
         &self,
         (schema, top_level): (&'s Schema, BodyId),
     ) -> Option<&'s str> {
-        let items = schema.body(top_level).items.iter().map(Item::key);
-        let types: Vec<&str> =
-            items.filter(|(is_block, _)| *is_block).map(|(_, name)| &**name).collect();
-        similar_name(&self.parts[0], &types).filter(|similar| *similar != self.parts[0])
+        let block_types: Vec<&str> = schema
+            .body(top_level)
+            .items
+            .iter()
+            .filter_map(|item| match item {
+                Item::Block(block) => Some(&*block.block_type),
+                Item::Attribute(_) => None,
+            })
+            .collect();
+
+        let first_part = &self.parts[0];
+        similar_name(first_part, &block_types).filter(|similar| similar != first_part)
     }
 
     /// Returns the type or the nested block of a built-in provider that one of its parts is a misspelling of.
     pub(crate) fn corrected_provider_name(&self) -> Option<String> {
         let [block_type, resource_type, rest @ ..] = &self.parts[..] else { return None };
 
-        // The name of the resource comes before its nested blocks.
-        let path = [resource_type].into_iter().chain(rest.iter().skip(1)).map(String::as_str);
-        let path: Vec<&str> = path.take_while(|part| !part.contains(WILDCARD)).collect();
+        // The name of the resource comes before its nested blocks: `resource.aws_instance.NAME.root_block_device`.
+        let nested_blocks = rest.iter().skip(1);
+        let path: Vec<&str> = iter::once(resource_type)
+            .chain(nested_blocks)
+            .map(String::as_str)
+            .take_while(|part| !part.contains(WILDCARD))
+            .collect();
+
         corrected_name(Kind::of_block(block_type)?, &path)
     }
 
-    /// Checks whether it selects the last of some nested blocks, of which the first is at the top level.
+    /// Checks whether it selects a block. `headers` lead from the top level to that block.
     pub(crate) fn matches(&self, headers: &[Header<'_>]) -> bool {
-        let rest =
-            headers.iter().try_fold(&self.parts[..], |parts, header| header.strip_from(parts));
-        rest.is_some_and(<[String]>::is_empty)
+        self.parts_after(headers).is_some_and(<[String]>::is_empty)
     }
 
-    /// Like [`Self::matches`], but it may also select blocks inside of the last one.
+    /// Like [`Self::matches`], but it may also select blocks inside of that block.
     pub(crate) fn leads_through(&self, headers: &[Header<'_>]) -> bool {
-        headers.iter().try_fold(&self.parts[..], |parts, header| header.strip_from(parts)).is_some()
+        self.parts_after(headers).is_some()
+    }
+
+    /// Returns the parts that are left for nested blocks, if all `headers` match.
+    fn parts_after(&self, headers: &[Header<'_>]) -> Option<&[String]> {
+        headers.iter().try_fold(&self.parts[..], |parts, header| header.strip_from(parts))
     }
 }
 
@@ -86,6 +112,7 @@ impl<'a> Header<'a> {
         Self { block_type: block.name(), labels: block.labels() }
     }
 
+    /// Creates the header of a block that is not in any file.
     pub(crate) fn new(block_type: &'a str, labels: &[&'a str]) -> Self {
         let labels = labels.iter().map(|&label| Name { text: label.into(), span: Span::default() });
         Self { block_type: block_type.into(), labels: labels.collect() }
@@ -95,13 +122,20 @@ impl<'a> Header<'a> {
         &self.block_type
     }
 
-    /// Returns the `parts` of a pattern that are left for nested blocks, if the first ones match.
+    /// Returns the `parts` of a pattern that are left for nested blocks, if the first parts match this header.
     pub(super) fn strip_from<'p>(&self, parts: &'p [String]) -> Option<&'p [String]> {
         let (block_type, after_type) = parts.split_first()?;
-        let mut pairs = after_type.iter().zip(&self.labels);
-        let is_match = part_matches(block_type, &self.block_type)
-            && pairs.all(|(part, label)| part_matches(part, &label.text));
-        is_match.then(|| after_type.get(self.labels.len()..).unwrap_or_default())
+        if !part_matches(block_type, &self.block_type) {
+            return None;
+        }
+
+        // A pattern can end before the labels do: `resource.aws_instance` matches any name.
+        for (part, label) in after_type.iter().zip(&self.labels) {
+            if !part_matches(part, &label.text) {
+                return None;
+            }
+        }
+        Some(after_type.get(self.labels.len()..).unwrap_or_default())
     }
 }
 
@@ -109,30 +143,34 @@ impl<'a> Header<'a> {
 fn declares_match(parts: &[String], schema: &Schema, body: BodyId) -> bool {
     let Some((block_type, rest)) = parts.split_first() else { return true };
 
-    schema.body(body).items.iter().any(|item| {
-        let Item::Block(block) = item else { return false };
+    for item in &schema.body(body).items {
+        let Item::Block(block) = item else { continue };
         if !part_matches(block_type, &block.block_type) {
-            return false;
+            continue;
         }
 
         // Providers and plugins define the blocks in an open body, and the variants of a body are not
         // searched. So any nested block is assumed to be possible.
-        let inside = schema.body(block.body);
-        if inside.open || !inside.variants.is_empty() {
+        let inner_body = schema.body(block.body);
+        if inner_body.open || !inner_body.variants.is_empty() {
             return true;
         }
 
-        let mut label_counts = match block.labels {
+        let label_counts = match block.labels {
             Labels::Exactly(count) => count..=count,
             Labels::Optional => 0..=1,
         };
-        label_counts.any(|count| {
+        for count in label_counts {
             let after_labels = rest.get(count..).unwrap_or_default();
-            declares_match(after_labels, schema, block.body)
-        })
-    })
+            if declares_match(after_labels, schema, block.body) {
+                return true;
+            }
+        }
+    }
+    false
 }
 
+/// Checks whether one part of a pattern, such as `aws_*`, matches a block type or a label.
 pub(super) fn part_matches(part: &str, name: &str) -> bool {
     if part.contains(WILDCARD) { may_equal(part, name) } else { part == name }
 }

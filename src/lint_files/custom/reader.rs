@@ -7,25 +7,30 @@ use crate::languages;
 use crate::messages::invalid_value;
 use crate::syntax::document::Node;
 use crate::text::listed;
-use crate::types::{STANDARD_FUNCTIONS, Type, infer_constant};
+use crate::types::{STANDARD_FUNCTIONS, infer_constant};
 
-/// The reader of the blocks of a file, with the errors found so far.
-pub(crate) struct Reader {
+/// The reader of the blocks of a `*.lint.hcl` file, with the errors found so far.
+pub(crate) struct LintFileReader {
     pub(crate) errors: Vec<Diagnostic>,
 }
 
-impl Reader {
+impl LintFileReader {
+    /// Reads `blocks = ["resource.aws_*"]`.
     pub(crate) fn read_blocks(&mut self, block: Node<'_>) -> Option<Vec<BlockPattern>> {
         self.read_list(block, "blocks", "paths such as `resource.aws_*`", BlockPattern::parse)
     }
 
+    /// Reads `languages = ["terraform"]`. Returns `None` if it is missing or invalid.
     pub(crate) fn read_languages(&mut self, block: Node<'_>) -> Option<Vec<String>> {
         block.attribute("languages")?;
-        let known = languages::names();
-        let parse = |name: &str| known.contains(&name).then(|| name.to_owned());
-        self.read_list(block, "languages", &listed(&known, "or"), parse)
+
+        let valid_names = languages::names();
+        self.read_list(block, "languages", &listed(&valid_names, "or"), |name| {
+            if valid_names.contains(&name) { Some(name.to_owned()) } else { None }
+        })
     }
 
+    /// Reads an attribute whose value is a condition on a block.
     pub(crate) fn read_condition(&mut self, attribute: Node<'_>) -> Option<Condition> {
         let Some(tree) = attribute.tree() else {
             self.reject(attribute, "a simpler expression");
@@ -42,7 +47,7 @@ impl Reader {
             self.reject(attribute, "a constant string");
             return None;
         };
-        Some(normalize(&text))
+        Some(normalize_text(&text))
     }
 
     /// Returns the elements of a constant list of strings, if `parse` accepts all of them.
@@ -55,9 +60,11 @@ impl Reader {
     ) -> Option<Vec<T>> {
         let attribute = block.attribute(name)?;
         let value = infer_constant(attribute).of;
-        let parse_all = |items: &[Type]| items.iter().map(|item| parse(item.as_str()?)).collect();
-        let parsed: Option<Vec<T>> = value.items().and_then(parse_all);
 
+        let parsed: Option<Vec<T>> = match value.items() {
+            Some(elements) => elements.iter().map(|element| parse(element.as_str()?)).collect(),
+            None => None,
+        };
         if parsed.is_none() {
             self.reject(attribute, &format!("a list of {expected}"));
         }
@@ -74,6 +81,6 @@ impl Reader {
 }
 
 /// Returns `text` without carriage returns and trailing whitespace.
-pub(crate) fn normalize(text: &str) -> String {
+pub(crate) fn normalize_text(text: &str) -> String {
     text.replace('\r', "").trim_end().to_owned()
 }

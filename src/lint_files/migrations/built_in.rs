@@ -4,21 +4,22 @@ use super::Migration;
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
 use crate::languages::FileType;
-use crate::lint_files::custom::{Header, Reader};
+use crate::lint_files::custom::{Header, LintFileReader};
 use crate::providers::{Kind, original};
 use crate::version::Version;
 use std::sync::OnceLock;
 
-/// The migrations of one provider.
-pub(crate) struct File {
+/// The file with the migrations of one provider.
+pub(crate) struct MigrationFile {
+    /// The address of the provider, such as `hashicorp/aws`.
     pub(crate) address: &'static str,
     pub(crate) text: &'static str,
     migrations: OnceLock<Vec<Migration>>,
 }
 
-macro_rules! rows {
+macro_rules! migration_file {
     ($namespace:literal, $name:literal) => {
-        File {
+        MigrationFile {
             address: concat!($namespace, "/", $name),
             text: include_str!(concat!("../../migration/providers/", $name, ".hcl")),
             migrations: OnceLock::new(),
@@ -26,67 +27,97 @@ macro_rules! rows {
     };
 }
 
-pub(crate) static FILES: [File; 10] = [
-    rows!("hashicorp", "aws"),
-    rows!("hashicorp", "azuread"),
-    rows!("hashicorp", "azurerm"),
-    rows!("kreuzwerker", "docker"),
-    rows!("hashicorp", "google"),
-    rows!("hashicorp", "helm"),
-    rows!("hashicorp", "http"),
-    rows!("hashicorp", "kubernetes"),
-    rows!("hashicorp", "random"),
-    rows!("hashicorp", "vault"),
+pub(crate) static FILES: [MigrationFile; 10] = [
+    migration_file!("hashicorp", "aws"),
+    migration_file!("hashicorp", "azuread"),
+    migration_file!("hashicorp", "azurerm"),
+    migration_file!("kreuzwerker", "docker"),
+    migration_file!("hashicorp", "google"),
+    migration_file!("hashicorp", "helm"),
+    migration_file!("hashicorp", "http"),
+    migration_file!("hashicorp", "kubernetes"),
+    migration_file!("hashicorp", "random"),
+    migration_file!("hashicorp", "vault"),
 ];
 
-impl File {
+impl MigrationFile {
     /// Returns the migrations and the errors in them. A test checks that there are no errors.
     pub(crate) fn read(&self) -> (Vec<Migration>, Vec<Diagnostic>) {
         let parsed = ParsedFile::new(self.text.into(), FileType::HCL);
-        let mut reader = Reader { errors: parsed.errors().cloned().collect() };
+        let mut reader = LintFileReader { errors: parsed.errors().cloned().collect() };
+        let Some(document) = parsed.valid_document() else { return (Vec::new(), reader.errors) };
 
+        // release "4.0.0" {
+        //   migration "bucket-acl" { … }
+        // }
         let mut migrations = Vec::new();
-        for release in parsed.valid_document().iter().flat_map(|file| file.top_level().iter()) {
-            let since = release.label().and_then(|label| Version::parse(&label.text));
+        for release in document.top_level().iter() {
+            let since =
+                release.label().and_then(|label| Version::parse(&label.text)).unwrap_or_default();
             for block in release.items().blocks("migration", 1) {
-                migrations.extend(reader.read_migration(block, since.clone().unwrap_or_default()));
+                migrations.extend(reader.read_migration(block, since.clone()));
             }
         }
         (migrations, reader.errors)
+    }
+
+    /// Returns the migrations, which are read on the first call.
+    fn migrations(&self) -> &[Migration] {
+        self.migrations.get_or_init(|| {
+            let (migrations, _errors) = self.read();
+            migrations
+        })
     }
 }
 
 /// Returns all migrations of the provider with an address.
 pub(crate) fn of_provider(address: &str) -> &'static [Migration] {
     match FILES.iter().find(|file| file.address == original(address)) {
-        Some(file) => file.migrations.get_or_init(|| file.read().0),
+        Some(file) => file.migrations(),
         None => &[],
     }
 }
 
 /// Returns the migrations that replace a definition of a provider or a part of it. `path` is the name of the
-/// definition, followed by those of members.
+/// definition, followed by the names of members, as in `["aws_s3_bucket", "versioning", "enabled"]`.
 pub(crate) fn of_member(address: &str, kind: Kind, path: &[&str]) -> Vec<&'static Migration> {
-    let (name, blocks) = match path {
-        [blocks @ .., name] if !blocks.is_empty() => (Some(name), blocks),
-        _ => (None, path),
+    let (blocks, member) = match path {
+        [blocks @ .., member] if !blocks.is_empty() => (blocks, Some(*member)),
+        _ => (path, None),
     };
+    let Some(headers) = block_headers(address, kind, blocks) else { return Vec::new() };
 
-    let provider = original(address).rsplit('/').next().unwrap_or_default();
-    let mut headers = vec![match kind {
+    of_provider(address)
+        .iter()
+        .filter(|migration| replaces(migration, member) && migration.is_for(&headers))
+        .collect()
+}
+
+/// Returns the headers with which a definition and its nested `blocks` are written, from the top level inwards.
+fn block_headers<'a>(address: &'a str, kind: Kind, blocks: &[&'a str]) -> Option<Vec<Header<'a>>> {
+    // The name of a resource is not known, so its label is empty.
+    let top_level = match kind {
         Kind::Resource => Header::new("resource", &[blocks[0], ""]),
         Kind::Data => Header::new("data", &[blocks[0], ""]),
-        Kind::Configuration => Header::new("provider", &[provider]),
-        _ => return Vec::new(),
-    }];
-    headers.extend(blocks[1..].iter().map(|block_type| Header::new(block_type, &[])));
+        Kind::Configuration => {
+            let provider = original(address).rsplit('/').next().unwrap_or_default();
+            Header::new("provider", &[provider])
+        }
+        _ => return None,
+    };
 
-    let all = of_provider(address).iter();
-    all.filter(|migration| match name {
-        Some(name) => migration.from.iter().any(|from| from == name),
+    let mut headers = vec![top_level];
+    headers.extend(blocks[1..].iter().map(|block_type| Header::new(block_type, &[])));
+    Some(headers)
+}
+
+/// Checks whether a migration replaces the `member` of a block, or without a member the type of the block.
+fn replaces(migration: &Migration, member: Option<&str>) -> bool {
+    let has_old_name = match member {
+        Some(member) => migration.from.iter().any(|from| from == member),
         None => migration.from.is_empty(),
-    })
-    .filter(|migration| migration.default.is_none() && migration.identifier().is_none())
-    .filter(|migration| migration.is_for(&headers))
-    .collect()
+    };
+
+    // A migration that writes a default or changes an identifier keeps the name.
+    has_old_name && migration.default.is_none() && migration.identifier().is_none()
 }

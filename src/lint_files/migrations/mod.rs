@@ -1,7 +1,16 @@
 //! Migrations: rows of data that say how an old attribute, block or type becomes a new one.
 //!
-//! Teams write them in `*.lint.hcl`. Those of providers are built in, and have the further arguments that
-//! `src/migration/providers/README.md` describes. The [parent module](super) applies both.
+//! ```hcl
+//! migration "cpu-count" {
+//!   blocks = ["module.*"]
+//!   from   = "cpu_count"
+//!   to     = "cpu.count"
+//!   value  = old * 2
+//! }
+//! ```
+//!
+//! Teams write them in `*.lint.hcl`. The migrations of providers are built in, and have the further arguments that
+//! `src/migration/providers/README.md` describes. [`crate::migration`] applies both kinds.
 
 mod built_in;
 mod reader;
@@ -19,6 +28,7 @@ use crate::version::Version;
 /// A `migration` block.
 pub(crate) struct Migration {
     pub(crate) name: String,
+    /// The patterns of the blocks that it applies to.
     pub(crate) blocks: Vec<BlockPattern>,
     /// The names of the languages that it applies to; `None` for all.
     pub(crate) languages: Option<Vec<String>>,
@@ -30,23 +40,25 @@ pub(crate) struct Migration {
 
     /// The first release of the provider in which the result is safe.
     pub(crate) since: Version,
-    /// Like the `where`, for the top-level block around a nested one.
+    /// The `resource_where`, which must be known to be true for the top-level block around a nested block.
     pub(crate) resource_condition: Option<Condition>,
+    /// Whether there is never a fix.
     pub(crate) is_by_hand: bool,
     /// The advice for a person, if there is no fix.
     pub(crate) help: Option<String>,
-    /// The source text of the value that the attribute had by default before that release.
+    /// The source text of the value that the attribute had by default before the release `since`.
     pub(crate) default: Option<String>,
-    /// Whether the setting must be written since that release.
+    /// Whether the setting must be written from the release `since` on.
     pub(crate) is_required: bool,
     /// The constants that the attribute no longer takes, as strings.
     pub(crate) rejects: Vec<String>,
-    /// The further attributes that the new one replaces. They say where the resource of its `reference` is.
+    /// The further attributes that the new attribute replaces. They say where the resource of its `reference` is.
     pub(crate) drops: Vec<String>,
     /// Further attributes of the resource whose values change.
     pub(crate) derived: Vec<String>,
     /// The argument that must differ between old blocks, since their order starts to matter.
     pub(crate) unique: Option<String>,
+    /// The `resource` block, if the setting moves to a new resource.
     pub(crate) companion: Option<Companion>,
 }
 
@@ -54,35 +66,41 @@ pub(crate) struct Migration {
 #[derive(Default)]
 pub(crate) struct Change {
     pub(crate) to: Destination,
+    /// The expression that converts the old value; `None` if the value stays.
     pub(crate) value: Option<NewValue>,
-    /// The constants that the old value must be one of, as strings, unless this is empty.
+    /// The only old values that have a fix, as strings. If it is empty, there is no such limit.
     pub(crate) only: Vec<String>,
     pub(crate) needs: Option<Need>,
-    /// The text that the old string must start with, and that the new one lacks.
+    /// The text that the old string must start with, and that the new string lacks.
     pub(crate) strip_prefix: Option<String>,
+    /// The `reference` block, if the value has to refer to a different attribute of its resource.
     pub(crate) reference: Option<OtherAttribute>,
     /// The source texts of further new items.
     pub(crate) adds: Vec<String>,
     /// The source texts of the items in the blocks that an attribute becomes.
     pub(crate) content: Vec<String>,
-    /// `None` if the items of a block stay as they are.
+    /// What becomes of the items of an old block; `None` if they stay as they are.
     pub(crate) body: Option<Body>,
 }
 
+/// The `to` of a change: where the old item goes.
 #[derive(Default, PartialEq, Eq)]
 pub(crate) enum Destination {
+    /// There is no `to`.
     #[default]
     SameName,
-    /// New names, each after those of the blocks around it: `cpu_options.core_count`.
+    /// New names, each with the blocks around it: `to = "cpu_options.core_count"`.
     Paths(Vec<String>),
-    /// The items of the block take its place.
+    /// The items of the block take its place: `to = ""`.
     Parent,
+    /// The item is removed: `to = null`.
     Nowhere,
 }
 
 /// A property that all possible values of an old attribute must have.
 #[derive(Clone, Copy)]
 pub(crate) enum Need {
+    /// Anything but `null`.
     NotNull,
     /// None of `null`, `""` and 0, which many old attributes treat as not set.
     NotEmpty,
@@ -101,27 +119,31 @@ pub(crate) struct OtherAttribute {
 /// The items of an old block. A block with any other item has no fix.
 pub(crate) struct Body {
     pub(crate) items: Vec<Item>,
-    /// The first of them that fits applies.
+    /// The alternatives for further items. The first variant that fits applies.
     pub(crate) variants: Vec<Variant>,
     /// Names of which at least one must be written, unless this is empty.
     pub(crate) needs_any: Vec<String>,
-    /// The source texts of items that are added unless the result has one with their name.
+    /// The source texts of items that are added unless the result has an item with their name.
     pub(crate) defaults: Vec<String>,
 }
 
 /// One alternative for further items of an old block.
 pub(crate) struct Variant {
+    /// The `where`, which must be known to be true for the old block.
     pub(crate) condition: Option<Condition>,
     pub(crate) items: Vec<Item>,
 }
 
+/// An attribute or a type of nested blocks in an old block: an `item` block, or a name in `keep`.
 pub(crate) struct Item {
     pub(crate) name: String,
+    /// Whether there is no fix if the item is missing.
     pub(crate) is_required: bool,
     pub(crate) change: Change,
 }
 
-/// The new resource to which a setting of another one moves.
+/// The new resource to which a setting of an old resource moves, such as `aws_s3_bucket_acl` for the `acl` of
+/// a bucket.
 pub(crate) struct Companion {
     pub(crate) resource_type: String,
     /// Its argument that names the old resource.
@@ -130,15 +152,15 @@ pub(crate) struct Companion {
     pub(crate) link_to: String,
     /// Arguments and blocks of the old resource that prevent the move.
     pub(crate) not_beside: Vec<String>,
-    /// Types of other companions that prevent it.
+    /// Types of other companions that prevent the move.
     pub(crate) not_with: Vec<String>,
     /// The types of resources, or of their blocks, that need the setting when they are created. They wait for
-    /// the old resource, but not for the new one. `*` stands for all but other companions.
+    /// the old resource, but not for the companion. `*` stands for all but other companions.
     pub(crate) needed_by: Vec<String>,
 }
 
 impl Migration {
-    /// Checks whether it is for the last of some nested blocks, of which the first is at the top level.
+    /// Checks whether it applies to a block. `headers` lead from the top level to that block.
     pub(crate) fn is_for(&self, headers: &[Header<'_>]) -> bool {
         self.blocks.iter().any(|pattern| pattern.matches(headers))
     }
@@ -150,21 +172,25 @@ impl Migration {
 
     /// Returns the attribute that an argument needs in place of another, if the name of the argument stays.
     pub(crate) fn identifier(&self) -> Option<&OtherAttribute> {
-        self.change.reference.as_ref().filter(|_| self.change.to == Destination::SameName)
+        if self.change.to != Destination::SameName {
+            return None;
+        }
+        self.change.reference.as_ref()
     }
 
     /// Returns the path or the type that messages recommend in place of the name `old`.
     pub(crate) fn replacement(&self, old: &str) -> Option<String> {
-        match (&self.companion, &self.change.to) {
-            (Some(companion), _) => Some(companion.resource_type.clone()),
-            (None, Destination::Paths(paths)) => Some(paths.first()?.replace('*', old)),
-            (None, _) => None,
+        if let Some(companion) = &self.companion {
+            return Some(companion.resource_type.clone());
         }
+
+        let Destination::Paths(paths) = &self.change.to else { return None };
+        Some(paths.first()?.replace('*', old))
     }
 }
 
 impl Change {
-    /// Returns the paths of the items that replace the one with the name `old`.
+    /// Returns the paths of the items that replace the item with the name `old`.
     pub(crate) fn paths<'a>(&'a self, old: &'a str) -> Vec<&'a str> {
         match &self.to {
             Destination::SameName => vec![old],
@@ -181,7 +207,7 @@ impl Change {
         }
     }
 
-    /// Checks whether an expression reads the same from the new item as from the old one.
+    /// Checks whether an expression reads the same value from the new item as from the old item.
     pub(crate) fn keeps_value(&self) -> bool {
         self.value.is_none()
             && self.only.is_empty()

@@ -1,4 +1,4 @@
-//! The `value` of a migration: an expression in which `old` stands for the one that is written.
+//! The `value` of a migration: an expression in which `old` stands for the expression in the user's code.
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, apply};
@@ -11,16 +11,18 @@ use crate::types::{
     Certainty, Functions, Problem, Reference, STANDARD_FUNCTIONS, Scope, Type, infer, infer_tree,
 };
 use hcl_edit::Span as _;
-use hcl_edit::expr::{Expression, UnaryOperator};
+use hcl_edit::expr::{Conditional, Expression, UnaryOperator};
 
 const OLD: &str = "old";
 
+/// An expression that converts an old value, such as `!old` or `old * 1024`.
 pub(crate) struct NewValue {
     expression: Expression,
+    /// The text of the expression, with LF as its line break.
     source: String,
     /// The spans of `old` in the source.
     uses: Vec<Span>,
-    positions: Positions,
+    operands: OperandSpans,
 }
 
 impl NewValue {
@@ -30,25 +32,26 @@ impl NewValue {
         tree: &ValueTree<'_>,
         errors: &mut Vec<Diagnostic>,
     ) -> Option<Self> {
-        let problems = infer_tree(&mut WithOld(&Type::UNKNOWN), tree).problems;
+        let problems = infer_tree(&mut OldValueScope(&Type::UNKNOWN), tree).problems;
         errors.extend(problems.into_iter().map(|problem| problem.diagnostic.into_public()));
 
+        // The value is parsed again, so that all spans refer to `source`.
         let source = attribute.text(attribute.value_span()).replace('\r', "");
         let tree = ValueTree::of_text(&source)?;
         let uses = selections(&tree)
             .iter()
-            .filter_map(|found| Some(found.root_named(OLD)?.span))
+            .filter_map(|selection| Some(selection.root_named(OLD)?.span))
             .collect();
         let expression = tree.expression().clone();
 
-        let mut positions = Positions::default();
-        visit_parts(&expression, &mut |part, _| positions.add(part));
-        Some(Self { expression, source, uses, positions })
+        let mut operands = OperandSpans::default();
+        visit_parts(&expression, &mut |part, _| operands.add_operands_of(part));
+        Some(Self { expression, source, uses, operands })
     }
 
-    /// Returns the new value for an old one, or `None` if evaluating it fails.
+    /// Returns the new value for an `old` value, or `None` if evaluating it fails.
     pub(crate) fn evaluate(&self, old: &Type) -> Option<Type> {
-        let inferred = infer(&mut WithOld(old), &self.expression, &self.source, &|span| span);
+        let inferred = infer(&mut OldValueScope(old), &self.expression, &self.source, &|span| span);
         let fails = inferred.problems.iter().any(|problem| problem.certainty > Certainty::Possible);
         if fails { None } else { Some(inferred.of) }
     }
@@ -59,82 +62,96 @@ impl NewValue {
         *operation.operator.value() == UnaryOperator::Not && operation.expr.is_variable()
     }
 
-    /// Returns the source with the expression `old` in its places. `written` is the source of that.
+    /// Returns the source with each `old` replaced by `old_source`, which is the text of the expression `old`.
     pub(crate) fn substitute(
         &self,
         old: &Expression,
-        written: &str,
+        old_source: &str,
         line_break: &str,
     ) -> Option<String> {
         let mut edits = Vec::new();
-        for span in &self.uses {
-            let is_operand = self.positions.operands.contains(span);
-            let needs_parentheses = match old {
-                Expression::Conditional(_) => {
-                    is_operand || self.positions.in_conditionals.contains(span)
-                }
-                Expression::BinaryOp(_) | Expression::UnaryOp(_) => is_operand,
-                _ => false,
+        for &span in &self.uses {
+            let replacement = if self.operands.needs_parentheses(old, span) {
+                format!("({old_source})")
+            } else {
+                old_source.to_owned()
             };
-            let text = if needs_parentheses { format!("({written})") } else { written.to_owned() };
-            edits.push(Edit::replace(*span, text));
+            edits.push(Edit::replace(span, replacement));
         }
 
-        for (at, _) in self.source.match_indices('\n') {
-            edits.push(Edit::replace(Span::new(at, at + 1), line_break));
+        for (offset, _) in self.source.match_indices('\n') {
+            edits.push(Edit::replace(Span::new(offset, offset + 1), line_break));
         }
         apply(&self.source, &edits)
     }
 
-    /// Like [`Self::substitute`], but `null` stays `null`, so that an argument that was not set is still not set.
+    /// Like [`Self::substitute`], but `null` stays `null`, so that an argument that was not set is still not set:
+    /// `var.on == null ? null : !var.on`.
     pub(crate) fn substitute_unless_null(
         &self,
         old: &Expression,
-        written: &str,
+        old_source: &str,
         line_break: &str,
     ) -> Option<String> {
-        let new = self.substitute(old, written, line_break)?;
+        let new = self.substitute(old, old_source, line_break)?;
+
+        // The result of an operator is never `null`.
+        if matches!(old, Expression::BinaryOp(_) | Expression::UnaryOp(_)) {
+            return Some(new);
+        }
+
         let new = if self.expression.is_conditional() { format!("({new})") } else { new };
-        match old {
-            // The result of an operator is never `null`.
-            Expression::BinaryOp(_) | Expression::UnaryOp(_) => {
-                self.substitute(old, written, line_break)
-            }
-            Expression::Conditional(_) => Some(format!("({written}) == null ? null : {new}")),
-            _ => Some(format!("{written} == null ? null : {new}")),
+        if old.is_conditional() {
+            Some(format!("({old_source}) == null ? null : {new}"))
+        } else {
+            Some(format!("{old_source} == null ? null : {new}"))
         }
     }
 }
 
-/// The spans of the parts of an expression in whose place another one may need parentheses.
+/// The spans of the operands in an expression. An expression that replaces an operand may need parentheses.
 #[derive(Default)]
-struct Positions {
-    operands: Vec<Span>,
-    in_conditionals: Vec<Span>,
+struct OperandSpans {
+    /// The `a` and `b` of `!a`, `a + b` and `a.name`.
+    of_operators: Vec<Span>,
+    /// The `a`, `b` and `c` of `a ? b : c`.
+    of_conditionals: Vec<Span>,
 }
 
-impl Positions {
-    fn add(&mut self, node: &Expression) {
-        let span_of = |part: &Expression| Span::from(part.span().unwrap_or_default());
-        match node {
-            Expression::UnaryOp(operation) => self.operands.push(span_of(&operation.expr)),
-            Expression::Traversal(traversal) => self.operands.push(span_of(&traversal.expr)),
+impl OperandSpans {
+    fn add_operands_of(&mut self, expression: &Expression) {
+        let span_of = |operand: &Expression| Span::from(operand.span().unwrap_or_default());
+
+        match expression {
+            Expression::UnaryOp(operation) => self.of_operators.push(span_of(&operation.expr)),
+            Expression::Traversal(traversal) => self.of_operators.push(span_of(&traversal.expr)),
             Expression::BinaryOp(operation) => {
-                self.operands.extend([&operation.lhs_expr, &operation.rhs_expr].map(span_of));
+                self.of_operators.extend([&operation.lhs_expr, &operation.rhs_expr].map(span_of));
             }
-            Expression::Conditional(choice) => {
-                let parts = [&choice.cond_expr, &choice.true_expr, &choice.false_expr];
-                self.in_conditionals.extend(parts.map(span_of));
+            Expression::Conditional(conditional) => {
+                let Conditional { cond_expr, true_expr, false_expr, .. } = &**conditional;
+                self.of_conditionals.extend([cond_expr, true_expr, false_expr].map(span_of));
             }
             _ => {}
+        }
+    }
+
+    /// Checks whether `replacement` needs parentheses at `span`.
+    fn needs_parentheses(&self, replacement: &Expression, span: Span) -> bool {
+        match replacement {
+            Expression::Conditional(_) => {
+                self.of_operators.contains(&span) || self.of_conditionals.contains(&span)
+            }
+            Expression::BinaryOp(_) | Expression::UnaryOp(_) => self.of_operators.contains(&span),
+            _ => false,
         }
     }
 }
 
 /// The scope in which `old` has a value.
-struct WithOld<'a>(&'a Type);
+struct OldValueScope<'a>(&'a Type);
 
-impl Scope for WithOld<'_> {
+impl Scope for OldValueScope<'_> {
     fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
         if reference.root != OLD {
             let help = "the value of a migration can only use `old`";

@@ -12,21 +12,26 @@ use std::borrow::Borrow;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
-/// Appends the diagnostics that the check of a unit found in a file to `all`, the other diagnostics of the
-/// file.
-pub(crate) fn add_from_unit<D: Borrow<Diagnostic> + Clone>(all: &mut Vec<D>, from_unit: &[D]) {
-    // In JSON, only a schema shows that an object is a block, and so its keys are attributes.
-    let texts = all.iter().chain(from_unit).map(D::borrow);
-    let repeated: BTreeSet<Span> = texts
-        .filter(|found| found.lint == duplicate_attribute::NAME)
-        .map(|found| found.span)
+/// Appends the diagnostics that the check of a unit found in a file to the other `diagnostics` of the file.
+pub(crate) fn add_from_unit<D: Borrow<Diagnostic> + Clone>(
+    diagnostics: &mut Vec<D>,
+    from_unit: &[D],
+) {
+    // In JSON, only a schema shows that an object is a block, and so its keys are attributes. A duplicate
+    // attribute then replaces the duplicate key at the same span.
+    let duplicate_attributes: BTreeSet<Span> = diagnostics
+        .iter()
+        .chain(from_unit)
+        .map(D::borrow)
+        .filter(|diagnostic| diagnostic.lint == duplicate_attribute::NAME)
+        .map(|diagnostic| diagnostic.span)
         .collect();
-    all.retain(|found| {
-        let Diagnostic { lint, span, .. } = found.borrow();
-        *lint != duplicate_object_key::NAME || !repeated.contains(span)
+    diagnostics.retain(|diagnostic| {
+        let Diagnostic { lint, span, .. } = diagnostic.borrow();
+        *lint != duplicate_object_key::NAME || !duplicate_attributes.contains(span)
     });
 
-    all.extend_from_slice(from_unit);
+    diagnostics.extend_from_slice(from_unit);
 }
 
 /// The criteria for reporting the diagnostics of a file.
@@ -44,33 +49,39 @@ pub(crate) struct Filter<'a> {
 }
 
 impl Filter<'_> {
-    /// Returns the diagnostics that are reported, with those about unused suppressions.
+    /// Returns the diagnostics that are reported, including those of `unused-allow`.
     pub(crate) fn apply(&self, mut diagnostics: Vec<FullDiagnostic>) -> Vec<FullDiagnostic> {
-        let is_wanted = |found: &Diagnostic| (self.is_wanted)(found.lint);
-
-        // An answer can take a search of all diagnostics, and each unused suppression asks for one.
+        // An answer can take a search of all diagnostics, and each unused suppression asks again.
         let answers: RefCell<HashMap<String, bool>> = RefCell::default();
-        let has_run = |name: &str| {
-            let ask = || (self.is_wanted)(name) && (self.is_conclusive)(name);
-            *answers.borrow_mut().entry(name.to_owned()).or_insert_with(ask)
+        let has_run = |lint: &str| {
+            *answers.borrow_mut().entry(lint.to_owned()).or_insert_with(|| self.has_run(lint))
         };
 
-        diagnostics.retain(|found| is_wanted(found));
-        let (mut kept, unused) = self.directives.suppress(diagnostics, has_run);
-        kept.retain(|found| !found.assumptions.meet(self.refuted) && !found.is_superseded());
+        diagnostics.retain(|diagnostic| (self.is_wanted)(diagnostic.lint));
+        let (mut reported, unused) = self.directives.suppress(diagnostics, has_run);
+
+        // These are only dropped now, so that their suppressions count as used.
+        reported.retain(|diagnostic| {
+            !diagnostic.assumptions.meet(self.refuted) && !diagnostic.is_superseded()
+        });
 
         for suppression in unused {
-            if is_wanted(&suppression.diagnostic) {
-                kept.push(self.report_unused(suppression));
+            if (self.is_wanted)(suppression.diagnostic.lint) {
+                reported.push(self.report_unused(suppression));
             }
         }
-        kept
+        reported
+    }
+
+    /// Checks whether a lint would have reported its diagnostics, if there were any.
+    fn has_run(&self, lint: &str) -> bool {
+        (self.is_wanted)(lint) && (self.is_conclusive)(lint)
     }
 
     /// Returns the diagnostic for an unused suppression. A hook must not remove a suppression that CI needs, so
     /// the fix is unsafe if other inputs may cause a diagnostic.
     fn report_unused(&self, mut unused: UnusedSuppression) -> FullDiagnostic {
-        if unused.any_lint(self.depends_on_inputs)
+        if unused.affects_any_lint(self.depends_on_inputs)
             && let Some(fix) = &mut unused.diagnostic.fix
         {
             fix.safety = Safety::Unsafe;

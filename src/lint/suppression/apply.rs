@@ -1,44 +1,18 @@
-//! Applying suppressions to the diagnostics of a file, and reporting the unused ones.
+//! Applying suppressions to the diagnostics of a file, and finding the unused suppressions.
 //!
 //! The cover of a suppression is the span in which it applies, such as the block below the comment. The
 //! target of a name in `allow(…)` is the lint or set of lints that the name refers to.
 
-use super::parse::Target;
 use super::spans::{InnerSpans, OuterSpans, first_byte};
-use super::{Allow, Directives, Name, tflint};
+use super::target::AllowTarget;
+use super::tflint::TflintCovers;
+use super::{Directives, Suppression, UnusedSuppression};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::Edit;
 use crate::lint::is_syntax_error;
-use crate::messages::unused_allow::{self, Reason};
+use crate::messages::unused_allow;
 use crate::span::Span;
 use std::borrow::Borrow;
 use std::collections::HashMap;
-
-/// For each name in an [`Allow`], whether it has suppressed a diagnostic.
-type UsedNames = Vec<bool>;
-
-/// An `allow` with names that suppress no diagnostic.
-pub(crate) struct UnusedSuppression {
-    /// The diagnostic of `unused-allow`, whose fix removes the names.
-    pub(crate) diagnostic: Diagnostic,
-    /// The targets of the removed names, unless another `allow` has them too.
-    targets: Vec<Target>,
-    cover: Option<Span>,
-}
-
-impl UnusedSuppression {
-    /// Checks whether `test` accepts one of the lints that the fix stops suppressing, with the cover.
-    pub(crate) fn any_lint(&self, test: impl Fn(&str, Span) -> bool) -> bool {
-        let Some(cover) = self.cover else { return false };
-        self.targets.iter().flat_map(|target| target.lints()).any(|lint| test(lint, cover))
-    }
-}
-
-impl Borrow<Diagnostic> for UnusedSuppression {
-    fn borrow(&self) -> &Diagnostic {
-        &self.diagnostic
-    }
-}
 
 impl Directives {
     /// Returns the `diagnostics` that are not suppressed, and a diagnostic of `unused-allow` for
@@ -54,7 +28,7 @@ impl Directives {
         let (mut kept, unused) = self.apply_allows(diagnostics, has_run);
 
         if !self.tflint_covers.is_empty() {
-            let covers = tflint::Covers::of(self);
+            let covers = TflintCovers::of(self);
             kept.retain(|diagnostic| !covers.suppress(diagnostic.borrow()));
         }
         (kept, unused)
@@ -63,7 +37,7 @@ impl Directives {
     /// Like [`Self::suppress`], but ignores the comments for `tflint`.
     fn apply_allows<D: Borrow<Diagnostic>>(
         &self,
-        diagnostics: Vec<D>,
+        mut diagnostics: Vec<D>,
         has_run: impl Fn(&str) -> bool,
     ) -> (Vec<D>, Vec<UnusedSuppression>) {
         if self.allows.is_empty() {
@@ -71,22 +45,26 @@ impl Directives {
         }
 
         let has_syntax_errors = diagnostics.iter().map(D::borrow).any(is_syntax_error);
-        let mut used: Vec<UsedNames> =
-            self.allows.iter().map(|allow| vec![false; allow.names.len()]).collect();
-        let kept = self.remove_suppressed(diagnostics, &mut used);
+        let mut tracker = UsageTracker::new(&self.allows);
+        tracker.remove_suppressed(&mut diagnostics);
 
-        let unused =
-            if has_syntax_errors { Vec::new() } else { self.report_unused(&mut used, has_run) };
-        (kept, unused)
+        let unused = if has_syntax_errors { Vec::new() } else { tracker.report_unused(&has_run) };
+        (diagnostics, unused)
+    }
+}
+
+/// The suppressions of a file, with a record of which names have suppressed a diagnostic.
+struct UsageTracker<'a> {
+    allows: Vec<TrackedAllow<'a>>,
+}
+
+impl<'a> UsageTracker<'a> {
+    fn new(suppressions: &'a [Suppression]) -> Self {
+        Self { allows: suppressions.iter().map(TrackedAllow::new).collect() }
     }
 
-    /// Returns the `diagnostics` that are not suppressed, and marks the names that suppress one in
-    /// `used`.
-    fn remove_suppressed<D: Borrow<Diagnostic>>(
-        &self,
-        mut diagnostics: Vec<D>,
-        used: &mut [UsedNames],
-    ) -> Vec<D> {
+    /// Removes the suppressed `diagnostics`, and marks the names that suppress them as used.
+    fn remove_suppressed<D: Borrow<Diagnostic>>(&mut self, diagnostics: &mut Vec<D>) {
         let mut spans_by_lint: HashMap<&'static str, Vec<Span>> = HashMap::new();
         for diagnostic in diagnostics.iter().map(D::borrow) {
             spans_by_lint.entry(diagnostic.lint).or_default().push(first_byte(diagnostic.span));
@@ -94,64 +72,54 @@ impl Directives {
 
         let mut covers_by_lint = HashMap::new();
         for (lint, spans) in spans_by_lint {
-            let includes_lint = |target: Target| target.includes(lint);
+            let includes_lint = |target: AllowTarget| target.includes(lint);
             let reported = InnerSpans::of(&spans);
-            for (allow, used) in self.allows.iter().zip(&mut *used) {
-                if allow.covers_any(&reported) {
-                    allow.mark_used(includes_lint, used);
-                }
+            for allow in &mut self.allows {
+                allow.mark_used(includes_lint, &reported);
             }
-            covers_by_lint.insert(lint, self.covers_of(includes_lint));
+            covers_by_lint.insert(lint, self.covers(includes_lint));
         }
 
         diagnostics.retain(|diagnostic| {
             let Diagnostic { lint, span, .. } = diagnostic.borrow();
-            covers_by_lint
-                .get(lint)
-                .is_none_or(|covers| !covers.any_around(first_byte(*span), None))
+            !covers_by_lint[lint].any_around(first_byte(*span), None)
         });
-        diagnostics
     }
 
     /// Returns the diagnostics of `unused-allow` that are not suppressed themselves.
-    fn report_unused(
-        &self,
-        used: &mut [UsedNames],
-        has_run: impl Fn(&str) -> bool,
-    ) -> Vec<UnusedSuppression> {
+    fn report_unused(&mut self, has_run: &dyn Fn(&str) -> bool) -> Vec<UnusedSuppression> {
         // `allow(unused-allow)` is used if it suppresses the diagnostic about a different unused name. So
         // the names that do not include `unused-allow` are checked first.
-        let includes_unused_allow = |target: Target| target.includes(unused_allow::NAME);
-        let is_other = |target: Target| !includes_unused_allow(target);
-        let mut unused = Vec::new();
-        for (allow, used) in self.allows.iter().zip(&*used) {
-            unused.extend(allow.check_unused(is_other, used, &has_run));
-        }
-        let mut unused = self.remove_suppressed(unused, used);
+        let mut unused: Vec<_> = self
+            .allows
+            .iter()
+            .filter_map(|allow| allow.check_unused(excludes_unused_allow, has_run))
+            .collect();
+        self.remove_suppressed(&mut unused);
 
-        // The names that include `unused-allow` remain. `reported` collects the suppressions in which they
-        // are unused. Whole suppressions are precise enough, because a cover never begins or ends within one.
-        let mut reported =
-            InnerSpans::with_starts(self.allows.iter().map(|allow| allow.span.start));
-        let covers = self.covers_of(includes_unused_allow);
+        // `reported` collects the suppressions with unused names. Whole suppressions are precise enough,
+        // because a cover never begins or ends within a suppression.
+        let starts = self.allows.iter().map(|allow| allow.suppression.span.start);
+        let mut reported = InnerSpans::with_starts(starts);
 
         // A name whose lint has not run may be unused, and then needs the `allow(unused-allow)` around it.
-        for (allow, used) in self.allows.iter().zip(&*used) {
-            if allow.check_unused(is_other, used, |_| true).is_some() {
-                reported.insert(allow.span);
+        for allow in &self.allows {
+            if allow.unused_names(excludes_unused_allow).next().is_some() {
+                reported.insert(allow.suppression.span);
             }
         }
 
-        // From last to first, because a suppression comes before the ones that it covers.
-        for (index, (allow, used)) in self.allows.iter().zip(used).enumerate().rev() {
-            if allow.covers_any(&reported) {
-                allow.mark_used(includes_unused_allow, used);
-            }
+        // The names that include `unused-allow` remain. They are checked from last to first, because a
+        // suppression comes before the suppressions that it covers.
+        let covers = self.covers(includes_unused_allow);
+        for (index, allow) in self.allows.iter_mut().enumerate().rev() {
+            allow.mark_used(includes_unused_allow, &reported);
 
-            if let Some(diagnostic) = allow.check_unused(includes_unused_allow, used, &has_run) {
-                reported.insert(allow.span);
+            if let Some(diagnostic) = allow.check_unused(includes_unused_allow, has_run) {
+                reported.insert(allow.suppression.span);
+
                 // A suppression does not suppress the diagnostic about itself.
-                if !covers.any_around(allow.span, Some(index)) {
+                if !covers.any_around(allow.suppression.span, Some(index)) {
                     unused.push(diagnostic);
                 }
             }
@@ -161,103 +129,82 @@ impl Directives {
 
     /// Returns the covers of the suppressions with a matching target. Each cover is stored with the index of
     /// its suppression as the owner, so that a search can leave it out.
-    fn covers_of(&self, is_match: impl Fn(Target) -> bool) -> OuterSpans {
-        OuterSpans::of(self.allows.iter().enumerate().filter_map(|(index, allow)| {
-            let has_match = allow.names.iter().filter_map(|name| name.target).any(&is_match);
-            if has_match { Some((allow.cover?, index)) } else { None }
-        }))
+    fn covers(&self, is_match: impl Fn(AllowTarget) -> bool) -> OuterSpans {
+        let mut covers = Vec::new();
+        for (index, TrackedAllow { suppression, .. }) in self.allows.iter().enumerate() {
+            if let Some(cover) = suppression.cover
+                && suppression.names.iter().filter_map(|name| name.target).any(&is_match)
+            {
+                covers.push((cover, index));
+            }
+        }
+        OuterSpans::of(covers)
     }
 }
 
-impl Allow {
-    /// Checks whether one of `spans` is inside of its cover.
-    fn covers_any(&self, spans: &InnerSpans) -> bool {
-        self.cover.is_some_and(|cover| spans.any_inside(cover))
+/// A suppression in a [`UsageTracker`].
+struct TrackedAllow<'a> {
+    suppression: &'a Suppression,
+    /// For each name, whether it has suppressed a diagnostic.
+    is_used: Vec<bool>,
+}
+
+impl<'a> TrackedAllow<'a> {
+    fn new(suppression: &'a Suppression) -> Self {
+        Self { suppression, is_used: vec![false; suppression.names.len()] }
     }
 
-    /// Marks the names with a matching target as used, except for duplicates.
-    fn mark_used(&self, is_match: impl Fn(Target) -> bool, used: &mut [bool]) {
-        for (name, used) in self.names.iter().zip(used) {
-            *used |= name.duplicate_of.is_none() && name.target.is_some_and(&is_match);
+    /// Marks the names with a matching target as used, if one of the `reported` spans is in the cover.
+    /// A duplicate name is never used.
+    fn mark_used(&mut self, is_match: impl Fn(AllowTarget) -> bool, reported: &InnerSpans) {
+        let Some(cover) = self.suppression.cover else { return };
+        if !reported.any_inside(cover) {
+            return;
+        }
+
+        for (name, is_used) in self.suppression.names.iter().zip(&mut self.is_used) {
+            if name.duplicate_of.is_none() && name.target.is_some_and(&is_match) {
+                *is_used = true;
+            }
         }
     }
 
-    /// Returns a diagnostic if some of the names with a matching target are unused.
+    /// Returns a diagnostic if some names with a matching target are unused, although all of their lints have run.
     fn check_unused(
         &self,
-        is_match: impl Fn(Target) -> bool,
-        used: &[bool],
-        has_run: impl Fn(&str) -> bool,
+        is_match: fn(AllowTarget) -> bool,
+        has_run: &dyn Fn(&str) -> bool,
     ) -> Option<UnusedSuppression> {
-        let mut is_unused = Vec::with_capacity(self.names.len());
-        for (name, is_used) in self.names.iter().zip(used) {
-            is_unused.push(match name.target {
-                Some(target) => !is_used && is_match(target) && target.lints().all(&has_run),
-                None => false,
-            });
-        }
+        let unused_indexes: Vec<usize> = self
+            .unused_names(is_match)
+            .filter(|(_, target)| target.lints().all(has_run))
+            .map(|(index, _)| index)
+            .collect();
 
-        if !is_unused.contains(&true) {
+        if unused_indexes.is_empty() {
             return None;
         }
-
-        let targets = true_indices(&is_unused)
-            .map(|index| &self.names[index])
-            .filter(|name| name.duplicate_of.is_none())
-            .filter_map(|name| name.target)
-            .collect();
-        let diagnostic = self.unused_diagnostic(&is_unused);
-        Some(UnusedSuppression { diagnostic, targets, cover: self.cover })
+        Some(UnusedSuppression::new(self.suppression, &unused_indexes))
     }
 
-    /// Returns the diagnostic about the unused names, of which there is at least one.
-    fn unused_diagnostic(&self, is_unused: &[bool]) -> Diagnostic {
-        let unused: Vec<&Name> = true_indices(is_unused).map(|index| &self.names[index]).collect();
-
-        // This is `Some` only if all of them are duplicates.
-        let originals: Option<Vec<Span>> = unused.iter().map(|name| name.duplicate_of).collect();
-        let reason = match originals {
-            Some(mut originals) => {
-                originals.dedup();
-                Reason::Allowed(originals)
-            }
-            None if self.cover.is_some() => Reason::NoDiagnostic,
-            None => Reason::NoItem,
-        };
-
-        if unused.len() == self.names.len() {
-            return unused_allow::comment(
-                self.span,
-                self.removal.clone(),
-                self.removal_safety,
-                reason,
-            );
-        }
-
-        let targets = unused.iter().filter_map(|name| name.target);
-        let names: Vec<&str> = targets.map(Target::name).collect();
-        unused_allow::names(unused[0].span, &names, self.name_removals(is_unused), reason)
-    }
-
-    /// Returns the edits that remove the unused names and their commas. At least one name is kept.
-    fn name_removals(&self, is_unused: &[bool]) -> Vec<Edit> {
-        let first_kept = is_unused.iter().position(|is_unused| !is_unused).unwrap_or(0);
-
-        let mut edits = Vec::new();
-        for index in true_indices(is_unused) {
-            let name = self.names[index].span;
-            let with_comma = if index < first_kept {
-                Span { start: name.start, end: self.names[index + 1].span.start }
-            } else {
-                Span { start: self.names[index - 1].span.end, end: name.end }
-            };
-            edits.push(Edit::delete(with_comma));
-        }
-        edits
+    /// Returns the index and the target of each matching name that has suppressed nothing so far.
+    fn unused_names(
+        &self,
+        is_match: fn(AllowTarget) -> bool,
+    ) -> impl Iterator<Item = (usize, AllowTarget)> {
+        self.suppression
+            .names
+            .iter()
+            .enumerate()
+            .filter_map(|(index, name)| Some((index, name.target?)))
+            .filter(move |&(index, target)| !self.is_used[index] && is_match(target))
     }
 }
 
-/// Returns the indices of the `flags` that are `true`.
-fn true_indices(flags: &[bool]) -> impl Iterator<Item = usize> {
-    (0..flags.len()).filter(|index| flags[*index])
+fn includes_unused_allow(target: AllowTarget) -> bool {
+    target.includes(unused_allow::NAME)
+}
+
+fn excludes_unused_allow(target: AllowTarget) -> bool {
+    !includes_unused_allow(target)
 }

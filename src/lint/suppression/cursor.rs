@@ -16,20 +16,26 @@ pub(super) struct TokenCursor<'a> {
     previous_code: Option<TokenKind>,
     /// The brackets around the current token, from the outside to the inside.
     open_brackets: Vec<OpenBracket>,
-    /// The number of those brackets that were opened on earlier lines.
+    /// The number of `open_brackets` that were opened on earlier lines.
     brackets_of_earlier_lines: usize,
     /// The index of the outermost bracket that was opened on an earlier line, and closed on this line.
     closed_on_line: Option<usize>,
-    /// For each opening bracket, the index of its closing one. Computed on demand.
+    /// For each opening bracket, the index of its closing bracket. Computed on demand.
     closing_brackets: Vec<usize>,
     /// The token at which [`Self::next_code`] stopped last.
     cached_next_code: usize,
-    /// The last argument and result of [`Self::end_with_comments`].
-    cached_end: Option<(usize, u32)>,
-    /// The last argument and result of [`Self::end_of_line_with_brackets`].
-    cached_line_end: Option<(usize, usize)>,
+    /// The last call of [`Self::end_with_comments`].
+    cached_end: Option<CachedCall<u32>>,
+    /// The last call of [`Self::end_of_line_with_brackets`].
+    cached_line_end: Option<CachedCall<usize>>,
     /// The last result of [`Self::comments_above`].
     cached_comments_above: Range<usize>,
+}
+
+/// The result of a search that has started at a token.
+struct CachedCall<T> {
+    token: usize,
+    result: T,
 }
 
 /// A bracket that is not closed at the current token.
@@ -91,10 +97,11 @@ impl<'a> TokenCursor<'a> {
     pub(super) fn end_of_brackets_opened_on_line(&mut self) -> Option<usize> {
         let outermost = self.open_brackets.get(self.brackets_of_earlier_lines)?.index;
         let closing = self.closing_bracket(outermost);
-        (closing < self.tokens.len()).then_some(closing)
+        let is_closed = closing < self.tokens.len();
+        if is_closed { Some(closing) } else { None }
     }
 
-    /// Returns the index of the bracket that closes the one at `opening`, or else the number of tokens.
+    /// Returns the index of the bracket that closes the bracket at `opening`, or else the number of tokens.
     fn closing_bracket(&mut self, opening: usize) -> usize {
         if self.closing_brackets.is_empty() {
             self.closing_brackets = match_brackets(self.tokens);
@@ -124,10 +131,10 @@ impl<'a> TokenCursor<'a> {
     /// Returns the end offset of the code before the token `end`, including comments after it on
     /// its line.
     pub(super) fn end_with_comments(&mut self, end: usize, text: &str) -> u32 {
-        if let Some((argument, offset)) = self.cached_end
-            && argument == end
+        if let Some(cached) = &self.cached_end
+            && cached.token == end
         {
-            return offset;
+            return cached.result;
         }
 
         let mut last = end.saturating_sub(1);
@@ -139,7 +146,7 @@ impl<'a> TokenCursor<'a> {
         }
 
         let offset = self.tokens.get(last).map_or(text.len() as u32, |token| token.span.end);
-        self.cached_end = Some((end, offset));
+        self.cached_end = Some(CachedCall { token: end, result: offset });
         offset
     }
 
@@ -166,10 +173,10 @@ impl<'a> TokenCursor<'a> {
 
     /// Returns the index of the last token in the line of `start`, where all brackets count as one line.
     pub(super) fn end_of_line_with_brackets(&mut self, start: usize) -> usize {
-        if let Some((argument, end)) = self.cached_line_end
-            && argument == start
+        if let Some(cached) = &self.cached_line_end
+            && cached.token == start
         {
-            return end;
+            return cached.result;
         }
 
         let mut index = start;
@@ -183,7 +190,7 @@ impl<'a> TokenCursor<'a> {
         }
 
         let end = index.min(self.tokens.len() - 1);
-        self.cached_line_end = Some((start, end));
+        self.cached_line_end = Some(CachedCall { token: start, result: end });
         end
     }
 
@@ -223,7 +230,7 @@ impl<'a> TokenCursor<'a> {
     }
 }
 
-/// Returns, for each opening bracket, the index of its closing one, or the number of tokens if it
+/// Returns, for each opening bracket, the index of its closing bracket, or the number of tokens if it
 /// is not closed.
 fn match_brackets(tokens: &[Token]) -> Vec<usize> {
     let mut closing = vec![tokens.len(); tokens.len()];

@@ -1,12 +1,14 @@
 //! Checks of the comments for the formatter, `rf-fmt: skip`.
 
-use super::parse::{ToSpan, end_of_word, skip_blanks};
+use super::parse::{ToSpan, skip_blanks, word_after};
 use crate::diagnostic::Diagnostic;
 use crate::fmt::skip::{MARK, Skip, directive};
 use crate::messages::unknown_directive;
+use crate::span::Span;
 use crate::suggest::similar_name;
 
-/// The place of a `rf-fmt: skip`, which decides whether it has an effect.
+/// The position of a `rf-fmt: skip`, which decides whether it has an effect.
+#[derive(Clone, Copy)]
 pub(super) enum SkipPlacement {
     /// It applies to an item, or this is not known.
     Valid,
@@ -27,32 +29,31 @@ pub(super) fn check(
     if !text[start..].starts_with(MARK) {
         return None;
     }
+
     let mark = start..start + MARK.len();
-    let word_start = skip_blanks(text, mark.end);
-    let word = word_start..end_of_word(text, word_start);
+    let word = word_after(text, mark.end);
 
     if let Some(skip) = directive(text) {
-        // A `skip` without effect is only a warning, because a fix may have removed the item below it.
-        let span = to_span(start..word.end);
-        return match placement(skip) {
-            SkipPlacement::Valid => None,
-            SkipPlacement::Misplaced if skip == Skip::File => {
-                Some(unknown_directive::too_late(span, "skip-file"))
-            }
-            SkipPlacement::Misplaced => Some(unknown_directive::misplaced_skip(span)),
-            SkipPlacement::InJson => Some(unknown_directive::skip_in_json(span)),
-        };
+        return check_placement(skip, placement(skip), to_span(start..word.end));
     }
-
     if word.is_empty() {
         return Some(unknown_directive::missing(to_span(mark), MARK));
     }
 
     let name = &text[word.clone()];
-    Some(unknown_directive::unknown(
-        to_span(word),
-        MARK,
-        name,
-        similar_name(name, &["skip", "skip-file"]),
-    ))
+    let suggestion = similar_name(name, &["skip", "skip-file"]);
+    Some(unknown_directive::unknown(to_span(word), MARK, name, suggestion))
+}
+
+/// Returns a diagnostic if the valid directive at `span` has no effect.
+fn check_placement(skip: Skip, placement: SkipPlacement, span: Span) -> Option<Diagnostic> {
+    match placement {
+        SkipPlacement::Valid => None,
+        SkipPlacement::Misplaced if skip == Skip::File => {
+            Some(unknown_directive::too_late(span, "skip-file"))
+        }
+        // This is only a warning, because a fix may have removed the item below the comment.
+        SkipPlacement::Misplaced => Some(unknown_directive::misplaced_skip(span)),
+        SkipPlacement::InJson => Some(unknown_directive::skip_in_json(span)),
+    }
 }

@@ -1,16 +1,17 @@
 //! Writing new suppressions, for editors.
 
-use super::Declaration;
-use super::parse::{Scope, skip_blanks};
+use super::parse::{AllowScope, skip_blanks};
 use super::tflint;
 use crate::diagnostic::edit::Edit;
 use crate::languages::FileType;
+use crate::lint::Declaration;
 use crate::source::text::{BOM, has_bom};
 use crate::span::Span;
 use crate::syntax::comments;
 use crate::syntax::directives::{MARK, has_other_directive};
 use crate::syntax::json::{self, Kind, Value};
 use crate::syntax::native::Reader;
+use crate::syntax::outline::{Item, Outline};
 use crate::syntax::token::Token;
 
 /// Returns the edit that suppresses `lint` for the item that contains `span`, or for the whole file
@@ -59,27 +60,28 @@ fn insert_comment(text: &str, lint: &str, span: Span) -> Edit {
     let line_ending = if text.contains("\r\n") { "\r\n" } else { "\n" };
     let first_free_line = first_free_line(text, tokens);
 
-    let mut items = (0..outline.len()).map(|index| outline.item(index));
-    let innermost =
-        items.rfind(|item| tokens[item.name].span.to(tokens[item.end - 1].span).covers(span));
-    let Some(item) = innermost else {
+    let Some(item) = innermost_item(tokens, outline, span) else {
         return Edit::insert(first_free_line, format!("# {MARK} allow-file({lint}){line_ending}"));
     };
 
     // The directive of another tool only applies to the next line, so the new comment goes above it.
-    let is_for_other_tool = |index: &usize| {
-        let token = tokens[*index];
+    let other_directive = (comments::above(tokens, item.name)..item.name).find(|&index| {
+        let token = tokens[index];
         token.span.start as usize >= first_free_line && has_other_directive(token.text(text))
-    };
-    let mut comments_above = comments::above(tokens, item.name)..item.name;
-    let below = comments_above.find(is_for_other_tool).unwrap_or(item.name);
+    });
+    let token_below = other_directive.unwrap_or(item.name);
 
     // The tokens are searched, not the text: the line may begin inside of a block comment.
-    let previous_line_end = tokens[..below].iter().rfind(|token| token.kind.ends_line());
+    let previous_line_end = tokens[..token_below].iter().rfind(|token| token.kind.ends_line());
 
+    // A new line would move the attribute out of the reach of this comment, so the `allow` goes into its line:
+    //
     // resource "aws_instance" "web" { # tflint-ignore: aws_instance_invalid_type
     //   instance_type = "t1.2xlarge"
-    if below == item.name && previous_line_end.is_some_and(|end| is_for_next_line(end.text(text))) {
+    if other_directive.is_none()
+        && let Some(line_end) = previous_line_end
+        && tflint_scope(line_end.text(text)) == Some(AllowScope::Item)
+    {
         let name_start = tokens[item.name].span.start as usize;
         return Edit::insert(name_start, format!("/* {MARK} allow({lint}) */ "));
     }
@@ -89,12 +91,22 @@ fn insert_comment(text: &str, lint: &str, span: Span) -> Edit {
     Edit::insert(line_start, format!("{indent}# {MARK} allow({lint}){line_ending}"))
 }
 
+/// Returns the innermost attribute or block that contains `span`.
+fn innermost_item<'a>(tokens: &[Token], outline: &'a Outline, span: Span) -> Option<&'a Item> {
+    (0..outline.len()).map(|index| outline.item(index)).rfind(|item| {
+        let extent = tokens[item.name].span.to(tokens[item.end - 1].span);
+        extent.covers(span)
+    })
+}
+
 /// Returns the offset of the first line above which a comment can be inserted. `#!` and `tflint-ignore-file` only
 /// work in the first line.
 fn first_free_line(text: &str, tokens: &[Token]) -> usize {
-    if let Some(first) = tokens.first().filter(|first| first.kind.ends_line()) {
+    if let Some(first) = tokens.first()
+        && first.kind.ends_line()
+    {
         let comment = first.text(text);
-        let is_for_file = tflint::parse(comment).is_some_and(|ignore| ignore.scope == Scope::File);
+        let is_for_file = tflint_scope(comment) == Some(AllowScope::File);
         if comment.ends_with('\n') && (is_for_file || comment.starts_with("#!")) {
             return first.span.end as usize;
         }
@@ -103,9 +115,9 @@ fn first_free_line(text: &str, tokens: &[Token]) -> usize {
     if has_bom(text) { BOM.len_utf8() } else { 0 }
 }
 
-/// Checks whether a comment at the end of a line also applies to the next line.
-fn is_for_next_line(comment: &str) -> bool {
-    tflint::parse(comment).is_some_and(|ignore| ignore.scope == Scope::Item)
+/// Returns the scope of a comment, if it is for `tflint`.
+fn tflint_scope(comment: &str) -> Option<AllowScope> {
+    tflint::parse(comment).map(|ignore| ignore.scope)
 }
 
 /// Returns the innermost object that contains `span`, or that is the value of a property that does.

@@ -3,14 +3,14 @@
 //! This span is called the cover.
 
 use super::format::{self, SkipPlacement};
-use super::parse::Scope;
-use super::{Cover, Directives, parse, tflint};
+use super::parse::{AllowScope, parse_comment};
+use super::{Cover, Directives, tflint};
 use crate::span::Span;
 use crate::syntax::directives::CommentPosition;
 use crate::syntax::json::{Kind, Property, Value, removal};
 
-/// Collects the suppressions in `text`. `custom` are the names of the custom lints.
-pub(super) fn collect(text: &str, root: &Value, custom: &[&'static str]) -> Directives {
+/// Collects the suppressions in `text`. `custom_names` are the names of the custom lints.
+pub(super) fn collect(text: &str, root: &Value, custom_names: &[&'static str]) -> Directives {
     let mut directives = Directives::default();
 
     // The values to visit, each with the cover of a suppression in it.
@@ -20,8 +20,8 @@ pub(super) fn collect(text: &str, root: &Value, custom: &[&'static str]) -> Dire
         // Children are pushed in reverse, so that they are visited in the order of the text.
         match &value.kind {
             Kind::Object(properties) => {
-                let object = Object { text, properties, cover, is_root };
-                object.collect(custom, &mut directives);
+                let object = CommentedObject { text, properties, cover, is_root };
+                object.collect(custom_names, &mut directives);
 
                 for property in properties.iter().rev() {
                     stack.push((&property.value, property.span()));
@@ -38,7 +38,7 @@ pub(super) fn collect(text: &str, root: &Value, custom: &[&'static str]) -> Dire
 }
 
 /// A JSON object that can contain suppressions.
-struct Object<'a> {
+struct CommentedObject<'a> {
     /// The text of the file.
     text: &'a str,
     properties: &'a [Property],
@@ -47,17 +47,19 @@ struct Object<'a> {
     is_root: bool,
 }
 
-impl Object<'_> {
+impl CommentedObject<'_> {
     /// Adds the suppressions in its own `"//"` properties to `directives`.
-    fn collect(&self, custom: &[&'static str], directives: &mut Directives) {
+    fn collect(&self, custom_names: &[&'static str], directives: &mut Directives) {
         let whole_file = Span::new(0, self.text.len());
-        let mut is_at_start_of_file = self.is_root;
 
+        // An `allow-file` must come before all properties that are not comments.
+        let mut is_at_start_of_file = self.is_root;
         for property in self.properties {
             if property.name.value(self.text) != "//" {
                 is_at_start_of_file = false;
                 continue;
             }
+
             let Some(string) = property.value.as_string() else { continue };
             let decoded = string.decode(self.text);
             let content = &decoded.value;
@@ -67,21 +69,19 @@ impl Object<'_> {
 
             if self.is_root
                 && let Some(ignore) = tflint::parse(content)
-                && ignore.scope == Scope::File
+                && ignore.scope == AllowScope::File
             {
-                let covers = ignore.lints.into_iter().map(|lint| (lint, whole_file));
-                directives.tflint_covers.extend(covers);
+                directives.add_tflint_ignore(&ignore, whole_file);
             }
 
-            for parsed in parse::parse_comment(content, CommentPosition::OwnLine, &to_span, custom)
-            {
-                let find_cover = |scope| match scope {
-                    Scope::Item => Cover::Span(self.cover),
-                    Scope::File if is_at_start_of_file => Cover::Span(whole_file),
-                    Scope::File => Cover::TooLate,
-                };
-                directives
-                    .add(parsed, &to_span, find_cover, || removal(self.text, property.span()));
+            let find_cover = |scope| match scope {
+                AllowScope::Item => Cover::Span(self.cover),
+                AllowScope::File if is_at_start_of_file => Cover::Span(whole_file),
+                AllowScope::File => Cover::TooLate,
+            };
+            let remove_comment = || removal(self.text, property.span());
+            for parsed in parse_comment(content, CommentPosition::OwnLine, &to_span, custom_names) {
+                directives.add(parsed, &to_span, find_cover, remove_comment);
             }
         }
     }

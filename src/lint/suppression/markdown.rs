@@ -1,7 +1,7 @@
 //! Suppressions in Markdown. `<!-- rf-lint: allow(NAME) -->` covers the next block.
 
 use super::format::{self, SkipPlacement};
-use super::parse::{Scope, parse_comment};
+use super::parse::{AllowScope, parse_comment};
 use super::{Cover, Directives};
 use crate::diagnostic::edit::Edit;
 use crate::fmt::skip::Skip;
@@ -11,39 +11,44 @@ use crate::syntax::markdown::{Comment, Markdown};
 use std::ops::Range;
 
 impl Directives {
+    /// Collects the suppressions in the HTML comments of a Markdown `text`. `custom_names` are the names of
+    /// the custom lints.
     pub(crate) fn markdown(text: &str, custom_names: &[&'static str]) -> Self {
         let markdown = Markdown::parse(text);
         let mut directives = Self::default();
 
-        for &Comment { content, block } in &markdown.comments {
-            let words = &text[content.range()];
-            let to_span = |range: Range<usize>| Span::from(range).shifted(content.start);
-            let is_early =
-                markdown.blocks.first().is_none_or(|first| first.start > content.start as usize);
+        for comment in &markdown.comments {
+            let content = &text[comment.content.range()];
+            let to_span = |range: Range<usize>| Span::from(range).shifted(comment.content.start);
+            let is_before_all_blocks = markdown
+                .blocks
+                .first()
+                .is_none_or(|first| first.start > comment.content.start as usize);
 
-            let placement = |skip| {
-                if skip == Skip::Item || is_early {
-                    SkipPlacement::Valid
-                } else {
-                    SkipPlacement::Misplaced
-                }
+            let placement = |skip| match skip {
+                Skip::File if !is_before_all_blocks => SkipPlacement::Misplaced,
+                Skip::File | Skip::Item => SkipPlacement::Valid,
             };
-            directives.errors.extend(format::check(words, &to_span, placement));
+            directives.errors.extend(format::check(content, &to_span, placement));
 
-            let cover = |scope| match (scope, block) {
-                (Scope::File, _) if is_early => Cover::Span(Span::new(0, text.len())),
-                (Scope::File, _) => Cover::TooLate,
-                (Scope::Item, Some(block)) => Cover::Span(markdown.blocks[block].lines),
-                (Scope::Item, None) => Cover::Nothing,
+            let find_cover = |scope| match scope {
+                AllowScope::File if is_before_all_blocks => Cover::Span(Span::new(0, text.len())),
+                AllowScope::File => Cover::TooLate,
+                AllowScope::Item => match comment.block {
+                    Some(block) => Cover::Span(markdown.blocks[block].lines),
+                    None => Cover::Nothing,
+                },
             };
-            let whole = Span::new(
-                content.start as usize - "<!--".len(),
-                content.end as usize + "-->".len(),
-            );
-            for parsed in parse_comment(words, CommentPosition::OwnLine, &to_span, custom_names) {
-                directives.add(parsed, &to_span, cover, || Edit::delete(whole));
+            for parsed in parse_comment(content, CommentPosition::OwnLine, &to_span, custom_names) {
+                directives.add(parsed, &to_span, find_cover, || remove_comment(comment));
             }
         }
         directives
     }
+}
+
+/// Returns the edit that deletes a comment with its delimiters.
+fn remove_comment(comment: &Comment) -> Edit {
+    let content = comment.content.range();
+    Edit::delete(Span::new(content.start - "<!--".len(), content.end + "-->".len()))
 }

@@ -5,8 +5,9 @@
 //! For a comment above an item (an attribute or a block), the cover reaches from the comment to the end of
 //! the item. A diagnostic is suppressed if it starts in the cover.
 //!
-//! `parse` parses a suppression, `native`, `json` and `markdown` determine its cover and how its comment is removed, and
-//! `apply` filters the diagnostics. `format` checks comments for the formatter.
+//! `parse` parses a suppression, and `native`, `json` and `markdown` determine its cover. `apply` filters the
+//! diagnostics, and `unused` reports the suppressions that have filtered none. `format` checks the comments
+//! for the formatter.
 
 mod apply;
 mod cursor;
@@ -16,18 +17,20 @@ mod json;
 mod markdown;
 mod native;
 mod parse;
+mod removal;
 mod spans;
+mod target;
 #[cfg(test)]
 mod tests;
 mod tflint;
+mod unused;
 
-pub(crate) use apply::UnusedSuppression;
 pub use insert::suppress;
 pub(crate) use insert::suppress_any;
 pub(crate) use native::comment_allows;
 pub(crate) use tflint::TflintComments;
+pub(crate) use unused::UnusedSuppression;
 
-use super::Declaration;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Safety};
 use crate::fmt::skip;
@@ -38,14 +41,15 @@ use crate::syntax::json::Document;
 use crate::syntax::outline::Outline;
 use crate::syntax::token::Token;
 use memchr::memmem::Finder;
-use parse::{ParsedDirective, Scope, Target, ToSpan};
+use parse::{AllowScope, ParsedAllow, ParsedDirective, ToSpan};
 use std::collections::HashMap;
 use std::sync::{Arc, LazyLock};
+use target::AllowTarget;
 
 /// The suppressions in a text.
 #[derive(Clone, Default, Debug)]
 pub struct Directives {
-    allows: Vec<Allow>,
+    allows: Vec<Suppression>,
     /// The diagnostics about invalid comments.
     errors: Vec<Diagnostic>,
     /// The names of the lints that comments for `tflint` suppress, each with a cover.
@@ -54,15 +58,15 @@ pub struct Directives {
     first_names: HashMap<NameKey, FirstName>,
 }
 
-/// An `allow` in a text.
+/// An `allow(…)` or `allow-file(…)` in a text.
 #[derive(Clone, Debug)]
-struct Allow {
+struct Suppression {
     /// The span from `rf-lint:` to the closing parenthesis.
     span: Span,
     /// The span that it covers, if there is any.
     cover: Option<Span>,
-    names: Vec<Name>,
-    /// The edit that removes it with its reason, and the comment if that has nothing else.
+    names: Vec<AllowedName>,
+    /// The edit that removes it with its reason. The comment is removed too, if it contains nothing else.
     removal: Edit,
     /// Whether it is certain that `removal` only deletes a directive, and not a part of a sentence.
     removal_safety: Safety,
@@ -70,10 +74,10 @@ struct Allow {
 
 /// A name in an `allow`.
 #[derive(Clone, Debug)]
-struct Name {
+struct AllowedName {
     span: Span,
     /// The lints that it refers to; `None` if it is invalid, which is reported separately.
-    target: Option<Target>,
+    target: Option<AllowTarget>,
     /// The span of an earlier occurrence of this name that covers the same code, and makes it redundant.
     duplicate_of: Option<Span>,
 }
@@ -82,7 +86,7 @@ struct Name {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct NameKey {
     name: &'static str,
-    scope: Scope,
+    scope: AllowScope,
     /// The start is left out: the cover of a suppression above an item begins at its own comment.
     cover_end: u32,
 }
@@ -94,7 +98,7 @@ struct FirstName {
     cover: Span,
 }
 
-/// The code that a suppression covers.
+/// The result of the search for the code that a suppression covers.
 enum Cover {
     /// There is no code after it that it could cover.
     Nothing,
@@ -111,15 +115,15 @@ impl Directives {
         Self::native_with(text, tokens, outline, &[])
     }
 
-    /// Like [`Self::native`], but also accepts the names of the `custom` lints.
+    /// Like [`Self::native`], but also accepts the names of custom lints.
     pub(super) fn native_with(
         text: &str,
         tokens: &[Token],
         outline: &Outline,
-        custom: &[&'static str],
+        custom_names: &[&'static str],
     ) -> Self {
         if may_contain_directives(text) {
-            native::collect(text, tokens, outline, custom)
+            native::collect(text, tokens, outline, custom_names)
         } else {
             Self::default()
         }
@@ -130,10 +134,14 @@ impl Directives {
         Self::json_with(text, document, &[])
     }
 
-    /// Like [`Self::json`], but also accepts the names of the `custom` lints.
-    pub(super) fn json_with(text: &str, document: &Document, custom: &[&'static str]) -> Self {
+    /// Like [`Self::json`], but also accepts the names of custom lints.
+    pub(super) fn json_with(
+        text: &str,
+        document: &Document,
+        custom_names: &[&'static str],
+    ) -> Self {
         if may_contain_directives(text) {
-            json::collect(text, &document.value, custom)
+            json::collect(text, &document.value, custom_names)
         } else {
             Self::default()
         }
@@ -166,21 +174,21 @@ impl Directives {
         &mut self,
         directive: ParsedDirective,
         to_span: ToSpan<'_>,
-        find_cover: impl FnOnce(Scope) -> Cover,
+        find_cover: impl FnOnce(AllowScope) -> Cover,
         remove_comment: impl FnOnce() -> Edit,
     ) {
         self.errors.extend(directive.errors);
 
         // Like `allow-file`, `schema(…)` has to come before the first item.
         if let Some(range) = directive.schema {
-            if matches!(find_cover(Scope::File), Cover::TooLate) {
+            if matches!(find_cover(AllowScope::File), Cover::TooLate) {
                 self.errors.push(unknown_directive::too_late(to_span(range), "schema"));
             }
             return;
         }
 
         let Some(allow) = directive.allow else { return };
-        let span = to_span(allow.range);
+        let span = to_span(allow.range.clone());
         let cover = match find_cover(allow.scope) {
             Cover::Nothing => None,
             Cover::Span(span) => Some(span),
@@ -195,30 +203,40 @@ impl Directives {
             return;
         }
 
-        let mut names = Vec::with_capacity(allow.names.len());
-        for parse::Name { range, target } in allow.names {
-            let span = to_span(range);
-            let duplicate_of = match (target, cover) {
-                (Some(target), Some(cover)) => self.record_name(target, allow.scope, span, cover),
-                _ => None,
-            };
-            names.push(Name { span, target, duplicate_of });
-        }
-
-        let removal = match directive.place.removal {
+        let names = self.record_names(&allow, cover, to_span);
+        let removal = match directive.occurrence.removal {
             Some(range) => Edit::delete(to_span(range)),
             None => remove_comment(),
         };
         let removal_safety =
-            if directive.place.is_in_sentence { Safety::Unsafe } else { Safety::Safe };
-        self.allows.push(Allow { span, cover, names, removal, removal_safety });
+            if directive.occurrence.is_in_sentence { Safety::Unsafe } else { Safety::Safe };
+        self.allows.push(Suppression { span, cover, names, removal, removal_safety });
+    }
+
+    /// Records the names of an `allow`, and returns them with their spans in the file.
+    fn record_names(
+        &mut self,
+        allow: &ParsedAllow,
+        cover: Option<Span>,
+        to_span: ToSpan<'_>,
+    ) -> Vec<AllowedName> {
+        let mut names = Vec::with_capacity(allow.names.len());
+        for name in &allow.names {
+            let span = to_span(name.range.clone());
+            let duplicate_of = match (name.target, cover) {
+                (Some(target), Some(cover)) => self.record_name(target, allow.scope, span, cover),
+                _ => None,
+            };
+            names.push(AllowedName { span, target: name.target, duplicate_of });
+        }
+        names
     }
 
     /// Records the name at `span`. Returns the span of the earlier name that it duplicates, if any.
     fn record_name(
         &mut self,
-        target: Target,
-        scope: Scope,
+        target: AllowTarget,
+        scope: AllowScope,
         span: Span,
         cover: Span,
     ) -> Option<Span> {
@@ -226,7 +244,7 @@ impl Directives {
         let first = *self.first_names.entry(key).or_insert(FirstName { span, cover });
 
         let is_duplicate = first.span != span && first.cover.start <= cover.start;
-        is_duplicate.then_some(first.span)
+        if is_duplicate { Some(first.span) } else { None }
     }
 }
 

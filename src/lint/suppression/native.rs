@@ -20,19 +20,18 @@
 
 use super::cursor::TokenCursor;
 use super::format::{self, SkipPlacement};
-use super::parse::Scope;
+use super::parse::AllowScope;
+use super::removal::remove_comment;
 use super::{Cover, Directives, parse, tflint};
-use crate::diagnostic::edit::Edit;
 use crate::fmt::skip::{Skip, applies_to_item};
-use crate::source::text::{BOM, has_bom};
 use crate::span::Span;
 use crate::syntax::directives::CommentPosition;
 use crate::syntax::outline::{Item, Outline};
-use crate::syntax::token::{Token, TokenKind};
+use crate::syntax::token::Token;
 use std::cell::OnceCell;
 use std::ops::Range;
 
-/// Collects the suppressions in `text`. `custom_names` are those of the custom lints.
+/// Collects the suppressions in `text`. `custom_names` are the names of the custom lints.
 pub(super) fn collect(
     text: &str,
     tokens: &[Token],
@@ -40,47 +39,58 @@ pub(super) fn collect(
     custom_names: &[&'static str],
 ) -> Directives {
     let mut directives = Directives::default();
-    let mut locator = Locator {
-        text,
-        tokens,
-        items: ItemCursor { outline, next: 0, stack: Vec::new() },
-        cursor: TokenCursor::new(tokens),
-        line_breaks: OnceCell::new(),
-    };
+    let mut locator = CoverLocator::new(text, tokens, outline);
 
     for (index, token) in tokens.iter().enumerate() {
         if token.kind.is_comment() {
-            let (delimiter_length, content) = strip_delimiters(token.text(text));
-            let start = token.span.start as usize + delimiter_length;
-            let to_span = |range: Range<usize>| Span::new(start + range.start, start + range.end);
-
-            let placement = |skip| locator.skip_placement(skip, index);
-            directives.errors.extend(format::check(content, &to_span, placement));
-
-            add_tflint_covers(index, content, &mut locator, &mut directives.tflint_covers);
-
-            let position = match locator.cursor.previous_code_on_line() {
-                Some(_) => CommentPosition::AfterCode,
-                None => CommentPosition::OwnLine,
-            };
-            for parsed in parse::parse_comment(content, position, &to_span, custom_names) {
-                let find_cover = |scope| locator.find_cover(index, scope);
-                directives.add(parsed, &to_span, find_cover, || removal_edit(text, tokens, index));
-            }
+            collect_in_comment(index, &mut locator, custom_names, &mut directives);
         }
         locator.cursor.advance(index);
     }
     directives
 }
 
+/// Adds the suppressions and the errors in the token with the index `comment` to `directives`.
+fn collect_in_comment(
+    comment: usize,
+    locator: &mut CoverLocator<'_>,
+    custom_names: &[&'static str],
+    directives: &mut Directives,
+) {
+    let CoverLocator { text, tokens, .. } = *locator;
+    let (delimiter_length, content) = strip_delimiters(tokens[comment].text(text));
+    let content_start = tokens[comment].span.start + delimiter_length as u32;
+    let to_span = |range: Range<usize>| Span::from(range).shifted(content_start);
+
+    let placement = |skip| locator.skip_placement(skip, comment);
+    directives.errors.extend(format::check(content, &to_span, placement));
+
+    if let Some(ignore) = tflint::parse(content)
+        && let Cover::Span(cover) = locator.tflint_cover(comment, ignore.scope)
+    {
+        directives.add_tflint_ignore(&ignore, cover);
+    }
+
+    let position = match locator.cursor.previous_code_on_line() {
+        Some(_) => CommentPosition::AfterCode,
+        None => CommentPosition::OwnLine,
+    };
+    for parsed in parse::parse_comment(content, position, &to_span, custom_names) {
+        let find_cover = |scope| locator.find_cover(comment, scope);
+        directives.add(parsed, &to_span, find_cover, || remove_comment(text, tokens, comment));
+    }
+}
+
 /// Checks whether a `comment`, with its delimiters, is a suppression of the built-in `lint`.
 pub(crate) fn comment_allows(comment: &str, lint: &str) -> bool {
     let (_, content) = strip_delimiters(comment);
-    let directives = parse::parse_comment(content, CommentPosition::AfterCode, &Span::from, &[]);
 
-    let names =
-        directives.into_iter().filter_map(|parsed| parsed.allow).flat_map(|allow| allow.names);
-    names.filter_map(|name| name.target).any(|target| target.includes(lint))
+    parse::parse_comment(content, CommentPosition::AfterCode, &Span::from, &[])
+        .into_iter()
+        .filter_map(|directive| directive.allow)
+        .flat_map(|allow| allow.names)
+        .filter_map(|name| name.target)
+        .any(|target| target.includes(lint))
 }
 
 /// Returns the length of the opening delimiter of a comment, and its text without delimiters.
@@ -93,31 +103,10 @@ fn strip_delimiters(comment: &str) -> (usize, &str) {
     (delimiter.len(), comment.get(delimiter.len()..).unwrap_or_default().trim_end())
 }
 
-/// Adds the covers of the token `comment` with this `content`, if it is a comment for `tflint`.
-fn add_tflint_covers(
-    comment: usize,
-    content: &str,
-    locator: &mut Locator<'_>,
-    covers: &mut Vec<(&'static str, Span)>,
-) {
-    let Some(tflint::Ignore { scope, lints }) = tflint::parse(content) else { return };
-
-    let cover = match scope {
-        Scope::Item => {
-            let line = locator.line_of(comment);
-            Cover::Span(locator.span_of_lines(line, line + 1))
-        }
-        Scope::File => locator.file_cover(comment),
-    };
-    if let Cover::Span(cover) = cover {
-        covers.extend(lints.into_iter().map(|lint| (lint, cover)));
-    }
-}
-
 /// The state for finding the code that the comments of a file apply to.
 ///
 /// The parameter `comment` of its methods is the index of the token that `cursor` is at.
-struct Locator<'a> {
+struct CoverLocator<'a> {
     text: &'a str,
     tokens: &'a [Token],
     items: ItemCursor<'a>,
@@ -126,10 +115,20 @@ struct Locator<'a> {
     line_breaks: OnceCell<Vec<usize>>,
 }
 
-impl Locator<'_> {
+impl<'a> CoverLocator<'a> {
+    fn new(text: &'a str, tokens: &'a [Token], outline: &'a Outline) -> Self {
+        Self {
+            text,
+            tokens,
+            items: ItemCursor { outline, next: 0, stack: Vec::new() },
+            cursor: TokenCursor::new(tokens),
+            line_breaks: OnceCell::new(),
+        }
+    }
+
     /// Returns the code that a suppression in `comment` covers.
-    fn find_cover(&mut self, comment: usize, scope: Scope) -> Cover {
-        if scope == Scope::File {
+    fn find_cover(&mut self, comment: usize, scope: AllowScope) -> Cover {
+        if scope == AllowScope::File {
             return self.file_cover(comment);
         }
 
@@ -139,6 +138,17 @@ impl Locator<'_> {
         }
     }
 
+    /// Returns the code that a `tflint-ignore` in `comment` covers: its own line and the next line.
+    fn tflint_cover(&self, comment: usize, scope: AllowScope) -> Cover {
+        if scope == AllowScope::File {
+            return self.file_cover(comment);
+        }
+
+        let line = self.line_of(comment);
+        Cover::Span(self.span_of_lines(line, line + 1))
+    }
+
+    /// Returns the whole file, unless `comment` comes after the name of the first item.
     fn file_cover(&self, comment: usize) -> Cover {
         let outline = self.items.outline;
         if !outline.is_empty() && outline.item(0).name < comment {
@@ -153,12 +163,10 @@ impl Locator<'_> {
         let line = self.line_of(code);
 
         if line == self.line_of(item.name) || line == self.line_of(item.end - 1) {
-            let start = self.tokens[item.name].span.start;
-            let end = self.cursor.end_with_comments(item.end, self.text);
-            return Cover::Span(Span { start, end });
+            return self.cover_up_to(item.name, item.end);
         }
 
-        // The line is in the middle of a value, but can be the first or the last one of a nested value.
+        // The line is in the middle of a value, but can be the first or the last line of a nested value.
         let opening = self.cursor.start_of_brackets_closed_on_line();
         let closing = self.cursor.end_of_brackets_opened_on_line();
         let first_line = opening.map_or(line, |bracket| self.line_of(bracket));
@@ -170,19 +178,27 @@ impl Locator<'_> {
     fn following_code_cover(&mut self, comment: usize) -> Cover {
         let Some(next) = self.cursor.next_code(comment) else { return Cover::Nothing };
 
-        let end_token = if let Some(item) = self.items.starting_at(next) {
-            item.end
-        } else if self.items.is_in_attribute(comment) && !self.tokens[next].kind.closes() {
-            if !self.cursor.is_at_start_of_element() {
-                return self.next_line_cover(comment, next);
-            }
-            self.cursor.end_of_element(next)
-        } else {
-            return Cover::Nothing;
-        };
+        if let Some(item) = self.items.starting_at(next) {
+            return self.cover_up_to(comment, item.end);
+        }
 
-        let start = self.tokens[comment].span.start;
-        let end = self.cursor.end_with_comments(end_token, self.text);
+        // Without an item, only an element of a value can follow.
+        if !self.items.is_in_attribute(comment) || self.tokens[next].kind.closes() {
+            return Cover::Nothing;
+        }
+
+        if !self.cursor.is_at_start_of_element() {
+            return self.next_line_cover(comment, next);
+        }
+        let end_of_element = self.cursor.end_of_element(next);
+        self.cover_up_to(comment, end_of_element)
+    }
+
+    /// Returns the cover from the token `first` up to the token `end`, with the comments that follow in the
+    /// last line.
+    fn cover_up_to(&mut self, first: usize, end: usize) -> Cover {
+        let start = self.tokens[first].span.start;
+        let end = self.cursor.end_with_comments(end, self.text);
         Cover::Span(Span { start, end })
     }
 
@@ -196,7 +212,7 @@ impl Locator<'_> {
     /// Returns whether a comment for the formatter has an effect.
     fn skip_placement(&mut self, skip: Skip, comment: usize) -> SkipPlacement {
         if skip == Skip::File {
-            let is_late = matches!(self.find_cover(comment, Scope::File), Cover::TooLate);
+            let is_late = matches!(self.file_cover(comment), Cover::TooLate);
             return if is_late { SkipPlacement::Misplaced } else { SkipPlacement::Valid };
         }
 
@@ -268,56 +284,6 @@ impl<'a> ItemCursor<'a> {
     /// Returns the item whose name is the token with the index `token`, by binary search.
     fn starting_at(&self, token: usize) -> Option<&'a Item> {
         let item = self.outline.item(self.outline.last_starting_by(token)?);
-        (item.name == token).then_some(item)
-    }
-}
-
-/// Returns the edit that removes the comment token at `index`: with its line if there is nothing
-/// else on it, otherwise with the spaces that separate it from the code.
-fn removal_edit(text: &str, tokens: &[Token], index: usize) -> Edit {
-    let comment = tokens[index];
-    let Span { start, end } = comment.span;
-    let previous = tokens[..index].last();
-    let next = tokens.get(index + 1);
-
-    let is_line_comment = comment.kind == TokenKind::LineComment;
-    let begins_line = previous.is_none_or(|token| token.kind.ends_line());
-    let ends_line = is_line_comment || next.is_none_or(|token| token.kind == TokenKind::Newline);
-    let previous_end = match previous {
-        Some(token) => token.span.end,
-        // A byte order mark is not part of a token.
-        None if has_bom(text) => BOM.len_utf8() as u32,
-        None => 0,
-    };
-
-    if begins_line && ends_line {
-        // A line comment includes its line break.
-        let line_end = match next {
-            Some(line_break) if !is_line_comment => line_break.span.end,
-            _ => end,
-        };
-        return Edit::delete(Span { start: previous_end, end: line_end });
-    }
-
-    if is_line_comment {
-        let length = strip_line_break(comment.text(text)).len() as u32;
-        return Edit::delete(Span { start: previous_end, end: start + length });
-    }
-
-    match next {
-        Some(next) if begins_line => Edit::delete(Span { start, end: next.span.start }),
-        Some(next) if next.span.start == end && next.kind != TokenKind::Newline => {
-            // A space keeps the tokens around the comment separate.
-            Edit::replace(Span { start: previous_end, end }, " ")
-        }
-        _ => Edit::delete(Span { start: previous_end, end }),
-    }
-}
-
-/// Returns `line` without the LF or CRLF at its end. A CR alone is not a line break.
-fn strip_line_break(line: &str) -> &str {
-    match line.strip_suffix('\n') {
-        Some(line) => line.strip_suffix('\r').unwrap_or(line),
-        None => line,
+        if item.name == token { Some(item) } else { None }
     }
 }

@@ -3,9 +3,9 @@
 //!
 //! `rf-lint: schema(path)` is accepted too; its path is read by [`crate::schema`].
 
+use super::target::AllowTarget;
 use crate::diagnostic::Diagnostic;
 use crate::lint::{Declaration, Group};
-use crate::lint_files::custom::CustomLint;
 use crate::lints;
 use crate::messages::unknown_directive;
 use crate::span::Span;
@@ -16,130 +16,107 @@ use std::ops::Range;
 /// Converts a range in the text of a comment to a span in the file.
 pub(super) type ToSpan<'a> = &'a dyn Fn(Range<usize>) -> Span;
 
-/// The lints that a name in an `allow` refers to.
-#[derive(Clone, Copy, Debug)]
-pub(super) enum Target {
-    /// One lint.
-    Lint(&'static Declaration),
-    /// The lints of a group.
-    Group(Group),
-    /// The lints of a rule of `tflint`.
-    Rule(&'static str),
-    /// The custom lint with this name. [`CustomLint::GROUP`] refers to all custom lints.
-    Custom(&'static str),
-}
-
-impl Target {
-    /// Returns the name of the lint, group or rule.
-    pub(super) fn name(self) -> &'static str {
-        match self {
-            Self::Lint(lint) => lint.name,
-            Self::Group(group) => group.name(),
-            Self::Rule(name) | Self::Custom(name) => name,
-        }
-    }
-
-    /// Returns the names of the lints that it refers to, except for those that cannot be allowed.
-    pub(super) fn lints(self) -> impl Iterator<Item = &'static str> {
-        let built_in = lints::CATALOGUE.iter().filter(move |lint| self.includes_built_in(lint));
-        let custom = if let Self::Custom(name) = self { Some(name) } else { None };
-        built_in.map(|lint| lint.name).chain(custom)
-    }
-
-    /// Checks whether the lint with this name is one of its lints and can be allowed.
-    pub(super) fn includes(self, name: &str) -> bool {
-        match self {
-            // Every lint that is not built in is a custom lint.
-            Self::Custom(CustomLint::GROUP) => Declaration::named(name).is_none(),
-            Self::Custom(custom_name) => custom_name == name,
-            _ => Declaration::named(name).is_some_and(|lint| self.includes_built_in(lint)),
-        }
-    }
-
-    fn includes_built_in(self, lint: &Declaration) -> bool {
-        if lint.fixed_level {
-            return false;
-        }
-
-        match self {
-            Self::Rule(rule) => lints::renamed::refers_to(rule, lint),
-            Self::Lint(target) => target.name == lint.name,
-            Self::Group(group) => group == lint.group,
-            Self::Custom(_) => false,
-        }
-    }
-}
-
 /// The kind of code that a suppression is for.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(super) enum Scope {
+pub(super) enum AllowScope {
     /// The item, element or JSON object at the comment, as for `allow`.
     Item,
     /// The whole file, as for `allow-file`.
     File,
 }
 
+impl AllowScope {
+    const fn keyword(self) -> &'static str {
+        match self {
+            Self::Item => "allow",
+            Self::File => "allow-file",
+        }
+    }
+}
+
+/// The word after `rf-lint:`.
+#[derive(Clone, Copy)]
+enum DirectiveKeyword {
+    Allow(AllowScope),
+    Schema,
+}
+
+impl DirectiveKeyword {
+    const NAMES: [&str; 3] = ["allow", "allow-file", "schema"];
+
+    fn parse(word: &str) -> Option<Self> {
+        match word {
+            "allow" => Some(Self::Allow(AllowScope::Item)),
+            "allow-file" => Some(Self::Allow(AllowScope::File)),
+            "schema" => Some(Self::Schema),
+            _ => None,
+        }
+    }
+}
+
 /// A name in the parentheses of an `allow`, with its range in the comment.
 #[derive(Debug)]
-pub(super) struct Name {
+pub(super) struct ParsedName {
     pub(super) range: Range<usize>,
     /// The lints that it refers to; `None` if it is invalid.
-    pub(super) target: Option<Target>,
+    pub(super) target: Option<AllowTarget>,
 }
 
 /// An `allow(…)` or `allow-file(…)`.
 #[derive(Debug)]
-pub(super) struct Allow {
-    pub(super) scope: Scope,
+pub(super) struct ParsedAllow {
+    pub(super) scope: AllowScope,
     /// Whether the keyword is only similar, such as `alow`. Then it suppresses nothing.
     pub(super) is_misspelled: bool,
     /// The range from the prefix to the closing parenthesis.
     pub(super) range: Range<usize>,
-    pub(super) names: Vec<Name>,
+    pub(super) names: Vec<ParsedName>,
 }
 
 /// Result of parsing one directive of a comment.
 #[derive(Debug)]
 pub(super) struct ParsedDirective {
-    /// The place of the directive in its comment.
-    pub(super) place: Directive,
+    /// Where the directive is in its comment.
+    pub(super) occurrence: Directive,
     /// The `allow`, if there is one.
-    pub(super) allow: Option<Allow>,
+    pub(super) allow: Option<ParsedAllow>,
     /// The range of `schema(…)`, which is only valid before all items.
     pub(super) schema: Option<Range<usize>>,
     pub(super) errors: Vec<Diagnostic>,
 }
 
-/// Parses the directives in the text of a comment. `custom_names` are those of the custom lints.
+/// Parses the directives in the text of a comment. `custom_names` are the names of the custom lints.
 pub(super) fn parse_comment(
     text: &str,
     position: CommentPosition,
     to_span: ToSpan<'_>,
     custom_names: &[&'static str],
 ) -> Vec<ParsedDirective> {
-    let mut all = Vec::new();
-    for place in directives::find(text, position) {
-        let mut parser = Parser {
-            text: &text[..place.range.end],
+    let mut parsed_directives = Vec::new();
+    for occurrence in directives::find(text, position) {
+        let mut parser = DirectiveParser {
+            text: &text[..occurrence.range.end],
             to_span,
             custom_names,
-            start: place.range.start,
-            parsed: ParsedDirective { place, allow: None, schema: None, errors: Vec::new() },
+            start: occurrence.range.start,
+            parsed: ParsedDirective { occurrence, allow: None, schema: None, errors: Vec::new() },
         };
         parser.parse_directive();
         let parsed = parser.parsed;
 
-        // Use rf-lint: allow(NAME) to suppress a lint.
+        // A sentence may only mention a directive, so nothing but a valid `allow` counts there:
+        //
+        // # Use rf-lint: allow(NAME) to suppress a lint.
         let is_valid_allow = parsed.allow.is_some() && parsed.errors.is_empty();
-        if is_valid_allow || !parsed.place.is_in_sentence {
-            all.push(parsed);
+        if is_valid_allow || !parsed.occurrence.is_in_sentence {
+            parsed_directives.push(parsed);
         }
     }
-    all
+    parsed_directives
 }
 
 /// The parser of one directive. All offsets and ranges are in `text`.
-struct Parser<'a> {
+struct DirectiveParser<'a> {
     text: &'a str,
     to_span: ToSpan<'a>,
     custom_names: &'a [&'static str],
@@ -148,55 +125,50 @@ struct Parser<'a> {
     parsed: ParsedDirective,
 }
 
-impl Parser<'_> {
-    fn span(&self, range: Range<usize>) -> Span {
-        (self.to_span)(range)
-    }
-
-    fn report(&mut self, error: Diagnostic) {
-        self.parsed.errors.push(error);
-    }
-
+impl DirectiveParser<'_> {
     /// Parses the keyword after the prefix, and its arguments.
     fn parse_directive(&mut self) {
         let text = self.text;
         let mark = self.start..self.start + MARK.len();
-        let keyword_start = skip_blanks(text, mark.end);
-        let keyword_end = end_of_word(text, keyword_start);
-        let keyword = &text[keyword_start..keyword_end];
-        let span = self.span(keyword_start..keyword_end);
+        let word_range = word_after(text, mark.end);
+        if word_range.is_empty() {
+            self.report(unknown_directive::missing(self.span(mark), MARK));
+            return;
+        }
 
-        let open = skip_blanks(text, keyword_end);
-        let has_parenthesis = text[open..].starts_with('(');
+        let open = skip_blanks(text, word_range.end);
+        let word = &text[word_range.clone()];
+        let span = self.span(word_range);
+        if !text[open..].starts_with('(') {
+            self.report(missing_arguments(word, span));
+            return;
+        }
 
-        match (keyword, has_parenthesis) {
-            ("", _) => self.report(unknown_directive::missing(self.span(mark), MARK)),
-            ("schema", true) => self.parse_schema(open),
-            ("schema", false) => self.report(unknown_directive::missing_path(span)),
-            ("allow" | "allow-file", true) => self.parsed.allow = self.parse_allow(keyword, open),
-            ("allow" | "allow-file", false) => {
-                self.report(unknown_directive::missing_name(span, keyword));
+        match DirectiveKeyword::parse(word) {
+            Some(DirectiveKeyword::Allow(scope)) => {
+                self.parsed.allow = self.parse_allow(scope, open);
             }
-            (_, true) => self.parse_unknown_directive(keyword, span, open),
-            // There is no suggestion, because correcting the keyword would not make it valid.
-            (_, false) => self.report(unknown_directive::unknown(span, MARK, keyword, None)),
+            Some(DirectiveKeyword::Schema) => self.parse_schema(open),
+            None => self.parse_unknown_directive(word, span, open),
         }
     }
 
-    /// Reports the unknown `keyword` at `span`. If it is a misspelled `allow` or `allow-file`, also
+    /// Reports the unknown `word` at `span`. If it is a misspelled `allow` or `allow-file`, also
     /// checks the names after the parenthesis at `open`.
-    fn parse_unknown_directive(&mut self, keyword: &str, span: Span, open: usize) {
-        let suggestion = similar_name(keyword, &["allow", "allow-file", "schema"]);
-        if suggestion == Some("schema") {
-            self.report(unknown_directive::similar_to_schema(span, keyword));
-            return;
-        }
-        self.report(unknown_directive::unknown(span, MARK, keyword, suggestion));
+    fn parse_unknown_directive(&mut self, word: &str, span: Span, open: usize) {
+        let suggestion = similar_name(word, &DirectiveKeyword::NAMES);
 
-        if let Some(corrected) = suggestion
-            && let Some(allow) = self.parse_allow(corrected, open)
-        {
-            self.parsed.allow = Some(Allow { is_misspelled: true, ..allow });
+        match suggestion.and_then(DirectiveKeyword::parse) {
+            Some(DirectiveKeyword::Allow(scope)) => {
+                self.report(unknown_directive::unknown(span, MARK, word, suggestion));
+                if let Some(allow) = self.parse_allow(scope, open) {
+                    self.parsed.allow = Some(ParsedAllow { is_misspelled: true, ..allow });
+                }
+            }
+            Some(DirectiveKeyword::Schema) => {
+                self.report(unknown_directive::similar_to_schema(span, word));
+            }
+            None => self.report(unknown_directive::unknown(span, MARK, word, None)),
         }
     }
 
@@ -211,7 +183,8 @@ impl Parser<'_> {
     }
 
     /// Parses the `(NAME, …)` after `allow` or `allow-file`, which begins at `open`.
-    fn parse_allow(&mut self, keyword: &str, open: usize) -> Option<Allow> {
+    fn parse_allow(&mut self, scope: AllowScope, open: usize) -> Option<ParsedAllow> {
+        let keyword = scope.keyword();
         let Some(close) = self.closing_parenthesis(open) else {
             self.report(unknown_directive::unclosed(self.span(open..open + 1), keyword));
             return None;
@@ -231,29 +204,28 @@ impl Parser<'_> {
             } else {
                 self.resolve_name(name, self.span(range.clone()))
             };
-            names.push(Name { range, target });
+            names.push(ParsedName { range, target });
         }
 
-        let scope = if keyword == "allow-file" { Scope::File } else { Scope::Item };
-        Some(Allow { scope, is_misspelled: false, range: self.start..close + 1, names })
+        Some(ParsedAllow { scope, is_misspelled: false, range: self.start..close + 1, names })
     }
 
     /// Returns the offset of the first `)` after `open`, if it is on the same line.
     fn closing_parenthesis(&self, open: usize) -> Option<usize> {
         let close = open + self.text[open..].find([')', '\n'])?;
-        self.text[close..].starts_with(')').then_some(close)
+        if self.text[close..].starts_with(')') { Some(close) } else { None }
     }
 
     /// Returns the lints that the `name` at `span` refers to, or reports why it cannot be allowed.
-    fn resolve_name(&mut self, name: &str, span: Span) -> Option<Target> {
-        if let Some(name) = self.custom_names.iter().find(|known| **known == name) {
-            return Some(Target::Custom(name));
+    fn resolve_name(&mut self, name: &str, span: Span) -> Option<AllowTarget> {
+        if let Some(name) = self.custom_names.iter().find(|custom| **custom == name) {
+            return Some(AllowTarget::Custom(name));
         }
         if let Some(group) = Group::from_name(name) {
-            return Some(Target::Group(group));
+            return Some(AllowTarget::Group(group));
         }
         if let Some((rule, _)) = lints::tflint::rules().find(|(rule, _)| *rule == name) {
-            return Some(Target::Rule(rule));
+            return Some(AllowTarget::TflintRule(rule));
         }
 
         let Some(lint) = Declaration::named(name) else {
@@ -265,7 +237,25 @@ impl Parser<'_> {
             self.report(unknown_directive::not_allowable(span, name));
             return None;
         }
-        Some(Target::Lint(lint))
+        Some(AllowTarget::Lint(lint))
+    }
+
+    fn span(&self, range: Range<usize>) -> Span {
+        (self.to_span)(range)
+    }
+
+    fn report(&mut self, error: Diagnostic) {
+        self.parsed.errors.push(error);
+    }
+}
+
+/// Returns the error for the `word` at `span`, which has no parenthesis after it.
+fn missing_arguments(word: &str, span: Span) -> Diagnostic {
+    match DirectiveKeyword::parse(word) {
+        Some(DirectiveKeyword::Allow(_)) => unknown_directive::missing_name(span, word),
+        Some(DirectiveKeyword::Schema) => unknown_directive::missing_path(span),
+        // There is no suggestion, because correcting the word would not make the directive valid.
+        None => unknown_directive::unknown(span, MARK, word, None),
     }
 }
 
@@ -280,10 +270,13 @@ pub(super) fn skip_blanks(text: &str, offset: usize) -> usize {
     text.len() - text[offset..].trim_start_matches([' ', '\t']).len()
 }
 
-/// Returns the offset after the letters, digits, `-` and `_` at `offset`.
-pub(super) fn end_of_word(text: &str, offset: usize) -> usize {
+/// Returns the range of the letters, digits, `-` and `_` that follow the blanks at `offset`.
+pub(super) fn word_after(text: &str, offset: usize) -> Range<usize> {
     let is_word_part = |c: char| c.is_alphanumeric() || c == '-' || c == '_';
-    text.len() - text[offset..].trim_start_matches(is_word_part).len()
+
+    let start = skip_blanks(text, offset);
+    let end = text.len() - text[start..].trim_start_matches(is_word_part).len();
+    start..end
 }
 
 #[cfg(test)]
@@ -305,8 +298,11 @@ mod tests {
     fn errors(text: &str) -> Vec<(&str, String, Option<String>)> {
         let parsed = parse_text(text).expect("a directive");
         let suggestion = |fix: Fix| fix.edits[0].text.clone();
-        let error = |f: Diagnostic| (&text[f.span.range()], f.message, f.fix.map(suggestion));
-        parsed.errors.into_iter().map(error).collect()
+        parsed
+            .errors
+            .into_iter()
+            .map(|error| (&text[error.span.range()], error.message, error.fix.map(suggestion)))
+            .collect()
     }
 
     #[test]
@@ -314,7 +310,7 @@ mod tests {
         assert_eq!(targets("rf-lint: allow(duplicate-attribute) why"), ["duplicate-attribute"]);
         assert_eq!(targets("  rf-lint:allow ( style ,suspicious )"), ["style", "suspicious"]);
         let allow = parse_text("rf-lint: allow-file(style): (x)").unwrap().allow.unwrap();
-        assert_eq!(allow.scope, Scope::File);
+        assert_eq!(allow.scope, AllowScope::File);
         assert_eq!(allow.range, 0..26);
     }
 
@@ -357,7 +353,9 @@ mod tests {
             let (place, message, suggestion) = expected;
             assert_eq!(errors(text), [(place, message.to_owned(), suggestion)], "{text}");
         }
-        let both: Vec<_> = errors("rf-lint: alow(stile)").into_iter().map(|f| f.2).collect();
-        assert_eq!(both, [suggestion("allow"), suggestion("style")]);
+
+        let suggestions: Vec<_> =
+            errors("rf-lint: alow(stile)").into_iter().map(|(_, _, name)| name).collect();
+        assert_eq!(suggestions, [suggestion("allow"), suggestion("style")]);
     }
 }

@@ -8,7 +8,7 @@ pub(super) fn first_byte(span: Span) -> Span {
     Span { start: span.start, end: span.end.min(span.start + 1) }
 }
 
-/// Set of spans that can be searched for one inside of another span.
+/// Set of spans that can be searched for a span inside of another span.
 ///
 /// A span is inside of `outer` if it starts no earlier and ends no later. So it is enough to know
 /// the smallest end among the spans that start at `outer.start` or later.
@@ -70,34 +70,33 @@ fn lowest_set_bit(number: usize) -> usize {
     number & number.wrapping_neg()
 }
 
-/// Set of spans that can be searched for one that encloses another span. Each span has an owner, a
+/// Set of spans that can be searched for a span that encloses another span. Each span has an owner, a
 /// number by which it can be left out of a search.
 pub(super) struct OuterSpans {
     /// The start offsets, in order.
     starts: Vec<u32>,
     /// For each span, the two largest ends among it and the spans before it. The second is needed
     /// if the first is left out.
-    largest_ends: Vec<[Option<End>; 2]>,
+    largest_ends: Vec<[Option<SpanEnd>; 2]>,
 }
 
 /// The end of a span in [`OuterSpans`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct End {
+struct SpanEnd {
     offset: u32,
     owner: usize,
 }
 
 impl OuterSpans {
     /// Creates the set from spans and their owners. Each owner has at most one span.
-    pub(super) fn of(spans: impl Iterator<Item = (Span, usize)>) -> Self {
-        let mut spans: Vec<_> = spans.collect();
+    pub(super) fn of(mut spans: Vec<(Span, usize)>) -> Self {
         spans.sort_unstable();
 
         let mut largest_ends = Vec::with_capacity(spans.len());
         let mut largest = None;
         let mut second_largest = None;
         for &(span, owner) in &spans {
-            let end = Some(End { offset: span.end, owner });
+            let end = Some(SpanEnd { offset: span.end, owner });
             if end > largest {
                 second_largest = largest;
                 largest = end;
@@ -111,7 +110,7 @@ impl OuterSpans {
         Self { starts, largest_ends }
     }
 
-    /// Checks whether a span encloses `inner`, apart from that of `ignored_owner`.
+    /// Checks whether a span encloses `inner`, apart from the span of `ignored_owner`.
     pub(super) fn any_around(&self, inner: Span, ignored_owner: Option<usize>) -> bool {
         let candidates = self.starts.partition_point(|start| *start <= inner.start);
         let Some(ends) = self.largest_ends[..candidates].last() else { return false };
@@ -130,23 +129,24 @@ mod tests {
         proptest::collection::vec(span, 0..12)
     }
 
-    fn within(inner: Span, outer: Span) -> bool {
-        outer.start <= inner.start && inner.end <= outer.end
-    }
-
     proptest! {
         #[test]
-        fn matches_the_quadratic_algorithm(places in spans(), asked in spans()) {
-            let inside = InnerSpans::of(&places);
-            let around = OuterSpans::of(places.iter().enumerate().map(|(at, span)| (*span, at)));
-            for span in asked {
-                prop_assert_eq!(inside.any_inside(span), places.iter().any(|p| within(*p, span)));
-                prop_assert_eq!(around.any_around(span, None), places.iter().any(|p| within(span, *p)));
-                for but in 0..places.len() {
-                    let mut others = places.clone();
-                    others.remove(but);
-                    let expected = others.iter().any(|p| within(span, *p));
-                    prop_assert_eq!(around.any_around(span, Some(but)), expected);
+        fn matches_the_quadratic_algorithm(members in spans(), queries in spans()) {
+            let inner = InnerSpans::of(&members);
+            let outer = OuterSpans::of(members.iter().copied().zip(0..).collect());
+
+            for query in queries {
+                let is_inside = |member: &Span| query.covers(*member);
+                prop_assert_eq!(inner.any_inside(query), members.iter().any(is_inside));
+
+                let is_around = |member: &Span| member.covers(query);
+                prop_assert_eq!(outer.any_around(query, None), members.iter().any(is_around));
+
+                for ignored in 0..members.len() {
+                    let mut others = members.clone();
+                    others.remove(ignored);
+                    let expected = others.iter().any(is_around);
+                    prop_assert_eq!(outer.any_around(query, Some(ignored)), expected);
                 }
             }
         }

@@ -11,16 +11,21 @@ use crate::lint::{Group, Linter};
 /// suppressions. Returns the line numbers of the remaining diagnostics and of unused suppressions.
 fn lines_in(text: &str, file_type: FileType) -> (Vec<usize>, Vec<usize>) {
     let in_file = Linter::default().lint(text, file_type);
-    let marks = text.match_indices('!').map(|(at, _)| Span::new(at, at + 1));
-    let diagnostics =
-        marks.map(|span| Diagnostic::new("duplicate-object-key", span, "x")).collect();
+    let diagnostics = text.match_indices('!').map(|(offset, _)| diagnostic_at(offset)).collect();
     let (kept, unused) = in_file.directives.apply(diagnostics, |_| true);
-    let line = |f: &Diagnostic| text[..f.span.range().start].matches('\n').count() + 1;
+
+    let line =
+        |diagnostic: &Diagnostic| text[..diagnostic.span.range().start].matches('\n').count() + 1;
     let mut unused: Vec<_> = unused.iter().map(line).collect();
     unused.sort_unstable();
     (kept.iter().map(line).collect(), unused)
 }
 
+fn diagnostic_at(offset: usize) -> Diagnostic {
+    Diagnostic::new("duplicate-object-key", Span::new(offset, offset + 1), "x")
+}
+
+/// Returns the lines in which a `!` is not suppressed. `ALLOW` stands for a suppression.
 fn kept(text: &str) -> Vec<usize> {
     lines_in(&text.replace("ALLOW", "rf-lint: allow(duplicate-object-key)"), FileType::HCL).0
 }
@@ -122,8 +127,7 @@ fn duplicate_allow_is_reported() {
 fn duplicate_name_in_allow_is_removed_once() {
     let text = "# rf-lint: allow(suspicious, limits, suspicious)\na = \"!\"\n";
     let directives = Linter::default().lint(text, FileType::HCL).directives;
-    let at = text.find('!').unwrap();
-    let diagnostic = Diagnostic::new("duplicate-object-key", Span::new(at, at + 1), "x");
+    let diagnostic = diagnostic_at(text.find('!').unwrap());
     let (_, unused) = directives.apply(vec![diagnostic], |lint| lint.group != Group::Limits);
     assert_eq!(unused[0].message, "unused name `suspicious` in `allow` comment");
     assert_eq!(unused[0].related.len(), 1);
@@ -142,8 +146,8 @@ fn unused_allow_can_be_allowed() {
 fn allow_for_a_lint_that_did_not_run_is_not_reported() {
     let text = "# rf-lint: allow(suspicious, byte-order-mark)\na = 1\n";
     let directives = Linter::default().lint(text, FileType::HCL).directives;
-    let unused = |not: &str| {
-        let unused = directives.apply(Vec::new(), |lint| lint.name != not).1;
+    let unused = |skipped: &str| {
+        let unused = directives.apply(Vec::new(), |lint| lint.name != skipped).1;
         unused.into_iter().map(|diagnostic| diagnostic.message).collect::<Vec<_>>()
     };
     assert_eq!(unused("syntax-error"), ["unused `allow` comment"]);
@@ -166,7 +170,8 @@ fn allow_does_not_apply_to_fixed_levels() {
 fn removed(text: &str, file_type: FileType) -> String {
     let directives = Linter::default().lint(text, file_type).directives;
     let unused = directives.apply(Vec::new(), |_| true).1;
-    let edits: Vec<_> = unused.into_iter().flat_map(|f| f.fix.expect("a fix").edits).collect();
+    let edits: Vec<_> =
+        unused.into_iter().flat_map(|diagnostic| diagnostic.fix.expect("a fix").edits).collect();
     apply(text, &edits).expect("the edits fit")
 }
 
@@ -208,8 +213,7 @@ fn removes_a_json_directive_with_its_comma() {
 fn removes_a_name_with_one_comma() {
     let text = "# rf-lint: allow(deprecated , duplicate-object-key,limits, schema)\na = \"!\"\n";
     let directives = Linter::default().lint(text, FileType::HCL).directives;
-    let at = text.find('!').unwrap();
-    let diagnostic = Diagnostic::new("duplicate-object-key", Span::new(at, at + 1), "x");
+    let diagnostic = diagnostic_at(text.find('!').unwrap());
     let (_, unused) = directives.apply(vec![diagnostic], |_| true);
     assert_eq!(
         unused[0].message,

@@ -1,4 +1,10 @@
 //! Finds the entries for a lint in the configuration that a later entry for its group cancels.
+//!
+//! ```toml
+//! [lints]
+//! byte-order-mark = "allow" # has no effect, since the lint is in the group `style`
+//! style = "deny"
+//! ```
 
 use super::level::refers_to;
 use crate::config::LintSetting;
@@ -7,6 +13,7 @@ use crate::diagnostic::omission::CancelledPart;
 /// An entry with a setting that has no effect.
 pub(crate) struct CancelledEntry<'a> {
     pub(crate) name: &'a str,
+    /// Whether the level, the `fix` or the whole entry has no effect.
     pub(crate) part: CancelledPart,
     /// The name of the later entry, which is a group.
     pub(crate) group: &'a str,
@@ -16,28 +23,44 @@ pub(crate) struct CancelledEntry<'a> {
 pub(crate) fn cancelled_entries(table: &[LintSetting]) -> Vec<CancelledEntry<'_>> {
     let mut cancelled = Vec::new();
     for (index, entry) in table.iter().enumerate() {
-        let name = &entry.name.value;
-
-        // `warnings` builds on the earlier levels, and does not replace them.
-        let later =
-            || table[index + 1..].iter().rev().filter(|other| refers_to(&other.name.value, name));
-        let last_level = later().find(|other| other.level.is_some());
-        let last_fix = later().find(|other| other.fix().is_some());
-
-        let replaces_level = last_level.filter(|other| differ(entry.level, other.level));
-        let replaces_fix = last_fix.filter(|other| differ(entry.fix(), other.fix()));
-        let (part, group) = match (replaces_level, replaces_fix) {
-            (None, None) => continue,
-            (Some(group), None) if entry.fix().is_some() => (CancelledPart::Level, group),
-            (None, Some(group)) if entry.level.is_some() => (CancelledPart::Fix, group),
-            (Some(group), _) | (None, Some(group)) => (CancelledPart::Everything, group),
-        };
-        cancelled.push(CancelledEntry { name, part, group: &group.name.value });
+        cancelled.extend(check_entry(entry, &table[index + 1..]));
     }
     cancelled
 }
 
-/// Checks whether an earlier entry has a setting, and a later one has a different value for it.
-fn differ<T: PartialEq + Copy>(earlier: Option<T>, later: Option<T>) -> bool {
-    earlier.is_some() && earlier != later
+fn check_entry<'a>(
+    entry: &'a LintSetting,
+    later_entries: &'a [LintSetting],
+) -> Option<CancelledEntry<'a>> {
+    let level_override = find_override(entry, later_entries, |entry| entry.level);
+    let fix_override = find_override(entry, later_entries, LintSetting::fix);
+    let group = level_override.or(fix_override)?;
+
+    let keeps_level = entry.level.is_some() && level_override.is_none();
+    let keeps_fix = entry.fix().is_some() && fix_override.is_none();
+    let part = if keeps_fix {
+        CancelledPart::Level
+    } else if keeps_level {
+        CancelledPart::Fix
+    } else {
+        CancelledPart::Everything
+    };
+
+    Some(CancelledEntry { name: &entry.name.value, part, group: &group.name.value })
+}
+
+/// Returns the last entry that also decides one setting of `entry`, if it changes the value.
+fn find_override<'a, T: PartialEq>(
+    entry: &LintSetting,
+    later_entries: &'a [LintSetting],
+    read_setting: fn(&LintSetting) -> Option<T>,
+) -> Option<&'a LintSetting> {
+    let value = read_setting(entry)?;
+
+    // `warnings` does not count: it builds on the earlier levels, and does not replace them.
+    let last = later_entries.iter().rfind(|later| {
+        refers_to(&later.name.value, &entry.name.value) && read_setting(later).is_some()
+    })?;
+
+    if read_setting(last) == Some(value) { None } else { Some(last) }
 }

@@ -13,7 +13,7 @@ use std::sync::LazyLock;
 
 /// Declares the lint of a folder, as the constant `NAME` and the static `DECLARATION`.
 ///
-/// The fields are those of [`Declaration`], in its order. Those after `languages` can be left out.
+/// It takes the fields of [`Declaration`], in their order. The fields after `languages` can be left out.
 macro_rules! declare_lint {
     (
         name: $name:literal,
@@ -62,9 +62,11 @@ pub(crate) struct Declaration {
     pub(crate) name: &'static str,
     /// The group, which determines the default level.
     pub(crate) group: Group,
+    /// The description in one line, for lists of lints.
     pub(crate) summary: &'static str,
     /// The documentation in Markdown, as `rf explain` prints it, with at most 80 columns.
     pub(crate) page: &'static str,
+    /// The languages whose files it checks.
     pub(crate) languages: &'static [Family],
     /// The codes with which Rootform's compiler reports the same errors.
     pub(crate) codes: &'static [&'static str],
@@ -83,6 +85,7 @@ pub(crate) struct Declaration {
     pub(crate) is_self_contained: bool,
     /// Whether it needs no values, schemas or called modules, and so finds everything without them.
     pub(crate) reads_only_names: bool,
+    /// The checks that the lint runs itself, if it is enabled.
     pub(crate) passes: &'static [&'static dyn Pass],
 }
 
@@ -144,8 +147,10 @@ impl Declaration {
 
     /// Returns the index in [`CATALOGUE`] of the lint with this current or former name.
     pub(crate) fn position(name: &str) -> Option<usize> {
-        static BY_NAME: LazyLock<HashMap<&str, usize>> =
-            LazyLock::new(|| CATALOGUE.iter().map(|lint| lint.name).zip(0..).collect());
+        static BY_NAME: LazyLock<HashMap<&str, usize>> = LazyLock::new(|| {
+            CATALOGUE.iter().enumerate().map(|(position, lint)| (lint.name, position)).collect()
+        });
+
         BY_NAME.get(renamed::current(name)).copied()
     }
 
@@ -160,8 +165,9 @@ impl Declaration {
             || self.passes.iter().any(|pass| pass.reads_unit())
     }
 
-    /// Checks whether the values of variables may cause its diagnostics. Advice is about the code alone.
+    /// Checks whether the values of variables may cause its diagnostics.
     pub(crate) fn may_read_values(&self) -> bool {
+        // The lints of the other groups are about the code alone.
         let finds_mistakes =
             self.finds_errors() || matches!(self.group, Group::Suspicious | Group::Limits);
         let is_inferred = self.finds_errors() && self.reported_for.is_some();
@@ -177,7 +183,8 @@ impl Declaration {
         matches!(self.group, Group::Correctness | Group::Schema)
     }
 
-    /// Gives a diagnostic without a fix its reason, unless it has one. `obstacle` is what prevents all fixes in its file.
+    /// Records why a diagnostic has no fix, unless it has a reason already. An `obstacle` prevents all fixes in
+    /// its file.
     pub(crate) fn explain_missing_fix(
         &self,
         diagnostic: &mut FullDiagnostic,
@@ -187,19 +194,20 @@ impl Declaration {
             return;
         }
 
-        // People expect a fix for housekeeping. A mistake usually needs them, so its help does not say that each time.
+        let reason = obstacle.or(self.no_fix.map(Refusal::UsualForLint));
+
+        // People expect a fix for housekeeping. A mistake usually needs a person, so its help does not say each
+        // time that there is no fix.
         let is_housekeeping =
             matches!(self.group, Group::Style | Group::Pedantic | Group::Deprecated);
-        match obstacle.or(self.no_fix.map(Refusal::UsualForLint)) {
-            Some(reason) if is_housekeeping => diagnostic.refuse_fix(reason),
-            Some(reason) => diagnostic.refuse_fix_quietly(reason),
-            None if is_housekeeping => {}
-            None => {
-                diagnostic.refuse_fix_quietly(Refusal::NoKnownEdit);
-            }
+        if !is_housekeeping {
+            diagnostic.refuse_fix_quietly(reason.unwrap_or(Refusal::NoKnownEdit));
+        } else if let Some(reason) = reason {
+            diagnostic.refuse_fix(reason);
         }
     }
 
+    /// Returns the options of this lint among the `options` of all lints.
     pub(crate) fn options_in<'a>(&self, options: &'a Options) -> LintOptions<'a> {
         options.of_lint(self.name, self.options)
     }
@@ -216,7 +224,8 @@ pub(crate) fn is_error(diagnostic: &Diagnostic) -> bool {
     diagnostic.severity() == Severity::Error && is_of_error_lint(diagnostic)
 }
 
-/// Like [`is_error`], but also if it is a warning because it is not certain.
+/// Checks whether the lint of a diagnostic finds errors. Unlike [`is_error`], this includes a diagnostic that is
+/// only a warning because it is not certain.
 pub(crate) fn is_of_error_lint(diagnostic: &Diagnostic) -> bool {
     Declaration::named(diagnostic.lint).is_some_and(Declaration::finds_errors)
 }

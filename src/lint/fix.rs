@@ -7,6 +7,9 @@ use crate::span::Span;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+/// The index of the file of a fix, if all fixes are for the same text.
+const ONLY_FILE: usize = 0;
+
 /// A text with fixes applied.
 #[derive(PartialEq, Eq, Debug)]
 pub struct Fixed {
@@ -27,17 +30,18 @@ pub fn apply_fixes<'d>(
 ) -> Option<Fixed> {
     let mut candidates = Vec::new();
     for diagnostic in diagnostics {
-        if let Some(fix) = diagnostic.fix.as_ref().filter(|fix| fix.safety <= allowed) {
-            candidates.push(
-                Candidate::new((), diagnostic.lint, fix.safety).with_part(0, text, &fix.edits),
-            );
+        if let Some(fix) = &diagnostic.fix
+            && fix.safety <= allowed
+        {
+            let candidate = Candidate::new((), diagnostic.lint, fix.safety);
+            candidates.push(candidate.with_part(ONLY_FILE, text, &fix.edits));
         }
     }
 
-    let chosen = choose(candidates);
-    let edits: Vec<Edit> = chosen.iter().flat_map(|fix| fix.parts[0].edits).cloned().collect();
+    let mut edits = Vec::new();
     let mut lints = BTreeMap::new();
-    for fix in chosen {
+    for fix in choose(candidates) {
+        edits.extend_from_slice(fix.parts[0].edits);
         *lints.entry((fix.lint, fix.safety)).or_default() += 1;
     }
 
@@ -45,43 +49,39 @@ pub fn apply_fixes<'d>(
     if fixed == text { None } else { Some(Fixed { text: fixed, lints }) }
 }
 
-/// Returns the candidates that do not conflict with an earlier one. Those in several files come first, and then the
-/// enclosing ones.
+/// Returns the candidates that do not conflict with an earlier candidate. Fixes in several files come first, and a
+/// fix comes before the fixes that it encloses.
 pub(crate) fn choose<T>(mut candidates: Vec<Candidate<'_, T>>) -> Vec<Candidate<'_, T>> {
     candidates.retain(|candidate| !candidate.parts.is_empty());
-    sort::by_key(&mut candidates, |Candidate { parts, lint, .. }| {
-        let Part { file, extent, .. } = parts[0];
-        (parts.len() == 1, file, extent.start, Reverse(extent.end), *lint)
+    sort::by_key(&mut candidates, |candidate| {
+        let is_in_one_file = candidate.parts.len() == 1;
+        let Part { file, extent, .. } = candidate.parts[0];
+        (is_in_one_file, file, extent.start, Reverse(extent.end), candidate.lint)
     });
 
-    // The parts of the chosen fixes with their lints, by their files and ends. The last number only keeps them apart.
-    let mut taken: BTreeMap<(usize, u32, usize), (&str, Part<'_>)> = BTreeMap::new();
+    let mut chosen = ChosenParts::default();
     candidates.retain(|candidate| {
-        let has_conflict = candidate.parts.iter().any(|part| {
-            let mut reaching =
-                taken.range((part.file, part.extent.start, 0)..(part.file + 1, 0, 0));
-            reaching.any(|(_, (lint, other))| part.conflicts_with(other, *lint == candidate.lint))
-        });
-        if !has_conflict {
-            for part in &candidate.parts {
-                taken.insert((part.file, part.extent.end, taken.len()), (candidate.lint, *part));
-            }
+        if candidate.parts.iter().any(|part| chosen.conflict_with(part)) {
+            return false;
         }
-        !has_conflict
+        chosen.add(&candidate.parts);
+        true
     });
     candidates
 }
 
-/// A fix that is applied unless it conflicts with an earlier one.
+/// A fix that is applied unless it conflicts with an earlier fix.
 pub(crate) struct Candidate<'d, T> {
-    /// What the caller needs to know about it.
+    /// The caller's own data about the fix, such as its diagnostic.
     pub(crate) source: T,
     pub(crate) lint: &'static str,
     pub(crate) safety: Safety,
+    /// One part for each file that the fix changes.
     pub(crate) parts: Vec<Part<'d>>,
 }
 
 impl<'d, T> Candidate<'d, T> {
+    /// Creates a candidate without edits.
     pub(crate) const fn new(source: T, lint: &'static str, safety: Safety) -> Self {
         Self { source, lint, safety, parts: Vec::new() }
     }
@@ -89,7 +89,7 @@ impl<'d, T> Candidate<'d, T> {
     /// Adds the edits in the file with this index and text.
     pub(crate) fn with_part(mut self, file: usize, text: &str, edits: &'d [Edit]) -> Self {
         if !edits.is_empty() {
-            self.parts.push(Part { file, edits, extent: extent(edits, text) });
+            self.parts.push(Part { file, edits, lint: self.lint, extent: extent(edits, text) });
         }
         self
     }
@@ -98,21 +98,59 @@ impl<'d, T> Candidate<'d, T> {
 /// The edits of a fix in one file.
 #[derive(Clone, Copy)]
 pub(crate) struct Part<'d> {
+    /// The index of the file.
     pub(crate) file: usize,
     pub(crate) edits: &'d [Edit],
+    lint: &'static str,
+    /// The span that the edits take up together; see [`extent`].
     extent: Span,
 }
 
 impl Part<'_> {
-    /// Checks whether the two cannot be applied together.
-    fn conflicts_with(&self, other: &Self, is_same_lint: bool) -> bool {
+    /// Checks whether two parts in the same file cannot be applied together.
+    fn conflicts_with(&self, other: &Self) -> bool {
         if !touch(self.extent, other.extent) {
             return false;
         }
+        if self.lint != other.lint {
+            return true;
+        }
 
         // Fixes of the same lint may enclose each other, as long as their edits do not touch.
-        !is_same_lint
-            || self.edits.iter().any(|a| other.edits.iter().any(|b| touch(a.span, b.span)))
+        self.edits.iter().any(|edit| other.has_edit_touching(edit.span))
+    }
+
+    fn has_edit_touching(&self, span: Span) -> bool {
+        self.edits.iter().any(|edit| touch(edit.span, span))
+    }
+}
+
+/// The parts of the fixes that were chosen so far.
+#[derive(Default)]
+struct ChosenParts<'d>(BTreeMap<PartKey, Part<'d>>);
+
+/// The order of [`ChosenParts`], in which a search can skip all parts that end too early.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct PartKey {
+    file: usize,
+    end: u32,
+    /// A number that only keeps parts with the same end apart.
+    serial: usize,
+}
+
+impl<'d> ChosenParts<'d> {
+    fn add(&mut self, parts: &[Part<'d>]) {
+        for part in parts {
+            let key = PartKey { file: part.file, end: part.extent.end, serial: self.0.len() };
+            self.0.insert(key, *part);
+        }
+    }
+
+    fn conflict_with(&self, part: &Part<'d>) -> bool {
+        let start_of_part = PartKey { file: part.file, end: part.extent.start, serial: 0 };
+        let next_file = PartKey { file: part.file + 1, end: 0, serial: 0 };
+
+        self.0.range(start_of_part..next_file).any(|(_, chosen)| part.conflicts_with(chosen))
     }
 }
 

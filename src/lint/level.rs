@@ -1,4 +1,4 @@
-//! The level of each lint in a run. Settings are applied in order, so later ones take precedence.
+//! The level of each lint in a run. Settings are applied in order, so a later setting takes precedence.
 
 use super::{Declaration, Group};
 use crate::diagnostic::{Diagnostic, Level, Severity};
@@ -6,8 +6,14 @@ use crate::lint_files::custom::CustomLint;
 use crate::lints;
 use std::fmt;
 
+/// The name that refers to every lint.
+pub(super) const ALL_LINTS: &str = "all";
+
+/// The name that refers to the lints whose level is warn so far.
+pub(super) const WARNINGS: &str = "warnings";
+
 /// Names that refer to many lints, but are not a [`Group`].
-const SPECIAL_GROUPS: [&str; 2] = ["warnings", "all"];
+const SPECIAL_GROUPS: [&str; 2] = [WARNINGS, ALL_LINTS];
 
 /// Returns every name that can be given a level: lints, groups, `warnings` and `all`.
 pub fn known_names() -> impl Iterator<Item = &'static str> {
@@ -18,14 +24,14 @@ pub fn known_names() -> impl Iterator<Item = &'static str> {
 /// Checks whether an entry called `setting` in the configuration applies to the lint or group `name`. An entry for
 /// `warnings` does not count, since it depends on the levels.
 pub(super) fn refers_to(setting: &str, name: &str) -> bool {
-    if setting == "all" || setting == name {
+    if setting == ALL_LINTS || setting == name {
         return true;
     }
 
     match Declaration::named(name) {
         Some(lint) => lints::renamed::refers_to(setting, lint) || setting == lint.group.name(),
-        // Every other name is that of a group or of a custom lint.
-        None => setting == CustomLint::GROUP && !known_names().any(|known| known == name),
+        // A name that is not built in belongs to a custom lint.
+        None => setting == CustomLint::GROUP && !known_names().any(|built_in| built_in == name),
     }
 }
 
@@ -70,7 +76,7 @@ impl Default for Levels {
 }
 
 impl Levels {
-    /// Returns the defaults, with those of custom lints.
+    /// Returns the default levels, including the levels that the `custom` lints declare.
     pub(super) fn with_custom(custom: Vec<(&'static str, Level)>) -> Self {
         Self { custom, ..Self::default() }
     }
@@ -89,7 +95,7 @@ impl Levels {
     /// Sets the level of a lint, of the lints of a group, of all lints at warn level (`warnings`),
     /// or of `all`.
     ///
-    /// Lints with a fixed level are skipped, unless `name` is the name of one, which is an error.
+    /// Lints with a fixed level are skipped, but it is an error to lower such a lint by its own name.
     pub fn set(&mut self, name: &str, level: Level) -> Result<(), LevelError> {
         if let Some(lint) = Declaration::named(name)
             && lint.fixed_level
@@ -117,8 +123,8 @@ impl Levels {
         for levels in [&mut self.built_in, &mut self.built_in_warnings] {
             for (lint, current) in lints::CATALOGUE.iter().zip(levels) {
                 let is_named = match name {
-                    "all" => true,
-                    "warnings" => *current == Level::Warn,
+                    ALL_LINTS => true,
+                    WARNINGS => *current == Level::Warn,
                     _ => lints::renamed::refers_to(name, lint) || Some(lint.group) == group,
                 };
                 if is_named && !lint.fixed_level {
@@ -130,36 +136,44 @@ impl Levels {
 
     /// Sets the level of the custom lints that `name` refers to.
     fn set_custom(&mut self, name: &str, level: Level) {
-        for (custom, current) in &mut self.custom {
-            if [*custom, CustomLint::GROUP, "all"].contains(&name)
-                || (name == "warnings" && *current == Level::Warn)
-            {
+        for (lint, current) in &mut self.custom {
+            let is_named = [*lint, CustomLint::GROUP, ALL_LINTS].contains(&name)
+                || (name == WARNINGS && *current == Level::Warn);
+            if is_named {
                 *current = level;
             }
         }
     }
 
     fn custom_level(&self, name: &str) -> Option<Level> {
-        self.custom.iter().find(|(custom, _)| *custom == name).map(|(_, level)| *level)
+        self.custom.iter().find(|(lint, _)| *lint == name).map(|(_, level)| *level)
     }
 
     /// Returns the level of the lint `name`. An unknown lint has the level deny, so that no
     /// diagnostic is lost.
     pub fn level(&self, name: &str) -> Level {
         match Declaration::position(name) {
-            Some(at) => self.built_in[at],
+            Some(position) => self.built_in[position],
             None => self.custom_level(name).unwrap_or(Level::Deny),
         }
     }
 
-    /// Returns the level of a diagnostic, which is usually that of its lint. For a
+    /// Checks whether the level of the lint `name` is above allow.
+    pub(super) fn is_enabled(&self, name: &str) -> bool {
+        self.level(name) != Level::Allow
+    }
+
+    /// Returns the level of a diagnostic, which is usually the level of its lint. For a
     /// [warning](Diagnostic::warning) it is at most warn, unless the level of the lint was set.
     pub fn of(&self, diagnostic: &Diagnostic) -> Level {
-        let at = lints::CATALOGUE.iter().position(|lint| lint.name == diagnostic.lint);
-        match at {
-            Some(at) if diagnostic.severity() == Severity::Warning => self.built_in_warnings[at],
-            Some(at) => self.built_in[at],
-            None => self.level(diagnostic.lint),
+        let Some(position) = lints::CATALOGUE.iter().position(|lint| lint.name == diagnostic.lint)
+        else {
+            return self.level(diagnostic.lint);
+        };
+
+        match diagnostic.severity() {
+            Severity::Warning => self.built_in_warnings[position],
+            Severity::Error => self.built_in[position],
         }
     }
 }

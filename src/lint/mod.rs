@@ -13,6 +13,7 @@ pub mod fix;
 mod group;
 mod level;
 mod options;
+mod overrides;
 mod selection;
 mod set;
 pub(crate) mod settings;

@@ -1,10 +1,14 @@
 //! Reading the [`Options`] of lints from a configuration, and validating them.
+//!
+//! ```toml
+//! [lints]
+//! near-limit = { percent = 90 }
+//! ```
 
 use super::{Declaration, known_names};
 use crate::analysis::Options;
-use crate::config::{Config, ConfigError, OptionDefault, OptionEntry, OptionValue};
-use crate::lints;
-use crate::lints::renamed::{current, former};
+use crate::config::{Config, ConfigError, LintSetting, OptionDefault, OptionEntry, OptionValue};
+use crate::lints::{self, renamed};
 use crate::syntax::pattern;
 use crate::text::listed;
 use std::path::Path;
@@ -18,8 +22,7 @@ impl Options {
         }
 
         for lint in lints::CATALOGUE.iter().filter(|lint| !lint.options.is_empty()) {
-            let settings =
-                config.lints_for(path).filter(|setting| current(&setting.name.value) == lint.name);
+            let settings = config.lints_for(path).filter(|setting| is_for_lint(setting, lint));
             for option in settings.flat_map(|setting| &setting.options) {
                 if let Some(entry) = find_entry(lint, &option.name.value) {
                     options.set(lint.name, entry.name, option.value.value.clone());
@@ -30,18 +33,13 @@ impl Options {
     }
 }
 
-/// Returns the declaration of the option `name` of `lint`.
-fn find_entry<'a>(lint: &'a Declaration, name: &str) -> Option<&'a OptionEntry> {
-    lint.options.iter().find(|entry| entry.name == name)
-}
-
 /// Reports options in `config` that do not exist or have an invalid value.
 pub fn check_options(config: &Config) -> Vec<ConfigError> {
     let mut errors = Vec::new();
-    for name in known_names().chain(former()) {
+    for name in known_names().chain(renamed::former()) {
         let options = Declaration::named(name).into_iter().flat_map(|lint| lint.options);
-        let known: Vec<_> = options.map(|option| (option.name, option.kind())).collect();
-        errors.extend(config.check_options(name, &known));
+        let declared: Vec<_> = options.map(|option| (option.name, option.kind())).collect();
+        errors.extend(config.check_options(name, &declared));
     }
 
     errors.extend(lints::CATALOGUE.iter().flat_map(|lint| check_values(config, lint)));
@@ -51,7 +49,7 @@ pub fn check_options(config: &Config) -> Vec<ConfigError> {
 /// Reports the options of `lint` whose value has the right type, but is not valid.
 fn check_values(config: &Config, lint: &Declaration) -> Vec<ConfigError> {
     let mut errors = Vec::new();
-    let settings = config.all_lints().filter(|setting| current(&setting.name.value) == lint.name);
+    let settings = config.all_lints().filter(|setting| is_for_lint(setting, lint));
     for option in settings.flat_map(|setting| &setting.options) {
         if let Some(entry) = find_entry(lint, &option.name.value)
             && let Some(message) = invalid_value_message(entry, &option.value.value)
@@ -85,6 +83,16 @@ fn invalid_value_message(entry: &OptionEntry, value: &OptionValue) -> Option<Str
         }
         _ => None,
     }
+}
+
+/// Checks whether a setting has the current or a former name of `lint`.
+fn is_for_lint(setting: &LintSetting, lint: &Declaration) -> bool {
+    renamed::current(&setting.name.value) == lint.name
+}
+
+/// Returns the declaration of the option `name` of `lint`.
+fn find_entry<'a>(lint: &'a Declaration, name: &str) -> Option<&'a OptionEntry> {
+    lint.options.iter().find(|entry| entry.name == name)
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
 //! The lints that `--select` and `--ignore` choose.
 
+use super::level::ALL_LINTS;
 use super::{Declaration, Group, Level, LevelError, Levels, LintSet};
 use crate::lint_files::custom::CustomLint;
 use crate::lints;
@@ -7,7 +8,8 @@ use crate::lints;
 /// The lints to run. The default is all.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Selection {
-    run: LintSet,
+    /// The built-in lints that run.
+    lints: LintSet,
     /// Whether `--select` was given.
     is_explicit: bool,
     /// Whether custom lints run only when `--select` names them.
@@ -16,7 +18,7 @@ pub struct Selection {
 
 impl Selection {
     /// Selects the lints in `select`, or all if it is empty, except for those in `ignore`. A name
-    /// is that of a lint, a group, or `all`.
+    /// refers to a lint, a group, or `all`.
     ///
     /// Lints with a fixed level are always run. Without them, a file with syntax errors would seem
     /// to have no problems.
@@ -37,11 +39,11 @@ impl Selection {
         let is_explicit = !select.is_empty();
         let mut selection = Self { is_explicit, excludes_custom: is_explicit, ..Self::default() };
         if is_explicit {
-            selection.run = LintSet::matching(|lint| lint.fixed_level);
+            selection.lints = LintSet::matching(|lint| lint.fixed_level);
         }
 
         for name in select {
-            selection.set(name, true);
+            selection.select(name);
         }
 
         for name in ignore {
@@ -50,42 +52,41 @@ impl Selection {
             {
                 return Err(LevelError::Fixed(lint.name));
             }
-            selection.set(name, false);
+            selection.ignore(name);
         }
         Ok(selection)
     }
 
-    /// Checks whether a name is that of a built-in lint, a group, or `all`.
-    pub(crate) fn is_known(name: &str) -> bool {
-        ["all", CustomLint::GROUP].contains(&name)
-            || Group::from_name(name).is_some()
-            || Declaration::named(name).is_some()
+    fn select(&mut self, name: &str) {
+        self.lints = self.lints.or(optional_lints_named(name));
+        if refers_to_custom_lints(name) {
+            self.excludes_custom = false;
+        }
     }
 
-    /// Sets whether the lints that `name` refers to are run, except for those with a fixed level.
-    fn set(&mut self, name: &str, run: bool) {
-        if ["all", CustomLint::GROUP].contains(&name) {
-            self.excludes_custom = !run;
+    fn ignore(&mut self, name: &str) {
+        self.lints = self.lints.without(optional_lints_named(name));
+        if refers_to_custom_lints(name) {
+            self.excludes_custom = true;
         }
+    }
 
-        let group = Group::from_name(name);
-        let before = self.run;
-        self.run = LintSet::matching(|lint| {
-            let is_named =
-                name == "all" || lints::renamed::refers_to(name, lint) || Some(lint.group) == group;
-            if is_named && !lint.fixed_level { run } else { before.has(lint.name) }
-        });
+    /// Checks whether a name refers to a built-in lint, a group, or `all`.
+    pub(crate) fn is_known(name: &str) -> bool {
+        refers_to_custom_lints(name)
+            || Group::from_name(name).is_some()
+            || Declaration::named(name).is_some()
     }
 
     /// Returns every name that can be selected or ignored.
     pub fn known_names() -> impl Iterator<Item = &'static str> {
         let lints = lints::CATALOGUE.iter().map(|lint| lint.name);
-        lints.chain(Group::ALL.map(Group::name)).chain(["all"])
+        lints.chain(Group::ALL.map(Group::name)).chain([ALL_LINTS])
     }
 
     /// Returns the lints that are run.
     pub(crate) const fn lints(&self) -> LintSet {
-        self.run
+        self.lints
     }
 
     /// Checks whether custom lints run even if `--select` does not have their names.
@@ -106,13 +107,28 @@ impl Selection {
         }
 
         for lint in lints::CATALOGUE {
-            if self.run.has(lint.name) && levels.level(lint.name) == Level::Allow {
+            if self.lints.has(lint.name) && !levels.is_enabled(lint.name) {
                 // This cannot fail: the lint exists, and lints with a fixed level are never at
                 // allow.
                 let _ = levels.set(lint.name, Level::Warn);
             }
         }
     }
+}
+
+/// Returns the built-in lints that `name` refers to, except for the lints with a fixed level.
+fn optional_lints_named(name: &str) -> LintSet {
+    let group = Group::from_name(name);
+    LintSet::matching(|lint| {
+        let is_named =
+            name == ALL_LINTS || lints::renamed::refers_to(name, lint) || Some(lint.group) == group;
+        is_named && !lint.fixed_level
+    })
+}
+
+/// Checks whether `name` includes all custom lints.
+fn refers_to_custom_lints(name: &str) -> bool {
+    name == ALL_LINTS || name == CustomLint::GROUP
 }
 
 #[cfg(test)]

@@ -29,8 +29,10 @@ impl LintSet {
     /// Returns the set of lints for which `is_wanted` returns `true`.
     pub(crate) fn matching(is_wanted: impl Fn(&Declaration) -> bool) -> Self {
         let mut set = Self::NONE;
-        for (at, lint) in CATALOGUE.iter().enumerate() {
-            set.0[at / WORD_BITS] |= u64::from(is_wanted(lint)) << (at % WORD_BITS);
+        for (position, lint) in CATALOGUE.iter().enumerate() {
+            if is_wanted(lint) {
+                set.0[position / WORD_BITS] |= 1 << (position % WORD_BITS);
+            }
         }
         set
     }
@@ -38,26 +40,37 @@ impl LintSet {
     /// Returns the union of both sets.
     #[must_use]
     pub const fn or(mut self, other: Self) -> Self {
-        let mut at = 0;
-        while at < WORDS {
-            self.0[at] |= other.0[at];
-            at += 1;
+        // A `const fn` cannot have a `for` loop.
+        let mut word = 0;
+        while word < WORDS {
+            self.0[word] |= other.0[word];
+            word += 1;
+        }
+        self
+    }
+
+    /// Returns the lints of the set that are not in `other`.
+    pub(super) fn without(mut self, other: Self) -> Self {
+        for (word, removed) in self.0.iter_mut().zip(other.0) {
+            *word &= !removed;
         }
         self
     }
 
     /// Returns the lints of the set, in the order of the catalogue.
     pub(crate) fn iter(self) -> impl Iterator<Item = &'static Declaration> {
-        (0..CATALOGUE.len()).filter(move |at| self.has_position(*at)).map(|at| CATALOGUE[at])
+        (0..CATALOGUE.len())
+            .filter(move |position| self.has_position(*position))
+            .map(|position| CATALOGUE[position])
     }
 
     /// Checks whether the lint with this name is in the set.
     pub(crate) fn has(self, name: &str) -> bool {
-        Declaration::position(name).is_some_and(|at| self.has_position(at))
+        Declaration::position(name).is_some_and(|position| self.has_position(position))
     }
 
-    const fn has_position(self, at: usize) -> bool {
-        (self.0[at / WORD_BITS] >> (at % WORD_BITS)) & 1 == 1
+    const fn has_position(self, position: usize) -> bool {
+        (self.0[position / WORD_BITS] >> (position % WORD_BITS)) & 1 == 1
     }
 
     /// Returns the passes that have to run for these lints.
@@ -70,9 +83,7 @@ impl LintSet {
             migrations: Vec::new(),
             custom_names: Vec::new(),
             built_in: Vec::new(),
-            is_for_all_languages: |name| {
-                Declaration::named(name).is_some_and(|lint| lint.languages == [Family::All])
-            },
+            is_for_all_languages: |name| Declaration::named(name).is_some_and(is_for_all_languages),
         };
 
         for lint in self.iter() {
@@ -85,17 +96,26 @@ impl LintSet {
                 pass_type: (pass as &dyn Any).type_id(),
             }));
 
-            // Of the lints for all languages, only these two get reports from more than the syntax.
-            let is_about_repeats =
-                [lints::duplicate_attribute::NAME, lints::duplicate_object_key::NAME]
-                    .contains(&lint.name);
-            if lint.reported_for.is_some() && (is_about_repeats || lint.languages != [Family::All])
-            {
+            if needs_built_in_checks(lint) {
                 passes.built_in.push(lint.languages);
             }
         }
         passes
     }
+}
+
+/// Checks whether the built-in checks of an analyzer can report a lint, so that they have to run for it.
+fn needs_built_in_checks(lint: &Declaration) -> bool {
+    // Of the lints for all languages, only these two get diagnostics from more than the syntax.
+    const ABOUT_DUPLICATES: [&str; 2] =
+        [lints::duplicate_attribute::NAME, lints::duplicate_object_key::NAME];
+
+    lint.reported_for.is_some()
+        && (ABOUT_DUPLICATES.contains(&lint.name) || !is_for_all_languages(lint))
+}
+
+fn is_for_all_languages(lint: &Declaration) -> bool {
+    lint.languages == [Family::All]
 }
 
 #[cfg(test)]

@@ -4,6 +4,7 @@
 use super::discover::{FileEntry, by_path};
 use foldhash::HashMap;
 use std::ffi::OsString;
+use std::mem;
 use std::path::PathBuf;
 
 /// A file under one of its paths.
@@ -19,7 +20,7 @@ pub(super) fn deduplicate(
     duplicates: &mut Vec<FileEntry>,
 ) -> Vec<FileEntry> {
     let mut by_canonical: HashMap<OsString, FileEntry> = HashMap::default();
-    for ResolvedFile { entry: file, canonical } in files {
+    for ResolvedFile { entry: mut file, canonical } in files {
         let Some(best) = by_canonical.get_mut(canonical.as_os_str()) else {
             by_canonical.insert(canonical.into(), file);
             continue;
@@ -30,8 +31,11 @@ pub(super) fn deduplicate(
         let named = file.named || best.named;
         let is_shared = best.is_shared || file.target.is_some() || best.target.is_some();
 
-        let worse = if has_better_path(&file, best) { std::mem::replace(best, file) } else { file };
-        duplicates.push(worse);
+        if has_better_path(&file, best) {
+            mem::swap(&mut file, best);
+        }
+        duplicates.push(file);
+
         best.argument = argument;
         best.named = named;
         best.is_shared = is_shared;
@@ -39,7 +43,7 @@ pub(super) fn deduplicate(
     by_canonical.into_values().collect()
 }
 
-/// Compares two paths of a file: one without symlinks is better, then the shorter, then the first.
+/// Compares two paths of a file: a path without symlinks is better, then the shorter, then the first in order.
 fn has_better_path(file: &FileEntry, other: &FileEntry) -> bool {
     let rank = |entry: &FileEntry| (entry.target.is_some(), entry.path.components().count());
     rank(file).cmp(&rank(other)).then_with(|| by_path(&file.path, &other.path)).is_lt()

@@ -57,6 +57,16 @@ pub enum ProblemKind {
     File(ReadError),
 }
 
+impl ProblemKind {
+    /// Classifies the `error` from following a symlink.
+    pub(super) fn of_broken_symlink(error: io::Error) -> Self {
+        match error.kind() {
+            io::ErrorKind::PermissionDenied => Self::Unreadable(error),
+            _ => Self::Dangling,
+        }
+    }
+}
+
 impl From<ReadError> for Problem {
     fn from(error: ReadError) -> Self {
         Self { path: error.path.clone(), kind: ProblemKind::File(error) }
@@ -71,7 +81,7 @@ impl Problem {
                 Some(message) => message.as_str(),
                 None => panic.downcast_ref::<&str>().copied().unwrap_or("unknown cause"),
             };
-            let error = io::Error::other(Panic(message.to_owned()));
+            let error = io::Error::other(PanicError(message.to_owned()));
             Self { path: path.to_owned(), kind: ProblemKind::Unreadable(error) }
         })
     }
@@ -89,13 +99,13 @@ impl Problem {
     /// Checks whether the cause is a bug in `rf`.
     pub(crate) fn is_panic(&self) -> bool {
         let ProblemKind::Unreadable(error) = &self.kind else { return false };
-        error.get_ref().is_some_and(<dyn std::error::Error + Send + Sync>::is::<Panic>)
+        error.get_ref().is_some_and(<dyn std::error::Error + Send + Sync>::is::<PanicError>)
     }
 
     /// Returns Rootform's diagnostic code, if the compiler reports this error too.
     pub fn code(&self) -> Option<&'static str> {
         match &self.kind {
-            _ if self.is_panic() => None,
+            ProblemKind::Unreadable(_) if self.is_panic() => None,
             ProblemKind::File(error) => Some(error.code()),
             ProblemKind::NotFound | ProblemKind::IgnoreFile(_) => None,
             ProblemKind::OutsideRoot { .. } => Some("SYMLINK_OUTSIDE_ROOT"),
@@ -152,15 +162,15 @@ impl std::error::Error for Problem {}
 
 /// The message of a panic.
 #[derive(Debug)]
-struct Panic(String);
+struct PanicError(String);
 
-impl fmt::Display for Panic {
+impl fmt::Display for PanicError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "internal error: {}; this is a bug in rf, please report it", self.0)
     }
 }
 
-impl std::error::Error for Panic {}
+impl std::error::Error for PanicError {}
 
 #[cfg(test)]
 mod tests {

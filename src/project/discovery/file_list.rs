@@ -7,11 +7,15 @@ use crate::db::{Request, Workspace};
 use crate::path::SharedPath;
 use crate::project::file::{File, Purpose, State};
 use foldhash::HashMap;
+use std::collections::hash_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Deref, DerefMut};
 use std::path::{Path, PathBuf};
 
-/// It dereferences to the files that were found, in the order of their paths, followed by those that were added.
+/// The files of a project, with the problems of the paths that could not be read.
+///
+/// It dereferences to the files that a search has found, in the order of their paths, followed by the files that were
+/// added later.
 #[derive(Default)]
 pub(crate) struct FileList {
     files: Vec<File>,
@@ -19,11 +23,11 @@ pub(crate) struct FileList {
     positions: HashMap<SharedPath, usize>,
     /// The indexes of the files that have to be checked.
     pub(crate) unchecked: Vec<usize>,
-    /// Whether all files were checked at some time. Until then, `broken` can lack some.
+    /// Whether all files were checked at some time. Until then, `broken` can be incomplete.
     pub(crate) were_checked: bool,
     /// The indexes of the files that were checked since an editor last asked.
     pub(crate) rechecked: BTreeSet<usize>,
-    /// The keys of the files with a syntax error, and of those that are encrypted.
+    /// The keys of the files with a syntax error, and of the encrypted files.
     pub(crate) broken: BTreeSet<PathBuf>,
     /// The requested files and directories that could not be read.
     pub(crate) problems: Vec<Problem>,
@@ -46,6 +50,7 @@ impl DerefMut for FileList {
 }
 
 impl FileList {
+    /// Returns the index of the file with this `key`.
     pub(crate) fn position(&self, key: &Path) -> Option<usize> {
         self.positions.get(key.as_os_str()).copied()
     }
@@ -59,7 +64,7 @@ impl FileList {
         self.files.reserve(count);
     }
 
-    /// Adds a file, unless one has its key.
+    /// Adds a file, unless its key is in the list already.
     pub(super) fn add(
         &mut self,
         key: &Path,
@@ -68,22 +73,24 @@ impl FileList {
         workspace: &mut Workspace,
     ) {
         let key = SharedPath::from(key);
-        let at = self.files.len();
-        if *self.positions.entry(key.clone()).or_insert(at) != at {
-            return;
-        }
+        let index = self.files.len();
+        match self.positions.entry(key.clone()) {
+            Entry::Occupied(_) => return,
+            Entry::Vacant(position) => position.insert(index),
+        };
 
         if entry.named {
             workspace.set_exists(&key, true);
         }
-        workspace
-            .set_request(&key, Some(Request { shown: entry.path.clone(), is_named: entry.named }));
+        let request = Request { shown: entry.path.clone(), is_named: entry.named };
+        workspace.set_request(&key, Some(request));
 
         let style = match entry.config.path {
             Some(_) => workspace.finder.loaded_for_file(&entry.path).style_for(&key),
             None => Style::default(),
         };
-        self.unchecked.push(at);
+
+        self.unchecked.push(index);
         self.files.push(File {
             entry,
             key,
@@ -93,6 +100,13 @@ impl FileList {
             rejected_fixes: BTreeMap::new(),
             obstacles: Vec::new(),
         });
+    }
+
+    /// Adds a problem, unless its path has a problem already.
+    pub(crate) fn add_problem_once(&mut self, problem: Problem) {
+        if self.problems.iter().all(|earlier| earlier.path != problem.path) {
+            self.problems.push(problem);
+        }
     }
 
     /// Removes all files, and returns them.
@@ -106,9 +120,9 @@ impl FileList {
         std::mem::take(&mut self.files)
     }
 
-    /// Stores the result of checking the file with the index `at`.
-    pub(crate) fn set_state(&mut self, at: usize, state: State) {
-        let file = &mut self.files[at];
+    /// Stores the result of checking the file with this `index`.
+    pub(crate) fn set_state(&mut self, index: usize, state: State) {
+        let file = &mut self.files[index];
         if state.is_broken() {
             self.broken.insert(file.key.to_path_buf());
         } else {

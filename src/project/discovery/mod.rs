@@ -10,6 +10,7 @@ pub mod error;
 mod file_list;
 mod ignore_files;
 pub(super) mod scope;
+mod search;
 mod unrelated;
 pub(super) mod walk;
 
@@ -38,6 +39,7 @@ impl Discovery<'_> {
     /// Replaces the files of the project with those that its paths refer to.
     pub(super) fn search_paths(&mut self) {
         self.scope.prepare(self.workspace);
+
         let (Discovered { files, mut problems, .. }, links) =
             self.scope.discover(&self.scope.paths, self.workspace);
         if self.scope.changed.is_some() {
@@ -77,53 +79,59 @@ impl Discovery<'_> {
         self.workspace.reserve(entries.len());
 
         let has_config_errors = !config_errors(self.workspace).is_empty();
-        let roots = self.scope.searched.iter();
+        let roots = &self.scope.searched;
         let roots_have_no_symlinks =
-            roots.clone().all(|root| self.workspace.finder.absolute(&root.given) == root.real);
-        let writable_roots: Vec<_> =
-            roots.filter_map(|root| root.given.canonicalize().ok()).collect();
+            roots.iter().all(|root| self.workspace.finder.absolute(&root.given) == root.real);
+        let writable_roots: Vec<PathBuf> =
+            roots.iter().filter_map(|root| root.given.canonicalize().ok()).collect();
 
         for entry in entries {
-            if (has_config_errors && entry.has_invalid_config(self.workspace))
-                || unrelated::is_foreign_json(&entry, self.scope, self.workspace)
-            {
+            if has_config_errors && entry.has_invalid_config(self.workspace) {
+                continue;
+            }
+            if unrelated::is_foreign_json(&entry, self.scope, self.workspace) {
                 continue;
             }
 
-            match &entry.target {
-                // In a list of changes, unrelated files are expected, so they are left out silently.
-                _ if entry.named && is_unrelated(&entry, self.scope, self.workspace) => {
-                    if !self.scope.is_list_of_changes() {
-                        self.add(entry, Purpose::Requested);
-                        self.skip_last_as_unrelated();
-                    }
-                }
-                _ if entry.named => self.add(entry, Purpose::Requested),
+            if entry.named {
+                self.add_argument(entry);
+            } else if let Some(target) = &entry.target {
                 // A symlink that leads out of all searched directories is checked, but not written.
-                Some(target) if !writable_roots.iter().any(|root| target.starts_with(root)) => {
-                    self.add(entry, Purpose::ReadOnly);
-                }
+                let is_writable = writable_roots.iter().any(|root| target.starts_with(root));
+                self.add(entry, if is_writable { Purpose::Requested } else { Purpose::ReadOnly });
+            } else if roots_have_no_symlinks {
                 // There is no symlink to resolve, so the absolute path is the key.
-                None if roots_have_no_symlinks => {
-                    let key = self.workspace.finder.absolute(&entry.path);
-                    self.files.add(&key, entry, Purpose::Requested, self.workspace);
-                }
-                _ => self.add(entry, Purpose::Requested),
+                let key = self.workspace.finder.absolute(&entry.path);
+                self.files.add(&key, entry, Purpose::Requested, self.workspace);
+            } else {
+                self.add(entry, Purpose::Requested);
             }
+        }
+    }
+
+    /// Adds a file that is itself one of the given paths. It is skipped if it has nothing to do with HCL.
+    fn add_argument(&mut self, entry: FileEntry) {
+        if !is_unrelated(&entry, self.scope, self.workspace) {
+            self.add(entry, Purpose::Requested);
+            return;
+        }
+
+        // In a list of changes, unrelated files are expected, so they are left out silently.
+        if !self.scope.is_list_of_changes() {
+            self.add(entry, Purpose::Requested);
+            self.skip_last_as_unrelated();
         }
     }
 
     /// Skips the file that was added last, which is not checked yet.
     pub(super) fn skip_last_as_unrelated(&mut self) {
-        let Some(at) = self.files.unchecked.pop() else { return };
-        if let Some(skip) = Skip::of(
-            &self.files[at],
-            SkipCause::Unrelated,
-            &Directives::default(),
-            self.scope,
-            self.workspace,
-        ) {
-            self.files[at].state = State::Skipped(skip);
+        let Some(index) = self.files.unchecked.pop() else { return };
+        let file = &mut self.files[index];
+
+        let directives = Directives::default();
+        let skip = Skip::of(file, SkipCause::Unrelated, &directives, self.scope, self.workspace);
+        if let Some(skip) = skip {
+            file.state = State::Skipped(skip);
         }
     }
 }
@@ -131,7 +139,8 @@ impl Discovery<'_> {
 impl FileEntry {
     /// Creates the entry of the file at `path`, as if it was given by name.
     pub(super) fn by_name(path: PathBuf, workspace: &Workspace) -> Self {
-        let (file_type, config) = (FileType::of(&path), workspace.finder.for_file(&path));
+        let file_type = FileType::of(&path);
+        let config = workspace.finder.for_file(&path);
         Self { path, file_type, config, argument: 0, named: true, target: None, is_shared: false }
     }
 

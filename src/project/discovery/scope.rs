@@ -3,14 +3,19 @@
 use super::discover::{self, Bounds, Discovered, FileEntry, LeavesOut, discover_with};
 use super::error::{Problem, ProblemKind};
 use crate::db::{EntryKind, Workspace, parent};
+use crate::languages::FileType;
 use crate::project::{Overrides, RunOptions};
 use crate::rootform::analyzer::is_confined;
+use foldhash::HashSet;
+use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
+/// The paths and the options of a run.
 pub(crate) struct Scope {
     /// The paths that the project was opened with.
     pub(crate) paths: Vec<PathBuf>,
     pub(crate) options: RunOptions,
+    /// The directories among the paths.
     pub(crate) searched: Vec<SearchedDirectory>,
     /// The keys of the changed files, if the paths are those of a change. This includes removed and excluded files.
     pub(crate) changed: Option<Vec<PathBuf>>,
@@ -24,6 +29,22 @@ pub(crate) struct SearchedDirectory {
     pub(crate) given: PathBuf,
     /// The absolute path without symlinks.
     pub(crate) real: PathBuf,
+}
+
+/// The subdirectories that a search enters.
+#[derive(Clone, Copy)]
+pub(super) enum Subdirectories<'a> {
+    All,
+    Only(&'a HashSet<&'a OsStr>),
+}
+
+impl Subdirectories<'_> {
+    fn contains(self, directory: &Path) -> bool {
+        match self {
+            Self::All => true,
+            Self::Only(directories) => directories.contains(directory.as_os_str()),
+        }
+    }
 }
 
 impl Scope {
@@ -43,6 +64,16 @@ impl Scope {
         self.changed.is_some() || self.options.overrides.force_exclude
     }
 
+    /// Returns the keys of the changed files. There are none unless the paths are those of a change.
+    pub(crate) fn changed_files(&self) -> &[PathBuf] {
+        self.changed.as_deref().unwrap_or_default()
+    }
+
+    /// Checks whether `path`, which is absolute and has no symlinks, is in one of the searched directories.
+    pub(crate) fn is_searched(&self, path: &Path) -> bool {
+        self.searched.iter().any(|directory| path.starts_with(&directory.real))
+    }
+
     fn paths_or_current(&self) -> Vec<&Path> {
         if self.paths.is_empty() {
             vec![Path::new(".")]
@@ -53,18 +84,22 @@ impl Scope {
 
     /// Sorts the paths into directories and changed files, before a search.
     pub(super) fn prepare(&mut self, workspace: &mut Workspace) {
-        let directories = self.paths_or_current().into_iter().filter(|path| path.is_dir());
-        let real = |path| workspace.files().real_path(&workspace.finder.absolute(path));
-        self.searched = directories
-            .map(|path| SearchedDirectory { given: path.to_owned(), real: real(path) })
-            .collect();
+        let mut searched = Vec::new();
+        for path in self.paths_or_current() {
+            if path.is_dir() {
+                let real = workspace.files().real_path(&workspace.finder.absolute(path));
+                searched.push(SearchedDirectory { given: path.to_owned(), real });
+            }
+        }
+        self.searched = searched;
+
         if !self.paths.is_empty() {
             workspace.named_directories =
                 self.searched.iter().map(|directory| directory.real.clone()).collect();
         }
         self.note_named_exclusions(workspace);
 
-        // The given paths are used, not the discovered files: an excluded file, such as a vendored one,
+        // The given paths are used, not the discovered files: an excluded file, such as vendored code,
         // counts as changed too.
         if let Some(changed) = &mut self.changed {
             *changed = self
@@ -76,13 +111,19 @@ impl Scope {
         }
     }
 
-    /// Records which of the paths are excluded. Whoever names one asks to see it, unlike a program that lists changes.
+    /// Records which of the paths are excluded. A user who names an excluded path asks to see it, unlike a program that
+    /// lists changes.
     pub(crate) fn note_named_exclusions(&self, workspace: &mut Workspace) {
-        if !self.is_list_of_changes() {
-            let keys = self.paths_or_current().into_iter().map(|path| workspace.key(path));
-            workspace.named_exclusions =
-                keys.filter(|key| workspace.finder.excludes(key)).collect();
+        if self.is_list_of_changes() {
+            return;
         }
+
+        workspace.named_exclusions = self
+            .paths_or_current()
+            .into_iter()
+            .map(|path| workspace.key(path))
+            .filter(|key| workspace.finder.excludes(key))
+            .collect();
     }
 
     /// Returns the files that `paths` refer to, and their further paths through symlinks.
@@ -91,49 +132,50 @@ impl Scope {
         paths: &[PathBuf],
         workspace: &Workspace,
     ) -> (Discovered, Vec<FileEntry>) {
-        self.discover_in(paths, &|_| true, workspace)
+        self.discover_in(paths, Subdirectories::All, workspace)
     }
 
-    /// Like [`Self::discover`], but only searches the subdirectories that `is_entered` accepts.
+    /// Like [`Self::discover`], but only searches the given `subdirectories`.
     pub(super) fn discover_in(
         &self,
         paths: &[PathBuf],
-        is_entered: &(dyn Fn(&Path) -> bool + Sync),
+        subdirectories: Subdirectories<'_>,
         workspace: &Workspace,
     ) -> (Discovered, Vec<FileEntry>) {
-        let files = workspace.files();
         let leaves_out = if self.options.overrides.no_ignore {
             LeavesOut::Excluded
         } else {
             LeavesOut::IgnoredAndExcluded
         };
 
-        // A symlink may lead out of the searched directory if its target is a file in the same repository.
-        // Rootform does not allow this for its sources.
-        let may_leave = |path: &Path, file_type| {
-            let path = workspace.finder.absolute(path);
-            let found = workspace.files().locate(parent(&path), &path);
-            !is_confined(file_type) && matches!(found, Some((_, EntryKind::File)))
+        let bounds = Bounds {
+            may_leave: &|path, file_type| may_follow_symlink(path, file_type, workspace),
+            is_entered: &|directory| subdirectories.contains(directory),
         };
-        let (mut found, links) = discover_with(
-            paths,
-            &self.search_options(leaves_out, workspace),
-            Bounds { may_leave: &may_leave, is_entered },
-        );
+        let (mut discovered, links) =
+            discover_with(paths, &self.search_options(leaves_out, workspace), bounds);
 
-        found.problems.retain(|problem| !problem.is_expected_in_checkout(workspace));
+        discovered.problems.retain(|problem| !problem.is_expected_in_checkout(workspace));
         if leaves_out == LeavesOut::IgnoredAndExcluded {
-            for SearchedDirectory { real, .. } in &self.searched {
-                if files.has_configured_excludes(real) && !files.is_skipped(real) {
-                    let is_ignored =
-                        |path: &Path| path.starts_with(real) && files.is_ignored(path, false);
-                    found
-                        .files
-                        .retain(|entry| entry.named || !is_ignored(&workspace.key(&entry.path)));
-                }
-            }
+            self.apply_configured_excludes(&mut discovered.files, workspace);
         }
-        (found, links)
+        (discovered, links)
+    }
+
+    /// Removes the files that the `core.excludesFile` of a repository ignores. A search does not read that file.
+    fn apply_configured_excludes(&self, entries: &mut Vec<FileEntry>, workspace: &Workspace) {
+        let files = workspace.files();
+
+        for SearchedDirectory { real: directory, .. } in &self.searched {
+            if !files.has_configured_excludes(directory) || files.is_skipped(directory) {
+                continue;
+            }
+
+            let is_directory = false;
+            let is_ignored =
+                |path: &Path| path.starts_with(directory) && files.is_ignored(path, is_directory);
+            entries.retain(|entry| entry.named || !is_ignored(&workspace.key(&entry.path)));
+        }
     }
 
     pub(crate) fn search_options<'w>(
@@ -144,6 +186,14 @@ impl Scope {
         let Overrides { threads, force_exclude, .. } = self.options.overrides;
         discover::Options { threads, leaves_out, force_exclude, finder: &workspace.finder }
     }
+}
+
+/// Checks whether a symlink may lead out of the searched directory: its target has to be a file in the same
+/// repository. Rootform does not allow this for its sources.
+fn may_follow_symlink(path: &Path, file_type: FileType, workspace: &Workspace) -> bool {
+    let path = workspace.finder.absolute(path);
+    let target = workspace.files().locate(parent(&path), &path);
+    !is_confined(file_type) && matches!(target, Some((_, EntryKind::File)))
 }
 
 impl Problem {

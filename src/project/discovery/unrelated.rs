@@ -5,6 +5,7 @@ use super::discover::FileEntry;
 use crate::db::{ParsedFile, Workspace};
 use crate::languages::{self, FileType, Semantics};
 use crate::project::analyzers;
+use crate::rootform::analyzer::may_be_source;
 use crate::schema::find::Subject;
 use crate::syntax::token::TokenKind;
 
@@ -26,7 +27,7 @@ pub(crate) fn is_unrelated(entry: &FileEntry, scope: &Scope, workspace: &Workspa
 
     let parsed = || workspace.files().get::<ParsedFile>(&workspace.key(path));
     if languages::has_unrelated_name(path) {
-        return !(entry.file_type.is_json && is_json_for_hcl(entry, &parsed(), workspace));
+        return !entry.file_type.is_json || !is_json_for_hcl(entry, &parsed(), workspace);
     }
 
     // The name does not show whether the file is HCL, so the content decides.
@@ -41,7 +42,7 @@ pub(super) fn is_foreign_json(entry: &FileEntry, scope: &Scope, workspace: &Work
     entry.file_type.is_json
         && entry.file_type.semantics() == Semantics::Rootform
         && (!entry.named || scope.is_list_of_changes())
-        && !crate::rootform::analyzer::may_be_source(&workspace.key(&entry.path), workspace.files())
+        && !may_be_source(&workspace.key(&entry.path), workspace.files())
 }
 
 /// Checks whether a file that is only named `*.json` has a schema or belongs to a unit.
@@ -60,20 +61,30 @@ fn is_json_for_hcl(entry: &FileEntry, parsed: &ParsedFile, workspace: &Workspace
 
 /// Checks whether a file is valid HCL, or starts like it and is not in the style of nginx.
 fn may_be_hcl(file: &ParsedFile) -> bool {
-    let tokens = file.native.iter().flat_map(|reader| &reader.tokens).map(|token| token.kind);
-    let first_line: Vec<TokenKind> = tokens
+    file.valid_document().is_some() || (starts_like_hcl(file) && !is_like_nginx(&file.text))
+}
+
+/// Checks whether the first line with code is like `name = …` or `name "label" {`.
+fn starts_like_hcl(file: &ParsedFile) -> bool {
+    let Some(native) = &file.native else { return false };
+
+    let first_line: Vec<TokenKind> = native
+        .tokens
+        .iter()
+        .map(|token| token.kind)
         .filter(|kind| !kind.is_comment())
         .skip_while(|kind| *kind == TokenKind::Newline)
         .take_while(|kind| *kind != TokenKind::Newline)
         .collect();
-    let starts_like_hcl = matches!(
+
+    matches!(
         first_line[..],
         [TokenKind::Identifier, TokenKind::Equal, ..]
             | [TokenKind::Identifier, .., TokenKind::OpenBrace]
-    );
+    )
+}
 
-    let lines_with_semicolon = file.text.lines().filter(|line| line.trim_end().ends_with(';'));
-    let is_like_nginx = lines_with_semicolon.count() > 1;
-
-    file.valid_document().is_some() || (starts_like_hcl && !is_like_nginx)
+/// Checks whether several lines end like `listen 80;`. A configuration of nginx has blocks as HCL does.
+fn is_like_nginx(text: &str) -> bool {
+    text.lines().filter(|line| line.trim_end().ends_with(';')).count() > 1
 }

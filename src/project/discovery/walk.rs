@@ -1,10 +1,10 @@
 //! Parallel search of directories for sources, with excluded files and symlinks. Named files,
-//! duplicates and sorting are handled by [`super::discover`].
+//! duplicates and sorting are handled by [`super::search`].
 
 use super::discover::{Bounds, LeavesOut, Options, selected_type};
 use super::error::{Problem, ProblemKind};
 use super::ignore_files::IgnoreFiles;
-use crate::config::Config;
+use crate::config::{Config, ConfigFinder};
 use crate::languages::FileType;
 use crate::path::file_name;
 use ignore::{DirEntry, ParallelVisitor, ParallelVisitorBuilder, WalkBuilder, WalkState};
@@ -17,7 +17,7 @@ use std::sync::{Arc, Mutex, PoisonError, RwLock};
 use std::{fs, io, mem};
 
 /// A directory to search.
-pub(super) struct Root {
+pub(super) struct SearchRoot {
     /// The path, as it is opened and shown: relative if it was given so, and without `.`
     /// components, except for the current directory.
     pub(super) path: PathBuf,
@@ -72,9 +72,10 @@ struct SymlinkedFile {
 }
 
 /// Searches all `roots`.
-pub(super) fn walk(roots: &[Root], options: &Options<'_>, bounds: Bounds<'_>) -> WalkResult {
+pub(super) fn walk(roots: &[SearchRoot], options: &Options<'_>, bounds: Bounds<'_>) -> WalkResult {
     let uses_ignore_files = options.leaves_out == LeavesOut::IgnoredAndExcluded;
     let ignore_files = IgnoreFiles::default();
+
     let mut walked_roots = roots
         .iter()
         .filter(|root| !uses_ignore_files || ignore_files.check_root(&root.path, &root.absolute));
@@ -101,7 +102,7 @@ pub(super) fn walk(roots: &[Root], options: &Options<'_>, bounds: Bounds<'_>) ->
 
     let root_indexes =
         roots.iter().enumerate().map(|(index, root)| (root.path.as_path(), index)).collect();
-    let shared = SharedState {
+    let shared = SharedWalkState {
         roots,
         root_indexes,
         options,
@@ -118,8 +119,8 @@ pub(super) fn walk(roots: &[Root], options: &Options<'_>, bounds: Bounds<'_>) ->
 }
 
 /// State that is shared by the threads of a search.
-struct SharedState<'a> {
-    roots: &'a [Root],
+struct SharedWalkState<'a> {
+    roots: &'a [SearchRoot],
     /// The indexes of the roots by their paths.
     root_indexes: HashMap<&'a Path, usize>,
     options: &'a Options<'a>,
@@ -132,28 +133,39 @@ struct SharedState<'a> {
     result: Mutex<WalkResult>,
 }
 
-impl<'s, 'a: 's> ParallelVisitorBuilder<'s> for &'s SharedState<'a> {
+impl<'s, 'a: 's> ParallelVisitorBuilder<'s> for &'s SharedWalkState<'a> {
     fn build(&mut self) -> Box<dyn ParallelVisitor + 's> {
-        Box::new(Visitor { shared: self, last_directory: None, result: WalkResult::default() })
+        Box::new(WalkThread { shared: self, last_directory: None, result: WalkResult::default() })
     }
 }
 
 /// One thread of a search.
-struct Visitor<'s, 'a> {
-    shared: &'s SharedState<'a>,
-    last_directory: Option<Directory>,
+struct WalkThread<'s, 'a> {
+    shared: &'s SharedWalkState<'a>,
+    last_directory: Option<VisitedDirectory>,
     result: WalkResult,
 }
 
 /// The directory of the last entry. Entries of one directory are usually consecutive.
-struct Directory {
+struct VisitedDirectory {
     path: PathBuf,
     /// Its path [for the globs](Config::for_globs) of the configuration.
     glob_path: PathBuf,
     config: Arc<Config>,
 }
 
-impl Directory {
+impl VisitedDirectory {
+    /// Finds the configuration for the directory of the entry at `path`, which is below `root`.
+    fn around(path: &Path, root: &SearchRoot, finder: &ConfigFinder) -> Self {
+        let parent = path.parent().unwrap_or(path);
+        let relative = parent.strip_prefix(&root.path).unwrap_or(Path::new(""));
+        let absolute = root.absolute.join(relative);
+
+        let config = finder.for_directory(&absolute);
+        let glob_path = config.for_globs(&absolute).to_owned();
+        Self { path: parent.to_owned(), glob_path, config }
+    }
+
     /// Checks whether this is the directory of the entry at `path`.
     ///
     /// Compares bytes, because comparing the components of paths would dominate the time of a
@@ -178,7 +190,7 @@ impl Directory {
 }
 
 /// Merges the result of a thread into the shared result when the thread is done.
-impl Drop for Visitor<'_, '_> {
+impl Drop for WalkThread<'_, '_> {
     fn drop(&mut self) {
         let mut merged = self.shared.result.lock().unwrap_or_else(PoisonError::into_inner);
         let from_thread = mem::take(&mut self.result);
@@ -189,7 +201,7 @@ impl Drop for Visitor<'_, '_> {
     }
 }
 
-impl ParallelVisitor for Visitor<'_, '_> {
+impl ParallelVisitor for WalkThread<'_, '_> {
     fn visit(&mut self, entry: Result<DirEntry, ignore::Error>) -> WalkState {
         match entry {
             Ok(entry) if entry.depth() == 0 => WalkState::Continue,
@@ -202,7 +214,7 @@ impl ParallelVisitor for Visitor<'_, '_> {
     }
 }
 
-impl Visitor<'_, '_> {
+impl WalkThread<'_, '_> {
     /// Records an entry if it is a source, and tells the walker to skip it if it is excluded.
     fn visit_entry(&mut self, entry: &DirEntry) -> WalkState {
         let Some(kind) = entry.file_type() else { return WalkState::Continue };
@@ -238,7 +250,9 @@ impl Visitor<'_, '_> {
         if let Some(file_type) = selected_type(path, &directory.config) {
             return Some(file_type);
         }
-        directory.includes(path.file_name()?).then(|| FileType::of(path))
+
+        let name = path.file_name()?;
+        if directory.includes(name) { Some(FileType::of(path)) } else { None }
     }
 
     /// Records a source, or why it is skipped.
@@ -341,13 +355,9 @@ impl Visitor<'_, '_> {
             None => 0,
         };
         let directory = self.directory_of(root, &path);
-        let excluded = path.file_name().is_some_and(|name| directory.excludes(name));
-        if !excluded && self.source_type(root, &path).is_some() {
-            let kind = match error.kind() {
-                io::ErrorKind::PermissionDenied => ProblemKind::Unreadable(error),
-                _ => ProblemKind::Dangling,
-            };
-            self.add_problem(&path, kind);
+        let is_excluded = path.file_name().is_some_and(|name| directory.excludes(name));
+        if !is_excluded && self.source_type(root, &path).is_some() {
+            self.add_problem(&path, ProblemKind::of_broken_symlink(error));
         }
     }
 
@@ -361,17 +371,13 @@ impl Visitor<'_, '_> {
     }
 
     /// Returns the directory of the entry at `path`, and caches it for the next entry.
-    fn directory_of(&mut self, root: usize, path: &Path) -> &Directory {
-        let cached = self.last_directory.take().filter(|directory| directory.is_parent_of(path));
-        let directory = cached.unwrap_or_else(|| {
-            let parent = path.parent().unwrap_or(path);
-            let root = &self.shared.roots[root];
-            let relative = parent.strip_prefix(&root.path).unwrap_or(Path::new(""));
-            let absolute = root.absolute.join(relative);
-            let config = self.shared.options.finder.for_directory(&absolute);
-            let glob_path = config.for_globs(&absolute).to_owned();
-            Directory { path: parent.to_owned(), glob_path, config }
-        });
+    fn directory_of(&mut self, root: usize, path: &Path) -> &VisitedDirectory {
+        let directory = match self.last_directory.take() {
+            Some(directory) if directory.is_parent_of(path) => directory,
+            _ => {
+                VisitedDirectory::around(path, &self.shared.roots[root], self.shared.options.finder)
+            }
+        };
         self.last_directory.insert(directory)
     }
 }

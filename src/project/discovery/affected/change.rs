@@ -15,7 +15,11 @@ use crate::terraform::reporter::ENOUGH_RELATED;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
-/// What `--affected` is given. It is an option of the run.
+/// The lints that can say that code does not fit the variables or outputs of a module.
+const INTERFACE_LINTS: [&str; 4] =
+    [dropped_attribute::NAME, missing_argument::NAME, unknown_argument::NAME, unknown_symbol::NAME];
+
+/// The change that `--affected` is given. It is an option of the run.
 pub(crate) struct Change {
     /// The absolute paths of the files and directories.
     paths: HashSet<PathBuf>,
@@ -26,16 +30,13 @@ pub(crate) struct Change {
 
 impl Change {
     pub(crate) fn new(paths: HashSet<PathBuf>, files: Files<'_>) -> Self {
-        // Without a variable file, the defaults apply, and no input is left that could point to it.
-        let changes_module = |path: &&PathBuf| match Role::of_file(path) {
-            Role::Values => !path.exists(),
-            role => role.is_configuration(),
-        };
-        let changed =
-            paths.iter().filter(changes_module).filter_map(|path| nearest_module(path, files));
-        let changed: HashSet<PathBuf> = changed.collect();
+        let changed_modules: HashSet<PathBuf> = paths
+            .iter()
+            .filter(|path| changes_its_module(path))
+            .filter_map(|path| nearest_module(path, files))
+            .collect();
 
-        let modules = changed
+        let modules = changed_modules
             .iter()
             .flat_map(|module| reachable(module, |called| callers(called, files)))
             .collect();
@@ -61,6 +62,15 @@ impl Change {
     }
 }
 
+/// Checks whether a change of the file at `path` counts as a change of the module around it.
+fn changes_its_module(path: &Path) -> bool {
+    match Role::of_file(path) {
+        // Without a variable file, the defaults apply, and no input is left that could point to the file.
+        Role::Values => !path.exists(),
+        role => role.is_configuration(),
+    }
+}
+
 /// Checks whether a diagnostic in an affected file is caused by one of the given files.
 pub(crate) fn is_due_to_change(
     diagnostic: &FullDiagnostic,
@@ -73,58 +83,77 @@ pub(crate) fn is_due_to_change(
         || is_about_changed_data(diagnostic, file, project)
 }
 
-/// Checks whether a diagnostic is a mistake in a unit that reads a changed data file. It is only a warning because it
-/// depends on the text of a file, and a value does not say from which file it comes.
-fn is_about_changed_data(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
-    let files = project.workspace.files();
-    let changed = project.scope.changed.iter().flatten().map(PathBuf::as_path);
-    let data = changed.filter(|path| may_be_read_as_data(path, files));
-    let data: Vec<&Path> = data.flat_map(|path| with_removed_directories(path, files)).collect();
-    diagnostic.mild && !data.is_empty() && files.readers::<CheckedFile>(&data).contains(&*file.key)
-}
-
 /// Checks whether a diagnostic refers to one of the given files, such as the input that it fails with.
 fn has_cause_in_change(diagnostic: &Diagnostic, project: &Project) -> bool {
-    let Project { workspace, scope, files, .. } = project;
-    let related = diagnostic.related.iter().filter_map(|related| related.file.as_ref());
+    let workspace = &project.workspace;
 
-    related.flat_map(|file| workspace.files().aliases(&workspace.key(&file.path))).any(|path| {
-        scope.changed.iter().flatten().any(|changed| *changed == path)
-            || project.position(&path).is_some_and(|at| files[at].is_requested())
-    })
+    diagnostic
+        .related
+        .iter()
+        .filter_map(|related| related.file.as_ref())
+        .flat_map(|file| workspace.files().aliases(&workspace.key(&file.path)))
+        .any(|path| is_given(&path, project))
 }
 
-/// Checks whether the change may compute a value behind a diagnostic. The report marks `tier = local.tier` in a
-/// `module` block, but not the local value behind that.
+/// Checks whether the file at `path` is changed or requested.
+fn is_given(path: &Path, project: &Project) -> bool {
+    project.scope.changed_files().iter().any(|changed| changed == path)
+        || project.position(path).is_some_and(|index| project.files[index].is_requested())
+}
+
+/// Checks whether the change may compute a value behind a diagnostic. The diagnostic marks `tier = local.tier` in a
+/// `module` block, but not the definition of that local value.
 fn has_input_from_change(diagnostic: &FullDiagnostic, file: &File, project: &Project) -> bool {
     let files = project.workspace.files();
+    let has_changed_inputs = |path: &Path| files.engine().has_changed_inputs(path, files);
 
-    // A mistake that only some inputs reach also depends on its own module. And a report with many places may have
-    // left out those of the change.
+    if diagnostic.input_files().iter().any(|path| has_changed_inputs(path)) {
+        return true;
+    }
+
+    // A mistake that only some inputs reach also depends on its own module. And a diagnostic with many places may have
+    // left out the places in the change.
     let may_lack_places = diagnostic.related.len() >= ENOUGH_RELATED;
-    let is_changed = |path: &Path| files.engine().has_changed_inputs(path, files);
-    diagnostic.input_files().iter().any(|path| is_changed(path))
-        || (diagnostic.mild && (may_lack_places || is_changed(&file.key)))
+    diagnostic.mild && (may_lack_places || has_changed_inputs(&file.key))
 }
 
 /// Checks whether a diagnostic says that code does not fit the variables or outputs of a module, and `file` uses a
 /// module with a given file. A removed variable has no place that the diagnostic could refer to.
 fn is_about_changed_module(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
-    let lints = [
-        dropped_attribute::NAME,
-        missing_argument::NAME,
-        unknown_argument::NAME,
-        unknown_symbol::NAME,
-    ];
-    let files = project.workspace.files();
     let is_about_call =
-        lints.contains(&diagnostic.lint) || file.entry.file_type == FileType::MARKDOWN;
-    let Some(unit) = file.unit().filter(|_| is_about_call) else { return false };
+        INTERFACE_LINTS.contains(&diagnostic.lint) || file.entry.file_type == FileType::MARKDOWN;
+    if !is_about_call {
+        return false;
+    }
+
+    let files = project.workspace.files();
+    let Some(unit) = file.unit() else { return false };
     let Some(analyzer) = analyzers::of(&file.key, files) else { return false };
 
-    let used = analyzer.edges(unit, files);
+    let edges = analyzer.edges(unit, files);
     project
         .files
         .requested()
-        .any(|other| used.iter().any(|edge| edge.to != unit && edge.to == parent(&other.key)))
+        .map(|requested| parent(&requested.key))
+        .filter(|directory| *directory != unit)
+        .any(|directory| edges.iter().any(|edge| edge.to == directory))
+}
+
+/// Checks whether a diagnostic is a mistake in a unit that reads a changed data file. It is only a warning because it
+/// depends on the text of a file, and a value does not say from which file it comes.
+fn is_about_changed_data(diagnostic: &Diagnostic, file: &File, project: &Project) -> bool {
+    if !diagnostic.mild {
+        return false;
+    }
+
+    let files = project.workspace.files();
+    let changed_data: Vec<&Path> = project
+        .scope
+        .changed_files()
+        .iter()
+        .filter(|path| may_be_read_as_data(path, files))
+        .flat_map(|path| with_removed_directories(path, files))
+        .collect();
+
+    !changed_data.is_empty() && files.readers::<CheckedFile>(&changed_data).contains(&*file.key)
 }

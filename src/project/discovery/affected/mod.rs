@@ -8,8 +8,8 @@ mod settings;
 pub(crate) use change::{Change, is_due_to_change};
 
 use super::Discovery;
-use super::discover::Discovered;
 use super::error::Problem;
+use super::scope::Subdirectories;
 use super::unrelated::is_foreign_json;
 use crate::analysis::Analyzer;
 use crate::db::{Files, ParsedFile, parent};
@@ -25,6 +25,14 @@ use std::collections::BTreeSet;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
+/// The result of searching the repositories for affected files.
+struct AffectedFiles {
+    /// The paths of the files that are neither ignored nor excluded, as they are shown.
+    shown_paths: Vec<PathBuf>,
+    /// The problems of the search, with absolute paths.
+    problems: Vec<Problem>,
+}
+
 impl Discovery<'_> {
     /// Adds the files that the requested files can break, so that their errors are reported too: the other
     /// files of the same units, the files of dependent units, and the files that changed settings govern.
@@ -37,21 +45,21 @@ impl Discovery<'_> {
         let mut affected = self.affected_paths();
         affected.extend(broken_links.iter().cloned());
 
-        // A file keeps the purpose with which it is added first, and these files report more.
+        // A file keeps the purpose with which it is added first, and governed files report more.
         self.add_governed_files();
         if affected.is_empty() {
             return;
         }
 
-        let (found, problems) = self.unless_ignored(&affected);
-        for path in found {
+        let AffectedFiles { shown_paths, problems } = self.search_for(&affected);
+        for path in shown_paths {
             self.add_found(path, Purpose::Affected(Effect::Dependent));
         }
+
         for Problem { path, kind } in problems {
-            let shown = self.workspace.files().shown(&path).to_owned();
-            let is_known = self.files.problems.iter().any(|known| known.path == shown);
-            if broken_links.contains(&path) && !is_known {
-                self.files.problems.push(Problem { path: shown, kind });
+            if broken_links.contains(&path) {
+                let path = self.workspace.files().shown(&path).to_owned();
+                self.files.add_problem_once(Problem { path, kind });
             }
         }
     }
@@ -59,8 +67,7 @@ impl Discovery<'_> {
     /// Adds the files that a changed configuration, baseline or ignore file applies to.
     fn add_governed_files(&mut self) {
         let files = self.workspace.files();
-        let settings =
-            ChangedSettings::among(self.scope.changed.as_deref().unwrap_or_default(), files);
+        let settings = ChangedSettings::among(self.scope.changed_files(), files);
         let repositories = settings.repositories(files);
         if repositories.is_empty() {
             return;
@@ -85,7 +92,7 @@ impl Discovery<'_> {
     fn broken_links(&self) -> Vec<PathBuf> {
         let files = self.workspace.files();
         let mut removed: Vec<PathBuf> =
-            self.scope.changed.iter().flatten().filter(|path| !path.exists()).cloned().collect();
+            self.scope.changed_files().iter().filter(|path| !path.exists()).cloned().collect();
 
         let roots: BTreeSet<_> =
             removed.iter().map(|path| files.repository(parent(path))).collect();
@@ -110,48 +117,49 @@ impl Discovery<'_> {
             self.files.problems.iter().map(|problem| self.workspace.key(&problem.path)).collect();
 
         let mut changed: Vec<&Path> = self.files.iter().map(|file| &*file.key).collect();
-        changed
-            .extend(self.scope.changed.iter().flatten().chain(&unreadable).map(PathBuf::as_path));
-        affected(&changed, self.workspace.files())
+        changed.extend(self.scope.changed_files().iter().map(PathBuf::as_path));
+        changed.extend(unreadable.iter().map(PathBuf::as_path));
+        files_affected_by(&changed, self.workspace.files())
     }
 
-    /// Returns those of the `paths` that a search of their repository finds, as they are shown. So ignore files
-    /// and `exclude` apply. Also returns the problems of that search.
-    fn unless_ignored(&self, paths: &BTreeSet<PathBuf>) -> (Vec<PathBuf>, Vec<Problem>) {
+    /// Searches the repositories for the files at `paths`, so that ignore files and `exclude` apply to them.
+    fn search_for(&self, paths: &BTreeSet<PathBuf>) -> AffectedFiles {
         let files = self.workspace.files();
         let mut roots: Vec<_> = paths.iter().map(|path| files.repository(parent(path))).collect();
         roots.dedup();
 
         // Only the directories that lead to the paths are searched.
-        let on_the_way: HashSet<&OsStr> =
+        let ancestors: HashSet<&OsStr> =
             paths.iter().flat_map(|path| path.ancestors()).map(Path::as_os_str).collect();
-        let (Discovered { files: entries, problems, .. }, links) = self.scope.discover_in(
-            &roots,
-            &|directory| on_the_way.contains(directory.as_os_str()),
-            self.workspace,
-        );
-        let discovered: HashSet<_> =
-            entries.into_iter().chain(links).map(|entry| entry.path).collect();
+        let (discovered, links) =
+            self.scope.discover_in(&roots, Subdirectories::Only(&ancestors), self.workspace);
+        let discovered_paths: HashSet<PathBuf> =
+            discovered.files.into_iter().chain(links).map(|entry| entry.path).collect();
 
-        // A search never finds attachments, such as `.terraform.lock.hcl`, so only `exclude` applies to them.
-        let is_attachment = |path: &Path| {
-            analyzers::of(path, files).is_some_and(|analyzer| analyzer.is_attachment(path))
-        };
-        let found = paths.iter().filter(|path| {
-            discovered.contains(*path) || (is_attachment(path) && !files.is_excluded(path))
-        });
-        (found.map(|path| files.shown(path).to_owned()).collect(), problems)
+        let shown_paths = paths
+            .iter()
+            .filter(|path| discovered_paths.contains(*path) || is_included_attachment(path, files))
+            .map(|path| files.shown(path).to_owned())
+            .collect();
+        AffectedFiles { shown_paths, problems: discovered.problems }
     }
+}
+
+/// Checks for an attachment, such as `.terraform.lock.hcl`, that is not excluded. A search never finds attachments, so
+/// only `exclude` applies to them.
+fn is_included_attachment(path: &Path, files: Files<'_>) -> bool {
+    analyzers::of(path, files).is_some_and(|analyzer| analyzer.is_attachment(path))
+        && !files.is_excluded(path)
 }
 
 /// Returns the members of all units that the `changed` files can break:
 ///
 /// - the units that contain or read a changed file,
-/// - the units that depend on those, directly or indirectly, such as the callers of a changed module,
+/// - the units that depend on such a unit, directly or indirectly, such as the callers of a changed module,
 /// - the units that get their inputs from a changed unit, such as the modules that it calls,
 /// - the units that get the outputs of a changed unit as inputs, such as other modules of its callers,
 /// - the configurations that a changed Terragrunt unit includes or reads.
-fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
+fn files_affected_by(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
     let graph = Dependents::new(changed, files);
 
     let mut units = graph.affected_by(changed, files);
@@ -160,45 +168,52 @@ fn affected(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
     units.extend(graph.transitive_dependents(graph.readers_of_all(changed, files)));
 
     let members = units.into_iter().flat_map(|unit| unit.members.iter().cloned());
-    let users = changed.iter().flat_map(|path| users_of_schema(path, files));
-    members.chain(users).chain(with_examples_of(changed, files)).collect()
+    let schema_users = changed.iter().flat_map(|path| users_of_schema(path, files));
+    members.chain(schema_users).chain(documents_with_examples(changed, files)).collect()
 }
 
 /// Returns the Markdown files with an example of a module that has one of the `changed` files.
-fn with_examples_of(changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> {
-    let Some(first) = changed.iter().find(|path| files.config(path).settings.include.has_markdown)
-    else {
+fn documents_with_examples(changed: &[&Path], files: Files<'_>) -> Vec<PathBuf> {
+    let includes_markdown = |path: &Path| files.config(path).settings.include.has_markdown;
+    let Some(changed_file) = changed.iter().find(|path| includes_markdown(path)) else {
         return Vec::new();
     };
+    let is_changed_module = |module: &Path| changed.iter().any(|path| parent(path) == module);
 
-    let paths =
-        files.entries_below(&files.repository(parent(first))).into_iter().map(|(path, _)| path);
-    let has_example = |path: &PathBuf| {
-        FileType::of(path) == FileType::MARKDOWN
-            && ExampleCalls
-                .edges(path, files)
-                .iter()
-                .any(|edge| changed.iter().any(|file| parent(file) == edge.to))
-    };
-    paths.filter(has_example).collect()
+    let mut documents = Vec::new();
+    for (path, _) in files.entries_below(&files.repository(parent(changed_file))) {
+        if FileType::of(&path) == FileType::MARKDOWN
+            && ExampleCalls.edges(&path, files).iter().any(|edge| is_changed_module(&edge.to))
+        {
+            documents.push(path);
+        }
+    }
+    documents
 }
 
-/// Returns the files that are validated against the file at `path`, if that is a schema.
+/// Returns the files that are validated against the file at `path`, if that file is a schema.
 fn users_of_schema(path: &Path, files: Files<'_>) -> Vec<PathBuf> {
     if FileType::of(path).semantics() != Semantics::Schema {
         return Vec::new();
     }
 
-    let uses_schema = |user: &&PathBuf| {
-        let (file, config) = (files.get::<ParsedFile>(user), files.config(user));
-        let subject = Subject {
-            schemas: files.schemas(),
-            path: files.shown(user),
-            file_type: file.file_type,
-            config: &config,
-        };
-        file.valid_document().is_some_and(|document| subject.uses(document, path))
+    files
+        .tree(parent(path))
+        .files()
+        .filter(|entry| uses_schema(&entry.path, path, files))
+        .map(|entry| entry.path.clone())
+        .collect()
+}
+
+/// Checks whether the file at `path` is validated against the file at `schema`.
+fn uses_schema(path: &Path, schema: &Path, files: Files<'_>) -> bool {
+    let file = files.get::<ParsedFile>(path);
+    let config = files.config(path);
+    let subject = Subject {
+        schemas: files.schemas(),
+        path: files.shown(path),
+        file_type: file.file_type,
+        config: &config,
     };
-    let tree = files.tree(parent(path));
-    tree.files().map(|entry| &entry.path).filter(uses_schema).cloned().collect()
+    file.valid_document().is_some_and(|document| subject.uses(document, schema))
 }

@@ -18,6 +18,7 @@ pub(super) struct ChangedSettings<'a> {
 }
 
 impl<'a> ChangedSettings<'a> {
+    /// Selects the settings among the `changed` files.
     pub(super) fn among(changed: &'a [PathBuf], files: Files<'_>) -> Self {
         let mut settings = Self::default();
         for path in changed {
@@ -65,15 +66,20 @@ fn is_read_by_configuration(path: &Path, files: Files<'_>) -> bool {
 
     let repository = files.repository(parent(path));
     let entries = files.entries_below(&repository);
-    let configurations = entries.iter().filter(|(entry, _)| entry.ends_with(config::FILE_NAME));
+    let configured_directories = entries
+        .iter()
+        .filter(|(entry, _)| entry.ends_with(config::FILE_NAME))
+        .map(|(entry, _)| parent(entry));
 
-    // With `--config`, each directory has the given configuration.
-    let mut directories = configurations.map(|(entry, _)| parent(entry)).chain([&*repository]);
-    directories.any(|directory| is_made_from(&files.config_in(directory), path, files))
+    // The root is tried too, since with `--config` each directory has the given configuration.
+    configured_directories
+        .chain([&*repository])
+        .any(|directory| is_made_from(&files.config_in(directory), path, files))
 }
 
+/// Checks whether the file at `path` is the configuration `config`, or is read for it.
 fn is_made_from(config: &LoadedConfig, path: &Path, files: Files<'_>) -> bool {
-    config.path.as_ref().is_some_and(|own| files.absolute(own) == path)
+    config.path.as_ref().is_some_and(|config_path| files.absolute(config_path) == path)
         || config.inputs.iter().any(|input| input == path)
 }
 

@@ -5,20 +5,22 @@
 
 pub(super) mod results;
 mod schedule;
+mod single_file;
 
 use super::discovery::discover::{LeavesOut, discover};
+use super::discovery::walk::without_leading_dot;
 use super::file::{Effect, Purpose, State};
 use super::{Problem, Project};
 use crate::analysis::UnitReport;
 use crate::db::{Storage, Text};
 use crate::rootform::root::Root;
 use results::CheckedFile;
-use schedule::{Outcome, Scheduler};
+use schedule::{FileOutcome, Scheduler};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Number of files whose check a user of an editor does not notice.
-const STEP: usize = 128;
+const FILES_PER_STEP: usize = 128;
 
 impl Project {
     /// Adds the files that the requested files can break, so that their errors are reported too.
@@ -41,7 +43,7 @@ impl Project {
 
     /// Like [`Self::check`], for the next few files. Returns whether none is left.
     pub(crate) fn check_step(&mut self) -> bool {
-        self.check_at_most(STEP)
+        self.check_at_most(FILES_PER_STEP)
     }
 
     fn check_at_most(&mut self, mut count: usize) -> bool {
@@ -65,18 +67,18 @@ impl Project {
         is_done
     }
 
-    /// Like [`Self::check`], but may leave out all files except that at `path`.
+    /// Like [`Self::check`], but may leave out all files except the file at `path`.
     pub(crate) fn check_file(&mut self, path: &Path) {
         // Unused suppressions are only known after the first check of all files. In a small project, that is quick.
-        if !self.files.were_checked && self.files.unchecked.len() <= STEP {
+        if !self.files.were_checked && self.files.unchecked.len() <= FILES_PER_STEP {
             return self.check();
         }
 
         self.mark_outdated_files();
-        let wanted = self.position(path);
-        let found: Vec<usize> =
-            self.files.unchecked.extract_if(.., |at| Some(*at) == wanted).collect();
-        self.check_indexes(&found);
+        let Some(wanted) = self.position(path) else { return };
+        let indexes: Vec<usize> =
+            self.files.unchecked.extract_if(.., |index| *index == wanted).collect();
+        self.check_indexes(&indexes);
     }
 
     fn check_indexes(&mut self, indexes: &[usize]) {
@@ -93,18 +95,17 @@ impl Project {
     }
 
     /// Stores the results of a check. Returns the reports of their units, without consecutive duplicates.
-    fn store_outcomes(&mut self, outcomes: Vec<Outcome>) -> Vec<Arc<UnitReport>> {
+    fn store_outcomes(&mut self, outcomes: Vec<FileOutcome>) -> Vec<Arc<UnitReport>> {
         let mut reports: Vec<Arc<UnitReport>> = Vec::new();
-        for Outcome { file: at, state, problem } in outcomes {
-            self.files.set_state(at, state);
-            // An upgrade checks each file several times.
-            let is_new = |problem: &Problem| {
-                self.files.problems.iter().all(|known| known.path != problem.path)
-            };
-            let problem = problem.map(|problem| *problem).filter(is_new);
-            self.files.problems.extend(problem);
+        for FileOutcome { file: index, state, problem } in outcomes {
+            self.files.set_state(index, state);
 
-            if let Some(checked) = self.files[at].checked()
+            // An upgrade checks each file several times, so the problem may be known already.
+            if let Some(problem) = problem {
+                self.files.add_problem_once(*problem);
+            }
+
+            if let Some(checked) = self.files[index].checked()
                 && let Some(report) = &checked.unit
                 && reports.last().is_none_or(|last| !Arc::ptr_eq(last, report))
             {
@@ -117,11 +118,11 @@ impl Project {
     /// Marks the files whose results are outdated.
     pub(crate) fn mark_outdated_files(&mut self) {
         for key in self.workspace.apply_changes::<CheckedFile>() {
-            if let Some(at) = self.files.position(&key)
-                && !matches!(self.files[at].state, State::Unchecked)
+            if let Some(index) = self.files.position(&key)
+                && !matches!(self.files[index].state, State::Unchecked)
             {
-                self.files[at].state = State::Unchecked;
-                self.files.unchecked.push(at);
+                self.files[index].state = State::Unchecked;
+                self.files.unchecked.push(index);
             }
         }
     }
@@ -134,22 +135,21 @@ impl Project {
                 continue;
             }
 
-            let searched = self.scope.searched.iter().find_map(|directory| {
-                let relative = path.strip_prefix(&directory.real).ok()?;
-                Some(directory.given.join(relative))
-            });
-            let (shown_path, purpose) = match searched {
-                Some(as_given) => {
-                    (super::discovery::walk::without_leading_dot(&as_given), Purpose::Requested)
-                }
-                None if self.scope.changed.is_some() => (
-                    self.workspace.files().shown(path).to_owned(),
-                    Purpose::Affected(Effect::Dependent),
-                ),
-                None => continue,
-            };
-            self.discovery().add_found(shown_path, purpose);
+            if let Some(as_given) = self.path_in_searched_directory(path) {
+                self.discovery().add_found(as_given, Purpose::Requested);
+            } else if self.scope.changed.is_some() {
+                let shown_path = self.workspace.files().shown(path).to_owned();
+                self.discovery().add_found(shown_path, Purpose::Affected(Effect::Dependent));
+            }
         }
+    }
+
+    /// Returns the absolute `path` as a search would show it, if it is in a searched directory.
+    fn path_in_searched_directory(&self, path: &Path) -> Option<PathBuf> {
+        self.scope.searched.iter().find_map(|directory| {
+            let relative = path.strip_prefix(&directory.real).ok()?;
+            Some(without_leading_dot(&directory.given.join(relative)))
+        })
     }
 
     /// Records why files that a unit needs could not be read.
@@ -159,9 +159,12 @@ impl Project {
         }
 
         for path in &report.unread {
-            let mut known = self.files.problems.iter().chain(&self.files.root_problems);
-            if !known.any(|problem| self.is_about(problem, path))
-                && let Some(problem) = self.find_read_problem(path, &report.unit)
+            let mut known_problems = self.files.problems.iter().chain(&self.files.root_problems);
+            if known_problems.any(|problem| self.is_about(problem, path)) {
+                continue;
+            }
+
+            if let Some(problem) = self.find_read_problem(path, &report.unit)
                 && !problem.is_expected_in_checkout(&self.workspace)
             {
                 self.files.root_problems.push(problem);
@@ -180,9 +183,8 @@ impl Project {
         // A search finds broken symlinks, unreadable directories and files that are not regular.
         let start = if path.starts_with(unit) { unit } else { path };
         let start = Path::new(".").join(files.shown(start));
-        let problems =
-            discover(&[start], &self.scope.search_options(LeavesOut::Nothing, &self.workspace))
-                .problems;
+        let options = self.scope.search_options(LeavesOut::Nothing, &self.workspace);
+        let problems = discover(&[start], &options).problems;
         if let Some(problem) = problems.into_iter().find(|problem| self.is_about(problem, path)) {
             return Some(problem);
         }

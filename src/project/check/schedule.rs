@@ -14,7 +14,6 @@ use crate::sort;
 use crate::terraform;
 use foldhash::HashMap;
 use std::any::Any;
-use std::mem;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -24,7 +23,7 @@ use std::sync::{Mutex, PoisonError};
 const LARGE_UNIT: usize = 256;
 
 /// The result of checking a file.
-pub(super) struct Outcome {
+pub(super) struct FileOutcome {
     /// The index of the file.
     pub(super) file: usize,
     pub(super) state: State,
@@ -32,15 +31,16 @@ pub(super) struct Outcome {
     pub(super) problem: Option<Box<Problem>>,
 }
 
-#[derive(Clone)]
-struct Unit {
+/// A unit, which is identified by its path and its analyzer. A directory can have units of several languages.
+struct UnitToCheck {
     analyzer: &'static dyn Analyzer,
-    pub(crate) path: PathBuf,
+    path: PathBuf,
 }
 
 /// The files of one unit that have to be checked.
-struct Batch {
-    unit: Unit,
+struct UnitBatch {
+    unit: UnitToCheck,
+    /// The indexes of the files.
     files: Vec<usize>,
     /// The positions of the batches that the check of this batch reads, such as those of called modules.
     prerequisites: Vec<usize>,
@@ -48,16 +48,27 @@ struct Batch {
     pending_readers: AtomicUsize,
 }
 
-/// The result of looking for the unit of a file.
-enum Membership {
-    Unit(Unit),
-    /// The file has no unit, and is already checked.
-    Alone(Outcome),
+impl UnitBatch {
+    const fn new(unit: UnitToCheck) -> Self {
+        Self {
+            unit,
+            files: Vec::new(),
+            prerequisites: Vec::new(),
+            pending_readers: AtomicUsize::new(1),
+        }
+    }
+
+    /// Checks whether another batch reads this batch. The answer is only valid before the checks start.
+    fn is_prerequisite(&self) -> bool {
+        self.pending_readers.load(Ordering::Relaxed) > 1
+    }
 }
 
-/// Runs a step that only prepares a check. A panic in it happens again in that check, which reports it.
-fn ignoring_panic<T>(step: impl FnOnce() -> T) -> Option<T> {
-    catch_unwind(AssertUnwindSafe(step)).ok()
+/// The result of looking for the unit of a file.
+enum UnitLookup {
+    Unit(UnitToCheck),
+    /// The file has no unit, and is already checked.
+    Alone(FileOutcome),
 }
 
 /// Runs the checks of the files of a project.
@@ -74,7 +85,7 @@ impl<'p> Scheduler<'p> {
     }
 
     /// Checks the files with these indexes. The results are in the order of the indexes.
-    pub(super) fn check(&self, indexes: &[usize]) -> Vec<Outcome> {
+    pub(super) fn check(&self, indexes: &[usize]) -> Vec<FileOutcome> {
         let mut outcomes = Vec::with_capacity(indexes.len());
         let mut batches = self.group_by_unit(indexes, &mut outcomes);
         self.find_prerequisites(&mut batches);
@@ -92,24 +103,19 @@ impl<'p> Scheduler<'p> {
 
     /// Returns a batch for each unit of the files. Files without a unit are checked at once, and their
     /// results are added to `outcomes`.
-    fn group_by_unit(&self, indexes: &[usize], outcomes: &mut Vec<Outcome>) -> Vec<Batch> {
-        let memberships = self.threads.map(indexes, |file| self.find_unit_or_check(*file));
+    fn group_by_unit(&self, indexes: &[usize], outcomes: &mut Vec<FileOutcome>) -> Vec<UnitBatch> {
+        let lookups = self.threads.map(indexes, |file| self.find_unit_or_check(*file));
 
-        let mut batches: Vec<Batch> = Vec::new();
+        let mut batches: Vec<UnitBatch> = Vec::new();
         let mut positions = HashMap::default();
-        for (&file, membership) in indexes.iter().zip(memberships) {
-            match membership {
-                Membership::Alone(outcome) => outcomes.push(outcome),
-                Membership::Unit(unit) => {
+        for (&file, lookup) in indexes.iter().zip(lookups) {
+            match lookup {
+                UnitLookup::Alone(outcome) => outcomes.push(outcome),
+                UnitLookup::Unit(unit) => {
                     let key = (Any::type_id(unit.analyzer), unit.path.clone().into_os_string());
                     let position = *positions.entry(key).or_insert(batches.len());
                     if position == batches.len() {
-                        batches.push(Batch {
-                            unit,
-                            files: Vec::new(),
-                            prerequisites: Vec::new(),
-                            pending_readers: AtomicUsize::new(1),
-                        });
+                        batches.push(UnitBatch::new(unit));
                     }
                     batches[position].files.push(file);
                 }
@@ -118,43 +124,45 @@ impl<'p> Scheduler<'p> {
         batches
     }
 
-    fn find_unit_or_check(&self, file: usize) -> Membership {
+    /// Finds the unit of the file with this index, or checks the file if it has no unit.
+    fn find_unit_or_check(&self, file: usize) -> UnitLookup {
         let files = self.workspace.files();
         let path = &self.files[file].key;
         let find_unit = || {
             let analyzer = analyzers::of(path, files)?;
-            Some(Unit { analyzer, path: analyzer.unit_of(path, files)? })
+            Some(UnitToCheck { analyzer, path: analyzer.unit_of(path, files)? })
         };
         if let Some(unit) = ignoring_panic(find_unit).flatten() {
-            return Membership::Unit(unit);
+            return UnitLookup::Unit(unit);
         }
 
         let outcome = self.check_file(file);
         files.release(path);
-        Membership::Alone(outcome)
+        UnitLookup::Alone(outcome)
     }
 
     /// Sets the prerequisites of each batch, and counts the batch among their readers.
-    fn find_prerequisites(&self, batches: &mut [Batch]) {
+    fn find_prerequisites(&self, batches: &mut [UnitBatch]) {
         let files = self.workspace.files();
         let positions: HashMap<&Path, usize> =
             batches.iter().map(|batch| &*batch.unit.path).zip(0..).collect();
-        let by_batch: Vec<Vec<usize>> = self.threads.map(batches, |Batch { unit, .. }| {
-            let needed = ignoring_panic(|| unit.analyzer.prerequisites(&unit.path, files))
-                .unwrap_or_default();
-            needed.iter().filter_map(|path| positions.get(path.as_path()).copied()).collect()
+
+        let by_batch: Vec<Vec<usize>> = self.threads.map(batches, |batch| {
+            let UnitToCheck { analyzer, path } = &batch.unit;
+            let units = ignoring_panic(|| analyzer.prerequisites(path, files)).unwrap_or_default();
+            units.iter().filter_map(|unit| positions.get(unit.as_path()).copied()).collect()
         });
 
         for (position, prerequisites) in by_batch.into_iter().enumerate() {
-            for needed in &prerequisites {
-                *batches[*needed].pending_readers.get_mut() += 1;
+            for &prerequisite in &prerequisites {
+                *batches[prerequisite].pending_readers.get_mut() += 1;
             }
             batches[position].prerequisites = prerequisites;
         }
     }
 
     /// Checks the files of `batch`, and frees the units that no unfinished batch in `batches` needs.
-    fn check_batch(&self, batch: &Batch, batches: &[Batch]) -> Vec<Outcome> {
+    fn check_batch(&self, batch: &UnitBatch, batches: &[UnitBatch]) -> Vec<FileOutcome> {
         let files = self.workspace.files();
 
         // If there are only a few batches, they run in sequence, which leaves the threads free to read
@@ -178,8 +186,8 @@ impl<'p> Scheduler<'p> {
         outcomes
     }
 
-    /// Removes one reader of a batch, and frees its syntax after the last one.
-    fn finish_reading(&self, batch: &Batch) {
+    /// Removes one reader of a batch, and frees its syntax after the last reader.
+    fn finish_reading(&self, batch: &UnitBatch) {
         let files = self.workspace.files();
         let was_last_reader = batch.pending_readers.fetch_sub(1, Ordering::Relaxed) == 1;
         if !was_last_reader || !files.frees_units() {
@@ -199,58 +207,65 @@ impl<'p> Scheduler<'p> {
     }
 
     /// Checks the file with this index. A panic fails only this file.
-    fn check_file(&self, index: usize) -> Outcome {
+    fn check_file(&self, index: usize) -> FileOutcome {
         let file = &self.files[index];
-        let files = self.workspace.files();
-        let check = || {
-            let checked = files.get::<CheckedFile>(&file.key);
-            if let Some(cause) = checked.skip_cause
-                && let Some(skip) =
-                    Skip::of(file, cause, &checked.linted.directives, self.scope, self.workspace)
-            {
-                return (State::Skipped(skip), None);
-            }
-
-            // A file that cannot be read is checked as an empty text.
-            let problem = if checked.linted.report.text.is_empty() && file.is_requested() {
-                files.get::<Text>(&file.key).take_error().map(Problem::from)
-            } else {
-                None
-            };
-            (State::Checked(AssertUnwindSafe(checked)), problem)
-        };
-
-        let (state, problem) = Problem::catch(&file.entry.path, check)
+        let (state, problem) = Problem::catch(&file.entry.path, || self.compute_state(file))
             .unwrap_or_else(|problem| (State::Failed, Some(problem)));
+
         self.threads.progress.fetch_add(1, Ordering::Relaxed);
-        Outcome { file: index, state, problem: problem.map(Box::new) }
+        FileOutcome { file: index, state, problem: problem.map(Box::new) }
     }
+
+    /// Returns the new state of a file, and the reason if it could not be read.
+    fn compute_state(&self, file: &File) -> (State, Option<Problem>) {
+        let files = self.workspace.files();
+        let checked = files.get::<CheckedFile>(&file.key);
+
+        if let Some(cause) = checked.skip_cause
+            && let Some(skip) =
+                Skip::of(file, cause, &checked.linted.directives, self.scope, self.workspace)
+        {
+            return (State::Skipped(skip), None);
+        }
+
+        // A file that cannot be read is checked as an empty text.
+        let problem = if checked.linted.report.text.is_empty() && file.is_requested() {
+            files.get::<Text>(&file.key).take_error().map(Problem::from)
+        } else {
+            None
+        };
+        (State::Checked(AssertUnwindSafe(checked)), problem)
+    }
+}
+
+/// Runs a step that only prepares a check. A panic in the step happens again in the check, which reports it.
+fn ignoring_panic<T>(step: impl FnOnce() -> T) -> Option<T> {
+    catch_unwind(AssertUnwindSafe(step)).ok()
 }
 
 /// Orders the batches so that each comes after its prerequisites, unless they form a cycle. A prerequisite
 /// is placed close to its first reader, so that its syntax can be freed soon.
-fn in_dependency_order(batches: &[Batch]) -> Vec<&Batch> {
-    // Starting at the batches that no other one needs keeps prerequisites next to their readers.
+fn in_dependency_order(batches: &[UnitBatch]) -> Vec<&UnitBatch> {
+    // Starting at the batches that no other batch needs keeps prerequisites next to their readers.
     let mut starts: Vec<usize> = (0..batches.len()).collect();
-    let is_prerequisite = |batch: &Batch| batch.pending_readers.load(Ordering::Relaxed) > 1;
-    sort::by_key(&mut starts, |position| is_prerequisite(&batches[*position]));
+    sort::by_key(&mut starts, |position| batches[*position].is_prerequisite());
 
     let mut is_visited = vec![false; batches.len()];
-    let mut visit = |position: usize| {
-        if mem::replace(&mut is_visited[position], true) {
-            return None;
-        }
-        let batch = &batches[position];
-        Some((batch, batch.prerequisites.iter()))
-    };
+    let mut ordered = Vec::with_capacity(batches.len());
 
     // A depth-first search. The stack has each open batch with its remaining prerequisites.
-    let mut ordered = Vec::with_capacity(batches.len());
+    let mut stack = Vec::new();
     for start in starts {
-        let mut stack = Vec::from_iter(visit(start));
+        if is_visited[start] {
+            continue;
+        }
+        is_visited[start] = true;
+        stack.push((&batches[start], batches[start].prerequisites.iter()));
+
         while let Some((batch, prerequisites)) = stack.last_mut() {
-            if let Some(needed) = prerequisites.next() {
-                stack.extend(visit(*needed));
+            if let Some(&next) = prerequisites.find(|position| !is_visited[**position]) {
+                is_visited[next] = true;
+                stack.push((&batches[next], batches[next].prerequisites.iter()));
             } else {
                 ordered.push(*batch);
                 stack.pop();
@@ -267,14 +282,24 @@ mod tests {
     use crate::project::Overrides;
     use std::sync::Arc;
 
-    /// Checks whether a value of a file is gone after a check. `is_open` is whether an editor has it.
-    fn is_freed<T: Derived>(name: &str, text: &str, is_open: bool) -> bool {
+    /// Whether an editor has the file open.
+    #[derive(Clone, Copy, PartialEq, Eq)]
+    enum InEditor {
+        Open,
+        Closed,
+    }
+
+    /// Checks whether the cached `T` of a file is gone after a check.
+    fn is_freed<T: Derived>(name: &str, text: &str, in_editor: InEditor) -> bool {
         let directory = tempfile::tempdir().unwrap();
         let root = directory.path().canonicalize().unwrap();
         let path = root.join(name);
         std::fs::write(&path, text).unwrap();
+
         let mut project = Project::open(&[root], Overrides::default()).unwrap();
-        project.set_text(&path, is_open.then_some(text));
+        let unsaved_text = if in_editor == InEditor::Open { Some(text) } else { None };
+        project.set_text(&path, unsaved_text);
+
         let value = Arc::downgrade(&project.workspace.files().get::<T>(&path));
         project.check();
         value.upgrade().is_none()
@@ -282,15 +307,15 @@ mod tests {
 
     #[test]
     fn the_syntax_of_a_module_is_freed() {
-        // That of a small file stays for a while, since an equal file may follow.
+        // The syntax of a small file stays for a while, since an equal file may follow.
         let text = format!("locals {{\n  a = [{}]\n}}\n", "1, ".repeat(30_000));
-        assert!(is_freed::<ParsedFile>("main.tf", &text, false));
+        assert!(is_freed::<ParsedFile>("main.tf", &text, InEditor::Closed));
     }
 
     #[test]
     fn the_indexes_of_a_source_root_are_freed_unless_it_is_open() {
         let manifest = "dialect \"a\" {\n}\n";
-        assert!(is_freed::<SingleCheck>("dialect.rf.hcl", manifest, false));
-        assert!(!is_freed::<SingleCheck>("dialect.rf.hcl", manifest, true));
+        assert!(is_freed::<SingleCheck>("dialect.rf.hcl", manifest, InEditor::Closed));
+        assert!(!is_freed::<SingleCheck>("dialect.rf.hcl", manifest, InEditor::Open));
     }
 }

@@ -1,0 +1,182 @@
+//! The checks that need no other file: built-in lints, custom lints, migrations and the formatter.
+
+use super::results::{Linted, SingleCheck};
+use crate::analysis::{Analyzer, FileReport};
+use crate::config::LoadedConfig;
+use crate::db::{Derived, Files, ParsedFile};
+use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::omission::Omissions;
+use crate::languages::{FileType, Semantics};
+use crate::lint::settings::Settings;
+use crate::lint::{Directives, check_file};
+use crate::lint_files::custom::{BlockSchema, CustomCheck, Recorded};
+use crate::messages::interpolation_only;
+use crate::migration;
+use crate::project::format::check_formatting;
+use crate::project::{RunOptions, analyzers};
+use crate::rootform::analyzer::check_file_name;
+use crate::schema::find::Subject;
+use crate::schema::{BodyId, Schema};
+use crate::syntax::document::Document;
+use crate::syntax::generated::is_markdown_marked_as_generated;
+use crate::terraform::purpose::Template;
+use crate::types::StepBudget;
+use std::path::Path;
+use std::sync::Arc;
+
+impl Derived for SingleCheck {
+    fn is_temporary(&self) -> bool {
+        self.summary.is_some()
+    }
+
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let file_type = files.file_type(path);
+        let config = &files.config(path);
+        let analyzer = analyzers::of_type(path, file_type, files);
+        let settings = Settings::of(path, config, files);
+        let check = |parsed: &ParsedFile| {
+            SingleFileChecker { path, parsed, analyzer, config, settings, files }.run()
+        };
+
+        // The check of a source root only needs the summary, so the syntax is not worth caching.
+        if file_type.semantics() == Semantics::Rootform
+            && let Some(text) = files.text(path)
+        {
+            return ParsedFile::read_once(text, file_type, check);
+        }
+        check(&files.get(path))
+    }
+}
+
+/// A parsed file with all that its [`SingleCheck`] depends on.
+struct SingleFileChecker<'a> {
+    path: &'a Path,
+    parsed: &'a ParsedFile,
+    analyzer: Option<&'static dyn Analyzer>,
+    config: &'a LoadedConfig,
+    settings: Arc<Settings>,
+    files: Files<'a>,
+}
+
+impl SingleFileChecker<'_> {
+    fn run(self) -> SingleCheck {
+        let Self { path, parsed, analyzer, config, files, .. } = self;
+        let subject = Subject {
+            schemas: files.schemas(),
+            path: files.shown(path),
+            file_type: parsed.file_type,
+            config,
+        };
+
+        // An attachment, such as `.terraform.lock.hcl`, is only checked with its unit.
+        let is_attachment = analyzer.is_some_and(|analyzer| analyzer.is_attachment(path));
+        let (mut report, directives) = if is_attachment {
+            (FileReport::without_checks(parsed), Directives::default())
+        } else {
+            check_file(parsed, Some(&subject), analyzer, &self.settings.passes)
+        };
+        report.diagnostics.extend(check_file_name(path, parsed, files));
+
+        // The quotes around a placeholder belong to the value that replaces it.
+        let template = Template::of(path, parsed, files);
+        if template.is_some() {
+            report.diagnostics.retain(|diagnostic| diagnostic.lint != interpolation_only::NAME);
+        }
+
+        let mut omissions = Omissions::default();
+        let mut unformatted = None;
+        if !is_attachment {
+            self.run_custom_lints(&subject, &mut report, &mut omissions);
+            self.run_migrations(&mut report);
+            unformatted = self.check_format(&mut omissions);
+        }
+
+        let summary = report.summary.take();
+        let linted = Linted {
+            report: Arc::new(report),
+            unformatted,
+            omissions,
+            directives: directives.shared(),
+            settings: self.settings,
+            has_conflict: parsed.has_conflict(),
+            is_generated: is_marked_as_generated(parsed),
+            template,
+            analyzer,
+        };
+        SingleCheck { linted: Arc::new(linted), summary }
+    }
+
+    /// Runs the custom lints without evaluating expressions, so that only literal values are known.
+    fn run_custom_lints(
+        &self,
+        subject: &Subject<'_>,
+        report: &mut FileReport,
+        omissions: &mut Omissions,
+    ) {
+        // All analyzers except that of Rootform run the custom lints themselves, with the values that they infer.
+        let file_type = self.parsed.file_type;
+        if self.analyzer.is_some() && file_type.semantics() != Semantics::Rootform {
+            return;
+        }
+
+        let lints = &self.settings.passes.custom;
+        let budget = || StepBudget::for_size(self.parsed.text.len()).into();
+        let Some(custom) = CustomCheck::new(lints, file_type.language.name, budget) else { return };
+        let Some(document) = self.parsed.valid_document() else { return };
+
+        let check_with = |grammar: Option<(&Schema, BodyId)>| {
+            let mut no_values = Recorded(|_| None);
+            custom.check_file(document.top_level(), BlockSchema::of(grammar), &mut no_values)
+        };
+
+        // If the file has its own schema, that schema takes precedence over the grammar of its language.
+        let grammar = self.grammar();
+        let findings = subject
+            .with_schema(document, |schema, body| check_with(Some((schema, body))))
+            .unwrap_or_else(|| check_with(grammar));
+
+        let diagnostics = findings.into_iter().map(|finding| finding.diagnostic.into_public());
+        report.diagnostics.extend(diagnostics);
+        custom.add_omission(omissions);
+    }
+
+    fn run_migrations(&self, report: &mut FileReport) {
+        let migrations = &self.settings.passes.migrations;
+        if migrations.is_empty() {
+            return;
+        }
+
+        // In Terraform, a migration needs the whole module.
+        let file_type = self.parsed.file_type;
+        if file_type.semantics() == Semantics::Terraform {
+            return;
+        }
+
+        let Some(document) = self.parsed.valid_document() else { return };
+        let schema = BlockSchema::of(self.grammar());
+        migration::check_file(migrations, file_type.language.name, document, schema, report);
+    }
+
+    /// Returns the diagnostic for a file that is not formatted, if the run checks that.
+    fn check_format(&self, omissions: &mut Omissions) -> Option<Box<FullDiagnostic>> {
+        let options = self.files.option::<RunOptions>()?;
+        if !options.checks_format {
+            return None;
+        }
+
+        let style = self.config.style_for(self.path);
+        check_formatting(self.path, self.parsed, style, omissions, self.files)
+    }
+
+    /// Returns the built-in grammar of the language of the file.
+    fn grammar(&self) -> Option<(&'static Schema, BodyId)> {
+        self.analyzer?.grammar(self.path, self.files)
+    }
+}
+
+fn is_marked_as_generated(file: &ParsedFile) -> bool {
+    if file.file_type == FileType::MARKDOWN {
+        return is_markdown_marked_as_generated(&file.text);
+    }
+    file.document().is_some_and(Document::is_marked_as_generated)
+}

@@ -1,7 +1,6 @@
 //! The key that identifies a diagnostic in a baseline. It does not depend on positions, layout or
 //! sensitive values. Any change of how it is computed needs a new version of the file.
 
-use super::Novelty;
 use crate::diagnostic::Level;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::lint::is_syntax_error;
@@ -22,23 +21,23 @@ const MAX_NAMES: usize = 16;
 
 /// The identity of a diagnostic in its file.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) struct Key {
-    /// The names and labels of the enclosing blocks and attribute, joined by dots.
+pub(crate) struct BaselineKey {
+    /// The names and labels of the enclosing blocks and attribute, as in `resource.aws_eip.nat.vpc`.
     pub(super) item: String,
     pub(crate) lint: String,
     /// The hash of the underlined source, up to the first sensitive value.
     pub(super) source: String,
     /// The hash of the message.
     pub(super) message: String,
-    /// The environments and calls in which it shows. Without them, an entry hides the diagnostic in all of them.
+    /// The environments and calls in which the diagnostic shows. An entry without this field hides it everywhere.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) fails_in: Option<BTreeSet<String>>,
 }
 
-impl Key {
+impl BaselineKey {
     /// Returns the key of each diagnostic of a file, or `None` for a syntax error, which cannot be
     /// in a baseline. `sensitive` are the spans of the sensitive values, in order.
-    pub(crate) fn all(
+    pub(crate) fn for_diagnostics(
         diagnostics: &[(Level, FullDiagnostic)],
         text: &str,
         document: Option<Document<'_>>,
@@ -85,15 +84,6 @@ impl Key {
             fails_in: diagnostic.failing_runs(),
         }
     }
-
-    /// Compares this entry with the key `found` of the same diagnostic.
-    pub(super) fn compare_failures(&self, found: &Self) -> Novelty {
-        let Some(recorded) = &self.fails_in else { return Novelty::Known };
-        let Some(failures) = &found.fails_in else { return Novelty::New };
-
-        let new: Vec<String> = failures.difference(recorded).cloned().collect();
-        if new.is_empty() { Novelty::Known } else { Novelty::NewIn(new) }
-    }
 }
 
 /// Returns the 32-bit FNV-1a hash of the bytes of `text`, without ASCII spaces and punctuation.
@@ -109,7 +99,7 @@ fn hash(text: &str) -> String {
     format!("{hash:08x}")
 }
 
-/// The indices of the items in each body, by the index of its block; `None` is the top level.
+/// The indexes of the items in each body, by the index of its block; `None` is the top level.
 type BodyCache = HashMap<Option<usize>, Vec<usize>>;
 
 /// Returns the names and labels of the items around `offset`, from the outside to the inside.
@@ -133,8 +123,9 @@ fn native_names(
             break;
         }
 
-        let header = tokens[item.name..item.labels().end].iter();
-        let words = header
+        // The words of `resource "aws_eip" "nat"`, without the quotes.
+        let words = tokens[item.name..item.labels().end]
+            .iter()
             .filter(|token| matches!(token.kind, TokenKind::Identifier | TokenKind::QuotedText));
         names.extend(words.take(MAX_NAMES).map(|word| word.span));
         parent = Some(index);

@@ -32,25 +32,27 @@ impl<'p> Coverage<'p> {
     /// Checks whether the lint `name` had all that it needs.
     pub(crate) fn is_conclusive(&self, name: &str) -> bool {
         let Self { file, project, .. } = self;
-        let is_whole = project.files.were_checked
-            && !project.scope.has_one_environment
-            && !project.files.broken.contains(&*file.key);
-        let Some(checked) = file.checked().filter(|_| is_whole) else { return false };
+        if !project.files.were_checked || project.scope.has_one_environment {
+            return false;
+        }
+        if project.files.broken.contains(&*file.key) {
+            return false;
+        }
+        let Some(checked) = file.checked() else { return false };
 
-        let own = &checked.linted.report.diagnostics;
-        let lacks_schema = own
-            .iter()
-            .any(|found| [unresolved_schema::NAME, invalid_schema::NAME].contains(&found.lint));
+        let lacks_schema = checked.linted.report.diagnostics.iter().any(|diagnostic| {
+            [unresolved_schema::NAME, invalid_schema::NAME].contains(&diagnostic.lint)
+        });
 
         // A custom lint has no declaration, and can read anything.
         let Some(lint) = Declaration::named(name) else {
-            return !lacks_schema && self.omitted(checked).is_empty();
+            return !lacks_schema && self.omission_kinds(checked).is_empty();
         };
         if lacks_schema && is_about_structure(lint) {
             return false;
         }
 
-        // Another file shows that a plain HCL file is in a dialect or a policy pack.
+        // Only another file can show that a plain HCL file is in a dialect or a policy pack.
         if name == legacy_file_name::NAME && !project.files.broken.is_empty() {
             return false;
         }
@@ -60,8 +62,11 @@ impl<'p> Coverage<'p> {
         let is_inferred = semantics != Semantics::Rootform
             && is_about_structure(lint)
             && lint.reported_for.is_some();
-        !(lint.needs_unit() || is_inferred)
-            || !self.omitted(checked).into_iter().any(|kind| limits(kind, lint))
+        if !lint.needs_unit() && !is_inferred {
+            return true;
+        }
+
+        !self.omission_kinds(checked).into_iter().any(|kind| can_hide_mistakes(kind, lint))
     }
 
     /// Checks whether a run with other flags may report the lint `name` in `span`, although this run does not.
@@ -70,92 +75,97 @@ impl<'p> Coverage<'p> {
 
         match self.file.entry.file_type.semantics() {
             // `--var`, `--var-file` and `--workspace`. A custom lint can read any value.
-            Semantics::Terraform if lint.is_none_or(Declaration::may_read_values) => {
-                let files = self.project.workspace.files();
-                let spans = self
-                    .input_spans
-                    .get_or_init(|| spans_depending_on_inputs(&self.file.key, files));
-                !overlapping(spans, span).is_empty()
+            Semantics::Terraform => {
+                lint.is_none_or(Declaration::may_read_values)
+                    && !overlapping(self.input_spans(), span).is_empty()
             }
             // `--schema`
-            Semantics::Unknown => {
-                let is_about_schema = |lint: &Declaration| {
-                    is_about_structure(lint) && lint.languages.contains(&Family::WithSchema)
-                };
-                lint.is_some_and(is_about_schema) && !self.has_schema()
-            }
+            Semantics::Unknown => lint.is_some_and(is_about_schema) && !self.has_schema(),
             _ => false,
         }
+    }
+
+    fn input_spans(&self) -> &[Span] {
+        let files = self.project.workspace.files();
+        self.input_spans.get_or_init(|| spans_depending_on_inputs(&self.file.key, files))
     }
 
     /// Checks whether the language, the configuration or the file itself says which schema applies.
     fn has_schema(&self) -> bool {
         let Self { file, project, .. } = self;
         let subject = file.subject(&project.workspace.schemas);
-        let links_to_schema = || {
-            let parsed = project.workspace.files().get::<ParsedFile>(&file.key);
-            parsed.document().is_some_and(|document| subject.schema_link(document).is_some())
-        };
+        if file.unit().is_some() || subject.has_given_schema() {
+            return true;
+        }
 
-        file.unit().is_some() || subject.has_given_schema() || links_to_schema()
+        let parsed = project.workspace.files().get::<ParsedFile>(&file.key);
+        parsed.document().is_some_and(|document| subject.schema_link(document).is_some())
     }
 
     /// Returns the kinds of things that the check of the file and of its unit had to do without.
-    fn omitted(&self, checked: &CheckedFile) -> Vec<OmissionKind> {
+    fn omission_kinds(&self, checked: &CheckedFile) -> Vec<OmissionKind> {
         let Self { file, project, .. } = self;
-        let (files, broken) = (project.workspace.files(), &project.files.broken);
-        let of_unit = checked.unit.iter().flat_map(|unit| unit.omissions.iter());
-        let mut kinds: Vec<_> =
-            checked.linted.omissions.iter().chain(of_unit).map(|omission| omission.kind).collect();
 
-        if !project.has_whole_units()
+        let mut kinds: Vec<_> =
+            checked.linted.omissions.iter().map(|omission| omission.kind).collect();
+        if let Some(unit) = &checked.unit {
+            kinds.extend(unit.omissions.iter().map(|omission| omission.kind));
+        }
+
+        let may_lack_names = !project.has_whole_units()
             || checked.lacks_unit()
             || checked.is_shared
-            || self.needs_broken_file(checked)
-        {
+            || self.needs_broken_file(checked);
+        if may_lack_names {
             kinds.push(OmissionKind::Names);
         }
+
+        let broken_files = &project.files.broken;
         let semantics = file.entry.file_type.semantics();
-        if semantics == Semantics::Terraform
-            && may_lack_values(&file.key, !broken.is_empty(), files)
+        let is_terraform = semantics == Semantics::Terraform;
+        if is_terraform
+            && may_lack_values(&file.key, !broken_files.is_empty(), project.workspace.files())
         {
             kinds.push(OmissionKind::Values);
         }
 
         // A unit cannot know of a caller that cannot be read.
-        if broken.iter().any(|broken| self.may_concern_other_units(broken, semantics)) {
-            kinds.push(if semantics == Semantics::Terraform {
-                OmissionKind::Values
-            } else {
-                OmissionKind::Names
-            });
+        if broken_files.iter().any(|broken| self.may_concern_language(broken, semantics)) {
+            kinds.push(if is_terraform { OmissionKind::Values } else { OmissionKind::Names });
         }
         kinds
     }
 
     /// Checks whether the unit of the file depends on a broken HCL file, which need not be a part of the run.
     fn needs_broken_file(&self, checked: &CheckedFile) -> bool {
-        let (Some(analyzer), Some(report)) = (checked.linted.analyzer, &checked.unit) else {
-            return false;
-        };
+        let Some(analyzer) = checked.linted.analyzer else { return false };
+        let Some(report) = &checked.unit else { return false };
 
         let files = self.project.workspace.files();
-        let mut needed = analyzer.edges(&report.unit, files).into_iter().map(|edge| edge.to);
-        needed.any(|path| {
-            path.extension() == Some("hcl".as_ref())
-                && files.get::<ParsedFile>(&path).valid_document().is_none()
+        analyzer.edges(&report.unit, files).iter().any(|edge| {
+            edge.to.extension() == Some("hcl".as_ref())
+                && files.get::<ParsedFile>(&edge.to).valid_document().is_none()
         })
     }
 
     /// Checks whether a broken file may be connected with other units of a language.
-    fn may_concern_other_units(&self, broken: &Path, language: Semantics) -> bool {
+    fn may_concern_language(&self, broken: &Path, language: Semantics) -> bool {
         let files = self.project.workspace.files();
 
         // Rootform and the other languages do not read each other.
-        let own = files.file_type(broken).semantics();
-        (own == Semantics::Rootform) == (language == Semantics::Rootform)
-            && (own != Semantics::Terraform || may_concern_other_units(broken, files))
+        match files.file_type(broken).semantics() {
+            Semantics::Rootform => language == Semantics::Rootform,
+            Semantics::Terraform => {
+                language != Semantics::Rootform && may_concern_other_units(broken, files)
+            }
+            _ => language != Semantics::Rootform,
+        }
     }
+}
+
+/// Checks whether the schema of a plain HCL file can lead to the diagnostics of a lint.
+fn is_about_schema(lint: &Declaration) -> bool {
+    is_about_structure(lint) && lint.languages.contains(&Family::WithSchema)
 }
 
 /// Checks whether a schema or a grammar can lead to the diagnostics of a lint.
@@ -164,7 +174,7 @@ const fn is_about_structure(lint: &Declaration) -> bool {
 }
 
 /// Checks whether a lint that looks at whole units may miss something because of an omission.
-fn limits(omission: OmissionKind, lint: &Declaration) -> bool {
+fn can_hide_mistakes(omission: OmissionKind, lint: &Declaration) -> bool {
     match omission {
         OmissionKind::File | OmissionKind::Names => true,
         OmissionKind::Format => false,

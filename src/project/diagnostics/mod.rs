@@ -5,6 +5,7 @@ pub(super) mod baseline;
 pub(super) mod coverage;
 mod omissions;
 pub(super) mod superseded;
+mod unmatched_patterns;
 mod unused_settings;
 
 use super::Project;
@@ -19,22 +20,30 @@ use crate::diagnostic::omission::Omission;
 use crate::lint::Level;
 use crate::sort;
 use crate::span::Span;
-use baseline::{Baselines, Comparison, MissingBaseline};
+use baseline::{BaselineUpdate, Baselines, MissingBaseline};
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
 /// The fixes that diagnostics keep.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum FixTexts {
-    /// Those that a report can show.
+    /// Only the fixes that a report can show.
     WithoutSecrets,
-    /// All, for an editor that applies them.
+    /// All fixes, for an editor that applies them.
     Exact,
 }
 
+/// What makes two diagnostics the same, whichever path of their file they were found under.
+#[derive(PartialEq, Eq, Hash)]
+struct DiagnosticIdentity {
+    real_path: PathBuf,
+    span: Span,
+    message: String,
+}
+
 impl Project {
-    /// Returns the diagnostics of the last check, in the order of the paths. Files without any are
-    /// left out.
+    /// Returns the diagnostics of the last check, in the order of the paths. Files without diagnostics
+    /// are left out.
     pub fn diagnostics(&self) -> impl Iterator<Item = FileDiagnostics<'_>> {
         self.full_diagnostics().map(into_public)
     }
@@ -43,33 +52,47 @@ impl Project {
     pub(crate) fn full_diagnostics(&self) -> impl Iterator<Item = FullDiagnostics<'_>> {
         let files: Vec<&File> =
             self.files.iter().filter(|file| file.may_have_diagnostics()).collect();
-        let results =
+        let results_by_file =
             self.map(&files, |file| self.reported_diagnostics(file, FixTexts::WithoutSecrets));
 
         let mut seen = HashSet::default();
         let mut reported = Vec::new();
-        for (file, found) in files.into_iter().zip(results) {
-            let Some(mut found) = found else { continue };
+        for (file, results) in files.into_iter().zip(results_by_file) {
+            let Some(mut results) = results else { continue };
 
-            // Through symlinks, a file can be checked under several paths. A path that was not requested
-            // does not repeat a diagnostic, unless it is an error from the unit that this path belongs to.
             if file.entry.is_shared || !file.is_requested() {
-                let real = self.workspace.files().real_path(&file.key);
-                let unit_errors: HashSet<_> = file.unit_errors().map(|error| error.span).collect();
-                found.diagnostics.retain(|(_, diagnostic)| {
-                    let span = diagnostic.span;
-                    let is_first = seen.insert((real.clone(), span, diagnostic.message.clone()));
-                    is_first || file.is_requested() || unit_errors.contains(&span)
-                });
+                self.remove_repetitions(file, &mut results, &mut seen);
             }
-
-            if file.is_requested() || !found.diagnostics.is_empty() {
-                reported.push(found);
+            if file.is_requested() || !results.diagnostics.is_empty() {
+                reported.push(results);
             }
         }
 
         sort::by(&mut reported, |a, b| by_path(a.path, b.path));
         reported.into_iter()
+    }
+
+    /// Removes the diagnostics that were `seen` under another path of a file, and adds the rest to `seen`.
+    ///
+    /// Through symlinks, a file can be checked under several paths. A path that was not requested does not repeat a
+    /// diagnostic, unless it is an error from the unit that this path belongs to.
+    fn remove_repetitions(
+        &self,
+        file: &File,
+        results: &mut FullDiagnostics<'_>,
+        seen: &mut HashSet<DiagnosticIdentity>,
+    ) {
+        let real_path = self.workspace.files().real_path(&file.key);
+        let unit_errors: HashSet<Span> = file.unit_errors().map(|error| error.span).collect();
+
+        results.diagnostics.retain(|(_, diagnostic)| {
+            let is_first = seen.insert(DiagnosticIdentity {
+                real_path: real_path.clone(),
+                span: diagnostic.span,
+                message: diagnostic.message.clone(),
+            });
+            is_first || file.is_requested() || unit_errors.contains(&diagnostic.span)
+        });
     }
 
     /// Returns the files that the last check has skipped.
@@ -78,8 +101,8 @@ impl Project {
             let State::Skipped(mut skip) = file.state else { return None };
 
             // The skip is not reported if a baseline hides its `skipped-file` diagnostic.
-            let found = self.reported_diagnostics(file, FixTexts::WithoutSecrets);
-            if found.is_none_or(|found| found.diagnostics.is_empty()) {
+            let results = self.reported_diagnostics(file, FixTexts::WithoutSecrets);
+            if results.is_none_or(|results| results.diagnostics.is_empty()) {
                 skip.level = Level::Allow;
             }
             Some(SkippedFile { path: file.entry.path.clone(), skip })
@@ -88,7 +111,7 @@ impl Project {
 
     /// Returns the checks that could not run, with the paths of their files or units as they are shown, in order.
     pub(crate) fn omissions(&self) -> Vec<(PathBuf, Omission)> {
-        omissions::of_run(self)
+        omissions::collect_omissions(self)
     }
 
     /// Reads the baselines, which apply from now on.
@@ -96,7 +119,7 @@ impl Project {
         self.baselines = Baselines::read(self, MissingBaseline::Skip);
     }
 
-    /// Like [`Self::read_baselines`], for a run that writes them: a repository without one gets an empty one.
+    /// Like [`Self::read_baselines`], for a run that writes them: a missing baseline counts as empty.
     pub(crate) fn read_or_start_baselines(&mut self) {
         self.baselines = Baselines::read(self, MissingBaseline::StartEmpty);
     }
@@ -106,11 +129,12 @@ impl Project {
         &self.baselines.errors
     }
 
-    pub(crate) fn compare_baselines(&self) -> Comparison {
-        self.baselines.compare(self)
+    /// Compares the last check with the baselines.
+    pub(crate) fn compare_baselines(&self) -> BaselineUpdate {
+        BaselineUpdate::new(self)
     }
 
-    /// Writes the diagnostics of the last check to the baselines, and reads these again. Returns the written
+    /// Writes the diagnostics of the last check to the baselines, and reads them again. Returns the written
     /// path or the error for each baseline.
     pub(crate) fn write_baselines(&mut self) -> Vec<Result<PathBuf, String>> {
         let results = self.compare_baselines().write(self.workspace.files());
@@ -124,20 +148,24 @@ impl Project {
         file: &'f File,
         fixes: FixTexts,
     ) -> Option<FullDiagnostics<'f>> {
-        let mut found = self.redacted_diagnostics(file, fixes)?;
-        self.baselines.hide(file, &mut found);
-        found.diagnostics.retain(|(_, found)| {
-            !superseded::by(found, file, self).is_some_and(|other| self.baselines.has(other))
+        let mut results = self.redacted_diagnostics(file, fixes)?;
+        self.baselines.hide(file, &mut results);
+
+        // An entry for the other place of a mistake hides it too.
+        results.diagnostics.retain(|(_, diagnostic)| {
+            let other_place = superseded::by(diagnostic, file, self);
+            !other_place.is_some_and(|place| self.baselines.has_entry_for(place))
         });
 
         if let Some(unformatted) = file.unformatted() {
-            let formatted = self.formatted_text(&file.entry.path, found.text, None);
-            let preview = formatted
-                .and_then(|text| format_preview::first_change(found.text, found.sensitive, &text));
+            let formatted = self.formatted_text(&file.entry.path, results.text, None);
+            let preview = formatted.and_then(|formatted| {
+                format_preview::first_change(results.text, results.sensitive, &formatted)
+            });
             let diagnostic = unformatted.clone().with_format_preview(preview);
-            found.diagnostics.push((Level::Deny, diagnostic));
+            results.diagnostics.push((Level::Deny, diagnostic));
         }
-        Some(found)
+        Some(results)
     }
 
     /// Returns all diagnostics of a file, without its secrets.
@@ -146,18 +174,20 @@ impl Project {
         file: &'f File,
         fixes: FixTexts,
     ) -> Option<FullDiagnostics<'f>> {
-        let mut found = file.diagnostics(self)?;
+        let mut results = file.diagnostics(self)?;
         if file.hides_unrelated_warnings() {
-            found.diagnostics.retain(|(level, found)| self.concerns_change(*level, found, file));
+            results
+                .diagnostics
+                .retain(|(level, diagnostic)| self.concerns_change(*level, diagnostic, file));
         }
 
         let mut redactor =
-            Redactor::new(&file.key, found.text, found.sensitive, self.workspace.files());
+            Redactor::new(&file.key, results.text, results.sensitive, self.workspace.files());
         redactor.keeps_fixes = fixes == FixTexts::Exact;
-        for (_, diagnostic) in &mut found.diagnostics {
+        for (_, diagnostic) in &mut results.diagnostics {
             redactor.redact(diagnostic);
         }
-        Some(found)
+        Some(results)
     }
 
     /// Checks whether a diagnostic in an affected file is reported.
@@ -169,13 +199,18 @@ impl Project {
     pub(crate) fn files_with_unrelated_warnings(&self) -> usize {
         let affected: Vec<&File> =
             self.files.iter().filter(|file| file.hides_unrelated_warnings()).collect();
-        let has_unrelated = self.map(&affected, |file| {
-            let Some(mut found) = file.diagnostics(self) else { return false };
-            self.baselines.hide(file, &mut found);
-            let mut diagnostics = found.diagnostics.iter();
-            diagnostics.any(|(level, found)| !self.concerns_change(*level, found, file))
-        });
-        has_unrelated.into_iter().filter(|has_one| *has_one).count()
+        let answers = self.map(&affected, |file| self.has_unrelated_warnings(file));
+        answers.into_iter().filter(|has_unrelated| *has_unrelated).count()
+    }
+
+    fn has_unrelated_warnings(&self, file: &File) -> bool {
+        let Some(mut results) = file.diagnostics(self) else { return false };
+        self.baselines.hide(file, &mut results);
+
+        results
+            .diagnostics
+            .iter()
+            .any(|(level, diagnostic)| !self.concerns_change(*level, diagnostic, file))
     }
 
     /// Returns the spans of the secrets in the current text of a file, in order.
@@ -183,7 +218,7 @@ impl Project {
         self.workspace.files().get::<Secrets>(&file.key).hidden.clone()
     }
 
-    /// Records the secrets that a change has carried into a `text`. Call it before that is set.
+    /// Records the secrets that a change has carried into a `text`. Call it before the text is set.
     pub(super) fn carry_secrets(&self, text: &str, spans: &[Span]) {
         if let Some(carried) = self.workspace.files().option::<CarriedSecrets>() {
             carried.insert(text, spans);

@@ -1,6 +1,6 @@
 //! Collects the omissions of a run: the checks that could not run for the requested files, and why.
 
-use super::unused_settings;
+use super::unused_settings::find_unused_settings;
 use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedInputs};
 use crate::languages::{FileType, Semantics};
 use crate::path::is_hidden;
@@ -9,71 +9,84 @@ use crate::project::file::{File, State};
 use crate::project::graph::{modules_behind, modules_with_values_in};
 use crate::project::{Project, analyzers};
 use crate::sort;
-use crate::terraform::model::{Module, ModuleFile};
+use crate::terraform::model::Module;
 use foldhash::HashSet;
 use std::collections::BTreeSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Returns the omissions with the paths of their files or units as they are shown, in order.
-pub(super) fn of_run(project: &Project) -> Vec<(PathBuf, Omission)> {
-    let mut all = Vec::new();
+pub(super) fn collect_omissions(project: &Project) -> Vec<(PathBuf, Omission)> {
+    let mut omissions = Vec::new();
     let mut seen_units = HashSet::default();
     for file in project.files.requested() {
-        let path = &file.entry.path;
-        if let State::Skipped(skip) = file.state {
-            let reason = OmissionReason::SkippedFile { cause: skip.cause };
-            all.push((path.clone(), Omission::new(OmissionKind::File, reason)));
-            continue;
+        for omission in file_omissions(file, project) {
+            omissions.push((file.entry.path.clone(), omission));
         }
 
-        let Some(checked) = file.checked() else { continue };
-        for omission in checked.linted.omissions.iter() {
-            all.push((path.clone(), omission.clone()));
-        }
-
-        all.extend(unchecked_inputs(file, project).map(|omission| (path.clone(), omission)));
-        if file.entry.file_type.is_terraform_stack() {
-            let reason = OmissionReason::TerraformStack;
-            all.push((path.clone(), Omission::new(OmissionKind::Stack, reason)));
-        }
-
-        if checked.lacks_unit() {
-            let reason = if is_hidden(path) {
-                OmissionReason::HiddenFile
-            } else {
-                OmissionReason::UnknownUnit
-            };
-            all.push((path.clone(), Omission::new(OmissionKind::Names, reason)));
-        } else if let Some(report) = &checked.unit
+        if let Some(checked) = file.checked()
+            && let Some(report) = &checked.unit
             && seen_units.insert(Arc::as_ptr(report))
         {
             let unit = project.workspace.files().shown_directory(&report.unit);
             for omission in report.omissions.iter() {
-                all.push((unit.to_owned(), omission.clone()));
+                omissions.push((unit.to_owned(), omission.clone()));
             }
-            all.extend(
-                unchecked_recipients(file, project).map(|omission| (unit.to_owned(), omission)),
-            );
+            if let Some(omission) = unchecked_recipients(file, project) {
+                omissions.push((unit.to_owned(), omission));
+            }
         }
     }
 
-    all.extend(removed_units(project));
-    all.extend(unused_settings::of_run(project));
-    sort::by(&mut all, |a, b| by_path(&a.0, &b.0).then_with(|| a.1.compare_for_report(&b.1)));
-    all
+    omissions.extend(removed_units(project));
+    omissions.extend(find_unused_settings(project));
+
+    sort::by(&mut omissions, |(left_path, left), (right_path, right)| {
+        by_path(left_path, right_path).then_with(|| left.compare_for_report(right))
+    });
+    omissions
+}
+
+/// Returns the omissions that are about a file, and not about its unit.
+fn file_omissions(file: &File, project: &Project) -> Vec<Omission> {
+    let checked = match &file.state {
+        State::Checked(checked) => checked,
+        State::Skipped(skip) => {
+            let reason = OmissionReason::SkippedFile { cause: skip.cause };
+            return vec![Omission::new(OmissionKind::File, reason)];
+        }
+        State::Unchecked | State::Failed => return Vec::new(),
+    };
+
+    let mut omissions: Vec<Omission> = checked.linted.omissions.iter().cloned().collect();
+    omissions.extend(unchecked_inputs(file, project));
+
+    if file.entry.file_type.is_terraform_stack() {
+        omissions.push(Omission::new(OmissionKind::Stack, OmissionReason::TerraformStack));
+    }
+
+    if checked.lacks_unit() {
+        let reason = if is_hidden(&file.entry.path) {
+            OmissionReason::HiddenFile
+        } else {
+            OmissionReason::UnknownUnit
+        };
+        omissions.push(Omission::new(OmissionKind::Names, reason));
+    }
+    omissions
 }
 
 /// Returns an omission for each Terragrunt file that a change removes. Its module may need the code that it generated.
-fn removed_units(project: &Project) -> impl Iterator<Item = (PathBuf, Omission)> {
-    let is_removed_unit =
-        |path: &&PathBuf| FileType::of(path).semantics() == Semantics::Terragrunt && !path.exists();
-
-    project.scope.changed.iter().flatten().filter(is_removed_unit).map(move |path| {
-        let shown = project.workspace.files().shown(path);
-        let omission = Omission::new(OmissionKind::Names, OmissionReason::RemovedTerragruntFile);
-        (shown.to_owned(), omission)
-    })
+fn removed_units(project: &Project) -> Vec<(PathBuf, Omission)> {
+    let mut omissions = Vec::new();
+    for path in project.scope.changed_files() {
+        if FileType::of(path).semantics() == Semantics::Terragrunt && !path.exists() {
+            let shown_path = project.workspace.files().shown(path).to_owned();
+            let reason = OmissionReason::RemovedTerragruntFile;
+            omissions.push((shown_path, Omission::new(OmissionKind::Names, reason)));
+        }
+    }
+    omissions
 }
 
 /// Returns an omission if the unit of a file passes values to modules outside of the run. A mistake that such a
@@ -89,21 +102,13 @@ fn unchecked_recipients(file: &File, project: &Project) -> Option<Omission> {
     }
 
     let files = project.workspace.files();
-    let is_unchecked = |directory: &PathBuf| {
-        let module = files.get::<Module>(directory);
-        let is_left_out = |own: &ModuleFile| {
-            project.position(&own.path).is_none() && !files.is_excluded(&own.path)
-        };
-        module.has_variables() && module.configuration().all(|(_, own)| is_left_out(own))
-    };
+    let analyzer = file.checked()?.linted.analyzer?;
+    let edges = analyzer.edges(file.unit()?, files);
 
-    let edges = file.checked()?.linted.analyzer?.edges(file.unit()?, files);
     let names: BTreeSet<String> = modules_behind(edges, files)
         .into_iter()
-        .filter(|edge| edge.is_certain)
-        .map(|edge| edge.to)
-        .filter(is_unchecked)
-        .map(|directory| files.shown_directory(&directory).display().to_string())
+        .filter(|edge| edge.is_certain && is_unchecked_recipient(&edge.to, project))
+        .map(|edge| files.shown_directory(&edge.to).display().to_string())
         .collect();
     if names.is_empty() {
         return None;
@@ -115,22 +120,36 @@ fn unchecked_recipients(file: &File, project: &Project) -> Option<Omission> {
     })
 }
 
-/// Returns an omission for a file of values with an unusual name, if the run has none of the modules that load it.
+/// Checks whether the module in `directory` has variables, and none of its files is in the run or is excluded.
+fn is_unchecked_recipient(directory: &Path, project: &Project) -> bool {
+    let files = project.workspace.files();
+    let module = files.get::<Module>(directory);
+
+    module.has_variables()
+        && module.configuration().all(|(_, file)| {
+            project.position(&file.path).is_none() && !files.is_excluded(&file.path)
+        })
+}
+
+/// Returns an omission for a variable file with an unusual name, if the run has none of the modules that load it.
 fn unchecked_inputs(file: &File, project: &Project) -> Option<Omission> {
     let files = project.workspace.files();
-    if !file.entry.named
-        || analyzers::of(&file.key, files).is_some()
-        || file.entry.config.path.is_none() && !project.scope.has_one_environment
-    {
+    if !file.entry.named || analyzers::of(&file.key, files).is_some() {
         return None;
     }
 
-    let users = modules_with_values_in(&file.key, files);
-    let mut units = project.files.iter().filter_map(File::unit);
-    if units.any(|unit| users.iter().any(|user| user == unit)) {
+    // Only a configuration or the command line can give such a file to a module.
+    let may_be_declared = file.entry.config.path.is_some() || project.scope.has_one_environment;
+    if !may_be_declared {
         return None;
     }
 
-    let module = files.shown(users.first()?).to_owned();
+    let modules = modules_with_values_in(&file.key, files);
+    let mut checked_units = project.files.iter().filter_map(File::unit);
+    if checked_units.any(|unit| modules.iter().any(|module| module == unit)) {
+        return None;
+    }
+
+    let module = files.shown(modules.first()?).to_owned();
     Some(Omission::new(OmissionKind::Values, UncheckedInputs::ModuleOutsideRun { module }))
 }

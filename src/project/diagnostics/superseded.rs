@@ -1,68 +1,86 @@
 //! Keeps suppressions and baselines working for a mistake that has two possible places, such as a wrong value
-//! and its variable. It is reported at one of them, and the report at the other is *superseded*.
+//! and its variable. It is reported at one place, and the diagnostic at the other place is *superseded*.
+//!
+//! ```hcl
+//! # prod.tfvars
+//! port = "http" # reported
+//!
+//! # variables.tf
+//! variable "port" { type = number } # superseded
+//! ```
 
 use crate::diagnostic::full::{FullDiagnostic, Precedence};
 use crate::project::Project;
 use crate::project::check::results::CheckedFile;
 use crate::project::file::File;
 use crate::span::Span;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// The reports of a mistake at its other place.
-pub(crate) struct OtherReports {
+/// The other place of a mistake, with the diagnostics there. Its file need not be a part of the run.
+pub(crate) struct OtherPlace {
     pub(super) path: PathBuf,
     pub(super) checked: Arc<CheckedFile>,
-    pub(super) reports: Vec<FullDiagnostic>,
+    pub(super) diagnostics: Vec<FullDiagnostic>,
 }
 
-impl OtherReports {
-    /// Returns the reports of the unit of a file that `is_wanted` accepts. The file need not be a part of the run.
-    fn new(path: PathBuf, project: &Project, is_wanted: impl Fn(&&FullDiagnostic) -> bool) -> Self {
+impl OtherPlace {
+    /// Selects among the diagnostics that the file at `path` has from its unit.
+    fn new(
+        path: PathBuf,
+        project: &Project,
+        is_at_place: impl Fn(&&FullDiagnostic) -> bool,
+    ) -> Self {
         let checked = project.workspace.files().get::<CheckedFile>(&path);
-        let reports = checked.from_unit.iter().filter(is_wanted).cloned().collect();
-        Self { path, checked, reports }
+        let diagnostics = checked.from_unit.iter().filter(is_at_place).cloned().collect();
+        Self { path, checked, diagnostics }
     }
 
+    /// Checks whether a comment suppresses any of the diagnostics.
     pub(crate) fn is_suppressed(&self) -> bool {
-        let (kept, _) = self.checked.linted.directives.suppress(self.reports.clone(), |_| false);
-        kept.len() < self.reports.len()
+        let directives = &self.checked.linted.directives;
+        let (unsuppressed, _) = directives.suppress(self.diagnostics.clone(), |_| false);
+        unsuppressed.len() < self.diagnostics.len()
     }
 }
 
-/// Returns the reports that a diagnostic of `file` supersedes.
+/// Returns the diagnostics that a `diagnostic` of `file` supersedes.
 pub(crate) fn by(
     diagnostic: &FullDiagnostic,
     file: &File,
     project: &Project,
-) -> Option<OtherReports> {
-    let Precedence::Supersedes(place) = diagnostic.precedence() else { return None };
+) -> Option<OtherPlace> {
+    let Precedence::Supersedes(location) = diagnostic.precedence() else { return None };
 
-    let path = place
-        .file
-        .as_ref()
-        .map_or(file.key.to_path_buf(), |other| project.workspace.key(&other.path));
-    Some(OtherReports::new(path, project, |found| {
-        found.is_superseded() && found.span == place.span
+    let path = match &location.file {
+        Some(other_file) => project.workspace.key(&other_file.path),
+        None => file.key.to_path_buf(),
+    };
+    Some(OtherPlace::new(path, project, |other| {
+        other.is_superseded() && other.span == location.span
     }))
 }
 
-/// Shows the superseded reports of a file whose better place is in a file of values outside of the run. The run would
+/// Shows the superseded diagnostics whose better place is in a variable file outside of the run. The run would
 /// be silent about these mistakes otherwise.
 pub(crate) fn restore_outside_of_run(diagnostics: &mut [FullDiagnostic], project: &Project) {
     for diagnostic in diagnostics {
-        let Precedence::Superseded { by } = diagnostic.precedence() else { continue };
-
-        let is_missed = |(path, span): &(PathBuf, Span)| {
-            if project.position(path).is_some() {
-                return false;
-            }
-            // A suppression or an entry of the baseline for that file still counts.
-            let there = OtherReports::new(path.clone(), project, |found| span.covers(found.span));
-            !there.is_suppressed() && !project.baselines.has(there)
-        };
-        if by.iter().any(is_missed) {
+        if let Precedence::Superseded { by: better_places } = diagnostic.precedence()
+            && better_places.iter().any(|(path, span)| is_missed_by_run(path, *span, project))
+        {
             diagnostic.set_precedence(Precedence::Only);
         }
     }
+}
+
+/// Checks whether a mistake at `span` is only left out because the file at `path` is not in the run.
+fn is_missed_by_run(path: &Path, span: Span, project: &Project) -> bool {
+    if project.position(path).is_some() {
+        return false;
+    }
+
+    // A suppression or an entry of the baseline for that file still counts.
+    let place =
+        OtherPlace::new(path.to_owned(), project, |diagnostic| span.covers(diagnostic.span));
+    !place.is_suppressed() && !project.baselines.has_entry_for(place)
 }

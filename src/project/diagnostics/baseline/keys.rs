@@ -1,0 +1,87 @@
+//! Computes the keys of the diagnostics of a checked file, and matches them with the entries of a baseline.
+
+use crate::analysis::FileReport;
+use crate::baseline::{BaselineKey, BaselineStatus, Pairing, pair_entries};
+use crate::db::ParsedFile;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::lint::Level;
+use crate::project::check::results::CheckedFile;
+use crate::project::file::{File, FileDiagnostics, FullDiagnostics};
+use crate::span::Span;
+use crate::syntax::document::Document;
+use std::path::Path;
+use std::sync::Arc;
+
+/// Returns the key of each diagnostic, without the `secrets`. A syntax error has no key.
+pub(super) fn compute_keys(
+    checked: Option<&CheckedFile>,
+    results: &FullDiagnostics<'_>,
+    secrets: &[Span],
+) -> Vec<Option<BaselineKey>> {
+    let keys_with = |document: Option<Document<'_>>| {
+        BaselineKey::for_diagnostics(&results.diagnostics, results.text, document, secrets)
+    };
+
+    // The names of the enclosing blocks come from the syntax. For a language whose syntax is not kept after
+    // the check, the stored entries have no such names, so the new keys must not have them either.
+    if let Some(checked) = checked
+        && checked.linted.needs_syntax()
+    {
+        let FileReport { text, file_type, .. } = &*checked.linted.report;
+        return ParsedFile::read_once(Arc::clone(text), *file_type, |parsed| {
+            keys_with(parsed.document())
+        });
+    }
+    keys_with(None)
+}
+
+/// Returns the keys of [superseded](crate::project::diagnostics::superseded) diagnostics in a file.
+pub(super) fn superseded_keys(
+    superseded: impl IntoIterator<Item = FullDiagnostic>,
+    checked: &CheckedFile,
+) -> Vec<Option<BaselineKey>> {
+    // Neither the level nor the path is a part of a key.
+    let diagnostics: Vec<_> =
+        superseded.into_iter().map(|diagnostic| (Level::Warn, diagnostic)).collect();
+    if diagnostics.is_empty() {
+        return Vec::new();
+    }
+
+    let results = FileDiagnostics {
+        path: Path::new(""),
+        text: &checked.linted.report.text,
+        diagnostics,
+        sensitive: &checked.secrets.values,
+    };
+    compute_keys(Some(checked), &results, results.sensitive)
+}
+
+/// Pairs the `entries` of a file with the `keys` of its diagnostics.
+pub(super) fn match_entries<'k>(
+    entries: &'k [BaselineKey],
+    keys: &[Option<BaselineKey>],
+    file: &File,
+    results: &FullDiagnostics<'_>,
+) -> Pairing<'k> {
+    let first_try = pair_entries(entries, keys);
+    if first_try.unmatched.is_empty() || file.secret_values().is_empty() {
+        return first_try;
+    }
+
+    // A key only hashes the source up to the first secret. An entry that was recorded before the value
+    // became secret has the hash of the whole source, so the unpaired diagnostics get a second try with such keys.
+    let mut keys_with_secrets = compute_keys(file.checked(), results, &[]);
+    for (key, status) in keys_with_secrets.iter_mut().zip(&first_try.statuses) {
+        if *status != BaselineStatus::New {
+            *key = None;
+        }
+    }
+
+    let mut pairing = pair_entries(first_try.unmatched, &keys_with_secrets);
+    for (status, first_status) in pairing.statuses.iter_mut().zip(first_try.statuses) {
+        if first_status != BaselineStatus::New {
+            *status = first_status;
+        }
+    }
+    pairing
+}

@@ -1,0 +1,154 @@
+//! Compares the last check with the baselines, and writes baselines that record it.
+
+use super::Baselines;
+use super::keys::{compute_keys, match_entries, superseded_keys};
+use crate::baseline::{Baseline, BaselineKey, BaselineStatus, FILE_NAME, Pairing, pair_entries};
+use crate::db::Files;
+use crate::project::Project;
+use crate::project::diagnostics::FixTexts;
+use crate::project::diagnostics::coverage::Coverage;
+use crate::project::file::{File, Purpose, State};
+use crate::source::sentence;
+use crate::source::temp_file::write_whole;
+use std::collections::BTreeMap;
+use std::io::Write;
+use std::path::{Path, PathBuf};
+
+/// The result of comparing the last check with the baselines.
+#[derive(Default)]
+pub(crate) struct BaselineUpdate {
+    /// The number of diagnostics with an entry.
+    pub(crate) hidden: usize,
+    /// The number of entries whose diagnostic no longer exists.
+    pub(crate) fixed: usize,
+    /// The baselines that record the last check, by their roots.
+    baselines: BTreeMap<PathBuf, Baseline>,
+}
+
+/// The result of comparing the last check of one file with its entries.
+struct FileComparison<'a> {
+    /// The keys of its diagnostics; `None` for a syntax error.
+    keys: Vec<Option<BaselineKey>>,
+    /// The entries without a diagnostic.
+    unmatched: Vec<&'a BaselineKey>,
+    /// The number of entries that hide a diagnostic.
+    hidden: usize,
+}
+
+impl BaselineUpdate {
+    /// Compares the last check of a project with its baselines. An entry is only fixed if the check could have
+    /// found its diagnostic.
+    pub(crate) fn new(project: &Project) -> Self {
+        let baselines = &project.baselines;
+        if baselines.by_root.is_empty() {
+            return Self::default();
+        }
+
+        let mut update = Self::without_removed_files(baselines, project);
+        let comparisons = project.map(&project.files, |file| {
+            compare_file(file, baselines.entries_for(&file.key), project)
+        });
+
+        for (file, comparison) in project.files.iter().zip(comparisons) {
+            let Some(baseline) = baselines.for_file(&file.key) else { continue };
+            if matches!(file.state, State::Unchecked | State::Failed) {
+                continue;
+            }
+            update.hidden += comparison.hidden;
+
+            let mut entries: Vec<BaselineKey> = comparison.keys.into_iter().flatten().collect();
+            for entry in comparison.unmatched {
+                if could_find(&entry.lint, file, project) {
+                    update.fixed += 1;
+                } else {
+                    entries.push(entry.clone());
+                }
+            }
+
+            let new_baseline = update.baselines.entry(baseline.root.to_owned()).or_default();
+            new_baseline.files.insert(baseline.name, entries);
+        }
+        update
+    }
+
+    /// Starts with copies of the baselines. The entries of files that were removed from a searched directory are
+    /// left out, and count as fixed.
+    fn without_removed_files(baselines: &Baselines, project: &Project) -> Self {
+        let mut update = Self::default();
+        for (root, baseline) in &baselines.by_root {
+            let copy = update.baselines.entry(root.clone()).or_default();
+            for (name, entries) in &baseline.files {
+                let path = root.join(name);
+                if project.scope.is_searched(&path) && matches!(path.try_exists(), Ok(false)) {
+                    update.fixed += entries.len();
+                } else {
+                    copy.files.insert(name.clone(), entries.clone());
+                }
+            }
+        }
+        update
+    }
+
+    /// Writes the baselines that record the last check. Returns the written path or the error for each.
+    pub(crate) fn write(self, files: Files<'_>) -> Vec<Result<PathBuf, String>> {
+        self.baselines
+            .into_iter()
+            .map(|(root, baseline)| write_baseline(baseline, &root, files))
+            .collect()
+    }
+}
+
+/// Compares the last check of a file with its `entries`.
+fn compare_file<'a>(
+    file: &File,
+    entries: &'a [BaselineKey],
+    project: &Project,
+) -> FileComparison<'a> {
+    let Some(results) = project.redacted_diagnostics(file, FixTexts::WithoutSecrets) else {
+        return FileComparison { keys: Vec::new(), unmatched: Vec::from_iter(entries), hidden: 0 };
+    };
+
+    let mut keys = compute_keys(file.checked(), &results, file.secret_values());
+    let pairing = match_entries(entries, &keys, file, &results);
+    let mut hidden =
+        pairing.statuses.iter().filter(|status| **status == BaselineStatus::Known).count();
+
+    // An entry for a superseded diagnostic still hides something, but no new entry is written for one.
+    let superseded = match file.checked() {
+        Some(checked) => superseded_keys(checked.superseded(), checked),
+        None => Vec::new(),
+    };
+    let Pairing { unmatched, statuses } = pair_entries(pairing.unmatched, &superseded);
+    for (key, status) in superseded.into_iter().zip(statuses) {
+        if status == BaselineStatus::Known {
+            hidden += 1;
+            keys.push(key);
+        }
+    }
+    FileComparison { keys, unmatched, hidden }
+}
+
+/// Checks whether the last check would have reported each diagnostic of `lint` in a file.
+fn could_find(lint: &str, file: &File, project: &Project) -> bool {
+    let Some(checked) = file.checked() else { return false };
+
+    // Standard input is not the text that the entries are about.
+    project.is_on_disk()
+        && !matches!(file.purpose, Purpose::Affected(_))
+        && project.workspace.files().text(&file.key).is_some()
+        && checked.linted.settings.reports(lint)
+        && Coverage::of(file, project).is_conclusive(lint)
+}
+
+/// Writes the baseline of the repository at `root`. Returns its path as it is shown, or the message of the error.
+fn write_baseline(baseline: Baseline, root: &Path, files: Files<'_>) -> Result<PathBuf, String> {
+    let path = root.join(FILE_NAME);
+    let shown_path = files.shown(&path);
+    let text = baseline.into_text();
+
+    let overwrite = true;
+    match write_whole(&path, overwrite, |file| file.write_all(text.as_bytes())) {
+        Ok(()) => Ok(shown_path.to_owned()),
+        Err(error) => Err(format!("cannot write `{}`: {}", shown_path.display(), sentence(&error))),
+    }
+}

@@ -29,6 +29,7 @@ impl Project {
     /// changed configurations are detected from now on.
     pub(super) fn watch_inputs(&self) {
         let files = self.workspace.files();
+
         // Reading the tree of a directory is enough to have it watched.
         for directory in &self.scope.searched {
             files.get::<Tree>(&directory.real);
@@ -67,7 +68,7 @@ impl Project {
 
     /// Returns the files and directories of a folder that have changed on the disk since the last call.
     pub(crate) fn poll_disk(&self) -> Vec<PathBuf> {
-        // Checks load schemas without the workspace, so those are only added to the watched files here.
+        // Checks load schemas without the workspace, so schemas are only added to the watched files here.
         let files = self.workspace.files();
         for schema in self.workspace.schemas.loaded_paths() {
             files.watch(&schema);
@@ -99,7 +100,7 @@ impl Project {
     /// Returns the errors that the configurations have now, without applying them to the project.
     fn check_configurations_on_disk(&mut self) -> Result<(), Vec<ConfigError>> {
         // A finder reads each configuration that a search comes across, and keeps its errors. So the search runs
-        // with a temporary one, and the files that it finds are not needed.
+        // with a temporary finder, and the files that it finds are not needed.
         let temporary_finder = self.new_finder();
         let finder = mem::replace(&mut self.workspace.finder, temporary_finder);
         self.scope.discover(&self.scope.paths, &self.workspace);
@@ -125,7 +126,7 @@ impl Project {
     }
 
     /// Checks whether the file at `path` is a configuration or a schema, or is read for one. The cache does not
-    /// record which results depend on those.
+    /// record which results depend on such files.
     fn affects_all_results(&self, path: &Path) -> bool {
         path.ends_with(FILE_NAME)
             || self.scope.options.overrides.config == ConfigChoice::File(path.to_owned())

@@ -1,0 +1,166 @@
+//! The requests of an editor about symbols: their definitions, their references, and renaming them.
+
+use crate::analysis::symbols::{Rename, Uses, home, occurrences};
+use crate::db::ParsedFile;
+use crate::diagnostic::edit::Edit;
+use crate::project::{Project, analyzers};
+use crate::symbol::{Occurrence, Role, Symbol};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// The occurrences of a symbol in one file.
+#[derive(Debug)]
+pub struct FileOccurrences {
+    /// The path of the file.
+    pub path: PathBuf,
+    /// Its text.
+    pub text: String,
+    /// The occurrences, in the order of the text.
+    pub occurrences: Vec<Occurrence>,
+}
+
+/// The edits of a rename in one file.
+pub(crate) struct FileEdits {
+    pub(crate) path: PathBuf,
+    pub(crate) text: Arc<str>,
+    pub(crate) edits: Vec<Edit>,
+}
+
+impl Project {
+    /// Returns all names that define or refer to a symbol in the file at `path`, whose text is
+    /// `text`.
+    pub fn symbols_in(&self, path: &Path, text: &str) -> Vec<Occurrence> {
+        let path = &self.workspace.key(path);
+        let files = self.workspace.files();
+        let Some(analyzer) = analyzers::of(path, files) else { return Vec::new() };
+
+        let mut file = files.get::<ParsedFile>(path);
+        if *file.text != *text {
+            file = Arc::new(ParsedFile::new(text.into(), file.file_type));
+        }
+        analyzer.occurrences(path, &file, files)
+    }
+
+    /// Returns the symbol at `offset` in the file at `path`, whose text is `text`.
+    pub fn symbol_at(&self, path: &Path, text: &str, offset: usize) -> Option<Occurrence> {
+        self.symbols_in(path, text).into_iter().find(|occurrence| occurrence.name.reaches(offset))
+    }
+
+    /// Returns the occurrences of a `symbol` in the file at `path`, whose text is `text`.
+    pub fn occurrences_in(&self, path: &Path, text: &str, symbol: &Symbol) -> Vec<Occurrence> {
+        let home_of =
+            |symbol: &Symbol| home(&self.workspace.key(path), symbol, self.workspace.files());
+        let symbol_home = home_of(symbol);
+
+        // The home of a symbol is the unit that defines it. Symbols that are written differently are the
+        // same if they have the same name and the same home.
+        let is_other_spelling = |other: &Symbol| {
+            other.has_same_name(symbol) && symbol_home.is_some() && home_of(other) == symbol_home
+        };
+
+        let mut occurrences = self.symbols_in(path, text);
+        occurrences.retain(|occurrence| {
+            occurrence.symbol == *symbol || is_other_spelling(&occurrence.symbol)
+        });
+        occurrences
+    }
+
+    /// Checks whether a `symbol` of the file at `path` can be renamed to `name`. Returns the reason
+    /// if not.
+    pub fn check_new_name(&self, path: &Path, symbol: &Symbol, name: &str) -> Result<(), String> {
+        Rename::new(&self.workspace.key(path), symbol, name, self.workspace.files()).map(drop)
+    }
+
+    /// Returns the edits that rename a `symbol` of the file at `path`, or the reason why that could
+    /// change what the configuration does.
+    pub(crate) fn rename(
+        &self,
+        path: &Path,
+        symbol: &Symbol,
+        name: &str,
+    ) -> Result<Vec<FileEdits>, String> {
+        let files = self.workspace.files();
+        let rename = Rename::new(&self.workspace.key(path), symbol, name, files)?;
+
+        let mut edited_files = Vec::new();
+        for (path, edits) in rename.finish(files)? {
+            let text = files.text(&path).unwrap_or_default();
+            edited_files.push(FileEdits { path: self.display_path(&path), text, edits });
+        }
+        Ok(edited_files)
+    }
+
+    /// Returns all occurrences of a `symbol` of the file at `path`, in all files of the project.
+    /// Returns `None` if it is not known which files define it, because it is built in or because
+    /// several dialects have the same name.
+    pub fn occurrences(&self, path: &Path, symbol: &Symbol) -> Option<Vec<FileOccurrences>> {
+        let uses = Uses::find(&self.workspace.key(path), symbol, self.workspace.files())?;
+        Some(self.group_by_file(uses))
+    }
+
+    /// Like [`Self::occurrences`], but it is quicker and may leave out the occurrences that are not definitions.
+    pub(crate) fn definitions_of(
+        &self,
+        path: &Path,
+        symbol: &Symbol,
+    ) -> Option<Vec<FileOccurrences>> {
+        let key = self.workspace.key(path);
+        let uses = Uses::find_definitions(&key, symbol, self.workspace.files())?;
+        Some(self.group_by_file(uses))
+    }
+
+    /// Returns the definitions of all symbols whose names contain `query`, ignoring case.
+    pub fn definitions(&self, query: &str) -> Vec<FileOccurrences> {
+        let query = query.to_lowercase();
+        let is_match = |occurrence: &Occurrence| {
+            matches!(occurrence.role, Role::Definition(_))
+                && occurrence.symbol.name.to_lowercase().contains(&query)
+        };
+
+        let requested: Vec<_> = self.files.requested().collect();
+        let by_file = self.map(&requested, |file| {
+            let mut definitions = occurrences(&file.key, self.workspace.files());
+            definitions.retain(is_match);
+            self.file_occurrences(&file.key, definitions)
+        });
+        by_file.into_iter().flatten().collect()
+    }
+
+    /// Returns the references that an attribute can have in a block of this type in the file at
+    /// `path`, such as `concept.subnet` or `var.region`.
+    pub fn references_for(&self, path: &Path, block_type: &str, attribute: &str) -> Vec<String> {
+        let path = &self.workspace.key(path);
+        let files = self.workspace.files();
+        let Some(analyzer) = analyzers::of(path, files) else { return Vec::new() };
+        analyzer.references(path, block_type, attribute, files)
+    }
+
+    fn group_by_file(&self, uses: Uses) -> Vec<FileOccurrences> {
+        uses.by_file(self.workspace.files())
+            .into_iter()
+            .filter_map(|(path, occurrences)| self.file_occurrences(&path, occurrences))
+            .collect()
+    }
+
+    /// Combines `occurrences` with the text of their file. Returns `None` if there are none.
+    fn file_occurrences(
+        &self,
+        path: &Path,
+        occurrences: Vec<Occurrence>,
+    ) -> Option<FileOccurrences> {
+        let text = self.workspace.files().text(path)?;
+        if occurrences.is_empty() {
+            return None;
+        }
+        Some(FileOccurrences { path: self.display_path(path), text: text.to_string(), occurrences })
+    }
+
+    /// Returns the path under which the user sees the file at `real`, a path without symlinks. If an editor
+    /// has opened the file through a symlink, this is the path that the editor uses.
+    fn display_path(&self, real: &Path) -> PathBuf {
+        match self.opened_as.get(real) {
+            Some(path) => path.clone(),
+            None => self.workspace.files().shown(real).to_owned(),
+        }
+    }
+}

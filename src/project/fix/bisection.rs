@@ -1,7 +1,7 @@
-//! Finds the fixes that have caused errors, so that the others of their round can still be applied.
+//! Finds the fixes that have caused errors, so that the other fixes of their round can still be applied.
 //!
 //! Errors are only counted for a whole unit. So the fixes of a failed round are tried again in halves, until
-//! a single one fails.
+//! a single fix fails.
 
 use crate::diagnostic::Diagnostic;
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,49 +11,60 @@ use std::path::{Path, PathBuf};
 /// rejected.
 const MAX_SPLITS: usize = 64;
 
-/// Identifies a fix in a file, also after other fixes have moved it.
+/// Maximum number of characters on each side of a diagnostic that identify its fix. A file can be one very long line.
+const MAX_CONTEXT: usize = 80;
+
+/// The identity of a fix in a file, also after other fixes have moved it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct FixId {
     pub(super) lint: &'static str,
     message: String,
-    /// The first line of the diagnostic, without the spaces that formatting can change.
+    /// The line in which the diagnostic starts. The part before that start is reversed.
     line: String,
 }
 
 impl FixId {
     pub(crate) fn of(diagnostic: &Diagnostic, text: &str) -> Self {
-        /// A file can be one very long line.
-        const MAX_CONTEXT: usize = 80;
-
         let (before, after) = text.split_at(diagnostic.span.start as usize);
-        let sides: [&mut dyn Iterator<Item = char>; 2] =
-            [&mut before.chars().rev(), &mut after.chars()];
-        let line = sides.into_iter().flat_map(|side| {
-            side.take_while(|c| *c != '\n').filter(|c| *c != ' ').take(MAX_CONTEXT)
-        });
-        Self { lint: diagnostic.lint, message: diagnostic.message.clone(), line: line.collect() }
+        let line = rest_of_line(before.chars().rev()).chain(rest_of_line(after.chars())).collect();
+        Self { lint: diagnostic.lint, message: diagnostic.message.clone(), line }
     }
 }
 
-/// Fixes of one unit, each with the index of its file.
-pub(super) type Batch = BTreeSet<(FixId, usize)>;
+/// Returns the `characters` up to the next line break, without the spaces that formatting can change.
+fn rest_of_line(characters: impl Iterator<Item = char>) -> impl Iterator<Item = char> {
+    characters.take_while(|c| *c != '\n').filter(|c| *c != ' ').take(MAX_CONTEXT)
+}
 
-/// The batches that are still to be tried, by their units.
+/// The identity of a fix in a project.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct FixInFile {
+    pub(super) id: FixId,
+    /// The index of the file with the diagnostic.
+    pub(super) file: usize,
+}
+
+/// Fixes that are tried together.
+pub(super) type FixBatch = BTreeSet<FixInFile>;
+
+/// The state of the search for the fixes that cause errors.
 #[derive(Default)]
-pub(super) struct Bisection {
-    pending: BTreeMap<PathBuf, Vec<Batch>>,
+pub(super) struct FixBisection {
+    /// The batches that are still to be tried, by their units. The last batch is tried first.
+    pending: BTreeMap<PathBuf, Vec<FixBatch>>,
+    /// How often the fixes of each unit were halved.
     splits: BTreeMap<PathBuf, usize>,
 }
 
-impl Bisection {
+impl FixBisection {
     /// Takes the next batch of each unit. Returns `None` if all have been tried.
-    pub(super) fn next_round(&mut self) -> Option<Batch> {
-        let round: Batch = self.pending.values_mut().filter_map(Vec::pop).flatten().collect();
-        (!round.is_empty()).then_some(round)
+    pub(super) fn next_trial(&mut self) -> Option<FixBatch> {
+        let trial: FixBatch = self.pending.values_mut().filter_map(Vec::pop).flatten().collect();
+        if trial.is_empty() { None } else { Some(trial) }
     }
 
     /// Records that a batch has caused errors. Returns the fixes that must not be tried again.
-    pub(super) fn fail(&mut self, unit: &Path, mut batch: Batch) -> Batch {
+    pub(super) fn record_failure(&mut self, unit: &Path, mut batch: FixBatch) -> FixBatch {
         let splits = self.splits.entry(unit.to_owned()).or_default();
         if batch.len() < 2 || *splits == MAX_SPLITS {
             return batch;
@@ -63,6 +74,6 @@ impl Bisection {
         let middle = batch.iter().nth(batch.len() / 2).cloned().expect("the batch is not empty");
         let second_half = batch.split_off(&middle);
         self.pending.entry(unit.to_owned()).or_default().extend([second_half, batch]);
-        Batch::new()
+        FixBatch::new()
     }
 }

@@ -1,11 +1,13 @@
-//! Applies rounds of fixes in memory until none remains, and undoes those that cause errors.
+//! Applies rounds of fixes in memory until none remains, and undoes the fixes that cause errors.
 
-use super::bisection::{Batch, Bisection};
-use super::guard::{ChangedFile, Guard};
+use super::bisection::{FixBatch, FixBisection, FixInFile};
+use super::guard::FixGuard;
 use super::round::{PendingFile, next_round};
+use super::write::RoundPosition;
 use super::{FixSelection, FixSource};
 use crate::analysis::CountsErrors;
 use crate::diagnostic::redact::SecretSource;
+use crate::project::file::File;
 use crate::project::secrets::carried_secrets;
 use crate::project::{Change, Fixes, Project, Text};
 use crate::span::merged;
@@ -15,12 +17,14 @@ use std::path::{Path, PathBuf};
 /// Maximum number of rounds of applying fixes and checking the files again.
 const MAX_ROUNDS: usize = 100;
 
+/// The state of fixing a project.
 pub(crate) struct Fixer<'p> {
     pub(crate) project: &'p mut Project,
     selection: FixSelection<'p>,
-    bisection: Bisection,
-    /// By the indexes of the files.
+    bisection: FixBisection,
+    /// The files with fixes that were kept, by their indexes.
     fixed: BTreeMap<usize, FixedFile>,
+    /// See [`Fixes::undone`].
     undone: BTreeMap<PathBuf, BTreeSet<&'static str>>,
 }
 
@@ -33,11 +37,22 @@ struct FixedFile {
 
 /// The fixes of a round that were undone, and that are bisected together.
 #[derive(Default)]
-struct Failure {
-    batch: Batch,
+struct FailedBatch {
+    batch: FixBatch,
     /// One of the errors that they have caused.
     error: String,
 }
+
+impl FailedBatch {
+    fn add(&mut self, fixes: FixBatch, error: String) {
+        self.batch.extend(fixes);
+        self.error = error;
+    }
+}
+
+/// The failed batches of a round, by the path of their unit. The empty path stands for all the fixes that may have
+/// broken other units than their own.
+type FailedBatches = BTreeMap<PathBuf, FailedBatch>;
 
 impl<'p> Fixer<'p> {
     /// Applies the selected fixes, and returns the changes.
@@ -51,7 +66,7 @@ impl<'p> Fixer<'p> {
         let mut fixer = Self {
             project,
             selection,
-            bisection: Bisection::default(),
+            bisection: FixBisection::default(),
             fixed: BTreeMap::new(),
             undone: BTreeMap::new(),
         };
@@ -65,8 +80,10 @@ impl<'p> Fixer<'p> {
 
         let mut rounds = 0;
         loop {
-            let trial = self.bisection.next_round();
+            let trial = self.bisection.next_trial();
             let mut round = next_round(self.project, self.selection, trial.as_ref());
+
+            // A trial repeats fixes of an earlier round, so it neither ends the loop nor counts.
             if trial.is_none() {
                 if round.is_empty() || rounds == MAX_ROUNDS {
                     return;
@@ -74,13 +91,28 @@ impl<'p> Fixer<'p> {
                 rounds += 1;
             }
 
+            let position =
+                if self.fixed.is_empty() { RoundPosition::First } else { RoundPosition::Later };
             for pending in &round {
-                self.project.write_groups.add(pending, self.fixed.is_empty());
+                self.project.write_groups.add(pending, position);
             }
+
             let failures = self.try_round(&mut round);
             self.keep(round);
             self.reject(failures);
         }
+    }
+
+    /// Returns the changes of all rounds.
+    pub(crate) fn finish(self) -> Fixes {
+        let changes = self
+            .fixed
+            .into_iter()
+            .filter_map(|(index, fixed)| {
+                fixed.into_change(&self.project.files[index], self.project)
+            })
+            .collect();
+        Fixes { changes, undone: self.undone }
     }
 
     /// Makes checks look for errors even if their lints are off, so that errors caused by fixes are noticed.
@@ -92,63 +124,59 @@ impl<'p> Fixer<'p> {
         }
     }
 
-    /// Applies a round, and takes the files whose fixes may have caused errors out of it again. Returns their fixes by
-    /// the unit under which they are bisected.
-    fn try_round(&mut self, round: &mut Vec<PendingFile>) -> BTreeMap<PathBuf, Failure> {
-        let changed: Vec<_> =
-            round.iter().map(|pending| changed_file(self.project, pending)).collect();
-        let guard = Guard::new(&changed, self.project);
+    /// Applies a round, and takes the files whose fixes may have caused errors out of it again.
+    fn try_round(&mut self, round: &mut Vec<PendingFile>) -> FailedBatches {
+        let guard = FixGuard::new(round, self.project);
         for pending in &*round {
             self.project.carry_secrets(&pending.after, &pending.carried);
         }
         self.set_texts(round.iter().map(|pending| (pending.file, &*pending.after)));
 
-        let mut failures: BTreeMap<PathBuf, Failure> = BTreeMap::new();
+        let mut failures = FailedBatches::new();
         if self.selection.source == FixSource::LegacySyntax {
             return failures;
         }
 
         // New errors are most likely due to the fixes in their own unit.
-        let at_first = guard.regressions(self.project);
-        let undone = self.undo(round, |project, pending| {
-            at_first.blame(&pending.unit, &changed_file(project, pending))
-        });
+        let regressions = guard.regressions(self.project);
+        let undone =
+            self.undo(round, |pending, project| regressions.may_be_due_to(pending, project));
         let remaining =
-            if undone.is_empty() { at_first.clone() } else { guard.regressions(self.project) };
+            if undone.is_empty() { regressions.clone() } else { guard.regressions(self.project) };
 
-        // Those that are still there come from other units, whose fixes are then searched as one batch.
+        // The errors that remain come from other units, whose fixes are then searched as one batch.
         let suspects = guard.suspects(&remaining);
-        for pending in self.undo(round, |_, pending| suspects.contains(&*pending.unit)) {
-            let failure = failures.entry(PathBuf::new()).or_default();
-            failure.batch.extend(pending.tried);
-            failure.error = remaining.example(&pending.unit);
+        for pending in self.undo(round, |pending, _| suspects.contains(&*pending.unit)) {
+            let error = remaining.example(&pending.unit);
+            failures.entry(PathBuf::new()).or_default().add(pending.tried, error);
         }
 
-        let has_other_cause = !failures.is_empty();
-        for pending in undone
-            .into_iter()
-            .filter(|pending| !(has_other_cause && remaining.has_unit(&pending.unit)))
-        {
-            let error = at_first.example(&pending.unit);
-            let failure = failures.entry(pending.unit).or_default();
-            failure.batch.extend(pending.tried);
-            failure.error = error;
+        let has_suspects = !failures.is_empty();
+        for pending in undone {
+            // The unit was still broken without its own fixes, so they get another chance.
+            if has_suspects && remaining.has_unit(&pending.unit) {
+                continue;
+            }
+
+            let error = regressions.example(&pending.unit);
+            failures.entry(pending.unit).or_default().add(pending.tried, error);
         }
         failures
     }
 
-    /// Takes the files that `has_failed` accepts out of a round, and restores their texts from before it.
+    /// Takes the files that `has_failed` accepts out of a round, and restores their texts from before the round.
     fn undo(
         &mut self,
         round: &mut Vec<PendingFile>,
-        has_failed: impl Fn(&Project, &PendingFile) -> bool,
+        has_failed: impl Fn(&PendingFile, &Project) -> bool,
     ) -> Vec<PendingFile> {
         let mut failed: Vec<_> =
-            round.extract_if(.., |pending| has_failed(self.project, pending)).collect();
+            round.extract_if(.., |pending| has_failed(pending, self.project)).collect();
 
         // Fixes in several files fail together. The list grows while it is searched.
         let mut searched = 0;
-        while let Some(origins) = failed.get(searched).map(|pending| pending.origins.clone()) {
+        while searched < failed.len() {
+            let origins = failed[searched].origins.clone();
             failed.extend(round.extract_if(.., |pending| !pending.origins.is_disjoint(&origins)));
             searched += 1;
         }
@@ -159,52 +187,50 @@ impl<'p> Fixer<'p> {
 
     /// Sets the texts of the files with these indexes, and checks them.
     fn set_texts<'t>(&mut self, texts: impl Iterator<Item = (usize, &'t str)>) {
-        for (at, text) in texts {
-            let path = self.project.files[at].entry.path.clone();
+        for (index, text) in texts {
+            let path = self.project.files[index].entry.path.clone();
             self.project.set_document(&path, Some(text));
         }
         self.project.check();
     }
 
+    /// Records the fixes of the files that are still in a round.
     fn keep(&mut self, round: Vec<PendingFile>) {
         for pending in round {
             let unfixed = FixedFile { original: pending.before, fix_count: 0 };
-            self.fixed.entry(pending.file).or_insert(unfixed).fix_count += pending.count;
+            let fixed = self.fixed.entry(pending.file).or_insert(unfixed);
+            fixed.fix_count += pending.fix_count;
         }
     }
 
-    /// Schedules further trials for failed fixes, and gives up those that are known to be at fault.
-    fn reject(&mut self, failures: BTreeMap<PathBuf, Failure>) {
-        for (unit, Failure { batch, error }) in failures {
-            for (id, at) in self.bisection.fail(&unit, batch) {
-                let file = &mut self.project.files[at];
+    /// Schedules further trials for failed fixes, and gives up the fixes that are known to be at fault.
+    fn reject(&mut self, failures: FailedBatches) {
+        for (unit, FailedBatch { batch, error }) in failures {
+            for FixInFile { id, file } in self.bisection.record_failure(&unit, batch) {
+                let file = &mut self.project.files[file];
                 self.undone.entry(file.entry.path.clone()).or_default().insert(id.lint);
                 file.rejected_fixes.insert(id, error.clone());
             }
         }
     }
-
-    pub(crate) fn finish(self) -> Fixes {
-        let mut changes = Vec::new();
-        for (at, FixedFile { mut original, fix_count }) in self.fixed {
-            let file = &self.project.files[at];
-            let path = file.entry.path.clone();
-
-            if let Some(text) = self.project.text(&path).filter(|text| **text != original.text) {
-                let after = Text { text: text.to_string(), sensitive: self.project.secrets(file) };
-
-                // A fix can show that a value is secret, as when it corrects the name of its argument.
-                let source = SecretSource { text: &after.text, secrets: &after.sensitive };
-                original.sensitive = merged(
-                    [carried_secrets(source, &[], &original.text), original.sensitive].concat(),
-                );
-                changes.push(Change { path, fixes: fix_count, before: original, after });
-            }
-        }
-        Fixes { changes, undone: self.undone }
-    }
 }
 
-fn changed_file<'p>(project: &'p Project, pending: &PendingFile) -> ChangedFile<'p> {
-    ChangedFile { file: &project.files[pending.file], has_unsafe_fix: pending.has_unsafe_fix }
+impl FixedFile {
+    /// Returns the change from the original text to the current text of `file`, unless they are equal.
+    fn into_change(self, file: &File, project: &Project) -> Option<Change> {
+        let Self { original: mut before, fix_count } = self;
+
+        let text = project.text(&file.entry.path)?;
+        if *text == before.text {
+            return None;
+        }
+        let after = Text { text: text.to_string(), sensitive: project.secrets(file) };
+
+        // A fix can show that a value is secret, as when it corrects the name of its argument.
+        let source = SecretSource { text: &after.text, secrets: &after.sensitive };
+        let revealed = carried_secrets(source, &[], &before.text);
+        before.sensitive = merged([revealed, before.sensitive].concat());
+
+        Some(Change { path: file.entry.path.clone(), fixes: fix_count, before, after })
+    }
 }

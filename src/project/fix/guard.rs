@@ -1,10 +1,12 @@
 //! The guard of fixes: it finds the errors that a round of fixes has caused, by counting them before and after it.
 //!
-//! It reads the results of the checks before anything is filtered, and also those of files outside of the run. So
-//! no selection of lints or files, no level, no suppression and no baseline hides an error from it.
+//! It reads the results of the checks before anything is filtered, and also the results of files outside of the run.
+//! So no selection of lints or files, no level, no suppression and no baseline hides an error from it.
 
+use super::round::PendingFile;
+use crate::db::Files;
+use crate::diagnostic::Severity;
 use crate::diagnostic::full::FullDiagnostic;
-use crate::diagnostic::{Diagnostic, Severity};
 use crate::languages::Semantics;
 use crate::lint::{is_error, is_of_error_lint};
 use crate::project::check::results::CheckedFile;
@@ -13,23 +15,19 @@ use crate::project::graph::Dependents;
 use crate::project::secrets::{Redactor, Secrets};
 use crate::project::{Problem, Project, analyzers};
 use foldhash::HashSet;
-use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-/// A file that a round of fixes changes.
-pub(super) struct ChangedFile<'a> {
-    pub(super) file: &'a File,
-    pub(super) has_unsafe_fix: bool,
+/// The units that a round of fixes can break, with their errors before the round.
+pub(super) struct FixGuard {
+    units: WatchedUnits,
+    errors_before: ErrorCounts,
 }
 
-/// The units that a round of fixes can break, with their errors before it.
-pub(super) struct Guard {
-    /// The units by their paths. A file without a unit stands for itself.
-    units: BTreeMap<PathBuf, WatchedUnit>,
-    before: Counts,
-}
+/// The units by their paths. A file without a unit stands for itself.
+type WatchedUnits = BTreeMap<PathBuf, WatchedUnit>;
 
+/// A unit whose errors are counted.
 #[derive(Default)]
 struct WatchedUnit {
     members: HashSet<PathBuf>,
@@ -37,117 +35,122 @@ struct WatchedUnit {
     suspects: Vec<PathBuf>,
 }
 
-/// The diagnostics that are counted together.
+/// The errors, by the path of their unit and by their counter.
+type ErrorCounts = BTreeMap<(PathBuf, ErrorCounter), Vec<CountedError>>;
+
+/// The diagnostics of a unit that are counted together.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-enum Counter {
-    /// The errors that a file has on its own. A file whose check fails, or that is skipped, has an additional one.
+enum ErrorCounter {
+    /// The errors that a file has on its own. A failed check or a skip of the file counts as one more error.
     File(PathBuf),
     /// The errors of one lint that depend on the whole unit.
     Errors(&'static str),
-    /// The same for errors that only some inputs or versions have, and that are therefore warnings.
+    /// The errors of one lint that only some inputs or versions have, and that are therefore warnings.
     Warnings(&'static str),
 }
 
-/// An error that is counted.
-struct Counted {
+/// An error in a member of a watched unit.
+struct CountedError {
     file: PathBuf,
-    /// It is `None` if the file could not be checked.
+    /// `None` if the file could not be checked.
     diagnostic: Option<FullDiagnostic>,
 }
 
-/// The errors, by the path of their unit.
-type Counts = BTreeMap<(PathBuf, Counter), Vec<Counted>>;
+/// The counters that a round of fixes has increased.
+#[derive(Clone, Default)]
+pub(super) struct RoundRegressions {
+    by_unit: BTreeMap<PathBuf, Vec<IncreasedCounter>>,
+}
 
-/// The counters that have increased, by the paths of their units. Each comes with the description of a new error.
 #[derive(Clone)]
-pub(super) struct Regressions(BTreeMap<PathBuf, Vec<(Counter, String)>>);
+struct IncreasedCounter {
+    counter: ErrorCounter,
+    /// The description of one of its new errors.
+    new_error: String,
+}
 
-impl Guard {
-    /// Counts the errors before the `changed` files get their new texts.
-    pub(super) fn new(changed: &[ChangedFile<'_>], project: &Project) -> Self {
+impl FixGuard {
+    /// Counts the errors before the files of a `round` get their new texts.
+    pub(super) fn new(round: &[PendingFile], project: &Project) -> Self {
         let files = project.workspace.files();
-        let mut units: BTreeMap<PathBuf, WatchedUnit> = BTreeMap::new();
-        let mut with_unsafe_fixes: BTreeMap<&Path, Vec<&Path>> = BTreeMap::new();
 
-        for ChangedFile { file, has_unsafe_fix } in changed {
-            let watched = units.entry(file.unit_or_self().to_owned()).or_default();
-            if watched.members.insert(file.key.to_path_buf())
-                && let Some((analyzer, unit)) = analyzers::of(&file.key, files).zip(file.unit())
-            {
-                watched.members.extend(analyzer.members(unit, files));
-            }
-            if *has_unsafe_fix {
+        let mut units = WatchedUnits::new();
+        let mut with_unsafe_fixes: BTreeMap<&Path, Vec<&Path>> = BTreeMap::new();
+        for pending in round {
+            let file = &project.files[pending.file];
+            watch_unit_of(file, &mut units, files);
+            if pending.has_unsafe_fix {
                 with_unsafe_fixes.entry(file.unit_or_self()).or_default().push(&file.key);
             }
         }
 
-        // A safe fix keeps the meaning, so it needs no search for the units that depend on its own.
-        let all: Vec<&Path> = with_unsafe_fixes.values().flatten().copied().collect();
-        let graph = LazyCell::new(|| Dependents::new(&all, files));
-        for (suspect, paths) in &with_unsafe_fixes {
-            for unit in graph.affected_by(paths, files) {
-                let watched = units.entry(unit.path.clone()).or_default();
-                if unit.members.first().is_some_and(|first| !watched.members.contains(first)) {
-                    watched.members.extend(unit.members.iter().cloned());
-                }
-                watched.suspects.push(suspect.to_path_buf());
-            }
+        // A safe fix keeps the meaning, so it needs no search for dependent units.
+        if !with_unsafe_fixes.is_empty() {
+            watch_dependents(&with_unsafe_fixes, &mut units, files);
         }
 
-        let before = count(&units, project);
-        Self { units, before }
+        let errors_before = count_errors(&units, project);
+        Self { units, errors_before }
     }
 
-    /// Compares the current errors with those before the round.
-    pub(super) fn regressions(&self, project: &Project) -> Regressions {
-        let mut regressions = Regressions(BTreeMap::new());
-        for (key, after) in count(&self.units, project) {
-            let before = self.before.get(&key).map_or(&[][..], Vec::as_slice);
-            if after.len() > before.len() {
-                let known: HashSet<_> = before.iter().map(Counted::message).collect();
-                let unknown = after.iter().find(|error| !known.contains(&error.message()));
-                let new = unknown.unwrap_or(&after[after.len() - 1]);
-                regressions.0.entry(key.0).or_default().push((key.1, new.describe(project)));
-            }
+    /// Compares the current errors with the errors before the round.
+    pub(super) fn regressions(&self, project: &Project) -> RoundRegressions {
+        let mut regressions = RoundRegressions::default();
+        for (key, after) in count_errors(&self.units, project) {
+            let before = self.errors_before.get(&key).map(Vec::as_slice).unwrap_or_default();
+            let Some(new_error) = find_new_error(before, &after) else { continue };
+
+            let (unit, counter) = key;
+            let increased = IncreasedCounter { counter, new_error: new_error.describe(project) };
+            regressions.by_unit.entry(unit).or_default().push(increased);
         }
         regressions
     }
 
     /// Returns the units whose unsafe fixes may have caused regressions in other units.
-    pub(super) fn suspects(&self, regressions: &Regressions) -> HashSet<&Path> {
-        let broken = regressions.0.keys().map(|unit| &self.units[unit]);
-        broken.flat_map(|unit| &unit.suspects).map(PathBuf::as_path).collect()
+    pub(super) fn suspects(&self, regressions: &RoundRegressions) -> HashSet<&Path> {
+        regressions
+            .by_unit
+            .keys()
+            .flat_map(|unit| &self.units[unit].suspects)
+            .map(PathBuf::as_path)
+            .collect()
     }
 }
 
-impl Regressions {
-    /// Checks whether a changed file, or the `unit` that it had before, has more errors.
-    pub(super) fn blame(&self, unit: &Path, changed: &ChangedFile<'_>) -> bool {
-        self.0.get(unit).into_iter().flatten().any(|(counter, _)| match counter {
-            Counter::File(path) => **path == *changed.file.key,
-            Counter::Errors(_) => true,
-            // A safe fix can only reveal such a warning. An unsafe one can cause it, as with a name of the wrong type.
-            Counter::Warnings(_) => changed.has_unsafe_fix,
+impl RoundRegressions {
+    /// Checks whether a fixed file, or the unit that it had before, has more errors.
+    pub(super) fn may_be_due_to(&self, pending: &PendingFile, project: &Project) -> bool {
+        let Some(counters) = self.by_unit.get(&pending.unit) else { return false };
+
+        counters.iter().any(|increased| match &increased.counter {
+            ErrorCounter::File(path) => **path == *project.files[pending.file].key,
+            ErrorCounter::Errors(_) => true,
+            // A safe fix can only reveal such a warning. An unsafe fix can cause it, as with a name of the wrong type.
+            ErrorCounter::Warnings(_) => pending.has_unsafe_fix,
         })
     }
 
-    /// Describes a new error, if possible one in `unit`.
+    /// Describes a new error, preferably in `unit`.
     pub(super) fn example(&self, unit: &Path) -> String {
-        let mut all = self.0.get(unit).into_iter().chain(self.0.values()).flatten();
-        all.next().map(|(_, error)| error.clone()).unwrap_or_default()
+        let counters = self.by_unit.get(unit).or_else(|| self.by_unit.values().next());
+        match counters.and_then(|counters| counters.first()) {
+            Some(increased) => increased.new_error.clone(),
+            None => String::new(),
+        }
     }
 
     pub(super) fn has_unit(&self, unit: &Path) -> bool {
-        self.0.contains_key(unit)
+        self.by_unit.contains_key(unit)
     }
 }
 
-impl Counted {
+impl CountedError {
     fn message(&self) -> Option<&str> {
         Some(&self.diagnostic.as_ref()?.message)
     }
 
-    /// Returns the message without secrets, and the file. The lines are those of a text that is never written.
+    /// Returns the message without secrets, and the file. There is no line, since the text is never written.
     fn describe(&self, project: &Project) -> String {
         let files = project.workspace.files();
         let path = files.shown(&self.file).display();
@@ -156,57 +159,105 @@ impl Counted {
         };
 
         let text = files.text(&self.file).unwrap_or_default();
-        Redactor::new(&self.file, &text, &files.get::<Secrets>(&self.file).hidden, files)
-            .redact(&mut diagnostic);
+        let secrets = files.get::<Secrets>(&self.file);
+        Redactor::new(&self.file, &text, &secrets.hidden, files).redact(&mut diagnostic);
         format!("{} (in `{path}`)", diagnostic.message)
     }
 }
 
-fn count(units: &BTreeMap<PathBuf, WatchedUnit>, project: &Project) -> Counts {
+/// Adds the unit of a fixed file to the watched `units`.
+fn watch_unit_of(file: &File, units: &mut WatchedUnits, files: Files<'_>) {
+    let watched = units.entry(file.unit_or_self().to_owned()).or_default();
+
+    let is_new = watched.members.insert(file.key.to_path_buf());
+    if is_new
+        && let Some(analyzer) = analyzers::of(&file.key, files)
+        && let Some(unit) = file.unit()
+    {
+        watched.members.extend(analyzer.members(unit, files));
+    }
+}
+
+/// Adds the units that unsafe fixes can break to the watched `units`. The fixed files are given by their units.
+fn watch_dependents(
+    with_unsafe_fixes: &BTreeMap<&Path, Vec<&Path>>,
+    units: &mut WatchedUnits,
+    files: Files<'_>,
+) {
+    let fixed_files: Vec<&Path> = with_unsafe_fixes.values().flatten().copied().collect();
+    let graph = Dependents::new(&fixed_files, files);
+
+    for (suspect, paths) in with_unsafe_fixes {
+        for unit in graph.affected_by(paths, files) {
+            let watched = units.entry(unit.path.clone()).or_default();
+            watched.suspects.push(suspect.to_path_buf());
+
+            // A unit can occur many times, and its members only have to be copied once.
+            if unit.members.first().is_some_and(|member| !watched.members.contains(member)) {
+                watched.members.extend(unit.members.iter().cloned());
+            }
+        }
+    }
+}
+
+/// Returns an error that a counter has gained, if it has more errors `after` a round than `before`.
+fn find_new_error<'a>(
+    before: &[CountedError],
+    after: &'a [CountedError],
+) -> Option<&'a CountedError> {
+    if after.len() <= before.len() {
+        return None;
+    }
+
+    let old_messages: HashSet<_> = before.iter().map(CountedError::message).collect();
+    after.iter().find(|error| !old_messages.contains(&error.message())).or(after.last())
+}
+
+fn count_errors(units: &WatchedUnits, project: &Project) -> ErrorCounts {
     let mut members = Vec::new();
     for (unit, watched) in units {
         members.extend(watched.members.iter().map(|member| (unit, member)));
     }
-    let found = project.map(&members, |(_, member)| counters_of(member, project));
+    let errors_by_member = project.map(&members, |(_, member)| errors_in_file(member, project));
 
-    let mut counts = Counts::default();
-    for ((unit, member), counters) in members.into_iter().zip(found) {
-        for (counter, diagnostic) in counters {
-            let counted = Counted { file: member.clone(), diagnostic };
-            counts.entry((unit.clone(), counter)).or_default().push(counted);
+    let mut counts = ErrorCounts::new();
+    for ((unit, member), errors) in members.into_iter().zip(errors_by_member) {
+        for (counter, diagnostic) in errors {
+            let error = CountedError { file: member.clone(), diagnostic };
+            counts.entry((unit.clone(), counter)).or_default().push(error);
         }
     }
     counts
 }
 
-/// Returns each error of a file with its counter.
-fn counters_of(path: &Path, project: &Project) -> Vec<(Counter, Option<FullDiagnostic>)> {
-    let own = || Counter::File(path.to_owned());
-    let Ok(checked) = Problem::catch(path, || project.workspace.files().get::<CheckedFile>(path))
-    else {
-        return vec![(own(), None)];
+/// Returns each error of a file with its counter. A failed check and a skip have no diagnostic.
+fn errors_in_file(path: &Path, project: &Project) -> Vec<(ErrorCounter, Option<FullDiagnostic>)> {
+    let file_counter = || ErrorCounter::File(path.to_owned());
+
+    let files = project.workspace.files();
+    let Ok(checked) = Problem::catch(path, || files.get::<CheckedFile>(path)) else {
+        return vec![(file_counter(), None)];
     };
 
-    let holds = |found: &&Diagnostic| is_error(found) && !found.assumptions.meet(checked.refuted);
-    let mut counters: Vec<_> = checked
-        .linted
-        .report
-        .diagnostics
-        .iter()
-        .filter(holds)
-        .map(|found| (own(), Some(found.clone().into())))
-        .collect();
-    counters.extend(checked.skip_cause.map(|_| (own(), None)));
+    let mut errors = Vec::new();
+    for diagnostic in &checked.linted.report.diagnostics {
+        if is_error(diagnostic) && !diagnostic.assumptions.meet(checked.refuted) {
+            errors.push((file_counter(), Some(diagnostic.clone().into())));
+        }
+    }
+    if checked.skip_cause.is_some() {
+        errors.push((file_counter(), None));
+    }
 
     // Rootform has no inputs. Its warnings are about dialects, which a fixed reference only makes known.
     let counts_warnings = checked.linted.report.file_type.semantics() != Semantics::Rootform;
-    for found in checked.from_unit.iter().filter(|found| is_of_error_lint(found)) {
-        let counter = match found.severity() {
-            Severity::Error => Counter::Errors(found.lint),
-            Severity::Warning if counts_warnings => Counter::Warnings(found.lint),
+    for diagnostic in checked.from_unit.iter().filter(|diagnostic| is_of_error_lint(diagnostic)) {
+        let counter = match diagnostic.severity() {
+            Severity::Error => ErrorCounter::Errors(diagnostic.lint),
+            Severity::Warning if counts_warnings => ErrorCounter::Warnings(diagnostic.lint),
             Severity::Warning => continue,
         };
-        counters.push((counter, Some(found.clone())));
+        errors.push((counter, Some(diagnostic.clone())));
     }
-    counters
+    errors
 }

@@ -14,7 +14,7 @@ use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use std::collections::{BTreeMap, HashSet};
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// The result of updating the sources of a project.
 pub struct Migration {
@@ -60,12 +60,24 @@ impl Migrated {
     }
 }
 
+/// The result of renaming the files with the old extension `.rf`.
+#[derive(Default)]
+struct LegacyRenames {
+    /// The old paths by the new paths.
+    old_paths: BTreeMap<PathBuf, PathBuf>,
+    conflicts: Vec<Conflict>,
+}
+
 /// Checks whether a diagnostic in a file with this `text` is about code for an early version of the language.
 pub(super) fn is_old_syntax(diagnostic: &Diagnostic, text: &str) -> bool {
-    let wraps_in_interpolation =
-        diagnostic.fix.iter().flat_map(|fix| &fix.edits).any(|edit| edit.text.starts_with("\"${"));
-    diagnostic.lint == legacy_syntax::NAME
-        || (wraps_in_interpolation && is_plain_reference(&text[diagnostic.span.range()]))
+    if diagnostic.lint == legacy_syntax::NAME {
+        return true;
+    }
+
+    // In JSON, early versions wrote `"concept.subnet"` for `"${concept.subnet}"`.
+    let Some(fix) = &diagnostic.fix else { return false };
+    let wraps_in_interpolation = fix.edits.iter().any(|edit| edit.text.starts_with("\"${"));
+    wraps_in_interpolation && is_plain_reference(&text[diagnostic.span.range()])
 }
 
 /// See [`Project::migrate`].
@@ -74,7 +86,8 @@ pub(super) fn update_sources(project: &mut Project) -> Migration {
     files.retain(|file| {
         file.is_requested() && file.entry.file_type.semantics() == Semantics::Rootform
     });
-    let (renamed, conflicts) = rename_legacy_files(project, &mut files);
+
+    let LegacyRenames { old_paths, conflicts } = rename_legacy_files(project, &mut files);
     for file in files {
         project.discovery().add(file.entry, file.purpose);
     }
@@ -85,52 +98,50 @@ pub(super) fn update_sources(project: &mut Project) -> Migration {
         changes.into_iter().map(|change| (change.path.clone(), change)).collect();
 
     // A file that is only renamed needs a change too.
-    for path in renamed.keys() {
-        changes.entry(path.clone()).or_insert_with(|| {
-            let text = Text {
-                text: project.text(path).unwrap_or_default().to_string(),
-                sensitive: Vec::new(),
-            };
-            Change { path: path.clone(), fixes: 0, before: text.clone(), after: text }
-        });
+    for path in old_paths.keys() {
+        changes.entry(path.clone()).or_insert_with(|| change_without_fixes(path, project));
     }
 
     let files = changes
         .into_iter()
-        .map(|(path, change)| Migrated { renamed_from: renamed.get(&path).cloned(), change });
-    Migration { files: files.collect(), conflicts }
+        .map(|(path, change)| Migrated { renamed_from: old_paths.get(&path).cloned(), change })
+        .collect();
+    Migration { files, conflicts }
 }
 
-/// Gives files with the old extension `.rf` their new paths, in memory. Returns the old paths by
-/// the new ones, and the files that cannot be renamed.
-fn rename_legacy_files(
-    project: &mut Project,
-    files: &mut [File],
-) -> (BTreeMap<PathBuf, PathBuf>, Vec<Conflict>) {
-    let mut renamed = BTreeMap::new();
-    let mut conflicts = Vec::new();
+fn change_without_fixes(path: &Path, project: &Project) -> Change {
+    let text = project.text(path).unwrap_or_default().to_string();
+    let text = Text { text, sensitive: Vec::new() };
+    Change { path: path.to_owned(), fixes: 0, before: text.clone(), after: text }
+}
+
+/// Gives files with the old extension `.rf` their new paths, in memory.
+fn rename_legacy_files(project: &mut Project, files: &mut [File]) -> LegacyRenames {
+    let mut renames = LegacyRenames::default();
     let taken: HashSet<PathBuf> = files.iter().map(|file| file.entry.path.clone()).collect();
 
     for file in files.iter_mut().filter(|file| file.entry.file_type == FileType::LEGACY_ROOTFORM) {
         let from = file.entry.path.clone();
         let to = from.with_extension("rf.hcl");
-        if file.entry.target.is_some() || file.entry.is_shared {
-            conflicts.push(Conflict { from, existing: None });
+
+        let has_symlink = file.entry.target.is_some() || file.entry.is_shared;
+        if has_symlink {
+            renames.conflicts.push(Conflict { from, existing: None });
             continue;
         }
         if taken.contains(&to) || to.symlink_metadata().is_ok() {
-            conflicts.push(Conflict { from, existing: Some(to) });
+            renames.conflicts.push(Conflict { from, existing: Some(to) });
             continue;
         }
 
         // A file that cannot be read is reported by the check.
-        if let Ok(source) = project.workspace.documents.read(&from) {
-            project.set_document(&to, Some(&source.text));
-            project.workspace.set_exists(&file.key, false);
-            file.entry.file_type = FileType::of(&to);
-            file.entry.path.clone_from(&to);
-            renamed.insert(to, from);
-        }
+        let Ok(source) = project.workspace.documents.read(&from) else { continue };
+
+        project.set_document(&to, Some(&source.text));
+        project.workspace.set_exists(&file.key, false);
+        file.entry.file_type = FileType::of(&to);
+        file.entry.path.clone_from(&to);
+        renames.old_paths.insert(to, from);
     }
-    (renamed, conflicts)
+    renames
 }

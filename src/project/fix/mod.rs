@@ -58,6 +58,7 @@ pub struct Text {
 /// The fixes to apply.
 #[derive(Clone, Copy)]
 pub(super) struct FixSelection<'a> {
+    /// The least safe kind of fix that is applied.
     pub(super) allowed: Safety,
     /// The index of the only file to fix.
     pub(super) file: Option<usize>,
@@ -69,10 +70,10 @@ pub(super) struct FixSelection<'a> {
 pub(super) enum FixSource<'a> {
     All,
     Lint(&'a str),
-    /// Those of legacy syntax. Changed files are then always formatted, and fixes are kept even if errors
+    /// Legacy syntax. Changed files are then always formatted, and fixes are kept even if errors
     /// increase: legacy syntax can hide errors, which only appear once it is fixed.
     LegacySyntax,
-    /// Those with a migration to the new version of a provider.
+    /// The diagnostics with a migration to the new version of a provider.
     Upgrade,
 }
 
@@ -94,10 +95,16 @@ impl<'a> FixSelection<'a> {
             FixSource::LegacySyntax => migrate::is_old_syntax(diagnostic, text),
             FixSource::Upgrade => is_about_upgrade(diagnostic, files) && diagnostic.has_migration(),
         };
-        let is_in_reach = self.file.is_none() || diagnostic.other_edits().is_empty();
-        is_selected
-            && is_in_reach
-            && diagnostic.fix.as_ref().is_some_and(|fix| fix.safety <= self.allowed)
+        if !is_selected {
+            return false;
+        }
+
+        // If only one file is fixed, no fix may change another file.
+        if self.file.is_some() && !diagnostic.other_edits().is_empty() {
+            return false;
+        }
+
+        diagnostic.fix.as_ref().is_some_and(|fix| fix.safety <= self.allowed)
     }
 }
 
@@ -112,8 +119,8 @@ impl Project {
 
     /// Returns the different errors that the reverted fixes of the file at `path` have caused.
     pub(crate) fn errors_of_reverted_fixes(&self, path: &Path) -> BTreeSet<&str> {
-        let file = self.position(path).map(|at| &self.files[at]);
-        file.iter().flat_map(|file| file.rejected_fixes.values()).map(String::as_str).collect()
+        let Some(file) = self.file_at(path) else { return BTreeSet::new() };
+        file.rejected_fixes.values().map(String::as_str).collect()
     }
 
     /// Writes the files that [`Project::fix`] has changed. Files that cannot be written are removed
@@ -121,7 +128,7 @@ impl Project {
     /// fixes may depend on an unwritten file. For example, a variable can only be removed together with
     /// its last use.
     pub fn write(&mut self, fixes: &mut Fixes) -> Vec<ReplaceError> {
-        let unit_of = |path: &Path| self.files[self.position(path)?].unit();
+        let unit_of = |path: &Path| self.file_at(path)?.unit();
         let errors = self.write_groups.write(&fixes.changes, &unit_of);
 
         let unwritten: BTreeSet<&Path> = errors.iter().map(|error| &*error.path).collect();
@@ -149,21 +156,25 @@ pub(super) fn format_fixed(file: &File, original: Option<&str>, fixed: String) -
     let mut format =
         |text: &str, style| formatter.format_in_style(text, file.entry.file_type, style);
 
-    // Blank lines are the author's. If they are where the formatter would put them, they stay so after the fix.
-    let mut styles = vec![file.style];
-    if file.entry.file_type.language.form == Form::Rootform
-        && file.style.blank_lines == BlankLines::InSortedBlocks
-    {
-        styles.insert(0, Style { blank_lines: BlankLines::Everywhere, ..file.style });
-    }
-
-    for style in styles {
+    for style in styles_to_keep(file) {
         let Formatted::Changed(new_text) = format(&fixed, style) else { return fixed };
-        if original
-            .is_none_or(|original| format(strip_bom(original), style) == Formatted::Unchanged)
-        {
+        let Some(original) = original else { return new_text };
+
+        let had_style = format(strip_bom(original), style) == Formatted::Unchanged;
+        if had_style {
             return new_text;
         }
     }
     fixed
+}
+
+/// Returns the styles that a file keeps through a fix if it had them before, starting with the strictest.
+fn styles_to_keep(file: &File) -> Vec<Style> {
+    let is_rootform = file.entry.file_type.language.form == Form::Rootform;
+    if !is_rootform || file.style.blank_lines != BlankLines::InSortedBlocks {
+        return vec![file.style];
+    }
+
+    // Blank lines are the author's. If they are where the formatter would put them, they stay so after the fix.
+    vec![Style { blank_lines: BlankLines::Everywhere, ..file.style }, file.style]
 }

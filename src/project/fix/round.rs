@@ -1,13 +1,12 @@
-//! One round of fixes: those that do not conflict, applied to the current texts.
+//! Computes one round of fixes: selects the fixes that do not conflict, and applies them to the current texts.
 
-use super::bisection::{Batch, FixId};
+use super::bisection::{FixBatch, FixId, FixInFile};
 use super::{FixSelection, FixSource, format_fixed};
 use crate::diagnostic::edit::{Edit, Safety, apply};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::redact::SecretSource;
 use crate::lint::fix::{Candidate, choose};
 use crate::lint::is_of_error_lint;
-use crate::project::file::File;
 use crate::project::secrets::carried_secrets;
 use crate::project::{Problem, Project, Text};
 use crate::span::Span;
@@ -24,116 +23,139 @@ pub(super) struct PendingFile {
     pub(super) after: String,
     /// The secrets of `before`, at their places in `after`.
     pub(super) carried: Vec<Span>,
-    /// The number of fixes. One in several files counts in each.
-    pub(super) count: usize,
+    /// A fix that changes several files counts in each of them.
+    pub(super) fix_count: usize,
     pub(super) has_unsafe_fix: bool,
-    /// The fixes of the diagnostics in this file.
-    pub(super) tried: Batch,
-    /// The units with a diagnostic whose fix changes this file and others.
+    /// The fixes whose first edits are in this file.
+    pub(super) tried: FixBatch,
+    /// The units with a diagnostic whose fix changes this file and other files.
     pub(super) origins: BTreeSet<PathBuf>,
 }
 
-/// A diagnostic with the index of its file.
-type Selected = (usize, FullDiagnostic);
+/// A diagnostic whose fix is selected.
+struct SelectedFix {
+    /// The index of the file with the diagnostic.
+    file: usize,
+    diagnostic: FullDiagnostic,
+}
 
-type Chosen<'d> = Candidate<'d, &'d Selected>;
+/// A selected fix with its edits in each file.
+type FixCandidate<'d> = Candidate<'d, &'d SelectedFix>;
 
 /// Returns the files in which fixes can be applied, with their new texts. With a `trial`, only its fixes are applied.
 pub(super) fn next_round(
     project: &Project,
     selection: FixSelection<'_>,
-    trial: Option<&Batch>,
+    trial: Option<&FixBatch>,
 ) -> Vec<PendingFile> {
-    let round = Round { project, selection };
-    let selected = round.select(trial);
+    let builder = RoundBuilder { project, selection, trial };
+    let selected = builder.select();
 
-    // Errors are fixed in rounds of their own. Otherwise, one that is gone would make up for one that the fix
+    // Errors are fixed in rounds of their own. Otherwise, a fixed error would make up for an error that the fix
     // of working code has caused.
-    let for_errors = round.apply(selected.iter().filter(|(_, found)| is_of_error_lint(found)));
-    if for_errors.is_empty() { round.apply(selected.iter()) } else { for_errors }
+    let for_errors = builder.apply(selected.iter().filter(|fix| is_of_error_lint(&fix.diagnostic)));
+    if for_errors.is_empty() { builder.apply(selected.iter()) } else { for_errors }
 }
 
-struct Round<'a> {
+/// The arguments of [`next_round`].
+struct RoundBuilder<'a> {
     project: &'a Project,
     selection: FixSelection<'a>,
+    trial: Option<&'a FixBatch>,
 }
 
-impl Round<'_> {
+impl RoundBuilder<'_> {
     /// Returns the diagnostics whose fixes are to be applied.
-    fn select(&self, trial: Option<&Batch>) -> Vec<Selected> {
-        let project = self.project;
-        let indexes: BTreeSet<usize> = match (trial, self.selection.file) {
-            (Some(trial), _) => trial.iter().map(|(_, at)| *at).collect(),
-            (None, Some(only)) => [only].into(),
-            (None, None) => (0..project.files.len()).collect(),
-        };
-
-        let by_file = project.map(&Vec::from_iter(indexes), |&at| {
-            let file = &project.files[at];
-            let Ok(Some(found)) = Problem::catch(&file.key, || file.diagnostics(project)) else {
-                return Vec::new();
-            };
-
-            let is_on_trial = |diagnostic: &FullDiagnostic| {
-                trial.is_none_or(|trial| trial.contains(&(FixId::of(diagnostic, found.text), at)))
-            };
-            let all = found.diagnostics.into_iter().map(|(_, diagnostic)| (at, diagnostic));
-            all.filter(|(_, diagnostic)| {
-                self.selection.includes(diagnostic, found.text, self.project.workspace.files())
-                    && is_on_trial(diagnostic)
-            })
-            .collect()
-        });
+    fn select(&self) -> Vec<SelectedFix> {
+        let by_file = self.project.map(&self.files_to_fix(), |&index| self.select_in_file(index));
         by_file.into_iter().flatten().collect()
     }
 
-    fn apply<'d>(&self, selected: impl Iterator<Item = &'d Selected>) -> Vec<PendingFile> {
-        let chosen = choose(selected.filter_map(|selected| self.candidate(selected)).collect());
+    /// Returns the indexes of the files that can have selected fixes, in order.
+    fn files_to_fix(&self) -> Vec<usize> {
+        if let Some(trial) = self.trial {
+            let indexes: BTreeSet<usize> = trial.iter().map(|fix| fix.file).collect();
+            return Vec::from_iter(indexes);
+        }
 
-        let mut by_file: BTreeMap<usize, Vec<&Chosen<'_>>> = BTreeMap::new();
+        match self.selection.file {
+            Some(index) => vec![index],
+            None => (0..self.project.files.len()).collect(),
+        }
+    }
+
+    fn select_in_file(&self, index: usize) -> Vec<SelectedFix> {
+        let file = &self.project.files[index];
+        let Ok(Some(results)) = Problem::catch(&file.key, || file.diagnostics(self.project)) else {
+            return Vec::new();
+        };
+
+        let mut selected = Vec::new();
+        for (_, diagnostic) in results.diagnostics {
+            if !self.selection.includes(&diagnostic, results.text, self.project.workspace.files()) {
+                continue;
+            }
+            if let Some(trial) = self.trial
+                && !trial
+                    .contains(&FixInFile { id: FixId::of(&diagnostic, results.text), file: index })
+            {
+                continue;
+            }
+            selected.push(SelectedFix { file: index, diagnostic });
+        }
+        selected
+    }
+
+    /// Applies as many of the `selected` fixes as possible without a conflict.
+    fn apply<'d>(&self, selected: impl Iterator<Item = &'d SelectedFix>) -> Vec<PendingFile> {
+        let chosen = choose(selected.filter_map(|fix| self.candidate(fix)).collect());
+
+        let mut by_file: BTreeMap<usize, Vec<&FixCandidate<'_>>> = BTreeMap::new();
         for fix in &chosen {
             for part in &fix.parts {
                 by_file.entry(part.file).or_default().push(fix);
             }
         }
 
-        let pending = self.project.map(&Vec::from_iter(by_file), |(at, fixes)| {
-            // After a panic, a file stays as it is and its diagnostics are reported. A part of a fix cannot be left out.
-            if fixes.iter().any(|fix| fix.parts.len() > 1) {
-                return self.fix_file(*at, fixes);
-            }
-            Problem::catch(&self.project.files[*at].key, || self.fix_file(*at, fixes)).ok()?
-        });
+        let pending = self
+            .project
+            .map(&Vec::from_iter(by_file), |(index, fixes)| self.try_fix_file(*index, fixes));
         pending.into_iter().flatten().collect()
     }
 
-    fn candidate<'d>(&self, selected: &'d Selected) -> Option<Chosen<'d>> {
-        let (at, diagnostic) = selected;
+    /// Collects the edits of a fix. Returns `None` if one of its files is not in the project.
+    fn candidate<'d>(&self, selected: &'d SelectedFix) -> Option<FixCandidate<'d>> {
+        let SelectedFix { file, diagnostic } = selected;
         let fix = diagnostic.fix.as_ref()?;
+        let text = self.project.files[*file].text()?;
 
-        let mut candidate = Candidate::new(selected, diagnostic.lint, fix.safety).with_part(
-            *at,
-            self.project.files[*at].text()?,
-            &fix.edits,
-        );
+        let mut candidate = Candidate::new(selected, diagnostic.lint, fix.safety);
+        candidate = candidate.with_part(*file, text, &fix.edits);
         for other in diagnostic.other_edits() {
-            candidate = candidate.with_part(
-                self.project.position(&other.file.path)?,
-                &other.file.text,
-                &other.edits,
-            );
+            let other_file = self.project.position(&other.file.path)?;
+            candidate = candidate.with_part(other_file, &other.file.text, &other.edits);
         }
         Some(candidate)
     }
 
-    /// Applies the parts that `fixes` have in the file with the index `at`. Returns `None` if nothing changes.
-    fn fix_file(&self, at: usize, fixes: &[&Chosen<'_>]) -> Option<PendingFile> {
-        let file = &self.project.files[at];
+    /// Like [`Self::fix_file`], but after a panic the file stays as it is and its diagnostics are reported.
+    fn try_fix_file(&self, index: usize, fixes: &[&FixCandidate<'_>]) -> Option<PendingFile> {
+        // A part of a fix that changes several files cannot be left out.
+        if fixes.iter().any(|fix| fix.parts.len() > 1) {
+            return self.fix_file(index, fixes);
+        }
+
+        Problem::catch(&self.project.files[index].key, || self.fix_file(index, fixes)).ok()?
+    }
+
+    /// Applies the parts that `fixes` have in the file with this `index`. Returns `None` if nothing changes.
+    fn fix_file(&self, index: usize, fixes: &[&FixCandidate<'_>]) -> Option<PendingFile> {
+        let file = &self.project.files[index];
         let text = file.text()?;
         let parts: Vec<&[Edit]> = fixes
             .iter()
             .flat_map(|fix| &fix.parts)
-            .filter(|part| part.file == at)
+            .filter(|part| part.file == index)
             .map(|part| part.edits)
             .collect();
 
@@ -149,29 +171,29 @@ impl Round<'_> {
         let carried =
             carried_secrets(SecretSource { text, secrets: &before.sensitive }, &parts, &after);
 
-        let mut tried = Batch::new();
+        let mut tried = FixBatch::new();
         let mut origins = BTreeSet::new();
         for fix in fixes {
-            let (origin, diagnostic) = fix.source;
-            let reported_in: &File = &self.project.files[*origin];
-            if fix.parts[0].file == at {
-                tried.insert((FixId::of(diagnostic, reported_in.text()?), *origin));
+            let SelectedFix { file: origin, diagnostic } = fix.source;
+            let reported_in = &self.project.files[*origin];
+
+            if fix.parts[0].file == index {
+                let id = FixId::of(diagnostic, reported_in.text()?);
+                tried.insert(FixInFile { id, file: *origin });
             }
             if !diagnostic.other_edits().is_empty() {
                 origins.insert(reported_in.unit_or_self().to_owned());
             }
         }
 
-        let has_unsafe_fix = fixes.iter().any(|fix| fix.safety == Safety::Unsafe);
-        let unit = file.unit_or_self().to_owned();
         Some(PendingFile {
-            file: at,
-            unit,
+            file: index,
+            unit: file.unit_or_self().to_owned(),
             before,
             after,
             carried,
-            count: fixes.len(),
-            has_unsafe_fix,
+            fix_count: fixes.len(),
+            has_unsafe_fix: fixes.iter().any(|fix| fix.safety == Safety::Unsafe),
             tried,
             origins,
         })

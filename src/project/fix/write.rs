@@ -22,20 +22,33 @@ pub(crate) struct WriteGroups {
     pub(crate) upgraded: HashMap<PathBuf, UpgradedFile>,
 }
 
+/// A file that an upgrade has changed.
 pub(crate) struct UpgradedFile {
     /// The directory of one of the modules that are written with it.
     pub(crate) group: PathBuf,
+    /// Whether it has a version constraint for a provider.
     pub(crate) has_constraint: bool,
 }
 
+/// Whether fixes of earlier rounds were kept.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum RoundPosition {
+    First,
+    /// Any fix may rely on earlier fixes in other files.
+    Later,
+}
+
 impl WriteGroups {
-    /// Records what the fixes of a round in one file depend on. After the first round, any fix may rely on earlier
-    /// fixes in other files.
-    pub(super) fn add(&mut self, pending: &PendingFile, is_first_round: bool) {
-        if pending.origins.iter().any(|origin| *origin != pending.unit) {
-            self.linked.extend(pending.origins.iter().chain([&pending.unit]).cloned());
-        } else if !is_first_round || !pending.origins.is_empty() {
-            self.interdependent.insert(pending.unit.clone());
+    /// Records what the fixes of a round in one file depend on.
+    pub(super) fn add(&mut self, pending: &PendingFile, position: RoundPosition) {
+        let PendingFile { unit, origins, .. } = pending;
+
+        let has_fix_of_other_unit = origins.iter().any(|origin| origin != unit);
+        if has_fix_of_other_unit {
+            self.linked.extend(origins.iter().cloned());
+            self.linked.insert(unit.clone());
+        } else if position == RoundPosition::Later || !origins.is_empty() {
+            self.interdependent.insert(unit.clone());
         }
     }
 
@@ -47,25 +60,36 @@ impl WriteGroups {
     ) -> Vec<ReplaceError> {
         let mut groups: IndexMap<&Path, Vec<&Change>> = IndexMap::new();
         for change in changes {
-            let key = match unit_of(&change.path) {
-                Some(unit) if self.linked.contains(unit) => Path::new(""),
-                // A file that was only formatted does not depend on the fixes in other files.
-                Some(unit) if change.fixes > 0 && self.interdependent.contains(unit) => unit,
-                _ => &change.path,
-            };
-            let key = self.upgraded.get(&change.path).map_or(key, |file| &file.group);
+            let key = self.group_key(change, unit_of(&change.path));
             groups.entry(key).or_default().push(change);
         }
 
-        // If the process is killed, the old constraints still tell the next run what is left to do.
+        // Constraints are written last. If the process is killed, the old constraints still tell the next run what is
+        // left to do.
         for group in groups.values_mut() {
-            sort::by_key(group, |change| {
-                self.upgraded.get(&change.path).is_some_and(|file| file.has_constraint)
-            });
+            sort::by_key(group, |change| self.has_constraint(change));
         }
 
         let replacer = Replacer::default();
         groups.values().flat_map(|group| write_group(group, &replacer)).collect()
+    }
+
+    /// Returns the path that identifies the group of a change. The empty path stands for all linked units.
+    fn group_key<'a>(&'a self, change: &'a Change, unit: Option<&'a Path>) -> &'a Path {
+        if let Some(file) = self.upgraded.get(&change.path) {
+            return &file.group;
+        }
+
+        match unit {
+            Some(unit) if self.linked.contains(unit) => Path::new(""),
+            // A file that was only formatted does not depend on the fixes in other files.
+            Some(unit) if change.fixes > 0 && self.interdependent.contains(unit) => unit,
+            _ => &change.path,
+        }
+    }
+
+    fn has_constraint(&self, change: &Change) -> bool {
+        self.upgraded.get(&change.path).is_some_and(|file| file.has_constraint)
     }
 }
 
@@ -78,8 +102,12 @@ fn write_group(group: &[&Change], replacer: &Replacer) -> Vec<ReplaceError> {
     }
 
     if let [(source, new_text)] = &replacements[..] {
-        return Vec::from_iter(replacer.replace(source, new_text).err());
+        return match replacer.replace(source, new_text) {
+            Ok(()) => Vec::new(),
+            Err(error) => vec![error],
+        };
     }
+
     match replacer.replace_together(&replacements) {
         Ok(()) => Vec::new(),
         Err(errors) => errors_for_whole_group(group, errors),
@@ -88,17 +116,18 @@ fn write_group(group: &[&Change], replacer: &Replacer) -> Vec<ReplaceError> {
 
 /// Turns the `errors` of [`Replacer::replace_together`] into one error for each file of the group.
 fn errors_for_whole_group(group: &[&Change], mut errors: Vec<ReplaceError>) -> Vec<ReplaceError> {
-    // The first error is the cause. The others are for files that could not be restored.
+    // The first error is the cause. The other errors are for files that could not be restored.
     let cause = errors[0].path.clone();
     for change in group.iter().filter(|change| change.path != cause) {
         let cause = cause.display();
         let failed_restore = errors.iter().position(|error| error.path == change.path);
-        let reason = if let Some(at) = failed_restore {
-            errors.remove(at);
+        let reason = if let Some(position) = failed_restore {
+            errors.remove(position);
             format!("it has fixes that depend on those in `{cause}`, and could not be restored")
         } else {
             format!("its fixes depend on those in `{cause}`")
         };
+
         let kind = ReplaceErrorKind::Io(io::Error::other(reason));
         errors.push(ReplaceError { path: change.path.clone(), kind });
     }

@@ -1,7 +1,7 @@
 //! The graph backwards: the units whose checks a changed file can break.
 
 use super::{modules_behind, modules_with_values_in};
-use crate::analysis::{Edge, Reason};
+use crate::analysis::{Analyzer, Edge, Reason};
 use crate::config::FILE_NAME;
 use crate::db::{Files, parent};
 use crate::languages::{FileType, Semantics};
@@ -15,88 +15,94 @@ use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::ptr;
 
-/// A node of the graph.
-pub(crate) struct Unit {
+/// A unit with its files and its dependencies.
+pub(crate) struct UnitNode {
     pub(crate) path: PathBuf,
     pub(crate) members: Vec<PathBuf>,
     edges: Vec<Edge>,
 }
 
+impl UnitNode {
+    /// Returns the paths of its members, its own path, and the paths of its dependencies.
+    fn used_paths(&self) -> impl Iterator<Item = &PathBuf> {
+        let dependencies = self.edges.iter().map(|edge| &edge.to);
+        self.members.iter().chain([&self.path]).chain(dependencies)
+    }
+
+    /// Checks whether it is a dialect whose rules are compared with the rules of the dialect at `path`.
+    fn overlaps(&self, path: &Path) -> bool {
+        self.edges.iter().any(|edge| edge.reason == Reason::Overlaps && edge.to == path)
+    }
+}
+
 /// All units in the repositories that contain the changed files, with their dependencies.
 pub(crate) struct Dependents {
-    units: Vec<Unit>,
-    /// Maps a path to the indexes of the units that have it as their own path, a member or a dependency. A
-    /// `PathBuf` is slower to hash.
-    dependents: HashMap<OsString, Vec<usize>>,
+    units: Vec<UnitNode>,
+    /// Maps a path to the indexes of the units that [use](UnitNode::used_paths) it. A `PathBuf` is slower to hash.
+    users: HashMap<OsString, Vec<usize>>,
 }
 
 impl Dependents {
     pub(crate) fn new(changed: &[&Path], files: Files<'_>) -> Self {
-        let roots: BTreeSet<_> =
-            changed.iter().map(|path| files.repository(parent(path))).collect();
-        let trees: Vec<_> = roots.iter().map(|root| files.tree(root)).collect();
-        let all = trees.iter().flat_map(|tree| tree.files()).map(|entry| &*entry.path);
-
-        let mut seen = HashSet::default();
-        let mut found = Vec::new();
-        for path in all.chain(changed.iter().copied()) {
-            let Some(analyzer) = analyzers::of(path, files) else { continue };
-            let Some(unit) = analyzer.unit_of(path, files) else { continue };
-            if seen.insert((Any::type_id(analyzer), unit.clone().into_os_string())) {
-                found.push((analyzer, unit));
-            }
-        }
-
-        let units = files.in_parallel(&found, |(analyzer, path)| Unit {
+        let units = files.in_parallel(&find_units(changed, files), |(analyzer, path)| UnitNode {
             path: path.clone(),
             members: analyzer.members(path, files),
             edges: analyzer.edges(path, files),
         });
 
-        let mut dependents: HashMap<_, Vec<_>> = HashMap::default();
-        for (at, Unit { path, members, edges }) in units.iter().enumerate() {
-            for needed in members.iter().chain([path]).chain(edges.iter().map(|edge| &edge.to)) {
-                dependents.entry(needed.into()).or_default().push(at);
+        let mut users: HashMap<OsString, Vec<usize>> = HashMap::default();
+        for (index, unit) in units.iter().enumerate() {
+            for path in unit.used_paths() {
+                users.entry(path.into()).or_default().push(index);
             }
         }
-        Self { units, dependents }
+        Self { units, users }
     }
 
-    /// Returns the units that have one of the `changed` files, depend on those, or get their inputs from them. A
-    /// unit can occur several times.
-    pub(crate) fn affected_by(&self, changed: &[&Path], files: Files<'_>) -> Vec<&Unit> {
+    /// Returns the units that have one of the `changed` files, depend on such a unit, or get their inputs from it.
+    /// A unit can occur several times.
+    pub(crate) fn affected_by(&self, changed: &[&Path], files: Files<'_>) -> Vec<&UnitNode> {
         let mut units = self.changed_and_dependents(changed, files);
         units.extend(self.units_with_inputs_from(changed, files));
         units
     }
 
-    /// Returns the units that have one of the `changed` files, or depend on those directly or indirectly.
-    fn changed_and_dependents(&self, changed: &[&Path], files: Files<'_>) -> Vec<&Unit> {
+    /// Returns the units that have one of the `changed` files, or depend on such a unit directly or indirectly.
+    fn changed_and_dependents(&self, changed: &[&Path], files: Files<'_>) -> Vec<&UnitNode> {
         let mut paths: Vec<PathBuf> = changed.iter().flat_map(|path| files.aliases(path)).collect();
-        paths.extend(
-            changed.iter().filter_map(|path| analyzers::of(path, files)?.unit_of(path, files)),
-        );
+        paths.extend(changed.iter().filter_map(|path| unit_of(path, files)));
         self.transitive_dependents(paths)
     }
 
     /// Returns the units with an input that is computed from an output which the `changed` files may alter.
-    pub(crate) fn receivers_of_outputs(&self, changed: &[&Path], files: Files<'_>) -> Vec<&Unit> {
+    pub(crate) fn receivers_of_outputs(
+        &self,
+        changed: &[&Path],
+        files: Files<'_>,
+    ) -> Vec<&UnitNode> {
         let dependents = self.changed_and_dependents(changed, files);
         let sources: HashSet<&Path> = dependents.iter().map(|unit| &*unit.path).collect();
 
-        let receivers = files.in_parallel(&dependents, |unit| {
-            modules_behind(receivers_of_outputs(&unit.path, &unit.edges, &sources, files), files)
+        let edges_by_unit = files.in_parallel(&dependents, |unit| {
+            let edges = receivers_of_outputs(&unit.path, &unit.edges, &sources, files);
+            modules_behind(edges, files)
         });
-        self.units_at(&receivers.into_iter().flatten().map(|edge| edge.to).collect())
+
+        let receivers = edges_by_unit.into_iter().flatten().map(|edge| edge.to).collect();
+        self.units_at(&receivers)
     }
 
-    /// Returns the configurations that a changed unit includes or reads, also through a changed file. They are checked in
-    /// the context of that unit.
-    pub(crate) fn included_by(&self, changed: &[&Path]) -> Vec<&Unit> {
-        let users = changed.iter().flat_map(|path| self.users_of(path));
-        let edges =
-            users.flat_map(|user| &user.edges).filter(|edge| edge.reason == Reason::Includes);
-        self.units_at(&edges.map(|edge| edge.to.clone()).collect())
+    /// Returns the configurations that a changed unit includes or reads, also through a changed file. They are checked
+    /// in the context of that unit.
+    pub(crate) fn included_by(&self, changed: &[&Path]) -> Vec<&UnitNode> {
+        let included = changed
+            .iter()
+            .flat_map(|path| self.users_of(path))
+            .flat_map(|user| &user.edges)
+            .filter(|edge| edge.reason == Reason::Includes)
+            .map(|edge| edge.to.clone())
+            .collect();
+        self.units_at(&included)
     }
 
     /// Returns the paths of the units that read one of the `changed` files as data or as configuration.
@@ -125,17 +131,17 @@ impl Dependents {
     }
 
     /// Returns the units that contain a `pending` path, or depend on such a path directly or indirectly.
-    pub(crate) fn transitive_dependents(&self, mut pending: Vec<PathBuf>) -> Vec<&Unit> {
+    pub(crate) fn transitive_dependents(&self, mut pending: Vec<PathBuf>) -> Vec<&UnitNode> {
         let mut seen = HashSet::default();
         let mut units = Vec::new();
         while let Some(path) = pending.pop() {
-            for &at in self.dependents.get(path.as_os_str()).into_iter().flatten() {
-                let unit = &self.units[at];
-                // An overlap is only reported in the dialect, so it changes nothing for the users of that.
-                if unit.edges.iter().any(|edge| edge.reason == Reason::Overlaps && edge.to == path)
-                {
+            for &index in self.user_indexes(&path) {
+                let unit = &self.units[index];
+
+                // An overlap is only reported in the dialect, so it changes nothing for the users of that dialect.
+                if unit.overlaps(&path) {
                     units.push(unit);
-                } else if seen.insert(at) {
+                } else if seen.insert(index) {
                     pending.push(unit.path.clone());
                     units.push(unit);
                 }
@@ -145,19 +151,27 @@ impl Dependents {
     }
 
     /// Returns the units that get values from the units which have or include one of the `changed` files.
-    fn units_with_inputs_from(&self, changed: &[&Path], files: Files<'_>) -> Vec<&Unit> {
+    fn units_with_inputs_from(&self, changed: &[&Path], files: Files<'_>) -> Vec<&UnitNode> {
         let mut recipients = HashSet::default();
         let mut edges = Vec::new();
 
         for path in changed {
-            // A declared file of values can have any name and place.
+            // A declared variable file can have any name and place.
             recipients.extend(modules_with_values_in(path, files));
 
+            let mut senders = Vec::new();
+            for alias in files.aliases(path) {
+                senders.extend(self.users_of(&alias));
+            }
+
             // A removed file is no longer a member of its unit.
-            let own = analyzers::of(path, files).and_then(|analyzer| analyzer.unit_of(path, files));
-            let users = files.aliases(path).into_iter().flat_map(|path| self.users_of(&path));
-            let senders = users.chain(self.units_at(&own.into_iter().collect()));
-            edges.extend(senders.flat_map(|sender| sender.edges.clone()));
+            if let Some(unit) = unit_of(path, files) {
+                senders.extend(self.users_of(&unit).filter(|user| user.path == unit));
+            }
+
+            for sender in senders {
+                edges.extend_from_slice(&sender.edges);
+            }
         }
 
         recipients.extend(modules_behind(edges, files).into_iter().map(|edge| edge.to));
@@ -165,22 +179,30 @@ impl Dependents {
     }
 
     /// Returns the units that have `path` as their own path, a member or a dependency.
-    fn users_of(&self, path: &Path) -> impl Iterator<Item = &Unit> + use<'_> {
-        self.dependents.get(path.as_os_str()).into_iter().flatten().map(|at| &self.units[*at])
+    fn users_of(&self, path: &Path) -> impl Iterator<Item = &UnitNode> + use<'_> {
+        self.user_indexes(path).iter().map(|index| &self.units[*index])
     }
 
-    fn units_at(&self, paths: &HashSet<PathBuf>) -> Vec<&Unit> {
-        let candidates = paths.iter().flat_map(|path| self.users_of(path));
-        candidates.filter(|unit| paths.contains(&unit.path)).collect()
+    fn user_indexes(&self, path: &Path) -> &[usize] {
+        self.users.get(path.as_os_str()).map(Vec::as_slice).unwrap_or_default()
+    }
+
+    /// Returns the units whose own path is one of `paths`.
+    fn units_at(&self, paths: &HashSet<PathBuf>) -> Vec<&UnitNode> {
+        paths
+            .iter()
+            .flat_map(|path| self.users_of(path))
+            .filter(|unit| paths.contains(&unit.path))
+            .collect()
     }
 
     /// Returns the units whose check reads the file at `path`, or looks for it.
     ///
     /// The only way to find out which files a check reads is to run it. To save time, this function only
-    /// checks the [`Self::candidates`].
+    /// checks the [`Self::possible_readers`].
     fn readers(&self, path: &Path, files: Files<'_>) -> Vec<PathBuf> {
         let changed = with_removed_directories(path, files);
-        let candidates = self.candidates(path, &changed, files);
+        let candidates = self.possible_readers(path, &changed, files);
 
         // The results are not needed: the cache records what each check reads.
         for member in candidates.iter().flat_map(|unit| &unit.members) {
@@ -188,16 +210,17 @@ impl Dependents {
         }
 
         let readers = files.readers::<CheckedFile>(&changed);
-        let has_read = |unit: &&Unit| unit.members.iter().any(|member| readers.contains(member));
+        let has_read =
+            |unit: &&UnitNode| unit.members.iter().any(|member| readers.contains(member));
         candidates.into_iter().filter(has_read).map(|unit| unit.path.clone()).collect()
     }
 
-    /// Returns the units that may read `file`. `changed` are its path and those of its removed directories.
+    /// Returns the units that may read `file`. `changed` are its path and the paths of its removed directories.
     ///
-    /// Any unit may read a data file, whose path is often computed. It only reads a source file if a member is
-    /// in a directory above that, or mentions the last component of one of these paths, or if it is a
+    /// Any unit may read a data file, whose path is often computed. A unit only reads a source file if a member is
+    /// in a directory above that file, or mentions the last component of a `changed` path, or if the unit is a
     /// dependency of such a unit.
-    fn candidates(&self, file: &Path, changed: &[&Path], files: Files<'_>) -> Vec<&Unit> {
+    fn possible_readers(&self, file: &Path, changed: &[&Path], files: Files<'_>) -> Vec<&UnitNode> {
         if analyzers::of(file, files).is_none() {
             return self.units.iter().collect();
         }
@@ -209,26 +232,58 @@ impl Dependents {
                 || names.iter().any(|name| files.may_contain(member, name))
         };
 
-        let by_path: HashMap<&Path, &Unit> =
+        let units = self.units.iter().filter(|unit| unit.members.iter().any(may_read)).collect();
+        self.with_dependencies(units)
+    }
+
+    /// Returns the `pending` units, and the units that they depend on directly or indirectly.
+    fn with_dependencies<'a>(&'a self, mut pending: Vec<&'a UnitNode>) -> Vec<&'a UnitNode> {
+        let by_path: HashMap<&Path, &UnitNode> =
             self.units.iter().map(|unit| (&*unit.path, unit)).collect();
-        let mut pending: Vec<&Unit> =
-            self.units.iter().filter(|unit| unit.members.iter().any(may_read)).collect();
+
         let mut seen = HashSet::default();
-        let mut candidates = Vec::new();
+        let mut units = Vec::new();
         while let Some(unit) = pending.pop() {
             if seen.insert(ptr::from_ref(unit)) {
                 pending.extend(unit.edges.iter().filter_map(|edge| by_path.get(&*edge.to)));
-                candidates.push(unit);
+                units.push(unit);
             }
         }
-        candidates
+        units
     }
+}
+
+/// Returns the analyzer and the path of each unit in the repositories of the `changed` files.
+fn find_units(changed: &[&Path], files: Files<'_>) -> Vec<(&'static dyn Analyzer, PathBuf)> {
+    let repositories: BTreeSet<_> =
+        changed.iter().map(|path| files.repository(parent(path))).collect();
+    let trees: Vec<_> = repositories.iter().map(|root| files.tree(root)).collect();
+    let listed = trees.iter().flat_map(|tree| tree.files()).map(|entry| &*entry.path);
+
+    let mut seen = HashSet::default();
+    let mut units = Vec::new();
+    for path in listed.chain(changed.iter().copied()) {
+        let Some(analyzer) = analyzers::of(path, files) else { continue };
+        let Some(unit) = analyzer.unit_of(path, files) else { continue };
+        if seen.insert((Any::type_id(analyzer), unit.clone().into_os_string())) {
+            units.push((analyzer, unit));
+        }
+    }
+    units
+}
+
+/// Returns the path of the unit that the file at `path` belongs to.
+fn unit_of(path: &Path, files: Files<'_>) -> Option<PathBuf> {
+    analyzers::of(path, files)?.unit_of(path, files)
 }
 
 /// Returns `path`, and the directories that were removed together with that file: they have changed too.
 pub(crate) fn with_removed_directories<'p>(path: &'p Path, files: Files<'_>) -> Vec<&'p Path> {
-    let is_removed = |path: &&Path| files.locate(parent(path), path).is_none();
-    [path].into_iter().chain(path.ancestors().skip(1).take_while(is_removed)).collect()
+    let is_removed = |directory: &&Path| files.locate(parent(directory), directory).is_none();
+
+    let mut paths = vec![path];
+    paths.extend(path.ancestors().skip(1).take_while(is_removed));
+    paths
 }
 
 /// Checks whether a file may be read by units that do not list it as a member or dependency. This is the case

@@ -21,17 +21,19 @@ use crate::terraform::environments::declared::all_users_of;
 use indexmap::IndexSet;
 use std::path::{Path, PathBuf};
 
-/// Returns those of the `edges` that pass inputs, followed by the calls in their modules at any depth.
+/// Returns the `edges` that pass inputs, followed by the calls in their modules at any depth.
 pub(super) fn modules_behind(edges: Vec<Edge>, files: Files<'_>) -> IndexSet<Edge> {
-    let mut found: IndexSet<_> = edges.into_iter().filter(Edge::passes_inputs).collect();
+    let mut reached: IndexSet<_> = edges.into_iter().filter(Edge::passes_inputs).collect();
+
+    // The set grows while it is searched.
     let mut next = 0;
-    while let Some(Edge { to, is_certain, .. }) = found.get_index(next).cloned() {
-        for call in calls(&to, files) {
-            found.insert(if is_certain { call } else { call.possible() });
+    while let Some(Edge { to: module, is_certain, .. }) = reached.get_index(next).cloned() {
+        for call in calls(&module, files) {
+            reached.insert(if is_certain { call } else { call.possible() });
         }
         next += 1;
     }
-    found
+    reached
 }
 
 /// Returns the modules that get inputs from the file at `path` in a declared environment.

@@ -3,8 +3,8 @@
 //! The old text of a removed file is not known, so a directory is judged by the names of its files and by its
 //! siblings.
 
-use super::changed_file::{Changes, Kind};
-use super::roots::Roots;
+use super::changed_file::{ChangedFiles, FileCategory};
+use super::roots::RootIndex;
 use crate::db::{EntryKind, Files, Listing, parent};
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::{Module, Role};
@@ -14,9 +14,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 /// Returns the directories in which a change removes the last code, unless they were probably child modules.
-pub(super) fn find<'c>(
-    changes: &'c Changes,
-    roots: &Roots<'_>,
+pub(super) fn find_removed_roots<'c>(
+    changes: &'c ChangedFiles,
+    roots: &RootIndex<'_>,
     files: Files<'_>,
 ) -> BTreeSet<&'c Path> {
     let mut removed_files: BTreeMap<&Path, Vec<&Path>> = BTreeMap::new();
@@ -27,17 +27,25 @@ pub(super) fn find<'c>(
     let mut holds_roots_by_parent = HashMap::default();
     let mut removed = BTreeSet::new();
     for (directory, paths) in removed_files {
-        let had_code = paths.iter().any(|path| Kind::of(path) == Kind::Code);
+        let had_code = paths.iter().any(|path| FileCategory::of(path) == FileCategory::Code);
         if !had_code || has_code(directory, files) {
             continue;
         }
 
-        let mut is_among_roots = || {
-            let above = parent(directory);
-            *holds_roots_by_parent.entry(above).or_insert_with(|| holds_roots(above, roots, files))
-        };
+        if paths.iter().any(|path| is_sign_of_root(path)) {
+            removed.insert(directory);
+            continue;
+        }
+
         let is_called = !roots.running(directory).is_empty();
-        if paths.iter().any(|path| is_sign_of_root(path)) || (!is_called && is_among_roots()) {
+        if is_called {
+            continue;
+        }
+
+        let above = parent(directory);
+        let is_among_roots =
+            *holds_roots_by_parent.entry(above).or_insert_with(|| holds_roots(above, roots, files));
+        if is_among_roots {
             removed.insert(directory);
         }
     }
@@ -55,11 +63,14 @@ fn is_sign_of_root(path: &Path) -> bool {
 }
 
 /// Checks whether a module in a subdirectory of `directory` is probably a root.
-fn holds_roots(directory: &Path, roots: &Roots<'_>, files: Files<'_>) -> bool {
+fn holds_roots(directory: &Path, roots: &RootIndex<'_>, files: Files<'_>) -> bool {
     let listing = files.get::<Listing>(directory);
-    let subdirectories = listing.entries.iter().filter(|entry| entry.kind == EntryKind::Directory);
-    let siblings: Vec<&Path> =
-        subdirectories.map(|entry| &*entry.path).filter(|path| has_code(path, files)).collect();
+    let siblings: Vec<&Path> = listing
+        .entries
+        .iter()
+        .filter(|entry| entry.kind == EntryKind::Directory && has_code(&entry.path, files))
+        .map(|entry| &*entry.path)
+        .collect();
 
     // Below `modules`, a module that nothing calls is not enough.
     if files.ancestors(directory).any(|above| above.ends_with("modules")) {
@@ -75,9 +86,10 @@ fn holds_roots(directory: &Path, roots: &Roots<'_>, files: Files<'_>) -> bool {
         || siblings.iter().any(|sibling| roots.contains(sibling))
 }
 
-/// Checks whether a directory has a module, a unit or a stack. Override files alone are copied to others.
+/// Checks whether a directory has a module, a unit or a stack. Override files alone are copied to other directories.
 pub(super) fn has_code(directory: &Path, files: Files<'_>) -> bool {
-    let is_code =
-        |path: &Path| Kind::of(path) == Kind::Code && Role::of_file(path) != Role::Override;
+    let is_code = |path: &Path| {
+        FileCategory::of(path) == FileCategory::Code && Role::of_file(path) != Role::Override
+    };
     files.get::<Listing>(directory).entries.iter().any(|entry| is_code(&entry.path))
 }

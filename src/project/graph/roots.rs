@@ -1,7 +1,7 @@
 //! The roots of a repository, indexed by what they have to do with a change.
 
-use super::changed_file::{ChangedFile, Changes, Kind};
-use super::plan_edges;
+use super::changed_file::{ChangedFile, ChangedFiles, FileCategory};
+use super::plan_edges::edges_of_plan;
 use crate::analysis::{Edge, Reason};
 use crate::db::{Files, parent};
 use crate::path::is_hidden;
@@ -16,51 +16,53 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The roots that one file affects, each with the reason.
-pub(super) type Reached<'a> = BTreeMap<&'a Path, Cause>;
+pub(super) type ReachedRoots<'a> = BTreeMap<&'a Path, Cause>;
 
 /// The directories of all root modules, Terragrunt units and stacks.
 #[derive(Default)]
-pub(super) struct Roots<'a> {
+pub(super) struct RootIndex<'a> {
     directories: BTreeSet<&'a Path>,
     /// For each module, the roots that run or call it.
     by_module: HashMap<PathBuf, Vec<&'a Path>>,
     /// For each variable, the roots with an environment that lacks it.
     by_missing_variable: HashMap<String, Vec<&'a Path>>,
     /// For the position of each changed file, the roots with an edge to it.
-    by_change: HashMap<usize, Reached<'a>>,
+    by_change: HashMap<usize, ReachedRoots<'a>>,
 }
 
-impl<'a> Roots<'a> {
+impl<'a> RootIndex<'a> {
     /// Finds the roots among the `entries` of a repository, also in hidden directories that Git does not ignore.
-    pub(super) fn find(
+    pub(super) fn new(
         entries: &'a BTreeSet<String>,
-        changes: &Changes,
+        changes: &ChangedFiles,
         repository: &Path,
         files: Files<'_>,
     ) -> Self {
-        let code = entries.iter().map(Path::new).filter(|path| Kind::of(path) == Kind::Code);
-        let directories = Vec::from_iter(code.map(parent).collect::<BTreeSet<_>>());
+        let with_code: BTreeSet<&Path> = entries
+            .iter()
+            .map(Path::new)
+            .filter(|path| FileCategory::of(path) == FileCategory::Code)
+            .map(parent)
+            .collect();
+        let directories = Vec::from_iter(with_code);
 
-        let described = files.in_parallel(&directories, |&directory| {
-            let below = directory.strip_prefix(repository).ok()?;
-            let is_cache = belongs_to_tool(below)
-                || (below.iter().any(is_hidden) && files.is_skipped(directory));
-            if is_cache || !is_planned(directory, files) {
+        let summaries = files.in_parallel(&directories, |&directory| {
+            if !is_root(directory, repository, files) {
                 return None;
             }
-            Some(Root::new(directory, entries, changes, files))
+            Some(RootSummary::new(directory, entries, changes, files))
         });
 
         let mut roots = Self::default();
-        for (directory, root) in directories.into_iter().zip(described) {
-            if let Some(root) = root {
-                roots.add(directory, root);
+        for (directory, summary) in directories.into_iter().zip(summaries) {
+            if let Some(summary) = summary {
+                roots.add(directory, summary);
             }
         }
         roots
     }
 
-    fn add(&mut self, directory: &'a Path, root: Root) {
+    fn add(&mut self, directory: &'a Path, root: RootSummary) {
         self.directories.insert(directory);
         for module in root.modules {
             self.by_module.entry(module).or_default().push(directory);
@@ -74,23 +76,27 @@ impl<'a> Roots<'a> {
     }
 
     /// Returns the roots with an edge to the changed file at a position.
-    pub(super) fn reaching(&self, change: usize) -> Reached<'a> {
+    pub(super) fn reaching(&self, change: usize) -> ReachedRoots<'a> {
         self.by_change.get(&change).cloned().unwrap_or_default()
     }
 
+    /// Returns the roots that run or call a module.
     pub(super) fn running(&self, module: &Path) -> &[&'a Path] {
-        self.by_module.get(module).map_or(&[], Vec::as_slice)
+        self.by_module.get(module).map(Vec::as_slice).unwrap_or_default()
     }
 
+    /// Returns the roots with an environment that lacks a value for a variable.
     pub(super) fn lacking(&self, variable: &str) -> &[&'a Path] {
-        self.by_missing_variable.get(variable).map_or(&[], Vec::as_slice)
+        self.by_missing_variable.get(variable).map(Vec::as_slice).unwrap_or_default()
     }
 
     /// Returns the roots in and below a directory.
     pub(super) fn below(&self, directory: &Path) -> Vec<&'a Path> {
-        let from_here =
-            self.directories.range::<Path, _>((Bound::Included(directory), Bound::Unbounded));
-        from_here.copied().take_while(|root| root.starts_with(directory)).collect()
+        self.directories
+            .range::<Path, _>((Bound::Included(directory), Bound::Unbounded))
+            .copied()
+            .take_while(|root| root.starts_with(directory))
+            .collect()
     }
 
     pub(super) fn contains(&self, directory: &Path) -> bool {
@@ -98,23 +104,33 @@ impl<'a> Roots<'a> {
     }
 }
 
+/// Checks whether a directory with code is planned by itself, and is not a cache.
+fn is_root(directory: &Path, repository: &Path, files: Files<'_>) -> bool {
+    let Ok(relative) = directory.strip_prefix(repository) else { return false };
+
+    let is_cache = belongs_to_tool(relative)
+        || (relative.iter().any(is_hidden) && files.is_skipped(directory));
+    !is_cache && is_planned(directory, files)
+}
+
 /// What is kept of one root, so that its code can be freed.
-struct Root {
+struct RootSummary {
     /// The modules that it runs or calls.
     modules: Vec<PathBuf>,
+    /// The variables that one of its environments lacks.
     missing_variables: BTreeSet<String>,
     /// The positions of the changed files that it has an edge to, each with the description of that edge.
     causes: Vec<(usize, Cause)>,
 }
 
-impl Root {
+impl RootSummary {
     fn new(
         directory: &Path,
         entries: &BTreeSet<String>,
-        changes: &Changes,
+        changes: &ChangedFiles,
         files: Files<'_>,
     ) -> Self {
-        let edges = plan_edges::of_root(directory, entries, files);
+        let edges = edges_of_plan(directory, entries, files);
         let missing_variables = missing_variables(directory, files);
         files.get::<Module>(directory).release(files);
 
@@ -124,27 +140,28 @@ impl Root {
                 edges_by_change.entry(change).or_default().push(edge);
             }
         }
-        let causes = edges_by_change.into_iter().filter_map(|(change, edges)| {
-            Some((change, describe(&edges, &changes.files[change], files)?))
-        });
 
-        let to_modules = edges.iter().filter(|edge| edge.passes_inputs());
-        Self {
-            modules: to_modules.map(|edge| edge.to.clone()).collect(),
-            missing_variables,
-            causes: causes.collect(),
+        let mut causes = Vec::new();
+        for (change, edges) in edges_by_change {
+            if let Some(cause) = describe_cause(&edges, &changes.files[change], files) {
+                causes.push((change, cause));
+            }
         }
+
+        let modules =
+            edges.iter().filter(|edge| edge.passes_inputs()).map(|edge| edge.to.clone()).collect();
+        Self { modules, missing_variables, causes }
     }
 }
 
 /// Describes the most certain of the `edges` from a root to a changed file.
-fn describe(edges: &[&Edge], change: &ChangedFile, files: Files<'_>) -> Option<Cause> {
+fn describe_cause(edges: &[&Edge], change: &ChangedFile, files: Files<'_>) -> Option<Cause> {
     let best = edges.iter().min_by_key(|edge| !edge.is_certain)?;
-    let reason = match (best.reason, best.is_certain) {
-        (Reason::Runs | Reason::Calls, true) => FileUse::Runs,
-        (Reason::Runs | Reason::Calls, false) => FileUse::MayRun,
-        (_, true) => FileUse::Reads,
-        (_, false) => FileUse::MayRead,
+    let reason = match best.reason {
+        Reason::Runs | Reason::Calls if best.is_certain => FileUse::Runs,
+        Reason::Runs | Reason::Calls => FileUse::MayRun,
+        _ if best.is_certain => FileUse::Reads,
+        _ => FileUse::MayRead,
     };
 
     let mut loaded_as = Vec::new();

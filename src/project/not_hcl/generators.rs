@@ -5,7 +5,7 @@ use crate::diagnostic::omission::SkipCause;
 use std::path::Path;
 
 /// A program that renders the files in and below the directory of its settings.
-struct Generator {
+struct ProjectGenerator {
     name: &'static str,
     /// The path of its settings, relative to that directory.
     settings: &'static str,
@@ -15,43 +15,48 @@ struct Generator {
     openings: &'static [&'static str],
 }
 
-impl Generator {
+impl ProjectGenerator {
     fn has_settings_in(&self, directory: &Path, files: Files<'_>) -> bool {
         let Some(settings) = files.file(directory, self.settings) else { return false };
         files.may_contain(&settings, self.signature)
     }
 }
 
-const GENERATORS: [Generator; 5] = [
-    Generator {
+const GENERATORS: [ProjectGenerator; 5] = [
+    ProjectGenerator {
         name: "Boilerplate",
         settings: "boilerplate.yml",
         signature: "",
         openings: &["{{"],
     },
-    Generator {
+    ProjectGenerator {
         name: "Cookiecutter",
         settings: "cookiecutter.json",
         signature: "",
         openings: &["{{", "{%", "{#"],
     },
-    Generator {
+    ProjectGenerator {
         name: "Backstage",
         settings: "template.yaml",
         signature: "scaffolder.backstage.io",
         openings: &["${{", "{%"],
     },
-    Generator {
+    ProjectGenerator {
         name: "Backstage",
         settings: "template.yml",
         signature: "scaffolder.backstage.io",
         openings: &["${{", "{%"],
     },
-    Generator { name: "Terraspace", settings: "config/app.rb", signature: "", openings: &["<%"] },
+    ProjectGenerator {
+        name: "Terraspace",
+        settings: "config/app.rb",
+        signature: "",
+        openings: &["<%"],
+    },
 ];
 
 /// Recognizes a file with a tag in its path, such as `{{cookiecutter.name}}/main.tf`. A generator can
-/// leave out or rename any of these files, so even those without tags are not a module yet.
+/// leave out or rename any of these files, so even the files without tags are not a module yet.
 pub(super) fn detect_by_path(path: &Path, files: Files<'_>) -> Option<SkipCause> {
     // Fast path: avoids looking for the repository if the path cannot contain a tag.
     if !path.as_os_str().as_encoded_bytes().contains(&b'{') {
@@ -67,11 +72,19 @@ pub(super) fn detect_by_path(path: &Path, files: Files<'_>) -> Option<SkipCause>
 
 /// Recognizes a file that contains tags of a generator whose settings are in a directory above it.
 pub(super) fn detect_by_settings(path: &Path, text: &str, files: Files<'_>) -> Option<SkipCause> {
-    let root = files.repository(parent(path));
+    let repository = files.repository(parent(path));
+
     for generator in &GENERATORS {
         let has_tags = generator.openings.iter().any(|opening| text.contains(opening));
-        let mut above = parent(path).ancestors().take_while(|above| above.starts_with(&root));
-        if has_tags && above.any(|directory| generator.has_settings_in(directory, files)) {
+        if !has_tags {
+            continue;
+        }
+
+        let has_settings = parent(path)
+            .ancestors()
+            .take_while(|directory| directory.starts_with(&repository))
+            .any(|directory| generator.has_settings_in(directory, files));
+        if has_settings {
             return Some(SkipCause::Rendered { program: generator.name });
         }
     }

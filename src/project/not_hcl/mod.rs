@@ -38,6 +38,10 @@ const HEADERS: [(&str, SkipCause); 5] = [
 /// The start of a value that SOPS has encrypted.
 const SOPS_VALUE: &str = "ENC[AES256_GCM,";
 
+/// The lints whose errors any tag can explain.
+const LINTS_THAT_TAGS_EXPLAIN: [&str; 4] =
+    [syntax_error::NAME, invalid_label::NAME, invalid_source::NAME, invalid_version::NAME];
+
 /// Returns the variant of the public [`OtherFormat`] that is closest to a cause.
 pub(super) const fn closest_format(cause: SkipCause) -> OtherFormat {
     match cause {
@@ -60,15 +64,25 @@ pub(crate) struct Candidate<'a> {
     pub(crate) has_suspect_interpolations: bool,
 }
 
+/// The cause of an error in a file that may be a template.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ErrorCause {
+    Tag,
+    /// There is no tag at the error, or the tag does not explain it.
+    Mistake,
+    Ambiguous,
+}
+
 impl Candidate<'_> {
     /// Returns why the file is skipped, if it is.
     pub(crate) fn cause(&self, files: Files<'_>) -> Option<SkipCause> {
         if is_template(self.path) {
             return Some(SkipCause::TemplateName);
         }
-        if let Some(cause) =
-            self.detect_encryption_or_lfs().or_else(|| generators::detect_by_path(self.path, files))
-        {
+        if let Some(cause) = self.detect_encryption_or_lfs() {
+            return Some(cause);
+        }
+        if let Some(cause) = generators::detect_by_path(self.path, files) {
             return Some(cause);
         }
 
@@ -77,11 +91,13 @@ impl Candidate<'_> {
         if !has_errors && !self.has_suspect_interpolations {
             return None;
         }
+
         // A merge conflict has to be reported.
         if has_errors && !conflict::find(self.text).is_empty() {
             return None;
         }
 
+        // A template is plain text, in which `${` and `%{` have their meaning everywhere.
         let has_sequences = self.text.contains("${") || self.text.contains("%{");
         if has_sequences && rendered::is_rendered(self.path, files) {
             return Some(SkipCause::Rendered { program: "`templatefile`" });
@@ -102,18 +118,17 @@ impl Candidate<'_> {
         if let Some((_, cause)) = HEADERS.iter().find(|(start, _)| self.text.starts_with(start)) {
             return Some(*cause);
         }
-        self.is_sops().then_some(SkipCause::Encrypted { program: "SOPS" })
+        if self.is_sops() {
+            return Some(SkipCause::Encrypted { program: "SOPS" });
+        }
+        None
     }
 
     /// Checks whether SOPS has encrypted the file: it has an encrypted value, and metadata at the top level.
     fn is_sops(&self) -> bool {
         let text = self.text;
         if text.starts_with('{') {
-            let has_metadata = |document: json::Document| {
-                let properties = document.value.as_object().unwrap_or_default();
-                properties.iter().any(|property| property.name.raw(text) == "sops")
-            };
-            return file_contains(text, SOPS_VALUE) && json::parse(text).is_ok_and(has_metadata);
+            return file_contains(text, SOPS_VALUE) && has_top_level_sops_property(text);
         }
 
         // SOPS also writes YAML and dotenv files, which have errors when they are read as HCL. In a file with
@@ -125,9 +140,12 @@ impl Candidate<'_> {
             && text.lines().any(is_metadata)
     }
 
+    fn syntax_errors(&self) -> impl Iterator<Item = &Diagnostic> {
+        self.errors.iter().copied().filter(|error| error.lint == syntax_error::NAME)
+    }
+
     fn syntax_error_spans(&self) -> Vec<Span> {
-        let errors = self.errors.iter().filter(|error| error.lint == syntax_error::NAME);
-        errors.map(|error| error.span).collect()
+        self.syntax_errors().map(|error| error.span).collect()
     }
 
     /// Checks whether the file is in a module for Terraform 0.11, and HCL 1 explains its syntax errors.
@@ -164,32 +182,36 @@ impl Candidate<'_> {
     fn has_errors_from_tags(&self) -> bool {
         // The first syntax error that is not ambiguous decides, because later errors may only follow from it.
         // After a typo such as `<EOT` for `<<EOT`, tags in the text of the heredoc cause errors too.
-        for error in self.errors.iter().filter(|error| error.lint == syntax_error::NAME) {
-            if let Some(is_caused_by_tag) = self.is_caused_by_tag(error) {
-                return is_caused_by_tag;
+        for error in self.syntax_errors() {
+            match self.cause_of_error(error) {
+                ErrorCause::Tag => return true,
+                ErrorCause::Mistake => return false,
+                ErrorCause::Ambiguous => {}
             }
         }
 
         // Without such a syntax error, one error of any lint that a tag causes is enough.
-        self.errors.iter().any(|error| self.is_caused_by_tag(error) == Some(true))
+        self.errors.iter().any(|error| self.cause_of_error(error) == ErrorCause::Tag)
     }
 
-    /// Checks whether a tag causes an error. Returns `None` if that is ambiguous.
-    fn is_caused_by_tag(&self, error: &Diagnostic) -> Option<bool> {
-        const LINTS_THAT_TAGS_EXPLAIN: [&str; 4] =
-            [syntax_error::NAME, invalid_label::NAME, invalid_source::NAME, invalid_version::NAME];
+    fn cause_of_error(&self, error: &Diagnostic) -> ErrorCause {
+        let Some(tag) = tags::at_error(self.text, error.span) else { return ErrorCause::Mistake };
 
-        let Some(tag) = tags::at_error(self.text, error.span) else { return Some(false) };
-        match (error.lint, tag.syntax) {
+        match tag.syntax {
             // `<%= name %>` and `<CLUSTER_NAME>` explain an error of any lint.
-            (_, Syntax::Erb | Syntax::Token) => Some(true),
+            Syntax::Erb | Syntax::Token => ErrorCause::Tag,
             // `"{{ key "a" }}"` is either a tag, or a string for consul-template or Helm whose inner quotes
             // are not escaped. It only counts as a tag in a file without a known language.
-            (syntax_error::NAME, Syntax::Braces) if tag.is_quoted => {
-                if self.file_type == FileType::HCL { Some(true) } else { None }
+            Syntax::Braces if tag.is_quoted && error.lint == syntax_error::NAME => {
+                if self.file_type == FileType::HCL {
+                    ErrorCause::Tag
+                } else {
+                    ErrorCause::Ambiguous
+                }
             }
             // Other tags can be meant as text in a string, so they only explain the errors of a few lints.
-            (lint, _) => Some(LINTS_THAT_TAGS_EXPLAIN.contains(&lint)),
+            _ if LINTS_THAT_TAGS_EXPLAIN.contains(&error.lint) => ErrorCause::Tag,
+            _ => ErrorCause::Mistake,
         }
     }
 
@@ -208,6 +230,14 @@ impl Candidate<'_> {
     }
 }
 
+/// Checks for JSON such as `{ "data": "…", "sops": { … } }`.
+fn has_top_level_sops_property(text: &str) -> bool {
+    let Ok(document) = json::parse(text) else { return false };
+    let properties = document.value.as_object().unwrap_or_default();
+    properties.iter().any(|property| property.name.raw(text) == "sops")
+}
+
+/// Checks for the line `locals {`. The file has syntax errors, so its outline cannot answer that.
 fn starts_locals(line: &str) -> bool {
     line.trim_start().strip_prefix("locals").is_some_and(|rest| rest.trim() == "{")
 }

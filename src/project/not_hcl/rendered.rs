@@ -8,7 +8,7 @@ use crate::languages::FileType;
 use crate::source::absolute;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{group, is_trivia};
-use crate::syntax::token::{Token, TokenKind as T};
+use crate::syntax::token::{Token, TokenKind};
 use crate::text::file_contains;
 use globset::{GlobBuilder, GlobSet};
 use std::path::{MAIN_SEPARATOR, Path};
@@ -21,18 +21,19 @@ const OWN_DIRECTORY: [&str; 4] = ["path.module", "path.root", "path.cwd", "get_t
 pub(super) fn is_rendered(path: &Path, files: Files<'_>) -> bool {
     let Some(extension) = path.extension() else { return false };
     let pattern = files.repository(parent(path)).join("*").with_extension(extension);
-    files.get::<Templates>(&pattern).paths.is_match(path)
+    files.get::<RenderedInRepository>(&pattern).matcher.is_match(path)
 }
 
-/// The templates of a repository with one extension, for a path such as `ROOT/*.tf`. Hardly any file names a `*.tf`
-/// file, so most need no more than a search for that.
-struct Templates {
-    /// The patterns in `paths`, which are kept because a `GlobSet` cannot be compared.
+/// The templates with one extension that the files of a repository render. Its key is a path such as `ROOT/*.tf`.
+///
+/// Hardly any file names a `*.tf` file, so a search for the extension rules out most files without reading their tokens.
+struct RenderedInRepository {
+    /// The patterns in `matcher`, which are kept because a `GlobSet` cannot be compared.
     globs: Vec<String>,
-    paths: GlobSet,
+    matcher: GlobSet,
 }
 
-impl Derived for Templates {
+impl Derived for RenderedInRepository {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(|old, new| old.globs == new.globs);
 
     fn derive(pattern: &Path, files: Files<'_>) -> Self {
@@ -43,17 +44,17 @@ impl Derived for Templates {
         });
 
         let mut globs: Vec<String> =
-            by_directory.iter().flat_map(|found| found.globs.clone()).collect();
+            by_directory.iter().flat_map(|rendered| rendered.globs.clone()).collect();
         globs.sort();
         globs.dedup();
 
         let parsed =
             globs.iter().flat_map(|glob| GlobBuilder::new(glob).literal_separator(true).build());
-        Self { paths: GlobSet::new(parsed).unwrap_or_default(), globs }
+        Self { matcher: GlobSet::new(parsed).unwrap_or_default(), globs }
     }
 }
 
-/// Like [`Templates`], for those that the files in one directory render.
+/// Like [`RenderedInRepository`], for the templates that the files in one directory render.
 #[derive(PartialEq, Eq)]
 struct RenderedFrom {
     globs: Vec<String>,
@@ -66,6 +67,7 @@ impl Derived for RenderedFrom {
         let directory = parent(pattern);
         let path_end = format!(".{}\"", pattern.extension().unwrap_or_default().display());
 
+        // The searches of the texts only avoid reading the tokens of files that cannot render such a path.
         let texts = texts_with_known_language(directory, files);
         let mut with_path = texts.clone();
         with_path.retain(|text| file_contains(text, &path_end));
@@ -86,7 +88,7 @@ impl Derived for RenderedFrom {
     }
 }
 
-/// Returns the texts of the files in `directory` that are more than plain HCL, such as those of Terraform.
+/// Returns the texts of the files in `directory` that are more than plain HCL, such as Terraform files.
 fn texts_with_known_language(directory: &Path, files: Files<'_>) -> Vec<Arc<str>> {
     let mut texts = Vec::new();
     for entry in &files.get::<Listing>(directory).entries {
@@ -105,7 +107,7 @@ fn uses_text_renderer(text: &str) -> bool {
     }
 
     let mut tokens = lex(text);
-    tokens.retain(|token| !is_trivia(token.kind) && token.kind != T::OpenQuote);
+    tokens.retain(|token| !is_trivia(token.kind) && token.kind != TokenKind::OpenQuote);
     tokens.windows(2).any(|pair| {
         matches!(
             [pair[0].text(text), pair[1].text(text)],
@@ -120,9 +122,9 @@ fn globs_of_calls(directory: &Path, texts: &[Arc<str>], functions: &[&str]) -> V
     for text in texts {
         let mut tokens = lex(text);
         tokens.retain(|token| !is_trivia(token.kind));
-        for at in 0..tokens.len() {
-            if let Some(path) = quoted_argument(text, &tokens[at..], functions) {
-                globs.extend(glob(directory, text, path));
+        for start in 0..tokens.len() {
+            if let Some(path) = quoted_argument(text, &tokens[start..], functions) {
+                globs.extend(absolute_glob(directory, text, path));
             }
         }
     }
@@ -133,11 +135,12 @@ fn globs_of_calls(directory: &Path, texts: &[Arc<str>], functions: &[&str]) -> V
 /// `functions`.
 fn quoted_argument<'t>(text: &str, tokens: &'t [Token], functions: &[&str]) -> Option<&'t [Token]> {
     let (name, rest) = tokens.split_first()?;
+
     // The argument can be in further parentheses, as in `file(("a.hcl"))`.
-    let parentheses = rest.iter().take_while(|token| token.kind == T::OpenParen).count();
+    let parentheses = rest.iter().take_while(|token| token.kind == TokenKind::OpenParen).count();
     let argument = &rest[parentheses..];
 
-    let is_call = parentheses > 0 && argument.first()?.kind == T::OpenQuote;
+    let is_call = parentheses > 0 && argument.first()?.kind == TokenKind::OpenQuote;
     if !is_call || !functions.contains(&name.text(text)) {
         return None;
     }
@@ -148,9 +151,9 @@ fn quoted_argument<'t>(text: &str, tokens: &'t [Token], functions: &[&str]) -> O
 
 /// Returns a glob for the absolute paths that the string with the tokens `parts` can evaluate to.
 /// Returns `None` if the string does not end in a literal extension.
-fn glob(directory: &Path, text: &str, parts: &[Token]) -> Option<String> {
+fn absolute_glob(directory: &Path, text: &str, parts: &[Token]) -> Option<String> {
     let last = parts.last()?;
-    if last.kind != T::QuotedText || !last.text(text).contains('.') {
+    if last.kind != TokenKind::QuotedText || !last.text(text).contains('.') {
         return None;
     }
     let pattern = relative_glob(text, parts)?;
@@ -164,15 +167,15 @@ fn glob(directory: &Path, text: &str, parts: &[Token]) -> Option<String> {
     }
 
     let directory = globset::escape(&directory.to_string_lossy().replace(MAIN_SEPARATOR, "/"));
-    let whole = absolute(directory.as_ref(), pattern.as_ref());
-    Some(whole.to_string_lossy().replace(MAIN_SEPARATOR, "/"))
+    let glob = absolute(directory.as_ref(), pattern.as_ref());
+    Some(glob.to_string_lossy().replace(MAIN_SEPARATOR, "/"))
 }
 
 /// Turns the tokens of a string into a glob: `${path.module}/${var.name}.hcl` becomes `./*.hcl`.
 fn relative_glob(text: &str, mut parts: &[Token]) -> Option<String> {
     let mut pattern = String::new();
     while let Some(first) = parts.first() {
-        let is_literal = first.kind == T::QuotedText;
+        let is_literal = first.kind == TokenKind::QuotedText;
         let length = if is_literal { 1 } else { group(parts)? };
         let (part, rest) = parts.split_at(length);
         parts = rest;
@@ -180,13 +183,16 @@ fn relative_glob(text: &str, mut parts: &[Token]) -> Option<String> {
         let source: String = part.iter().map(|token| token.text(text)).collect();
         if is_literal {
             pattern.push_str(&globset::escape(&source));
-        } else if pattern.is_empty()
-            && OWN_DIRECTORY.contains(&source.trim_matches(['$', '{', '}', '(', ')']))
-        {
+        } else if pattern.is_empty() && is_own_directory(&source) {
             pattern.push('.');
         } else if !pattern.ends_with('*') {
             pattern.push('*');
         }
     }
     Some(pattern)
+}
+
+/// Checks whether the tokens of an interpolation, joined without spaces, are one of [`OWN_DIRECTORY`].
+fn is_own_directory(interpolation: &str) -> bool {
+    OWN_DIRECTORY.contains(&interpolation.trim_matches(['$', '{', '}', '(', ')']))
 }

@@ -1,5 +1,6 @@
 //! The literals in a secret value, and where they are after fixes or formatting have changed the text.
 
+use crate::db::lock;
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::redact::SecretSource;
 use crate::diff;
@@ -8,36 +9,49 @@ use crate::syntax::lexer::lex;
 use crate::syntax::token::{Token, TokenKind};
 use foldhash::HashMap;
 use similar::DiffTag;
-use std::sync::{Mutex, PoisonError};
+use std::sync::Mutex;
 
 /// Returns the parts of a secret value in native syntax that can show anything. In `try(var.a[0], "b")`, that is only
 /// the string.
 pub(super) fn revealing_parts(text: &str, value: Span) -> Vec<Span> {
     let tokens = lex(&text[value.range()]);
-    let is_reference_or_call = |pair: &[Token]| {
-        pair[0].kind == TokenKind::Identifier
-            && matches!(pair[1].kind, TokenKind::Dot | TokenKind::OpenParen)
-    };
+
     // In a constant, the keys and the shape can be secret too.
-    if !tokens.windows(2).any(is_reference_or_call) {
+    if !has_reference_or_call(&tokens) {
         return vec![value];
     }
 
     let mut parts = Vec::new();
-    for (index, token) in tokens.iter().enumerate() {
-        let kind_at = |offset| {
-            index.checked_add_signed(offset).and_then(|index| Some(tokens.get(index)?.kind))
-        };
-        let is_index = token.kind == TokenKind::Number
-            && (kind_at(-1) == Some(TokenKind::Dot)
-                || (kind_at(-1), kind_at(-2))
-                    == (Some(TokenKind::OpenBracket), Some(TokenKind::Identifier)));
-
-        if (is_literal(token) && !is_index) || token.kind.is_comment() {
+    for (position, token) in tokens.iter().enumerate() {
+        let is_value = is_literal(token) && !is_index(token, &tokens[..position]);
+        if is_value || token.kind.is_comment() {
             parts.push(token.span.shifted(value.start));
         }
     }
     parts
+}
+
+/// Checks for `name.` or `name(`.
+fn has_reference_or_call(tokens: &[Token]) -> bool {
+    tokens.windows(2).any(|pair| {
+        pair[0].kind == TokenKind::Identifier
+            && matches!(pair[1].kind, TokenKind::Dot | TokenKind::OpenParen)
+    })
+}
+
+/// Checks whether a token is the number in `name.0` or `name[0]`, given the tokens `before` it.
+fn is_index(token: &Token, before: &[Token]) -> bool {
+    if token.kind != TokenKind::Number {
+        return false;
+    }
+
+    match before {
+        [.., dot] if dot.kind == TokenKind::Dot => true,
+        [.., name, bracket] => {
+            name.kind == TokenKind::Identifier && bracket.kind == TokenKind::OpenBracket
+        }
+        _ => false,
+    }
 }
 
 const fn is_literal(token: &Token) -> bool {
@@ -47,18 +61,19 @@ const fn is_literal(token: &Token) -> bool {
 /// The secrets that fixes have moved or copied, by the texts that have them. At their new places, nothing else may
 /// show that they are secret.
 #[derive(Default)]
-pub(crate) struct CarriedSecrets(Mutex<HashMap<String, Vec<Span>>>);
+pub(crate) struct CarriedSecrets {
+    by_text: Mutex<HashMap<String, Vec<Span>>>,
+}
 
 impl CarriedSecrets {
     pub(crate) fn insert(&self, text: &str, spans: &[Span]) {
         if !spans.is_empty() {
-            let mut by_text = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-            by_text.insert(text.to_owned(), spans.to_vec());
+            lock(&self.by_text).insert(text.to_owned(), spans.to_vec());
         }
     }
 
-    pub(super) fn of(&self, text: &str) -> Vec<Span> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).get(text).cloned().unwrap_or_default()
+    pub(super) fn spans_in(&self, text: &str) -> Vec<Span> {
+        lock(&self.by_text).get(text).cloned().unwrap_or_default()
     }
 }
 
@@ -73,41 +88,68 @@ pub(crate) fn carried_secrets(
         return Vec::new();
     }
 
-    let literals = |text: &str| -> Vec<Span> {
-        lex(text).iter().filter(|token| is_literal(token)).map(|token| token.span).collect()
-    };
-    let (old, new) = (literals(before.text), literals(after));
-    let old_texts: Vec<&str> = old.iter().map(|span| &before.text[span.range()]).collect();
-    let new_texts: Vec<&str> = new.iter().map(|span| &after[span.range()]).collect();
-    let is_secret = |index: &usize| !overlapping(before.secrets, old[*index]).is_empty();
+    let old = LiteralList::new(before.text);
+    let new = LiteralList::new(after);
+    let is_secret =
+        |old_index: usize| !overlapping(before.secrets, old.spans[old_index]).is_empty();
 
-    let mut carried = Vec::new();
+    // The texts from which an inserted literal may have got a secret.
+    let mut secret_texts = texts_written_from_secrets(before, fixes);
     let mut inserted = Vec::new();
-    // A fix that edits a secret may have put it into any text that it writes.
-    let tainted = fixes.iter().filter(|edits| edits.iter().any(|edit| before.is_touched_by(edit)));
-    let mut sources: Vec<&str> =
-        tainted.flat_map(|edits| edits.iter().map(|edit| &*edit.text)).collect();
+    let mut carried = Vec::new();
 
-    for operation in diff::operations(&old_texts, &new_texts, None) {
+    for operation in diff::operations(&old.texts, &new.texts, None) {
         let (tag, old_range, new_range) = operation.as_tag_tuple();
         if tag == DiffTag::Equal {
-            let kept = old_range.zip(new_range).filter(|(old, _)| is_secret(old));
-            carried.extend(kept.map(|(_, index)| new[index]));
+            for (old_index, new_index) in old_range.zip(new_range) {
+                if is_secret(old_index) {
+                    carried.push(new.spans[new_index]);
+                }
+            }
             continue;
         }
 
         // The formatter can move a secret, and an edit can change a part of it.
-        let removed: Vec<&str> =
-            old_range.filter(is_secret).map(|index| old_texts[index]).collect();
-        if removed.is_empty() {
+        let removed_secrets: Vec<&str> =
+            old_range.filter(|index| is_secret(*index)).map(|index| old.texts[index]).collect();
+        if removed_secrets.is_empty() {
             inserted.extend(new_range);
         } else {
-            carried.extend(&new[new_range]);
+            carried.extend(&new.spans[new_range]);
+            secret_texts.extend(removed_secrets);
         }
-        sources.extend(removed);
     }
 
-    inserted.retain(|index| sources.iter().any(|source| source.contains(new_texts[*index])));
-    carried.extend(inserted.into_iter().map(|index| new[index]));
+    for index in inserted {
+        if secret_texts.iter().any(|secret| secret.contains(new.texts[index])) {
+            carried.push(new.spans[index]);
+        }
+    }
     carried
+}
+
+/// Returns the new texts of the fixes that edit a secret. Such a fix may have put the secret into any of its texts.
+fn texts_written_from_secrets<'a>(source: SecretSource<'_>, fixes: &[&'a [Edit]]) -> Vec<&'a str> {
+    let mut texts = Vec::new();
+    for edits in fixes {
+        if edits.iter().any(|edit| source.is_touched_by(edit)) {
+            texts.extend(edits.iter().map(|edit| &*edit.text));
+        }
+    }
+    texts
+}
+
+/// The literals in a file, in order. A literal has the same index in both lists.
+struct LiteralList<'t> {
+    spans: Vec<Span>,
+    texts: Vec<&'t str>,
+}
+
+impl<'t> LiteralList<'t> {
+    fn new(text: &'t str) -> Self {
+        let spans: Vec<Span> =
+            lex(text).iter().filter(|token| is_literal(token)).map(|token| token.span).collect();
+        let texts = spans.iter().map(|span| &text[span.range()]).collect();
+        Self { spans, texts }
+    }
 }

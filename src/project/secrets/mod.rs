@@ -15,7 +15,6 @@ mod literals;
 mod redactor;
 
 pub(super) use literals::{CarriedSecrets, carried_secrets};
-
 pub(super) use redactor::Redactor;
 
 use super::analyzers;
@@ -54,6 +53,7 @@ impl Derived for Secrets {
             return Self { values: whole_text_spans(text), hidden: whole_text_spans(text) };
         }
 
+        // Some values are hidden as a whole. In code, only the revealing parts of a value are hidden.
         let mut whole = report.sensitive.clone();
         let mut in_code = Vec::new();
         match analyzers::of(path, files) {
@@ -71,9 +71,12 @@ impl Derived for Secrets {
         if is_broken || report.file_type.is_json || is_variables_file(path) {
             whole.append(&mut in_code);
         }
+
         let mut hidden = whole.clone();
         hidden.extend(in_code.iter().flat_map(|value| revealing_parts(text, *value)));
-        hidden.extend(files.option::<CarriedSecrets>().iter().flat_map(|carried| carried.of(text)));
+        if let Some(carried) = files.option::<CarriedSecrets>() {
+            hidden.extend(carried.spans_in(text));
+        }
 
         Self { values: merged([whole, in_code].concat()), hidden: merged(hidden) }
     }
@@ -121,22 +124,32 @@ pub(crate) fn in_configuration(text: &str) -> Vec<Span> {
         return merged(spans);
     }
 
-    // After a syntax error, it is not certain where the table ends.
+    // After a syntax error, it is not certain where the table ends. So all values from its start on are hidden.
+    let Some(mut line_start) = text.find("variables") else { return Vec::new() };
+
     let mut spans = Vec::new();
-    let mut start = text.find("variables").unwrap_or(text.len());
-    for line in text[start..].split_inclusive('\n') {
-        let value = match line.split_once('=') {
-            Some((_, value)) => value.trim_start(),
-            None if line.trim_end().ends_with(']') => "",
-            None => line.trim_start(),
-        };
-        let value_start = start + line.len() - value.len();
+    for line in text[line_start..].split_inclusive('\n') {
+        let line_end = line_start + line.len();
+        let value = value_in_toml_line(line);
         if !value.is_empty() {
+            let value_start = line_end - value.len();
             spans.push(Span::new(value_start, value_start + value.trim_end().len()));
         }
-        start += line.len();
+        line_start = line_end;
     }
     spans
+}
+
+/// Returns the end of a line of TOML that may be a value.
+fn value_in_toml_line(line: &str) -> &str {
+    match line.split_once('=') {
+        // password = "…"
+        Some((_, value)) => value.trim_start(),
+        // [table]
+        None if line.trim_end().ends_with(']') => "",
+        // The line may continue a string or an array.
+        None => line.trim_start(),
+    }
 }
 
 /// Returns a copy of `file` in which `spans` are hidden.
@@ -146,6 +159,7 @@ fn with_hidden(file: &RelatedFile, spans: Vec<Span>) -> Arc<RelatedFile> {
     Arc::new(copy)
 }
 
+/// Returns the spans of the values of all attributes in `text`, which is read like the file at `path`.
 fn all_value_spans(path: &Path, text: &str) -> Vec<Span> {
     ParsedFile::read_once(text.into(), FileType::of(path), ParsedFile::value_spans)
 }

@@ -19,18 +19,19 @@ pub(crate) struct Redactor<'a> {
     files: Files<'a>,
     /// Whether fixes stay as they are. An editor applies them, and does not show them.
     pub(crate) keeps_fixes: bool,
-    /// The other files that diagnostics refer to. Many refer to the same one, which can be large.
-    replacements: HashMap<*const RelatedFile, Replacement>,
+    /// The other files that diagnostics refer to. Many diagnostics refer to the same file, which can be large.
+    redacted_files: HashMap<*const RelatedFile, RedactedFile>,
 }
 
 /// A related file with its redacted copy.
-struct Replacement {
+struct RedactedFile {
     /// Keeps the original alive: its address is the key of the cache, and must not be reused.
     _original: Arc<RelatedFile>,
     redacted: Arc<RelatedFile>,
 }
 
 impl<'a> Redactor<'a> {
+    /// Creates the redactor for the file at `path`. `secrets` are the spans to hide in its `text`.
     pub(crate) fn new(
         path: &'a Path,
         text: &'a str,
@@ -46,15 +47,16 @@ impl<'a> Redactor<'a> {
             source: SecretSource { text, secrets },
             files,
             keeps_fixes: false,
-            replacements: HashMap::default(),
+            redacted_files: HashMap::default(),
         }
     }
 
+    /// Removes all that may show a secret from a diagnostic.
     pub(crate) fn redact(&mut self, diagnostic: &mut FullDiagnostic) {
-        for file in
-            diagnostic.text_mut().related.iter_mut().filter_map(|related| related.file.as_mut())
-        {
-            *file = self.redacted_copy(file);
+        for related in &mut diagnostic.text_mut().related {
+            if let Some(file) = &mut related.file {
+                *file = self.redacted_copy(file);
+            }
         }
         hide_related_labels(diagnostic.text_mut());
 
@@ -62,6 +64,7 @@ impl<'a> Redactor<'a> {
             return;
         }
         self.source.hide_texts(diagnostic.text_mut());
+
         // The title of a migration only has names.
         if !diagnostic.has_migration() {
             self.source.hide_title(diagnostic.text_mut());
@@ -72,23 +75,37 @@ impl<'a> Redactor<'a> {
     }
 
     fn shows_secret_in_fix(&mut self, diagnostic: &FullDiagnostic) -> bool {
-        diagnostic.fix.as_ref().is_some_and(|fix| self.source.is_shown_by(&fix.edits))
-            || diagnostic.other_edits().iter().any(|other| {
-                SecretSource::of(&self.redacted_copy(&other.file)).is_shown_by(&other.edits)
-            })
+        if let Some(fix) = &diagnostic.fix
+            && self.source.is_shown_by(&fix.edits)
+        {
+            return true;
+        }
+
+        for other in diagnostic.other_edits() {
+            let file = self.redacted_copy(&other.file);
+            if SecretSource::of(&file).is_shown_by(&other.edits) {
+                return true;
+            }
+        }
+        false
     }
 
     /// Checks whether a diagnostic is about the name of a symbol or a function, which is not a value.
     fn is_about_name(&self, diagnostic: &Diagnostic) -> bool {
-        let follows_dot = || self.source.text[..diagnostic.span.start as usize].ends_with('.');
-        [unknown_symbol::NAME, unknown_function::NAME].contains(&diagnostic.lint)
-            || (diagnostic.lint == unknown_attribute::NAME && follows_dot())
+        match diagnostic.lint {
+            unknown_symbol::NAME | unknown_function::NAME => true,
+            // Only an attribute after a dot, as in `var.database.port`, is certainly not a value.
+            unknown_attribute::NAME => {
+                self.source.text[..diagnostic.span.start as usize].ends_with('.')
+            }
+            _ => false,
+        }
     }
 
     /// Returns a related file with all its secrets hidden. The result is cached.
     fn redacted_copy(&mut self, file: &Arc<RelatedFile>) -> Arc<RelatedFile> {
         let identity = Arc::as_ptr(file);
-        if let Some(cached) = self.replacements.get(&identity) {
+        if let Some(cached) = self.redacted_files.get(&identity) {
             return Arc::clone(&cached.redacted);
         }
 
@@ -101,9 +118,8 @@ impl<'a> Redactor<'a> {
         let redacted =
             if hidden == file.hidden() { Arc::clone(file) } else { with_hidden(file, hidden) };
 
-        let replacement =
-            Replacement { _original: Arc::clone(file), redacted: Arc::clone(&redacted) };
-        self.replacements.insert(identity, replacement);
+        let cached = RedactedFile { _original: Arc::clone(file), redacted: Arc::clone(&redacted) };
+        self.redacted_files.insert(identity, cached);
         redacted
     }
 }

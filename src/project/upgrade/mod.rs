@@ -13,7 +13,7 @@ use super::fix::fixer::Fixer;
 use super::fix::write::UpgradedFile;
 use super::fix::{FixSelection, FixSource};
 use super::graph::modules_behind;
-use super::{Fixes, Project};
+use super::{Change, Fixes, Project};
 use crate::analysis::{Edge, Reason};
 use crate::db::parent;
 use crate::diagnostic::edit::Safety;
@@ -50,7 +50,7 @@ impl Project {
         let mut run = UpgradeRun { directories, raises_constraints, ..UpgradeRun::default() };
         self.record_old_versions(&modules, &upgrades, &mut run);
 
-        // The diagnostics with the old versions show which of the later ones are due to the upgrade.
+        // The diagnostics with the old versions show which of the later diagnostics are due to the upgrade.
         self.check_with(&[], &run);
         let earlier_diagnostics = EarlierDiagnostics::of_last_check(self);
 
@@ -66,26 +66,36 @@ impl Project {
         }
 
         let mut notes = BTreeSet::new();
-        let mut fixer =
-            Fixer::new(self, FixSelection::in_all_files(FixSource::Upgrade, Safety::Unsafe));
-        for step in &steps {
+        let fixes = self.apply_steps(&steps, &mut run, &mut notes);
+        if raises_constraints {
+            self.write_groups.upgraded = self.group_by_calls(&fixes.changes);
+        }
+
+        obstacles::add_obstacles(self, &run);
+        Upgraded { fixes, notes, upgrades, run, earlier_diagnostics }
+    }
+
+    /// Applies the migrations of each step in turn, and adds the advice on the old defaults that they write to `notes`.
+    fn apply_steps(
+        &mut self,
+        steps: &[Vec<Upgrade>],
+        run: &mut UpgradeRun,
+        notes: &mut BTreeSet<String>,
+    ) -> Fixes {
+        let selection = FixSelection::in_all_files(FixSource::Upgrade, Safety::Unsafe);
+        let mut fixer = Fixer::new(self, selection);
+
+        for step in steps {
             // Once a fix is applied, the code no longer shows which release it needs.
-            fixer.project.check_with(step, &run);
-            needs::record_fixes(step, &mut run, fixer.project);
+            fixer.project.check_with(step, run);
+            needs::record_fixes(step, run, fixer.project);
             notes.extend(notes_on_old_defaults(fixer.project));
 
             // This check raises the constraints to the recorded releases.
-            fixer.project.check_with(step, &run);
+            fixer.project.check_with(step, run);
             fixer.apply_rounds();
         }
-
-        let applied = fixer.finish();
-        if raises_constraints {
-            self.write_groups.upgraded = self.group_by_calls(&applied);
-        }
-
-        obstacles::add(self, &run);
-        Upgraded { fixes: applied, notes, upgrades, run, earlier_diagnostics }
+        fixer.finish()
     }
 
     /// Records the versions that the roots of the `modules` have, since raising the constraints changes them.
@@ -183,7 +193,7 @@ impl Project {
 
     /// Puts the changed files of all modules that calls connect into one group. A group is written as a whole, so
     /// that no constraint is raised on the disk without the code that it is for.
-    fn group_by_calls(&self, applied: &Fixes) -> HashMap<PathBuf, UpgradedFile> {
+    fn group_by_calls(&self, changes: &[Change]) -> HashMap<PathBuf, UpgradedFile> {
         let files = self.workspace.files();
         let callers_and_children = |module: &Path| -> Directories {
             callers(module, files)
@@ -196,7 +206,7 @@ impl Project {
         // A group is named after the first of its modules.
         let mut group_by_module: HashMap<PathBuf, PathBuf> = HashMap::default();
         let mut upgraded_files = HashMap::default();
-        for change in &applied.changes {
+        for change in changes {
             let path = self.workspace.key(&change.path);
             let module = parent(&path);
             if !group_by_module.contains_key(module) {
@@ -218,9 +228,10 @@ impl Project {
 
 /// Checks whether a module declares or uses the provider with an address.
 fn uses_provider(module: &Module, address: &str) -> bool {
-    let used = module.declarations.iter().filter_map(|declaration| declaration.provider_name());
-    let declared = module.requirements.declared.keys().map(String::as_str);
-    used.chain(declared).any(|name| module.requirements.address(name) == address)
+    let used_names =
+        module.declarations.iter().filter_map(|declaration| declaration.provider_name());
+    let declared_names = module.requirements.declared.keys().map(String::as_str);
+    used_names.chain(declared_names).any(|name| module.requirements.address(name) == address)
 }
 
 /// Returns the advice on each old default that a fix of the last check writes.

@@ -1,7 +1,7 @@
 //! Finds the first release of a provider that a module works with after an upgrade. The lower end of a range of
 //! versions is raised to that release.
 //!
-//! The result must not depend on whether this run migrates the code, or an earlier one has done that.
+//! The result must not depend on whether this run migrates the code, or an earlier run has done that.
 
 use crate::db::{Files, parent};
 use crate::diagnostic::omission::{OmissionReason, SchemaLimit};
@@ -17,41 +17,16 @@ use crate::version::Version;
 use foldhash::HashSet;
 use std::path::{Path, PathBuf};
 
-/// Records that the module in a directory needs a version of a provider.
-fn record(
-    directory: &Path,
-    address: &str,
-    version: &Version,
-    run: &mut UpgradeRun,
-    files: Files<'_>,
-) {
-    // A module without a constraint relies on those of its callers.
-    let relied_on = |module: &Path| match files.get::<Module>(module).requirements.oldest(address) {
-        Some(_) => Directories::default(),
-        None => callers(module, files),
-    };
-
-    for module in reachable(directory, relied_on) {
-        let needed = run.needed.entry((module, address.to_owned())).or_default();
-        *needed = version.max(needed).clone();
-    }
-}
-
 /// Records the needs of the fixes that the last check has offered.
 pub(super) fn record_fixes(upgrades: &[Upgrade], run: &mut UpgradeRun, project: &Project) {
+    let files = project.workspace.files();
+
     for file in project.full_diagnostics() {
         let path = project.workspace.key(file.path);
-
         for (_, diagnostic) in &file.diagnostics {
             for upgrade in upgrades {
                 if let Some(version) = need_of(diagnostic, upgrade) {
-                    record(
-                        parent(&path),
-                        &upgrade.address,
-                        version,
-                        run,
-                        project.workspace.files(),
-                    );
+                    record_need(parent(&path), &upgrade.address, version, run, files);
                 }
             }
         }
@@ -66,16 +41,68 @@ pub(super) fn record_migrated_code(upgrade: &Upgrade, run: &mut UpgradeRun, file
         .filter(|migration| migration.since <= *upgrade.version)
         .collect();
 
-    let users = run.roots_before.keys().filter(|(directory, address)| {
-        *address == upgrade.address && run.directories.contains(directory)
-    });
-    let directories: Vec<PathBuf> = users.map(|(directory, _)| directory.clone()).collect();
+    let directories: Vec<PathBuf> = run
+        .roots_before
+        .keys()
+        .filter(|(directory, address)| {
+            *address == upgrade.address && run.directories.contains(directory)
+        })
+        .map(|(directory, _)| directory.clone())
+        .collect();
 
     for directory in directories {
         let module = files.get::<Module>(&directory);
         if let Some(version) = release_needed_by(&Sources::new(&module, files), &migrations) {
-            record(&directory, &upgrade.address, &version, run, files);
+            record_need(&directory, &upgrade.address, &version, run, files);
         }
+    }
+}
+
+/// Records the needs of code that the last check has rejected with the old versions, and that the major version of
+/// one of the `steps` accepts. Such code can be the result of any migration, such as from blocks to a list.
+pub(super) fn record_newer_code(
+    steps: &[Vec<Upgrade>],
+    run: &mut UpgradeRun,
+    project: &mut Project,
+) {
+    let mut rejected = rejected_code(project);
+
+    for step in steps {
+        if rejected.is_empty() {
+            return;
+        }
+
+        project.check_with(step, run);
+        let still_rejected = rejected_code(project);
+
+        for code in rejected.difference(&still_rejected) {
+            let upgrade = step.iter().find(|upgrade| original(&upgrade.address) == code.provider);
+            if let Some(Upgrade { address, first, .. }) = upgrade {
+                let version = Version::start_of(first.major);
+                record_need(&code.module, address, &version, run, project.workspace.files());
+            }
+        }
+        rejected.retain(|code| still_rejected.contains(code));
+    }
+}
+
+/// Records that the module in a directory needs a version of a provider.
+fn record_need(
+    directory: &Path,
+    address: &str,
+    version: &Version,
+    run: &mut UpgradeRun,
+    files: Files<'_>,
+) {
+    // A module without a constraint relies on the constraints of its callers.
+    let relied_on = |module: &Path| match files.get::<Module>(module).requirements.oldest(address) {
+        Some(_) => Directories::default(),
+        None => callers(module, files),
+    };
+
+    for module in reachable(directory, relied_on) {
+        let needed = run.needed.entry((module, address.to_owned())).or_default();
+        *needed = version.max(needed).clone();
     }
 }
 
@@ -88,6 +115,7 @@ struct RejectedCode {
     place: RejectedPlace,
 }
 
+/// What identifies [`RejectedCode`] in its module.
 #[derive(PartialEq, Eq, Hash)]
 enum RejectedPlace {
     /// The code has an error.
@@ -126,32 +154,4 @@ fn rejected_code(project: &Project) -> HashSet<RejectedCode> {
         }));
     }
     rejected
-}
-
-/// Records the needs of code that the last check has rejected with the old versions, and that the major version of
-/// one of the `steps` accepts. Such code can be the result of any migration, such as from blocks to a list.
-pub(super) fn record_newer_code(
-    steps: &[Vec<Upgrade>],
-    run: &mut UpgradeRun,
-    project: &mut Project,
-) {
-    let mut rejected = rejected_code(project);
-
-    for step in steps {
-        if rejected.is_empty() {
-            return;
-        }
-
-        project.check_with(step, run);
-        let still_rejected = rejected_code(project);
-
-        for code in rejected.difference(&still_rejected) {
-            let upgrade = step.iter().find(|upgrade| original(&upgrade.address) == code.provider);
-            if let Some(Upgrade { address, first, .. }) = upgrade {
-                let version = Version::start_of(first.major);
-                record(&code.module, address, &version, run, project.workspace.files());
-            }
-        }
-        rejected.retain(|code| still_rejected.contains(code));
-    }
 }

@@ -11,6 +11,7 @@ use crate::messages::{invalid_version, syntax_error};
 use crate::project::Project;
 use crate::providers::Upgrade;
 use crate::span::Span;
+use crate::syntax::document::Node;
 use crate::terraform::analyzer::Terraform;
 use crate::terraform::deployment::{Generated, orchestrator};
 use crate::terraform::model::{
@@ -24,171 +25,246 @@ use foldhash::HashSet;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-/// Adds a diagnostic to the `module` or `generate` block that is responsible for each obstacle.
-pub(super) fn add(project: &mut Project, run: &UpgradeRun) {
+/// Adds a diagnostic to the `module`, `generate` or `provider` block that is responsible for each obstacle.
+pub(super) fn add_obstacles(project: &mut Project, run: &UpgradeRun) {
     let files = project.workspace.files();
     let directories: BTreeSet<&Path> = project.files.iter().map(|file| parent(&file.key)).collect();
 
-    let mut found = Vec::new();
-    let mut seen = HashSet::default();
+    let mut search =
+        ObstacleSearch { run, files, obstacles: Vec::new(), seen_generated: HashSet::default() };
     for directory in directories {
-        let module = files.get::<Module>(directory);
-        for call in module.symbols(SymbolKind::Module) {
-            let path = &module.files[call.file].path;
-            found.extend(
-                in_installed(call, &module, files)
-                    .into_iter()
-                    .map(|obstacle| (path.clone(), obstacle)),
-            );
-        }
-
-        found.extend(in_test_providers(&module, files));
-
-        for generated in &orchestrator(files).deployment_in(directory, files).generated {
-            // Many units generate the same file, with different values in it.
-            for obstacle in in_generated(generated, directory, run, files) {
-                if seen.insert((generated.origin.clone(), obstacle.span, obstacle.message.clone()))
-                {
-                    found.push((generated.origin.clone(), obstacle));
-                }
-            }
-        }
+        search.check_directory(directory);
     }
 
-    for (path, obstacle) in found {
-        if let Some(at) = project.position(&path) {
-            project.files[at].obstacles.push(obstacle);
+    for Obstacle { path, diagnostic } in search.obstacles {
+        if let Some(index) = project.position(&path) {
+            project.files[index].obstacles.push(diagnostic);
         }
     }
 }
 
-/// Returns the constraints of a module that exclude a new version.
-fn excluding<'a>(
+/// A diagnostic that a person has to resolve, with the path of its file.
+struct Obstacle {
+    path: PathBuf,
+    diagnostic: FullDiagnostic,
+}
+
+/// A place in an installed module that the new version breaks.
+struct BrokenPlace {
+    path: PathBuf,
+    lint: &'static str,
+    span: Span,
+}
+
+/// The state of the search for obstacles in the directories of a project.
+struct ObstacleSearch<'a> {
+    run: &'a UpgradeRun,
+    files: Files<'a>,
+    obstacles: Vec<Obstacle>,
+    /// The path, the span and the message of each obstacle in a generated file.
+    seen_generated: HashSet<(PathBuf, Span, String)>,
+}
+
+impl ObstacleSearch<'_> {
+    fn check_directory(&mut self, directory: &Path) {
+        let files = self.files;
+        let module = files.get::<Module>(directory);
+
+        for call in module.symbols(SymbolKind::Module) {
+            self.check_installed_module(call, &module);
+        }
+        self.check_providers_of_tests(&module);
+        for generated in &orchestrator(files).deployment_in(directory, files).generated {
+            self.check_generated_file(generated, directory);
+        }
+    }
+
+    /// Reports the constraints and the errors in the installed module of a `call`, and in its child modules.
+    ///
+    /// ```hcl
+    /// module "network" {
+    ///   source  = "terraform-aws-modules/vpc/aws"
+    ///   version = "3.0.0"
+    /// }
+    /// ```
+    fn check_installed_module(&mut self, call: &Declaration, caller: &Module) {
+        let files = self.files;
+
+        let is_remote = call.source().is_some_and(|source| source.local_path().is_none());
+        if !is_remote {
+            return;
+        }
+        let Ok(installed) = caller.target(call, files) else { return };
+
+        let mut constraints = Vec::new();
+        let mut errors = Vec::new();
+        for directory in reachable(&installed, |module| called_directories(module, files)) {
+            let module = files.get::<Module>(&directory);
+            constraints.extend(excluding_constraints(&module, files).map(|(demand, _)| {
+                BrokenPlace {
+                    path: demand.path.clone(),
+                    lint: invalid_version::NAME,
+                    span: demand.span,
+                }
+            }));
+            errors.extend(errors_with_new_version(&directory, &module, files));
+        }
+
+        self.report_broken_places(call, caller, &constraints, "version constraint");
+        self.report_broken_places(call, caller, &errors, "place");
+    }
+
+    /// Adds one diagnostic for all `places` in the installed module of a `call`. `noun` says what they are.
+    fn report_broken_places(
+        &mut self,
+        call: &Declaration,
+        caller: &Module,
+        places: &[BrokenPlace],
+        noun: &str,
+    ) {
+        let Some(first) = places.first() else { return };
+
+        let message = format!(
+            "the installed module of `{}` has {} that the new version breaks",
+            call.symbol.address,
+            counted(places.len(), noun)
+        );
+        let location = Location { file: Some(self.files.get(&first.path)), span: first.span };
+        let diagnostic = Diagnostic::new(first.lint, call.header, message)
+            .related_at(location, "the first one")
+            .help("use a release of the module that supports the new version, and run `terraform get`");
+
+        self.add(&caller.files[call.file].path, diagnostic, UpgradeRefusal::InstalledModule);
+    }
+
+    /// Checks the `provider` blocks in the tests of a module, which lints do not compare with schemas.
+    fn check_providers_of_tests(&mut self, module: &Module) {
+        let sources = Sources::new(module, self.files);
+        let test_files = module.file_ids().filter(|file| module.files[*file].role == Role::Test);
+
+        for block in test_files.flat_map(|file| sources.top_level(file)) {
+            if block.is("provider") && !block.is_json() {
+                self.check_provider_of_test(block, module);
+            }
+        }
+    }
+
+    /// Checks a `provider` block as if it was a generated file of the module.
+    fn check_provider_of_test(&mut self, block: Node<'_>, module: &Module) {
+        let path = &module.files[block.file].path;
+        let extent = block.extent();
+        let copy = Generated {
+            origin: path.clone(),
+            header: block.header(),
+            name: "provider.tf".into(),
+            text: format!("{}\n", block.text(extent)).into(),
+        };
+
+        let (_, diagnostics) = check_generated(&copy, &module.directory, self.files);
+        for in_copy in diagnostics {
+            let span = in_copy.span.shifted(extent.start);
+            let diagnostic = Diagnostic::new(in_copy.lint, span, &in_copy.message);
+            self.add(path, diagnostic, UpgradeRefusal::ProviderOfTest);
+        }
+    }
+
+    /// Checks a file that the Terragrunt unit in a directory generates.
+    ///
+    /// ```hcl
+    /// generate "provider" {
+    ///   path     = "provider.tf"
+    ///   contents = "provider \"aws\" { … }"
+    /// }
+    /// ```
+    fn check_generated_file(&mut self, generated: &Generated, directory: &Path) {
+        let Generated { origin, header, name, .. } = generated;
+
+        for inner in self.diagnostics_in_generated(generated, directory) {
+            let message = format!("in the generated `{}`: {}", name.display(), inner.message);
+
+            let diagnostic = Diagnostic::new(inner.lint, *header, message);
+
+            // Many units generate the same file, with different values in it.
+            if self.seen_generated.insert((origin.clone(), *header, diagnostic.message.clone())) {
+                self.add(origin, diagnostic, UpgradeRefusal::CodeInString);
+            }
+        }
+    }
+
+    fn diagnostics_in_generated(&self, generated: &Generated, directory: &Path) -> Vec<Diagnostic> {
+        let (module, diagnostics) = check_generated(generated, directory, self.files);
+        let mut diagnostics: Vec<Diagnostic> =
+            diagnostics.into_iter().map(FullDiagnostic::into_public).collect();
+
+        if self.run.raises_constraints {
+            for (demand, upgrade) in excluding_constraints(&module, self.files) {
+                diagnostics.push(invalid_version::excludes_upgrade(
+                    generated.header,
+                    &demand.constraint,
+                    &upgrade.address,
+                    &upgrade.first,
+                ));
+            }
+        }
+
+        // A text with unknown parts may have no tree, so it can only be searched for words.
+        if module.files[0].is_broken()
+            && let Some(name) = mentioned_provider(&generated.text, self.files)
+        {
+            let message = format!(
+                "the text mentions `{name}`, but has parts that are not known; check it by hand"
+            );
+            diagnostics.push(Diagnostic::new(syntax_error::NAME, generated.header, message));
+        }
+        diagnostics
+    }
+
+    fn add(&mut self, path: &Path, diagnostic: Diagnostic, refusal: UpgradeRefusal) {
+        let mut diagnostic = FullDiagnostic::from(diagnostic);
+        diagnostic.refuse_fix(refusal);
+        self.obstacles.push(Obstacle { path: path.to_owned(), diagnostic });
+    }
+}
+
+/// Returns the constraints of a module that exclude a new version, each with the upgrade to that version.
+fn excluding_constraints<'a>(
     module: &'a Module,
     files: Files<'a>,
 ) -> impl Iterator<Item = (&'a Demand, &'a Upgrade)> {
     module.requirements.demands.iter().filter_map(move |demand| {
         let upgrade = upgrades(files).iter().find(|upgrade| upgrade.address == demand.address)?;
-        excludes(&demand.constraint, upgrade).then_some((demand, upgrade))
+        if excludes(&demand.constraint, upgrade) { Some((demand, upgrade)) } else { None }
     })
 }
 
-fn excludes_upgrade(span: Span, (demand, upgrade): (&Demand, &Upgrade)) -> Diagnostic {
-    invalid_version::excludes_upgrade(span, &demand.constraint, &upgrade.address, &upgrade.first)
-}
-
-/// Returns a diagnostic for the first constraint and the first error in an installed module, and in those that it calls.
-fn in_installed(call: &Declaration, caller: &Module, files: Files<'_>) -> Vec<FullDiagnostic> {
-    let is_remote = call.source().is_some_and(|source| source.local_path().is_none());
-    let Some(installed) = caller.target(call, files).ok().filter(|_| is_remote) else {
-        return Vec::new();
-    };
-
-    let mut constraints = Vec::new();
-    let mut errors = Vec::new();
-    for directory in reachable(&installed, |module| called_directories(module, files)) {
-        let module = files.get::<Module>(&directory);
-        let with_path =
-            |pair: (&Demand, &Upgrade)| (pair.0.path.clone(), excludes_upgrade(pair.0.span, pair));
-        constraints.extend(excluding(&module, files).map(with_path));
-
-        let report = Terraform.report(&directory, files);
-        for (_, file) in module.configuration() {
-            let all = report.member(&file.path).into_iter().flat_map(|member| &member.diagnostics);
-            let stopping = all.filter(|found| {
-                is_about_upgrade(found, files)
-                    && is_of_error_lint(found)
-                    && found.lint != invalid_version::NAME
-            });
-            errors.extend(stopping.map(|found| (file.path.clone(), found.text().clone())));
-        }
-    }
-
-    let report = |(all, noun): (Vec<(_, Diagnostic)>, &str)| {
-        let (path, first): &(PathBuf, _) = all.first()?;
-        let message = format!(
-            "the installed module of `{}` has {} that the new version breaks",
-            call.symbol.address,
-            counted(all.len(), noun)
-        );
-        let place = Location { file: Some(files.get(path)), span: first.span };
-        let diagnostic = Diagnostic::new(first.lint, call.header, message)
-            .related_at(place, "the first one")
-            .help("use a release of the module that supports the new version, and run `terraform get`");
-        Some(leftover(diagnostic, UpgradeRefusal::InstalledModule))
-    };
-    [(constraints, "version constraint"), (errors, "place")]
-        .into_iter()
-        .filter_map(report)
-        .collect()
-}
-
-/// Returns the diagnostics for a file that the Terragrunt unit in a directory generates.
-fn in_generated(
-    generated: &Generated,
+/// Returns the errors that the `module` in a directory has due to the upgrade, apart from its constraints.
+fn errors_with_new_version(
     directory: &Path,
-    run: &UpgradeRun,
+    module: &Module,
     files: Files<'_>,
-) -> Vec<FullDiagnostic> {
-    let (module, found) = check_generated(generated, directory, files);
-    let mut found: Vec<Diagnostic> = found.into_iter().map(FullDiagnostic::into_public).collect();
-    if run.raises_constraints {
-        found
-            .extend(excluding(&module, files).map(|pair| excludes_upgrade(generated.header, pair)));
-    }
+) -> Vec<BrokenPlace> {
+    let report = Terraform.report(directory, files);
 
-    let mut names = upgrades(files).iter().filter_map(|upgrade| upgrade.address.rsplit('/').next());
-    if module.files[0].is_broken()
-        && let Some(name) = names.find(|name| find_word(&generated.text, name).is_some())
-    {
-        let message = format!(
-            "the text mentions `{name}`, but has parts that are not known; check it by hand"
-        );
-        found.push(Diagnostic::new(syntax_error::NAME, generated.header, message));
-    }
-
-    let report = |inner: Diagnostic| {
-        let message = format!("in the generated `{}`: {}", generated.name.display(), inner.message);
-        leftover(
-            Diagnostic::new(inner.lint, generated.header, message),
-            UpgradeRefusal::CodeInString,
-        )
-    };
-    found.into_iter().map(report).collect()
-}
-
-/// Returns the diagnostics for the `provider` blocks in the tests of a module, which lints do not compare with schemas.
-fn in_test_providers(module: &Module, files: Files<'_>) -> Vec<(PathBuf, FullDiagnostic)> {
-    let sources = Sources::new(module, files);
-    let tests = module.file_ids().filter(|file| module.files[*file].role == Role::Test);
-
-    let mut all = Vec::new();
-    for block in tests
-        .flat_map(|file| sources.top_level(file))
-        .filter(|block| block.is("provider") && !block.is_json())
-    {
-        let origin = module.files[block.file].path.clone();
-        let text = format!("{}\n", block.text(block.extent())).into();
-        let copy = Generated {
-            origin: origin.clone(),
-            header: block.header(),
-            name: "provider.tf".into(),
-            text,
-        };
-        for found in check_generated(&copy, &module.directory, files).1 {
-            let diagnostic = Diagnostic::new(
-                found.lint,
-                found.span.shifted(block.extent().start),
-                &found.message,
-            );
-            all.push((origin.clone(), leftover(diagnostic, UpgradeRefusal::ProviderOfTest)));
+    let mut errors = Vec::new();
+    for (_, file) in module.configuration() {
+        let Some(member) = report.member(&file.path) else { continue };
+        for diagnostic in &member.diagnostics {
+            if is_about_upgrade(diagnostic, files)
+                && is_of_error_lint(diagnostic)
+                && diagnostic.lint != invalid_version::NAME
+            {
+                let path = file.path.clone();
+                errors.push(BrokenPlace { path, lint: diagnostic.lint, span: diagnostic.span });
+            }
         }
     }
-    all
+    errors
 }
 
-fn leftover(diagnostic: Diagnostic, refusal: UpgradeRefusal) -> FullDiagnostic {
-    let mut diagnostic = FullDiagnostic::from(diagnostic);
-    diagnostic.refuse_fix(refusal);
-    diagnostic
+/// Returns the name of an upgraded provider, such as `aws`, that is a word in `text`.
+fn mentioned_provider<'a>(text: &str, files: Files<'a>) -> Option<&'a str> {
+    upgrades(files)
+        .iter()
+        .filter_map(|upgrade| upgrade.address.rsplit('/').next())
+        .find(|name| find_word(text, name).is_some())
 }

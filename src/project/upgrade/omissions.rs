@@ -11,27 +11,28 @@ use crate::terraform::upgrade::crosses;
 use std::path::PathBuf;
 
 impl Upgraded {
-    /// Returns the omissions of the run, followed by those of the upgrade itself, which have the paths of their roots.
+    /// Returns the omissions of the run, followed by the omissions of the upgrade with the paths of their roots.
     pub(crate) fn omissions(&self, project: &Project) -> Vec<(PathBuf, Omission)> {
-        let mut own = Vec::new();
+        let mut gaps = Vec::new();
         for upgrade in &self.upgrades {
             for root in self.run.requested_roots(upgrade) {
                 let path = project.workspace.files().shown_directory(&root.directory);
-                let reasons = (1..=upgrade.first.major)
-                    .filter_map(|major| self.gap_in_step(major, upgrade, root));
-                own.extend(reasons.map(|reason| (path.to_owned(), reason)));
+                for major in 1..=upgrade.first.major {
+                    if let Some(reason) = self.gap_in_step(major, upgrade, root) {
+                        gaps.push((path.to_owned(), reason));
+                    }
+                }
             }
         }
 
-        sort::by_key(&mut own, |(path, reason)| (path.clone(), reason.to_string()));
-        own.dedup();
+        sort::by_key(&mut gaps, |(path, reason)| (path.clone(), reason.to_string()));
+        gaps.dedup();
 
-        let mut all = project.omissions();
-        all.extend(
-            own.into_iter()
-                .map(|(path, reason)| (path, Omission::new(OmissionKind::Upgrade, reason))),
-        );
-        all
+        let mut omissions = project.omissions();
+        for (path, reason) in gaps {
+            omissions.push((path, Omission::new(OmissionKind::Upgrade, reason)));
+        }
+        omissions
     }
 
     /// Says what was not checked in the step of a root to a `major` version.
@@ -43,7 +44,7 @@ impl Upgraded {
     ) -> Option<UncheckedUpgradeStep> {
         let is_taken = crosses(root, major, upgrade, Some(&self.run));
         let may_be_needed = match upgrade.old_major {
-            Some(old) => old < major,
+            Some(old_major) => old_major < major,
             // A bot may have raised the constraint and the lock file.
             None => major == upgrade.first.major || root.may_be_before(major),
         };
@@ -52,11 +53,15 @@ impl Upgraded {
         }
 
         let provider = upgrade.address.clone();
-        let rows = || of_provider(&upgrade.address).iter().filter(|row| row.since.major == major);
-        if rows().next().is_none() {
+        let migrations = || {
+            of_provider(&upgrade.address).iter().filter(|migration| migration.since.major == major)
+        };
+        if migrations().next().is_none() {
             return Some(UncheckedUpgradeStep::NoMigrations { provider, major });
         }
-        if is_taken || rows().all(|row| row.default.is_none()) {
+
+        // If a step is not taken, only its changed defaults go unchecked.
+        if is_taken || migrations().all(|migration| migration.default.is_none()) {
             return None;
         }
 

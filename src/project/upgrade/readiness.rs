@@ -7,10 +7,10 @@ use crate::db::{Files, Listing, parent};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::refusal::WaitReason;
 use crate::project::Project;
-use crate::project::file::Purpose;
+use crate::project::file::{File, Purpose};
 use crate::providers::Upgrade;
 use crate::terraform::edges::calls;
-use crate::terraform::model::{Module, SymbolKind};
+use crate::terraform::model::{Declaration, Module, SymbolKind};
 use crate::terraform::upgrade::{UpgradeRun, is_about_upgrade, roots_before};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -28,38 +28,52 @@ pub(super) fn find_waiting_roots(
         }
     }
 
-    let mut in_run: Vec<(&Path, FullDiagnostic)> = Vec::new();
+    let mut to_migrate: Vec<(&Path, FullDiagnostic)> = Vec::new();
     for file in project.files.iter() {
-        let diagnostics = file.diagnostics(project).into_iter().flat_map(|found| found.diagnostics);
-        let mut for_upgrade =
-            diagnostics.map(|(_, found)| found).filter(|found| is_about_upgrade(found, files));
+        let directory = parent(&file.key);
+        let mut diagnostics = upgrade_diagnostics(file, project);
 
         if file.purpose != Purpose::Dependency {
-            in_run.extend(for_upgrade.map(|found| (parent(&file.key), found)));
-        } else if for_upgrade.next().is_some() {
+            to_migrate.extend(diagnostics.map(|diagnostic| (directory, diagnostic)));
+        } else if diagnostics.next().is_some() {
+            // The file has old code, but this run does not write it.
             let reason = WaitReason::NotInRun { path: file.entry.path.display().to_string() };
-            wait_for(parent(&file.key), &reason, run, project);
+            wait_for(directory, &reason, run, project);
         }
     }
 
     // A root that stays behind keeps its modules from changing, and then their other roots have to wait too.
     loop {
-        let count = run.waiting.len();
-        for (directory, diagnostic) in &in_run {
-            let Some(needed) = diagnostic.fix_needs() else { continue };
-            let roots = run.roots_before.get(&(directory.to_path_buf(), needed.address.clone()));
-            let mut behind = roots.into_iter().flatten().filter(|root| !run.upgrades(root));
-            if behind.any(|root| root.stays_before(&needed.version)) {
-                let reason = WaitReason::CallerNotUpgraded {
-                    module: files.shown_directory(directory).display().to_string(),
-                };
-                wait_for(directory, &reason, run, project);
+        let count_before = run.waiting.len();
+        for (directory, diagnostic) in &to_migrate {
+            if is_held_back(diagnostic, directory, run) {
+                let module = files.shown_directory(directory).display().to_string();
+                wait_for(directory, &WaitReason::CallerNotUpgraded { module }, run, project);
             }
         }
-        if run.waiting.len() == count {
+        if run.waiting.len() == count_before {
             return;
         }
     }
+}
+
+/// Returns the diagnostics of a file that are about the new versions.
+fn upgrade_diagnostics(file: &File, project: &Project) -> impl Iterator<Item = FullDiagnostic> {
+    let diagnostics = file.diagnostics(project).map(|results| results.diagnostics);
+    diagnostics
+        .unwrap_or_default()
+        .into_iter()
+        .map(|(_, diagnostic)| diagnostic)
+        .filter(|diagnostic| is_about_upgrade(diagnostic, project.workspace.files()))
+}
+
+/// Checks whether the fix of a diagnostic needs a version that a root of the module in `directory` does not get.
+fn is_held_back(diagnostic: &FullDiagnostic, directory: &Path, run: &UpgradeRun) -> bool {
+    let Some(needed) = diagnostic.fix_needs() else { return false };
+
+    let key = (directory.to_owned(), needed.address.clone());
+    let Some(roots) = run.roots_before.get(&key) else { return false };
+    roots.iter().any(|root| !run.upgrades(root) && root.stays_before(&needed.version))
 }
 
 /// Makes the requested roots wait that run the module in `directory`.
@@ -77,23 +91,22 @@ fn wait_for(directory: &Path, reason: &WaitReason, run: &mut UpgradeRun, project
 fn unreadable_part(directory: &Path, files: Files<'_>) -> Option<WaitReason> {
     let module = files.get::<Module>(directory);
     if files.get::<Listing>(directory).is_unreadable {
-        return Some(WaitReason::Unreadable {
-            path: files.shown_directory(directory).display().to_string(),
-        });
+        let path = files.shown_directory(directory).display().to_string();
+        return Some(WaitReason::Unreadable { path });
     }
     if let Some((_, broken)) = module.configuration().find(|(_, file)| file.is_broken()) {
-        return Some(WaitReason::Unreadable {
-            path: files.shown(&broken.path).display().to_string(),
-        });
+        let path = files.shown(&broken.path).display().to_string();
+        return Some(WaitReason::Unreadable { path });
     }
 
     if calls(directory, files).iter().any(|call| !call.is_certain) {
         return Some(WaitReason::ComputedSource { module: files.shown_name(directory) });
     }
 
-    let missing = module.symbols(SymbolKind::Module).find(|call| {
-        call.source().is_some_and(|source| source.local_path().is_some())
-            && module.target(call, files).is_err()
-    });
-    missing.map(|call| WaitReason::MissingSource { call: call.symbol.address.to_string() })
+    let lacks_source = |call: &&Declaration| {
+        let is_local = call.source().is_some_and(|source| source.local_path().is_some());
+        is_local && module.target(call, files).is_err()
+    };
+    let call = module.symbols(SymbolKind::Module).find(lacks_source)?;
+    Some(WaitReason::MissingSource { call: call.symbol.address.to_string() })
 }

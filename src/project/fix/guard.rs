@@ -11,7 +11,7 @@ use crate::languages::Semantics;
 use crate::lint::{is_error, is_of_error_lint};
 use crate::project::check::results::CheckedFile;
 use crate::project::file::File;
-use crate::project::graph::Dependents;
+use crate::project::graph::UnitGraph;
 use crate::project::secrets::{Redactor, Secrets};
 use crate::project::{Problem, Project, analyzers};
 use foldhash::HashSet;
@@ -185,7 +185,7 @@ fn watch_dependents(
     files: Files<'_>,
 ) {
     let fixed_files: Vec<&Path> = with_unsafe_fixes.values().flatten().copied().collect();
-    let graph = Dependents::new(&fixed_files, files);
+    let graph = UnitGraph::new(&fixed_files, files);
 
     for (suspect, paths) in with_unsafe_fixes {
         for unit in graph.affected_by(paths, files) {

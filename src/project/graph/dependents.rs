@@ -36,13 +36,13 @@ impl UnitNode {
 }
 
 /// All units in the repositories that contain the changed files, with their dependencies.
-pub(crate) struct Dependents {
+pub(crate) struct UnitGraph {
     units: Vec<UnitNode>,
     /// Maps a path to the indexes of the units that [use](UnitNode::used_paths) it. A `PathBuf` is slower to hash.
     users: HashMap<OsString, Vec<usize>>,
 }
 
-impl Dependents {
+impl UnitGraph {
     pub(crate) fn new(changed: &[&Path], files: Files<'_>) -> Self {
         let units = files.in_parallel(&find_units(changed, files), |(analyzer, path)| UnitNode {
             path: path.clone(),

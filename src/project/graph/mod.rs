@@ -2,7 +2,7 @@
 //! files.
 //!
 //! Each language states the [`Edge`]s of a node when it is asked. `rf lint --affected` and the guard of fixes follow
-//! them [backwards](Dependents). `rf upgrade` follows them [forwards](modules_behind), and so does
+//! them [backwards](UnitGraph). `rf upgrade` follows them [forwards](modules_behind), and so does
 //! [`rf environments --affected`](affected_roots), which alone pays for the paths in all expressions.
 
 pub(crate) mod affected_roots;
@@ -12,7 +12,7 @@ mod plan_edges;
 mod removed_roots;
 mod roots;
 
-pub(super) use dependents::{Dependents, may_be_read_as_data, with_removed_directories};
+pub(super) use dependents::{UnitGraph, may_be_read_as_data, with_removed_directories};
 
 use crate::analysis::{Edge, Reason};
 use crate::db::Files;

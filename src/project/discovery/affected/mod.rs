@@ -16,7 +16,7 @@ use crate::db::{Files, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
 use crate::project::analyzers;
 use crate::project::file::{Effect, Purpose};
-use crate::project::graph::Dependents;
+use crate::project::graph::UnitGraph;
 use crate::schema::find::Subject;
 use crate::terraform::example_calls::ExampleCalls;
 use foldhash::HashSet;
@@ -160,7 +160,7 @@ fn is_included_attachment(path: &Path, files: Files<'_>) -> bool {
 /// - the units that get the outputs of a changed unit as inputs, such as other modules of its callers,
 /// - the configurations that a changed Terragrunt unit includes or reads.
 fn files_affected_by(changed: &[&Path], files: Files<'_>) -> BTreeSet<PathBuf> {
-    let graph = Dependents::new(changed, files);
+    let graph = UnitGraph::new(changed, files);
 
     let mut units = graph.affected_by(changed, files);
     units.extend(graph.receivers_of_outputs(changed, files));

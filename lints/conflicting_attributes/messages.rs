@@ -12,7 +12,7 @@ pub(crate) fn conflict(first: &Name<'_>, second: &Name<'_>) -> Diagnostic {
         .help("remove one of them")
 }
 
-/// Reports an argument that the call of a module with its own provider cannot have.
+/// Reports an argument such as `count` in the call of a module that has its own `provider` block.
 pub(crate) fn module_with_provider(name: &Name<'_>) -> Diagnostic {
     let message =
         format!("a module that configures a provider cannot be called with `{}`", name.text);

@@ -8,12 +8,15 @@ use crate::text::listed;
 /// Reports a `rules` list in which no rule matches the other filters. `reasons` explain this for
 /// some of the rules.
 pub(crate) fn contradictory(span: Span, filters: &str, reasons: Vec<(Span, String)>) -> Diagnostic {
-    let diagnostic = Diagnostic::new(NAME, span, format!("no rule in this list matches {filters}"))
+    let message = format!("no rule in this list matches {filters}");
+    let mut diagnostic = Diagnostic::new(NAME, span, message)
         .code("POLICY_TARGET_CONTRADICTORY")
         .help(format!("list other rules or change {filters}"));
-    reasons
-        .into_iter()
-        .fold(diagnostic, |diagnostic, (rule, reason)| diagnostic.related(rule, reason))
+
+    for (rule, reason) in reasons {
+        diagnostic = diagnostic.related(rule, reason);
+    }
+    diagnostic
 }
 
 /// Reports the concept of a target that no rule of these dialects has.

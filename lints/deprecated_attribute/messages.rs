@@ -4,10 +4,11 @@ pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::span::Span;
-use crate::text::on_one_line;
+use crate::text::{listed, on_one_line};
 
 /// Reports a deprecated attribute. `text` is the deprecation message of the schema.
 pub(crate) fn attribute(span: Span, name: &str, text: &str) -> Diagnostic {
+    // The message is set afterwards, since `Diagnostic::new` would escape its line breaks.
     Diagnostic { message: deprecated("attribute", name, text), ..Diagnostic::new(NAME, span, "") }
 }
 
@@ -23,8 +24,12 @@ pub(crate) fn deprecated(kind: &str, name: &str, text: &str) -> String {
     let text = if text.contains('\n') { text } else { text.trim_end_matches('.') };
     let colon = if text.is_empty() { "" } else { ": " };
 
-    let lines = text.lines().map(str::trim_end).filter(|line| !line.is_empty());
-    let lines: Vec<_> = lines.map(|line| on_one_line(line.to_owned())).collect();
+    let lines: Vec<_> = text
+        .lines()
+        .map(str::trim_end)
+        .filter(|line| !line.is_empty())
+        .map(|line| on_one_line(line.to_owned()))
+        .collect();
     on_one_line(format!("{kind} `{name}` is deprecated{colon}")) + &lines.join("\n")
 }
 
@@ -35,7 +40,7 @@ pub(crate) fn advice(replacement: Option<&str>) -> String {
 
 /// Reports an output that exports a whole resource, including the deprecated attributes `names`.
 pub(crate) fn in_output(span: Span, names: &[&str]) -> Diagnostic {
-    let names = crate::text::listed(names, "and");
+    let names = listed(names, "and");
     Diagnostic::new(NAME, span, format!("this output contains deprecated attributes: {names}"))
         .help("export only the attributes that are needed")
 }

@@ -7,6 +7,7 @@ use crate::span::Span;
 
 /// Reports a deprecated block. `text` is the deprecation message of the schema.
 pub(crate) fn block(span: Span, block_type: &str, text: &str) -> Diagnostic {
+    // The message is set afterwards, since `Diagnostic::new` would escape its line breaks.
     Diagnostic { message: deprecated("block", block_type, text), ..Diagnostic::new(NAME, span, "") }
 }
 

@@ -19,7 +19,7 @@ pub(crate) fn duplicate(
         .help("merge the blocks or remove one of them")
 }
 
-/// Reports a second block of a kind that a Terraform module can have once.
+/// Reports a second block of a kind that a Terraform module can only have once, such as `backend`.
 pub(crate) fn in_module(span: Span, noun: &str, first: Location) -> Diagnostic {
     let message = format!("only one {noun} block is allowed in a module");
     Diagnostic::new(NAME, span, message)

@@ -23,7 +23,7 @@ pub(crate) fn duplicate(
         .help(help)
 }
 
-/// Reports an emission (a `context`, `relation` or `contribution` block) that repeats the one at `first`.
+/// Reports an emission (a `context`, `relation` or `contribution` block) that repeats the block at `first`.
 pub(crate) fn emission(span: Span, block_type: &str, first: Span) -> Diagnostic {
     let message = format!("another `{block_type}` block has the same name and settings");
     Diagnostic::new(NAME, span, message)

@@ -6,8 +6,8 @@ use crate::diagnostic::edit::Edit;
 use crate::messages::too_many_blocks::without_copy;
 use crate::span::Span;
 
-/// Reports a block with the same type and labels as the one at `first`. `header` is the type with the labels.
-/// `removal` is the edit that removes the block, if it is identical to the first one.
+/// Reports a block with the same type and labels as the block at `first`. `header` is the type with the labels.
+/// `removal` is the edit that removes the block, if it is identical to the first block.
 pub(crate) fn duplicate(
     header: &str,
     first: Span,

@@ -14,8 +14,11 @@ pub(crate) fn failed(span: Span, name: &str, message: &str) -> Diagnostic {
 /// Reports the condition of a block such as `precondition` that is false, with its error message if that
 /// is a constant.
 pub(crate) fn unmet(span: Span, block_type: &str, message: Option<&str>) -> Diagnostic {
-    let message = message.map(|message| format!(": {}", message.trim().trim_end_matches('.')));
-    Diagnostic::new(NAME, span, format!("{block_type} fails{}", message.unwrap_or_default()))
+    let message = match message {
+        Some(text) => format!("{block_type} fails: {}", text.trim().trim_end_matches('.')),
+        None => format!("{block_type} fails"),
+    };
+    Diagnostic::new(NAME, span, message)
 }
 
 /// Reports a value for which a condition cannot be evaluated. `reason` is `None` if it would reveal

@@ -19,8 +19,7 @@ pub(crate) fn not_a_list(span: Span, name: &str, is_element: bool) -> Diagnostic
         return diagnostic.label("this list cannot be computed");
     }
 
-    let edits = [Edit::insert(span.start as usize, "["), Edit::insert(span.end as usize, "]")];
-    diagnostic.fix(Fix::risky("add brackets", edits))
+    diagnostic.fix(Fix::risky("add brackets", Edit::around(span, "[", "]")))
 }
 
 /// Reports quotes around an address or a keyword.
@@ -92,14 +91,11 @@ pub(crate) fn missing_import_instance(span: Span, address: &str, reason: &str) -
         .warning()
 }
 
-/// Reports a provider that is passed to a module in place of another one. This is a warning, since OpenTofu
-/// and old versions of Terraform accept it.
-pub(crate) fn other_provider(span: Span, expected: &str, found: &str) -> Diagnostic {
-    Diagnostic::new(
-        NAME,
-        span,
-        format!("the module expects the provider `{expected}`, not `{found}`"),
-    )
-    .help("give both names the same `source` in `required_providers`")
-    .warning()
+/// Reports a provider that is passed to a module in place of the `expected` provider. This is a warning, since
+/// OpenTofu and old versions of Terraform accept it.
+pub(crate) fn other_provider(span: Span, expected: &str, passed: &str) -> Diagnostic {
+    let message = format!("the module expects the provider `{expected}`, not `{passed}`");
+    Diagnostic::new(NAME, span, message)
+        .help("give both names the same `source` in `required_providers`")
+        .warning()
 }

@@ -5,26 +5,26 @@ use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::counted;
 
-/// Reports a call with fewer than `least` or more than `most` arguments.
+/// Reports a call with fewer than `min` or more than `max` arguments.
 pub(crate) fn argument_count(
     span: Span,
     name: &str,
     signature: &str,
-    (least, most): (usize, Option<usize>),
-    found: usize,
+    (min, max): (usize, Option<usize>),
+    given: usize,
 ) -> Diagnostic {
-    let (bound, count) = match most {
-        Some(most) if most == least => ("", most),
-        Some(most) if found > most => ("at most ", most),
-        _ => ("at least ", least),
+    let (bound, count) = match max {
+        Some(max) if max == min => ("", max),
+        Some(max) if given > max => ("at most ", max),
+        _ => ("at least ", min),
     };
 
     let expected = counted(count, "argument");
-    Diagnostic::new(NAME, span, format!("expected {bound}{expected} for `{name}`, found {found}"))
+    Diagnostic::new(NAME, span, format!("expected {bound}{expected} for `{name}`, found {given}"))
         .help(format!("the signature is `{signature}`"))
 }
 
-/// Reports an argument with a value that the function rejects.
+/// Reports an argument with a value that the function rejects. `subject` describes the argument.
 pub(crate) fn argument(span: Span, subject: &str, reason: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("invalid {subject}: {reason}"))
 }

@@ -9,14 +9,14 @@ use crate::suggest::similar_name;
 /// Rootform's code.
 pub(crate) const CODE: &str = "COMPOSITION_INVALID";
 
-const START: &str = "start the path with `source` or with an earlier member";
-const SORT: &str = "move each member below the one that it uses";
+const START_HELP: &str = "start the path with `source` or with an earlier member";
+const SORT_HELP: &str = "move each member below the one that it uses";
 
 /// Correction for members that are used before they are declared.
 pub(crate) enum Order {
     /// Sort them with these edits.
     Sorted(Vec<Edit>),
-    /// Sort them by hand.
+    /// Sort them by hand, or with the fix of another diagnostic.
     Sortable,
     /// Change one of the paths, since the members refer to each other.
     Cycle,
@@ -28,7 +28,7 @@ fn error(span: Span, message: String) -> Diagnostic {
 
 /// Reports a member whose path starts with itself.
 pub(crate) fn own_member(name: &Name<'_>) -> Diagnostic {
-    error(name.span, format!("member `{}` refers to itself", name.text)).help(START)
+    error(name.span, format!("member `{}` refers to itself", name.text)).help(START_HELP)
 }
 
 /// Reports a member that is used before it is declared.
@@ -37,17 +37,17 @@ pub(crate) fn later_member(name: &Name<'_>, declared: Span, order: Order) -> Dia
         error(name.span, format!("member `{}` is used before it is declared", name.text))
             .related(declared, "declared here");
     match order {
-        Order::Sorted(edits) => diagnostic.fix(Fix::risky(SORT, edits)),
-        Order::Sortable => diagnostic.help(SORT),
+        Order::Sorted(edits) => diagnostic.fix(Fix::risky(SORT_HELP, edits)),
+        Order::Sortable => diagnostic.help(SORT_HELP),
         Order::Cycle => diagnostic.help("start one of the paths with `source`"),
     }
 }
 
-/// Reports a member that is not declared. `known` are the members that can be used.
-pub(crate) fn unknown_member(name: &Name<'_>, known: &[&str]) -> Diagnostic {
+/// Reports a member that is not declared. `candidates` are the members that can be used.
+pub(crate) fn unknown_member(name: &Name<'_>, candidates: &[&str]) -> Diagnostic {
     let diagnostic = error(name.span, format!("unknown member `{}`", name.text));
-    match similar_name(&name.text, known) {
+    match similar_name(&name.text, candidates) {
         Some(suggestion) => diagnostic.suggest(name.span, suggestion),
-        None => diagnostic.help(START),
+        None => diagnostic.help(START_HELP),
     }
 }

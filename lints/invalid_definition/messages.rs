@@ -9,11 +9,11 @@ use crate::text::grouped;
 pub(crate) fn long_description(
     span: Span,
     code: &'static str,
-    found: usize,
+    length: usize,
     max: usize,
 ) -> Diagnostic {
-    let found = grouped(found);
+    let length = grouped(length);
     let max = grouped(max);
-    let message = format!("`description` must have at most {max} bytes, found {found}");
+    let message = format!("`description` must have at most {max} bytes, found {length}");
     Diagnostic::new(NAME, span, message).code(code).help("move the details to a comment")
 }

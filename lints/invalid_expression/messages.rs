@@ -1,4 +1,4 @@
-//! Messages of `invalid-expression`. Other lints use those about JSON strings too.
+//! Messages of `invalid-expression`. Other lints also use the messages about JSON strings.
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
@@ -39,16 +39,21 @@ pub(crate) fn not_wrapped(span: Span, attribute: &str, found: &str) -> Diagnosti
     error(span, format!("expected a single `${{…}}` for `{attribute}`, found {found}"))
 }
 
-/// Reports a JSON string whose `text` is an expression without `${…}`.
+/// Reports a JSON string whose `text` is an expression without `${…}`, as in `"where": "source.port == 80"`.
 pub(crate) fn plain_text(span: Span, attribute: &str, text: &str) -> Diagnostic {
     let diagnostic = not_wrapped(span, attribute, "plain text");
+
+    // The text may be a part of a template or contain escapes, so wrapping it could change its meaning.
     if text.contains(['$', '%', '\\']) {
         return diagnostic;
     }
+
+    // "{source.port == 80}"
     if text.starts_with('{') && text.ends_with('}') {
         let edit = Edit::insert(span.start as usize + 1, "$");
         return diagnostic.fix(Fix::risky("add `$` before the brace", [edit]));
     }
+
     // Other single words are not valid expressions.
     if matches!(text, "true" | "false") || text.contains(['.', '(', '=', '<', '>', '!']) {
         let edit = Edit::replace(span, format!("\"${{{text}}}\""));

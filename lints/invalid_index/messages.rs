@@ -24,16 +24,17 @@ pub(crate) fn of_set(span: Span, set: Option<Span>) -> Diagnostic {
 
 /// Reports an index beyond the `length` of a list. Without a length, the index is invalid for any list.
 pub(crate) fn out_of_range(span: Span, length: Option<usize>) -> Diagnostic {
-    Diagnostic::new(NAME, span, "index out of range").label(match length {
+    let label = match length {
         Some(length) => format!("the list has {}", counted(length, "element")),
         None => "expected a whole number of at least 0".to_owned(),
-    })
+    };
+    Diagnostic::new(NAME, span, "index out of range").label(label)
 }
 
-/// Reports a key that is not one of `known`. `key` is `None` if it is sensitive.
-pub(crate) fn unknown_key(span: Span, key: Option<&str>, known: &[&str]) -> Diagnostic {
+/// Reports a key that is not among the `keys` of a value. `key` is `None` if it is sensitive.
+pub(crate) fn unknown_key(span: Span, key: Option<&str>, keys: &[&str]) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, format!("unknown {}", describe_key(key)));
-    match key.and_then(|key| similar_name(key, known)) {
+    match key.and_then(|key| similar_name(key, keys)) {
         Some(suggestion) => diagnostic.help(did_you_mean(suggestion)),
         None => diagnostic,
     }
@@ -47,29 +48,26 @@ pub(crate) fn duplicate_key(span: Span, key: Option<&str>) -> Diagnostic {
 
 /// Reports an object key such as `a.b`, which HCL rejects.
 pub(crate) fn ambiguous_key(span: Span) -> Diagnostic {
-    let edits = [Edit::insert(span.start as usize, "("), Edit::insert(span.end as usize, ")")];
+    let edits = Edit::around(span, "(", ")");
     Diagnostic::new(NAME, span, "an object key with a dot needs parentheses or quotes")
         .fix(Fix::risky("add parentheses to use the value as the key", edits))
 }
 
-/// Returns "key `name`", or only "key" for a sensitive one.
-fn describe_key(key: Option<&str>) -> String {
-    match key {
-        Some(key) => format!("key `{}`", spelled(key)),
-        None => "key".to_owned(),
-    }
-}
-
 /// Reports `lookup(resource, "name", default)` for an attribute that a provider has removed.
 pub(crate) fn of_former_attribute(span: Span, name: &str) -> Diagnostic {
-    Diagnostic::new(
-        NAME,
-        span,
-        format!("the attribute `{name}` is removed, so `lookup` returns its default"),
-    )
+    let message = format!("the attribute `{name}` is removed, so `lookup` returns its default");
+    Diagnostic::new(NAME, span, message)
 }
 
 /// Reports the index after an attribute that a provider has changed from a list to an object.
 pub(crate) fn of_former_list(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("`{name}` is an object, and no longer a list"))
+}
+
+/// Returns "key `name`", or only "key" for a sensitive key.
+fn describe_key(key: Option<&str>) -> String {
+    match key {
+        Some(key) => format!("key `{}`", spelled(key)),
+        None => "key".to_owned(),
+    }
 }

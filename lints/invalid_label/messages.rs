@@ -32,7 +32,7 @@ pub(crate) fn wrong_count(
     span: Span,
     block_type: &str,
     expected: Expected,
-    found: usize,
+    label_count: usize,
     correction: &Correction<'_>,
 ) -> Diagnostic {
     // If the block takes no labels, the help is to remove "the label" and not "the last label".
@@ -42,17 +42,18 @@ pub(crate) fn wrong_count(
         Expected::Exactly(count) => counted(count, "label"),
         Expected::AtMostOne => "at most 1 label".to_owned(),
     };
-    let found = if found == 0 { "none".to_owned() } else { found.to_string() };
+    let actual = if label_count == 0 { "none".to_owned() } else { label_count.to_string() };
 
-    let message = format!("expected {expected} for `{block_type}`, found {found}");
-    Diagnostic::new(NAME, span, message).code(CODE).help(match correction {
+    let message = format!("expected {expected} for `{block_type}`, found {actual}");
+    let help = match correction {
         Correction::Write(example) => format!("write `{example}`"),
         Correction::RemoveLast(1) => format!("remove the {position}label"),
         Correction::RemoveLast(count) => format!("remove the {position}{count} labels"),
         Correction::Flatten(name) => {
             format!("move the contents of `{name}` one level up; each nested object adds a label")
         }
-    })
+    };
+    Diagnostic::new(NAME, span, message).code(CODE).help(help)
 }
 
 /// Labels that a schema accepts.
@@ -78,8 +79,8 @@ pub(crate) fn invalid(label: &Name<'_>, block_type: &str, accepted: Accepted<'_>
     }
 }
 
-/// Reports the label of a Rootform block that is not an identifier. `identifier` is a valid one
-/// that is similar to the label.
+/// Reports the label of a Rootform block that is not an identifier. `identifier` is a similar
+/// name that is valid.
 pub(crate) fn not_an_identifier(
     label: &Name<'_>,
     reason: &str,

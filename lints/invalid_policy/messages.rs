@@ -10,6 +10,8 @@ use crate::text::{self, counted, grouped, listed};
 /// Rootform's code.
 pub(crate) const CODE: &str = "POLICY_INVALID";
 
+const QUERY_HELP: &str = "write a query such as `exists(contexts(rf.context.network))`";
+
 fn error(span: Span, message: String) -> Diagnostic {
     Diagnostic::new(NAME, span, message).code(CODE)
 }
@@ -21,10 +23,10 @@ pub(crate) fn empty_message(span: Span) -> Diagnostic {
 }
 
 /// Reports a `message` with more than `max` bytes.
-pub(crate) fn long_message(span: Span, found: usize, max: usize) -> Diagnostic {
-    let found = grouped(found);
+pub(crate) fn long_message(span: Span, length: usize, max: usize) -> Diagnostic {
+    let length = grouped(length);
     let max = grouped(max);
-    error(span, format!("`message` must have at most {max} bytes, found {found}"))
+    error(span, format!("`message` must have at most {max} bytes, found {length}"))
 }
 
 /// Reports a `target` without `concept` and `rules`.
@@ -33,13 +35,11 @@ pub(crate) fn empty_target(span: Span) -> Diagnostic {
         .help("add `concept = aws.concept.name` or `rules = [aws.rule.name]`")
 }
 
-/// Reports an invalid dialect name. `example` is a valid one.
+/// Reports an invalid dialect name. `example` is a valid name.
 pub(crate) fn dialect(span: Span, name: &str, reason: &str, example: &str) -> Diagnostic {
     error(span, text::invalid("dialect name", name, reason))
         .help(format!("write the name of a dialect, such as `{example}`"))
 }
-
-const QUERY: &str = "write a query such as `exists(contexts(rf.context.network))`";
 
 /// Reports a number where a boolean is needed. `place` is an operator or `assert`.
 pub(crate) fn number(span: Span, place: &str) -> Diagnostic {
@@ -65,17 +65,14 @@ pub(crate) fn string(span: Span, text: &str) -> Diagnostic {
     if matches!(text, "true" | "false") || text.parse::<u32>().is_ok() {
         diagnostic.fix(Fix::unquote(span, text))
     } else {
-        diagnostic.help(QUERY)
+        diagnostic.help(QUERY_HELP)
     }
 }
 
-/// Reports a reference or traversal outside a query.
+/// Reports a reference or traversal outside a query. `is_path` says whether it is a path such as `source.port`.
 pub(crate) fn traversal(span: Span, source: &str, is_path: bool) -> Diagnostic {
-    error(span, format!("expected a boolean or a number, found `{source}`")).help(if is_path {
-        "test attributes with `where` in a rule"
-    } else {
-        QUERY
-    })
+    let help = if is_path { "test attributes with `where` in a rule" } else { QUERY_HELP };
+    error(span, format!("expected a boolean or a number, found `{source}`")).help(help)
 }
 
 /// Reports a query that is not an argument of `exists()` or `length()`.
@@ -85,18 +82,18 @@ pub(crate) fn bare_query(span: Span, function: &str, source: &str) -> Diagnostic
 }
 
 /// Reports an unknown function.
-pub(crate) fn unknown_function(name: &Name<'_>, known: &[&str]) -> Diagnostic {
+pub(crate) fn unknown_function(name: &Name<'_>, functions: &[&str]) -> Diagnostic {
     let diagnostic = error(name.span, format!("unknown function `{}`", name.text));
-    match similar_name(&name.text, known) {
+    match similar_name(&name.text, functions) {
         Some(suggestion) => diagnostic.suggest(name.span, suggestion),
-        None => diagnostic.help(format!("use {}", listed(known, "or"))),
+        None => diagnostic.help(format!("use {}", listed(functions, "or"))),
     }
 }
 
 /// Reports a wrong number of arguments. `needs` describes the arguments that the function takes.
-pub(crate) fn arguments(span: Span, function: &str, needs: &str, found: usize) -> Diagnostic {
-    let found = if found == 0 { "no arguments".to_owned() } else { counted(found, "argument") };
-    error(span, format!("`{function}()` needs {needs}; found {found}"))
+pub(crate) fn arguments(span: Span, function: &str, needs: &str, count: usize) -> Diagnostic {
+    let given = if count == 0 { "no arguments".to_owned() } else { counted(count, "argument") };
+    error(span, format!("`{function}()` needs {needs}; found {given}"))
 }
 
 /// Reports arguments that are expanded with `...`.
@@ -118,8 +115,9 @@ pub(crate) fn not_a_query(
     found: &str,
     query: Option<(&str, &str)>,
 ) -> Diagnostic {
-    error(span, format!("expected a query in `{function}()`, found {found}")).help(match query {
-        Some((query, source)) => format!("write `{function}({query}({source}))`"),
+    let help = match query {
+        Some((query, argument)) => format!("write `{function}({query}({argument}))`"),
         None => "call `contexts()`, `relations()` or `contributions()`".to_owned(),
-    })
+    };
+    error(span, format!("expected a query in `{function}()`, found {found}")).help(help)
 }

@@ -19,17 +19,17 @@ pub(crate) fn empty_by(span: Span) -> Diagnostic {
         .help("add a path such as `target.id`")
 }
 
-/// Reports a reference to a symbol of another dialect. `own` is the dialect that contains the
+/// Reports a reference to a symbol of another dialect. `current` is the dialect that contains the
 /// reference.
-pub(crate) fn other_dialect(owner: &Name<'_>, own: &str, kind: &str) -> Diagnostic {
-    let diagnostic =
-        mismatch(owner.span, &format!("`{own}` or `rf`"), &format!("`{}`", owner.text));
-    match similar_name(&owner.text, &[own, "rf"]) {
-        Some(suggestion) => diagnostic.suggest(owner.span, suggestion),
-        None => diagnostic.help(format!(
-            "define the {kind} in `{own}`; a dialect cannot refer to other dialects"
-        )),
+pub(crate) fn other_dialect(owner: &Name<'_>, current: &str, kind: &str) -> Diagnostic {
+    let expected = format!("`{current}` or `rf`");
+    let diagnostic = mismatch(owner.span, &expected, &format!("`{}`", owner.text));
+
+    if let Some(suggestion) = similar_name(&owner.text, &[current, "rf"]) {
+        return diagnostic.suggest(owner.span, suggestion);
     }
+    diagnostic
+        .help(format!("define the {kind} in `{current}`; a dialect cannot refer to other dialects"))
 }
 
 /// Reports an unexpected expression. `expected` is a phrase such as "a concept", and `found` a
@@ -67,9 +67,8 @@ pub(crate) fn symbol_name(name: &Name<'_>, reason: &str, valid: Option<&str>) ->
 
 /// Reports an invalid attribute name. `valid` is a similar valid name.
 pub(crate) fn attribute_name(name: &Name<'_>, reason: &str, valid: Option<&str>) -> Diagnostic {
-    let diagnostic =
-        Diagnostic::new(NAME, name.span, invalid("attribute name", &name.text, reason)).code(CODE);
-    diagnostic
+    Diagnostic::new(NAME, name.span, invalid("attribute name", &name.text, reason))
+        .code(CODE)
         .help("use the name that the Terraform provider defines")
         .fix_if_any(valid.map(|valid| Fix::rename(name.span, valid)))
 }

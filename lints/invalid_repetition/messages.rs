@@ -10,11 +10,13 @@ pub(crate) fn count(span: Span, reason: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("invalid `count`: {reason}"))
 }
 
-/// Reports a condition as the value of `count`.
+/// Reports a condition as the value of `count`. The fix turns `count = var.on` into `count = var.on ? 1 : 0`.
 pub(crate) fn boolean_count(span: Span, has_fix: bool) -> Diagnostic {
     let diagnostic = count(span, "expected a number, found a boolean");
-    let fix = Fix::risky("add `? 1 : 0`", [Edit::insert(span.end as usize, " ? 1 : 0")]);
-    if has_fix { diagnostic.fix(fix) } else { diagnostic }
+    if !has_fix {
+        return diagnostic;
+    }
+    diagnostic.fix(Fix::risky("add `? 1 : 0`", [Edit::insert(span.end as usize, " ? 1 : 0")]))
 }
 
 /// Reports an invalid value of `for_each`, in any type of block.

@@ -6,8 +6,8 @@ use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::text::{counted, grouped, listed};
 
-const REFERENCE: &str = "write `block_header.ID`, or `ALIAS.block_header.ID` for an import";
-const CONDITION: &str = "write a condition with `self`, such as `self > 0`";
+const REFERENCE_HELP: &str = "write `block_header.ID`, or `ALIAS.block_header.ID` for an import";
+const CONDITION_HELP: &str = "write a condition with `self`, such as `self > 0`";
 
 fn error(span: Span, message: impl Into<String>) -> Diagnostic {
     Diagnostic::new(NAME, span, message)
@@ -21,10 +21,10 @@ pub(crate) fn not_checked(span: Span, path: &str) -> Diagnostic {
 
 // Types.
 
-/// Reports in a schema what is wrong with a type expression in any language.
-pub(crate) fn of_type(mut found: Diagnostic) -> Diagnostic {
-    found.fix_in_words();
-    Diagnostic { help: found.help, ..error(found.span, found.message) }
+/// Turns the diagnostic of another lint about a type expression into a diagnostic of this lint, without a fix.
+pub(crate) fn of_type(mut diagnostic: Diagnostic) -> Diagnostic {
+    diagnostic.fix_in_words();
+    Diagnostic { help: diagnostic.help, ..error(diagnostic.span, diagnostic.message) }
 }
 
 /// Reports an `optional(…)` without a type, or with a default.
@@ -81,16 +81,18 @@ pub(crate) fn empty_enum(span: Span) -> Diagnostic {
 }
 
 /// Reports a setting that cannot be used with the type of its attribute.
-pub(crate) fn not_for_type(span: Span, setting: &str, of: &str) -> Diagnostic {
-    error(span, format!("{setting} cannot be used for {of}"))
+pub(crate) fn not_for_type(span: Span, setting: &str, type_noun: &str) -> Diagnostic {
+    error(span, format!("{setting} cannot be used for {type_noun}"))
 }
 
-/// Reports a lower limit that is greater than the upper one. Each limit consists of its name,
-/// number and span.
-pub(crate) fn reversed_limits(min: (&str, &str, Span), max: (&str, &str, Span)) -> Diagnostic {
-    let ((min, low, span), (max, high, other)) = (min, max);
-    error(span, format!("`{min}` must not be greater than `{max}`, found {low} and {high}"))
-        .related(other, format!("`{max}` is set here"))
+/// Reports a lower limit that is greater than the upper limit.
+pub(crate) fn reversed_limits(
+    (min_name, min, min_span): (&str, &str, Span),
+    (max_name, max, max_span): (&str, &str, Span),
+) -> Diagnostic {
+    let message =
+        format!("`{min_name}` must not be greater than `{max_name}`, found {min} and {max}");
+    error(min_span, message).related(max_span, format!("`{max_name}` is set here"))
 }
 
 /// Reports a limit that no value of the type can meet. `fact` explains why, as in "a tuple with 2
@@ -116,15 +118,16 @@ pub(crate) fn invalid_pattern(span: Span, reason: &str) -> Diagnostic {
 }
 
 /// Reports an unknown name where the name of an attribute in the same body is expected.
-pub(crate) fn unknown_sibling(span: Span, name: &str, known: &[&str]) -> Diagnostic {
-    expected_name(error(span, format!("unknown attribute `{name}` in this body")), name, known)
+pub(crate) fn unknown_sibling(span: Span, name: &str, candidates: &[&str]) -> Diagnostic {
+    let diagnostic = error(span, format!("unknown attribute `{name}` in this body"));
+    with_suggestion(diagnostic, name, candidates)
 }
 
 // Conditions.
 
 /// Reports a `condition` that is not an expression.
 pub(crate) fn not_an_expression(span: Span) -> Diagnostic {
-    error(span, "expected an expression for `condition`").help(CONDITION)
+    error(span, "expected an expression for `condition`").help(CONDITION_HELP)
 }
 
 /// Reports a variable other than `self`.
@@ -135,47 +138,55 @@ pub(crate) fn unknown_variable(span: Span, name: &str) -> Diagnostic {
 
 /// Reports a function in a condition whose result is never known. The condition is not checked.
 pub(crate) fn function_in_condition(span: Span, name: &str) -> Diagnostic {
-    error(
-        span,
-        format!("this condition is not checked: `rf` does not evaluate the function `{name}`"),
-    )
-    .help("use `min`, `max` or `pattern` instead")
-    .warning()
+    let message =
+        format!("this condition is not checked: `rf` does not evaluate the function `{name}`");
+    error(span, message).help("use `min`, `max` or `pattern` instead").warning()
 }
 
 /// Reports a condition that does not depend on the value.
 pub(crate) fn without_self(span: Span) -> Diagnostic {
     error(span, "this condition does not use `self`, so its result is always the same")
-        .help(CONDITION)
+        .help(CONDITION_HELP)
         .warning()
 }
 
 /// Reports a condition that does not evaluate to a boolean, with the `reason` if it is known.
 pub(crate) fn not_a_condition(span: Span, reason: Option<&str>) -> Diagnostic {
     let reason = reason.unwrap_or("expected a boolean");
-    error(span, format!("invalid condition: {reason}")).help(CONDITION)
+    error(span, format!("invalid condition: {reason}")).help(CONDITION_HELP)
 }
 
 // Blocks.
 
 /// Reports a `body` or `open` in a block that also has a `ref`.
 pub(crate) fn beside_ref(span: Span, name: &str, reference: Span) -> Diagnostic {
+    let help = match name {
+        "open" => "set `open` in the block that defines the body",
+        _ => "remove one of them",
+    };
     error(span, format!("`{name}` and `ref` cannot be used together"))
         .related(reference, "`ref` is set here")
-        .help(match name {
-            "open" => "set `open` in the block that defines the body",
-            _ => "remove one of them",
-        })
+        .help(help)
+}
+
+/// Reports an `id` that is neither a string nor a name.
+pub(crate) fn not_an_id(span: Span) -> Diagnostic {
+    error(span, "`id` must be a string or a name")
 }
 
 /// Reports a `ref` that is not a reference.
 pub(crate) fn not_a_reference(span: Span) -> Diagnostic {
-    error(span, "expected a reference to a `block_header`").help(REFERENCE)
+    error(span, "expected a reference to a `block_header`").help(REFERENCE_HELP)
 }
 
-/// Reports an unknown ID or import in a `ref`. `what` is "ID" or "import".
-pub(crate) fn unknown_reference(span: Span, what: &str, name: &str, known: &[&str]) -> Diagnostic {
-    expected_name(error(span, format!("unknown {what} `{name}`")), name, known)
+/// Reports an unknown ID or import in a `ref`. `noun` is "ID" or "import".
+pub(crate) fn unknown_reference(
+    span: Span,
+    noun: &str,
+    name: &str,
+    candidates: &[&str],
+) -> Diagnostic {
+    with_suggestion(error(span, format!("unknown {noun} `{name}`")), name, candidates)
 }
 
 /// Reports a `ref` that refers to its own block, directly or indirectly.
@@ -183,27 +194,26 @@ pub(crate) fn reference_cycle(span: Span, name: &str) -> Diagnostic {
     error(span, format!("`{name}` refers to itself")).help("define the body in one of the blocks")
 }
 
-/// Reports a duplicate declaration. `what` is the kind of declaration, such as "attribute".
-pub(crate) fn duplicate(span: Span, what: &str, name: &str, first: Option<Span>) -> Diagnostic {
-    let diagnostic = error(span, format!("{what} `{name}` is already declared"));
-    let diagnostic = match first {
-        Some(first) => diagnostic.related(first, "first declared here"),
-        None => diagnostic,
-    };
+/// Reports a duplicate declaration. `noun` is the kind of declaration, such as "attribute".
+pub(crate) fn duplicate(span: Span, noun: &str, name: &str, first: Option<Span>) -> Diagnostic {
+    let mut diagnostic = error(span, format!("{noun} `{name}` is already declared"));
+    if let Some(first) = first {
+        diagnostic = diagnostic.related(first, "first declared here");
+    }
     diagnostic.help("rename or remove one of them")
 }
 
 /// Reports a duplicate declaration in an old draft of the schema language, which ignores it.
-pub(crate) fn ignored_duplicate(span: Span, what: &str, name: &str, first: Span) -> Diagnostic {
-    duplicate(span, what, name, Some(first))
+pub(crate) fn ignored_duplicate(span: Span, noun: &str, name: &str, first: Span) -> Diagnostic {
+    duplicate(span, noun, name, Some(first))
         .help("remove this one; it is ignored, and an error in later drafts")
         .warning()
 }
 
 /// Reports a `label_names` list whose length differs from the number of `label` blocks.
 pub(crate) fn label_count(span: Span, names: usize, labels: usize) -> Diagnostic {
-    let labels = counted(labels, "name");
-    error(span, format!("expected {labels}, one for each `label` block, found {names}"))
+    let expected = counted(labels, "name");
+    error(span, format!("expected {expected}, one for each `label` block, found {names}"))
         .help("correct or remove `label_names`")
 }
 
@@ -233,15 +243,11 @@ pub(crate) fn deep_import(span: Span, max: usize) -> Diagnostic {
         .help("import the schema that you need directly")
 }
 
-fn expected_name(diagnostic: Diagnostic, name: &str, known: &[&str]) -> Diagnostic {
-    match similar_name(name, known) {
+/// Adds a help for an unknown `name`, which should have been one of the `candidates`.
+fn with_suggestion(diagnostic: Diagnostic, name: &str, candidates: &[&str]) -> Diagnostic {
+    match similar_name(name, candidates) {
         Some(suggestion) => diagnostic.help(did_you_mean(suggestion)),
-        None if known.is_empty() => diagnostic,
-        None => diagnostic.help(format!("use {}", listed(known, "or"))),
+        None if candidates.is_empty() => diagnostic,
+        None => diagnostic.help(format!("use {}", listed(candidates, "or"))),
     }
-}
-
-/// Reports an `id` that is neither a string nor a name.
-pub(crate) fn not_an_id(span: Span) -> Diagnostic {
-    error(span, "`id` must be a string or a name")
 }

@@ -43,9 +43,6 @@ pub(crate) fn not_found(span: Span, name: &str) -> Diagnostic {
 
 /// Reports a search in the parent directories that finds nothing.
 pub(crate) fn not_above(span: Span, name: &str) -> Diagnostic {
-    Diagnostic::new(
-        NAME,
-        span,
-        format!("no parent directory in the repository contains `{}`", spelled(name)),
-    )
+    let message = format!("no parent directory in the repository contains `{}`", spelled(name));
+    Diagnostic::new(NAME, span, message)
 }

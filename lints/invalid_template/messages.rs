@@ -12,12 +12,9 @@ pub(crate) fn syntax(span: Span, position: &str) -> Diagnostic {
 
 /// Reports a variable at `position` in a template that the call does not set.
 pub(crate) fn missing_variable(span: Span, name: &str, position: &str) -> Diagnostic {
-    Diagnostic::new(
-        NAME,
-        span,
-        format!("missing the template variable `{name}`, used at `{position}`"),
-    )
-    .help("set the variable, or write `$${` in the template for a literal `${`")
+    let message = format!("missing the template variable `{name}`, used at `{position}`");
+    Diagnostic::new(NAME, span, message)
+        .help("set the variable, or write `$${` in the template for a literal `${`")
 }
 
 /// Reports an expression at `position` in a template that fails. The name of the `lint` that found the

@@ -35,15 +35,7 @@ pub(crate) fn word(span: Span, word: &str, is_call: bool) -> Diagnostic {
 
 /// Reports an unknown name. If it is misspelled or from another language, the fix renames it.
 fn unknown_type(span: Span, word: &str, is_call: bool) -> Diagnostic {
-    let suggestion = match (word, is_call) {
-        ("boolean", false) => Some("bool"),
-        ("str" | "text", false) => Some("string"),
-        ("int" | "integer" | "float" | "num", false) => Some("number"),
-        ("array", true) => Some("list"),
-        ("dict", true) => Some("map"),
-        (_, false) => similar_name(word, &KEYWORDS),
-        (_, true) => similar_name(word, &CONSTRUCTORS),
-    };
+    let suggestion = if is_call { suggest_constructor(word) } else { suggest_keyword(word) };
 
     let diagnostic = Diagnostic::new(NAME, span, format!("unknown type `{word}`"))
         .given(Assumptions::KNOWN_RELEASE);
@@ -53,7 +45,24 @@ fn unknown_type(span: Span, word: &str, is_call: bool) -> Diagnostic {
     }
 }
 
-/// Reports a type in quotes.
+fn suggest_keyword(word: &str) -> Option<&'static str> {
+    match word {
+        "boolean" => Some("bool"),
+        "str" | "text" => Some("string"),
+        "int" | "integer" | "float" | "num" => Some("number"),
+        _ => similar_name(word, &KEYWORDS),
+    }
+}
+
+fn suggest_constructor(word: &str) -> Option<&'static str> {
+    match word {
+        "array" => Some("list"),
+        "dict" => Some("map"),
+        _ => similar_name(word, &CONSTRUCTORS),
+    }
+}
+
+/// Reports a type in quotes, such as `type = "list"`.
 pub(crate) fn quoted(span: Span, text: &str) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, "expected a type, found a string");
     let suggestion = match text {

@@ -58,7 +58,7 @@ pub(crate) fn not_a_list(span: Span, name: &str, example: &str) -> Diagnostic {
     error(span, format!("expected a list for `{name}`")).help(format!("write `{example}`"))
 }
 
-/// Reports a duplicate list item, which `removal` removes. The first one is at `first`.
+/// Reports a duplicate list item, which `removal` removes. The first occurrence is at `first`.
 pub(crate) fn duplicate_item(
     span: Span,
     item: &str,
@@ -83,13 +83,13 @@ pub(crate) fn version(span: Span, version: &str, reason: &str) -> Diagnostic {
 }
 
 /// Reports a value that is not a constant string. `found` describes the value.
-pub(crate) fn not_constant(span: Span, what: Arguments<'_>, found: &str) -> Diagnostic {
-    error(span, format!("expected a constant string for {what}, found {found}"))
+pub(crate) fn not_constant(span: Span, subject: Arguments<'_>, found: &str) -> Diagnostic {
+    error(span, format!("expected a constant string for {subject}, found {found}"))
 }
 
 /// Reports a value that cannot be evaluated.
-pub(crate) fn cannot_evaluate(span: Span, what: Arguments<'_>, reason: &str) -> Diagnostic {
-    error(span, format!("cannot evaluate {what}: {reason}"))
+pub(crate) fn cannot_evaluate(span: Span, subject: Arguments<'_>, reason: &str) -> Diagnostic {
+    error(span, format!("cannot evaluate {subject}: {reason}"))
 }
 
 /// Reports a value of the attribute `name` that does not have the `expected` form.

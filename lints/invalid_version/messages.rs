@@ -20,12 +20,9 @@ pub(crate) fn contradictory(span: Span) -> Diagnostic {
 
 /// Reports a pre-release in `required_version`.
 pub(crate) fn prerelease(span: Span, clause: &str) -> Diagnostic {
-    Diagnostic::new(
-        NAME,
-        span,
-        text::invalid("version constraint", clause, "it names a pre-release"),
-    )
-    .help("name the release; its pre-releases are then accepted too")
+    let message = text::invalid("version constraint", clause, "it names a pre-release");
+    Diagnostic::new(NAME, span, message)
+        .help("name the release; its pre-releases are then accepted too")
 }
 
 /// Reports the `version` of a module that does not come from a registry.
@@ -86,11 +83,8 @@ pub(crate) fn excludes_upgrade(
     provider: &str,
     first: &dyn Display,
 ) -> Diagnostic {
-    Diagnostic::new(
-        NAME,
-        span,
-        format!("`{constraint}` does not allow {provider} {first} or later"),
-    )
+    let message = format!("`{constraint}` does not allow {provider} {first} or later");
+    Diagnostic::new(NAME, span, message)
 }
 
 /// Reports a constraint that allows a release which the upgraded code does not work with.

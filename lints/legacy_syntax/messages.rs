@@ -57,22 +57,24 @@ pub(crate) fn nested_policies(span: Span, edits: Option<Vec<Edit>>) -> Diagnosti
     }
 }
 
+/// Reports a symbol of the former built-in dialect, without a help.
 fn not_built_in(span: Span, kind: &str, name: &str) -> Diagnostic {
     let message =
         format!("the dialect `{FORMER_OWNER}` no longer exists, and `rf` has no {kind} `{name}`");
     Diagnostic::new(NAME, span, message).code("INVALID_REFERENCE")
 }
 
-/// Reports a reference in a policy to a symbol that is no longer built in. The `dialects` define one
-/// with that name. There is no fix, since each of them only covers its own rules.
+/// Reports a reference in a policy to a symbol that is no longer built in. The `dialects` define a symbol
+/// with that name. There is no fix, since each dialect only covers its own rules.
 pub(crate) fn moved(span: Span, kind: &str, name: &str, dialects: &[&str]) -> Diagnostic {
     let references: Vec<_> =
         dialects.iter().map(|dialect| format!("{dialect}.{kind}.{name}")).collect();
-    not_built_in(span, kind, name).help(if dialects.is_empty() {
+    let help = if dialects.is_empty() {
         format!("define it in a dialect, and write `DIALECT.{kind}.{name}`")
     } else {
         format!("write {}, and only target rules of that dialect", listed(&references, "or"))
-    })
+    };
+    not_built_in(span, kind, name).help(help)
 }
 
 /// Reports a symbol of the former built-in dialect that `rf` does not have. `definitions` adds the
@@ -83,9 +85,10 @@ pub(crate) fn formerly_shared(
     name: &str,
     definitions: Option<Edit>,
 ) -> Diagnostic {
-    let edits = definitions.into_iter().chain([Edit::replace(span, format!("{kind}.{name}"))]);
-    let mut edits: Vec<_> = edits.collect();
+    let mut edits = Vec::from_iter(definitions);
+    edits.push(Edit::replace(span, format!("{kind}.{name}")));
     sort::by_key(&mut edits, |edit| edit.span);
+
     not_built_in(span, kind, name)
         .fix(Fix::risky(format!("make it a {kind} of this dialect"), edits))
 }
@@ -94,11 +97,10 @@ pub(crate) fn formerly_shared(
 /// current name of the dialect.
 pub(crate) fn kind_first(
     span: Span,
-    [kind, written, name]: [&Name<'_>; 3],
+    [kind, owner, name]: [&Name<'_>; 3],
     dialect: &str,
 ) -> Diagnostic {
-    let edits =
-        [Edit::replace(kind.span, dialect), Edit::replace(written.span, kind.text.as_ref())];
+    let edits = [Edit::replace(kind.span, dialect), Edit::replace(owner.span, kind.text.as_ref())];
     let title = format!("write `{dialect}.{}.{}`", kind.text, name.text);
     Diagnostic::new(NAME, span, "the dialect must come first in a reference")
         .code("INVALID_REFERENCE")

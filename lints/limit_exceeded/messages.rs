@@ -16,19 +16,21 @@ pub(crate) struct Limit<'a> {
     pub(crate) max: usize,
 }
 
-/// Reports a value that exceeds a limit. `found` is `None` if the actual count is unknown.
+/// Reports a value that exceeds a limit. `count` is `None` if the actual count is unknown.
 pub(crate) fn exceeded(
     span: Span,
     Limit { what, unit, max }: &Limit<'_>,
-    found: Option<usize>,
+    count: Option<usize>,
     code: &'static str,
 ) -> Diagnostic {
-    let found = found.map(|found| format!(", found {}", grouped(found))).unwrap_or_default();
-    let message = format!("{what} must have at most {} {unit}{found}", grouped(*max));
+    let mut message = format!("{what} must have at most {} {unit}", grouped(*max));
+    if let Some(count) = count {
+        message = format!("{message}, found {}", grouped(count));
+    }
     Diagnostic::new(NAME, span, message).code(code)
 }
 
-/// What a limit for expressions counts.
+/// The quantity that a limit for expressions counts.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Measure {
     Bytes,
@@ -52,18 +54,21 @@ pub(crate) fn expression(
     span: Span,
     measure: Measure,
     max: usize,
-    found: Option<usize>,
+    count: Option<usize>,
     code: &'static str,
 ) -> Diagnostic {
     let limit = Limit { what: "an expression", unit: measure.unit(), max };
-    let diagnostic = exceeded(span, &limit, found, code);
+    let diagnostic = exceeded(span, &limit, count, code);
+
+    // The code tells a `where` in a rule from an `assert` in a policy.
     let block = match code {
         invalid_expression::CODE => "rule",
         invalid_policy::CODE => "policy",
         _ => return diagnostic,
     };
-    diagnostic.help(match measure {
+    let help = match measure {
         Measure::Depth => format!("group operands with parentheses or split the {block}"),
         Measure::Bytes | Measure::Nodes => format!("split the {block}"),
-    })
+    };
+    diagnostic.help(help)
 }

@@ -28,13 +28,16 @@ pub(crate) fn addition(example: &str, edit: Edit) -> Fix {
 pub(crate) fn rootform_help(block_type: &str, name: &str, is_json: bool) -> Option<String> {
     let (value, meaning) = example(block_type, name)?;
 
-    // Strings and lists are valid JSON. Any other expression has to be written as `"${…}"` there.
-    let is_valid_json = value.starts_with(['"', '[']);
-    Some(match (is_json, is_valid_json) {
-        (false, _) => format!("add `{name} = {value}`, {meaning}"),
-        (true, true) => format!("add `\"{name}\": {value}`, {meaning}"),
-        (true, false) => format!("add `\"{name}\": \"${{{value}}}\"`, {meaning}"),
-    })
+    let attribute = if !is_json {
+        format!("{name} = {value}")
+    } else if value.starts_with(['"', '[']) {
+        // Strings and lists are valid JSON.
+        format!("\"{name}\": {value}")
+    } else {
+        // Any other expression has to be written as `"${…}"` there.
+        format!("\"{name}\": \"${{{value}}}\"")
+    };
+    Some(format!("add `{attribute}`, {meaning}"))
 }
 
 /// Returns an example of the value in native syntax, and its meaning.
@@ -80,16 +83,16 @@ mod tests {
     #[test]
     fn every_required_attribute_has_help() {
         let schema = &STRUCTURE.schema;
-        let mut left = vec![schema.body(STRUCTURE.file)];
+        let mut pending_bodies = vec![schema.body(STRUCTURE.file)];
         let mut count = 0;
-        while let Some(body) = left.pop() {
+        while let Some(body) = pending_bodies.pop() {
             for item in &body.items {
                 let Item::Block(block) = item else { continue };
                 let inner = schema.body(block.body);
-                left.push(inner);
+                pending_bodies.push(inner);
                 for item in &inner.items {
                     let Item::Attribute(attribute) = item else { continue };
-                    // Reported by a separate lint.
+                    // `missing-null-policy` reports `on_null` and `on_empty`.
                     if attribute.required && !attribute.name.starts_with("on_") {
                         let help = rootform_help(&block.block_type, &attribute.name, false);
                         assert!(help.is_some(), "{}: {}", block.block_type, attribute.name);

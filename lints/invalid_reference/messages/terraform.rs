@@ -20,8 +20,8 @@ pub(crate) fn bare_name(
     }
 }
 
-/// Reports a word such as `var` without the names that must follow it. `has_type` is for words such as
-/// `data`, which a type follows before the name.
+/// Reports a word such as `var` without the names that must follow it. `has_type` says whether a type
+/// comes before the name, as in `data.TYPE.NAME`.
 pub(crate) fn incomplete(span: Span, root: &str, has_type: bool) -> Diagnostic {
     let names = if has_type { "TYPE.NAME" } else { "NAME" };
     Diagnostic::new(NAME, span, format!("incomplete reference: expected `{root}.{names}`"))
@@ -85,6 +85,7 @@ pub(crate) fn constant_condition(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "the condition must refer to a value of the module")
 }
 
+/// Reports a reference to a provider configuration in an ordinary expression.
 pub(crate) fn provider_as_value(span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, "a provider configuration is not a value")
         .help("put the setting into a local value, and use that in both places")

@@ -1,8 +1,19 @@
-//! The declaration of `deprecated-attribute`. The engine reports it with the functions in `messages.rs`.
+//! `deprecated-attribute`: an attribute that a schema, a migration or a Terraform module marks as deprecated.
+//!
+//! The engine reports the deprecations in schemas, with the functions in `messages.rs`. For Terraform, the pass
+//! adds the migrations of the configuration, and the variables and outputs of modules:
+//!
+//! ```hcl
+//! module "queue" {
+//!   source  = "./queue"
+//!   timeout = 30 # the variable `timeout` has `deprecated = "Use idle_timeout."`
+//! }
+//! ```
 
 pub(crate) mod messages;
 mod modules;
 
+use crate::diagnostic::full::UnitDiagnostic;
 use crate::lint::declare_lint;
 use crate::migration;
 use crate::terraform::pass::{ModuleContext, ModulePass};
@@ -22,12 +33,14 @@ declare_lint! {
 fn check(context: &ModuleContext<'_>) {
     migration::offer_fixes(context);
 
+    let mut diagnostics = migration::own_diagnostics(context, NAME);
+    diagnostics.extend(modules::deprecated_uses(context));
+
     // A migration may be for a variable that its module deprecates too.
-    let mut all = migration::own_diagnostics(context, NAME);
-    all.extend(modules::deprecated_uses(context));
-    let mut places = HashSet::default();
-    for found in all.into_iter().filter(|found| places.insert((found.file, found.diagnostic.span)))
-    {
-        context.report(found.file, found.diagnostic);
+    let mut reported = HashSet::default();
+    for UnitDiagnostic { file, diagnostic } in diagnostics {
+        if reported.insert((file, diagnostic.span)) {
+            context.report(file, diagnostic);
+        }
     }
 }

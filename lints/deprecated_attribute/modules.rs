@@ -1,4 +1,10 @@
 //! Uses of the variables and outputs that a Terraform module marks as `deprecated`.
+//!
+//! ```hcl
+//! variable "timeout" {
+//!   deprecated = "Use idle_timeout."
+//! }
+//! ```
 
 use super::NAME;
 use super::messages::deprecated;
@@ -8,85 +14,103 @@ use crate::id::{FileId, Id};
 use crate::terraform::model::{Declaration, Module, Place, Selector, SymbolKind};
 use crate::terraform::pass::ModuleContext;
 
+/// Returns the diagnostics for the module calls and the variable files of a module.
 pub(super) fn deprecated_uses(context: &ModuleContext<'_>) -> Vec<UnitDiagnostic> {
-    let module = context.module;
-    let has_deprecations =
-        |module: &Module| module.files.iter().any(|file| !file.deprecations.is_empty());
+    let mut diagnostics = Vec::new();
 
-    let mut found = Vec::new();
-    for call in module.symbols(SymbolKind::Module) {
-        if let Some(called) = context.called(call).filter(|called| has_deprecations(called)) {
-            found.extend(arguments(call, &called, context));
-            found.extend(outputs(call, &called, context));
+    for call in context.module.symbols(SymbolKind::Module) {
+        if let Some(called) = context.called(call)
+            && has_deprecations(&called)
+        {
+            check_arguments(call, &called, context, &mut diagnostics);
+            check_output_references(call, &called, context, &mut diagnostics);
         }
     }
 
-    if has_deprecations(module) {
-        for (id, file) in FileId::enumerate(&module.files) {
-            let top_level = || context.sources().top_level(id);
-            let is_null = |name: &str| {
-                top_level().any(|item| item.is(name) && context.value_of(item).is_null())
+    if has_deprecations(context.module) {
+        check_variable_files(context, &mut diagnostics);
+    }
+    diagnostics
+}
+
+/// Reports the arguments of a call that set a deprecated variable. `null` does not set a variable.
+fn check_arguments(
+    call: &Declaration,
+    called: &Module,
+    context: &ModuleContext<'_>,
+    out: &mut Vec<UnitDiagnostic>,
+) {
+    for argument in context.sources().items(call) {
+        if context.value_of(argument).is_null() {
+            continue;
+        }
+        let name = Place { name: argument.name().into(), span: argument.name_span() };
+        if let Some(diagnostic) = check_name(&name, SymbolKind::Variable, called) {
+            out.push(UnitDiagnostic::new(argument.file, diagnostic));
+        }
+    }
+}
+
+/// Reports references such as `module.queue.url` to the deprecated outputs of a call.
+fn check_output_references(
+    call: &Declaration,
+    called: &Module,
+    context: &ModuleContext<'_>,
+    out: &mut Vec<UnitDiagnostic>,
+) {
+    for (file, reference) in context.references().call_uses() {
+        if *reference.call.name != *call.symbol.name() || reference.is_dependency {
+            continue;
+        }
+        let Some(Selector::Name(output)) = reference.output(context.module) else { continue };
+
+        // An output that is deprecated itself may pass on a deprecated output.
+        if let Some(user) = context.declaration_at(file, output.span)
+            && deprecation_text(user, context.module).is_some()
+        {
+            continue;
+        }
+
+        if let Some(diagnostic) = check_name(output, SymbolKind::Output, called) {
+            out.push(UnitDiagnostic::new(file, diagnostic));
+        }
+    }
+}
+
+/// Reports the attributes in `*.tfvars` files that set a deprecated variable of the module itself.
+fn check_variable_files(context: &ModuleContext<'_>, out: &mut Vec<UnitDiagnostic>) {
+    for (file, contents) in FileId::enumerate(&context.module.files) {
+        for name in contents.values.iter().map(|value| &value.name) {
+            let Some(diagnostic) = check_name(name, SymbolKind::Variable, context.module) else {
+                continue;
             };
-            for value in file.values.iter().map(|value| &value.name) {
-                found.extend(
-                    diagnostic(module, SymbolKind::Variable, id, value)
-                        .filter(|_| !is_null(&value.name)),
-                );
+
+            let mut items = context.sources().top_level(file);
+            let is_null = items.any(|item| item.is(&name.name) && context.value_of(item).is_null());
+            if !is_null {
+                out.push(UnitDiagnostic::new(file, diagnostic));
             }
         }
     }
-    found
 }
 
-/// Returns the arguments of a call that set a deprecated variable. `null` does not set one.
-fn arguments(
-    call: &Declaration,
-    called: &Module,
-    context: &ModuleContext<'_>,
-) -> Vec<UnitDiagnostic> {
-    let mut found = Vec::new();
-    for argument in context.sources().items(call) {
-        let place = Place { name: argument.name().into(), span: argument.name_span() };
-        if !context.value_of(argument).is_null() {
-            found.extend(diagnostic(called, SymbolKind::Variable, argument.file, &place));
-        }
-    }
-    found
+/// Returns a diagnostic if `module` deprecates its variable or output with this name.
+fn check_name(name: &Place, kind: SymbolKind, module: &Module) -> Option<Diagnostic> {
+    let declaration = module.named(kind, &[&name.name])?;
+    let text = deprecation_text(declaration, module)?;
+
+    // The message is set afterwards, since `Diagnostic::new` would escape its line breaks.
+    let message = deprecated(kind.noun(), &name.name, text);
+    Some(Diagnostic { message, ..Diagnostic::new(NAME, name.span, "") })
 }
 
-/// Returns the references to the deprecated outputs of a call. An output that is deprecated itself may have them.
-fn outputs(
-    call: &Declaration,
-    called: &Module,
-    context: &ModuleContext<'_>,
-) -> Vec<UnitDiagnostic> {
-    let mut found = Vec::new();
-    for (file, used) in context.references().call_uses() {
-        if *used.call.name == *call.symbol.name()
-            && !used.is_dependency
-            && let Some(Selector::Name(output)) = used.output(context.module)
-            && context
-                .declaration_at(file, output.span)
-                .is_none_or(|user| deprecation(context.module, user).is_none())
-        {
-            found.extend(diagnostic(called, SymbolKind::Output, file, output));
-        }
-    }
-    found
+/// Returns the value of `deprecated` in a `variable` or `output` block.
+fn deprecation_text<'m>(declaration: &Declaration, module: &'m Module) -> Option<&'m str> {
+    let deprecations = &module.files[declaration.file].deprecations;
+    let (_, text) = deprecations.iter().find(|(header, _)| *header == declaration.header)?;
+    Some(text)
 }
 
-fn diagnostic(
-    module: &Module,
-    kind: SymbolKind,
-    file: FileId,
-    place: &Place,
-) -> Option<UnitDiagnostic> {
-    let text = deprecation(module, module.named(kind, &[&place.name])?)?;
-    let message = deprecated(kind.noun(), &place.name, text);
-    Some(UnitDiagnostic::new(file, Diagnostic { message, ..Diagnostic::new(NAME, place.span, "") }))
-}
-
-fn deprecation<'m>(module: &'m Module, declaration: &Declaration) -> Option<&'m str> {
-    let mut all = module.files[declaration.file].deprecations.iter();
-    all.find(|(header, _)| *header == declaration.header).map(|(_, text)| &**text)
+fn has_deprecations(module: &Module) -> bool {
+    module.files.iter().any(|file| !file.deprecations.is_empty())
 }

@@ -1,7 +1,15 @@
-//! The declaration of `deprecated-block`. The engine reports it with the functions in `messages.rs`.
+//! `deprecated-block`: a block whose type a schema or a migration marks as deprecated.
+//!
+//! ```hcl
+//! resource "aws_s3_bucket_object" "logo" { … } # use `aws_s3_object` instead
+//! ```
+//!
+//! The engine reports the deprecations in schemas, with the functions in `messages.rs`. For Terraform, the pass
+//! adds the fixes, and the migrations of the configuration.
 
 pub(crate) mod messages;
 
+use crate::diagnostic::full::UnitDiagnostic;
 use crate::lint::declare_lint;
 use crate::migration;
 use crate::terraform::pass::{ModuleContext, ModulePass};
@@ -19,7 +27,8 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     migration::offer_fixes(context);
-    for found in migration::own_diagnostics(context, NAME) {
-        context.report(found.file, found.diagnostic);
+
+    for UnitDiagnostic { file, diagnostic } in migration::own_diagnostics(context, NAME) {
+        context.report(file, diagnostic);
     }
 }

@@ -1,9 +1,17 @@
-//! `[0]`, `one(…)` and loops for an attribute that an upgrade turns from a list into an object, and `lookup` for one
-//! that it removes.
+//! Uses of an attribute that an upgrade turns from a list into an object, and `lookup` of an attribute that an
+//! upgrade removes.
 //!
-//! Inference finds some of these too, but not those in `try`, whose fallback would silently take over.
+//! ```hcl
+//! a = helm_release.web.metadata[0].name
+//! b = one(helm_release.web.metadata)
+//! c = [for entry in helm_release.web.metadata : entry.name]
+//! d = lookup(aws_batch_compute_environment.main, "compute_environment_name", "")
+//! ```
+//!
+//! Inference finds some of these mistakes too, but not inside `try`, whose fallback would silently take over.
 
 use super::messages::{of_former_attribute, of_former_list};
+use crate::db::Files;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::providers::Member;
@@ -18,7 +26,7 @@ use crate::terraform::providers::SchemaFit;
 use crate::terraform::typing::Typing;
 use crate::terraform::upgrade::upgrades;
 use crate::version::Version;
-use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
+use hcl_edit::expr::{Expression, FuncCall, Traversal, TraversalOperator};
 use hcl_edit::{Decorated, Ident};
 use std::sync::Arc;
 
@@ -28,168 +36,194 @@ pub(super) fn check(context: &ModuleContext<'_>) {
     }
 
     let items = context.module.file_ids().flat_map(|file| context.sources().top_level(file));
-    for item in attributes_in(items) {
-        if let Some(tree) = item.tree().filter(|_| !item.is_json()) {
-            let search = Search { context, attribute: item, tree: &tree };
-            visit_parts(tree.expression(), &mut |part, _| search.visit(part));
+    for attribute in attributes_in(items) {
+        if attribute.is_json() {
+            continue;
         }
+        let Some(tree) = attribute.tree() else { continue };
+
+        let checker = FormerListChecker { context, attribute, tree: &tree };
+        visit_parts(tree.expression(), &mut |part, _| checker.visit(part));
     }
 }
 
-struct Search<'a> {
+/// A checker for the value of one attribute.
+struct FormerListChecker<'a> {
     context: &'a ModuleContext<'a>,
     attribute: Node<'a>,
     tree: &'a ValueTree<'a>,
 }
 
-impl Search<'_> {
+impl FormerListChecker<'_> {
     fn visit(&self, part: &Expression) {
         match part {
             Expression::Traversal(traversal) => self.check_indexes(traversal),
-            Expression::FuncCall(call) => {
-                match (call.name.name.as_str(), call.args.get(0), call.args.get(1)) {
-                    ("one", Some(argument @ Expression::Traversal(list)), None) => {
-                        let span = self.tree.span_of(argument);
-                        let edit =
-                            Edit::replace(self.tree.span_of(part), self.attribute.text(span));
-                        let fix = Fix::risky("remove `one`", [edit]);
-                        self.check(&list.expr, &list.operators, span, fix);
-                    }
-                    ("lookup", Some(resource), Some(key)) => self.check_lookup(resource, key),
-                    _ => {}
-                }
-            }
-            Expression::ForExpr(each) => {
-                if let collection @ Expression::Traversal(list) = &each.intro.collection_expr {
-                    let span = self.tree.span_of(collection);
-                    let edit = Edit::replace(span, format!("[{}]", self.attribute.text(span)));
-                    let fix = Fix::risky("put it in a list", [edit]);
-                    self.check(&list.expr, &list.operators, span, fix);
-                }
-            }
+            Expression::FuncCall(call) => self.check_call(call, self.tree.span_of(part)),
+            Expression::ForExpr(for_expr) => self.check_loop(&for_expr.intro.collection_expr),
             _ => {}
         }
     }
 
     /// Checks each `[0]` and `.0` in a traversal.
     fn check_indexes(&self, traversal: &Traversal) {
-        for (at, step) in traversal.operators.iter().enumerate() {
-            let is_first = match step.value() {
-                TraversalOperator::Index(Expression::Number(index)) => index.as_u64() == Some(0),
-                TraversalOperator::LegacyIndex(index) => *index.value() == 0,
-                _ => false,
-            };
-            if is_first {
+        for (position, step) in traversal.operators.iter().enumerate() {
+            if selects_first_element(step) {
                 let span = self.tree.span_of(step);
                 let fix = Fix::risky("remove the index", [Edit::delete(span)]);
-                self.check(&traversal.expr, &traversal.operators[..at], span, fix);
+                self.check_list_use(&traversal.expr, &traversal.operators[..position], span, fix);
             }
         }
     }
 
+    /// Checks `one(list)` and `lookup(resource, "name", …)`.
+    fn check_call(&self, call: &FuncCall, call_span: Span) {
+        match (call.name.name.as_str(), call.args.get(0), call.args.get(1)) {
+            ("one", Some(argument @ Expression::Traversal(list)), None) => {
+                let span = self.tree.span_of(argument);
+                let edit = Edit::replace(call_span, self.attribute.text(span));
+                let fix = Fix::risky("remove `one`", [edit]);
+                self.check_list_use(&list.expr, &list.operators, span, fix);
+            }
+            ("lookup", Some(resource), Some(key)) => self.check_lookup(resource, key),
+            _ => {}
+        }
+    }
+
+    /// Checks the collection in `[for element in collection : …]`.
+    fn check_loop(&self, collection: &Expression) {
+        let Expression::Traversal(list) = collection else { return };
+
+        let span = self.tree.span_of(collection);
+        let edit = Edit::replace(span, format!("[{}]", self.attribute.text(span)));
+        let fix = Fix::risky("put it in a list", [edit]);
+        self.check_list_use(&list.expr, &list.operators, span, fix);
+    }
+
     /// Reports the use of a list at `span`, if `start` with its `steps` is an object in the new version.
-    fn check(
+    fn check_list_use(
         &self,
         start: &Expression,
         steps: &[Decorated<TraversalOperator>],
         span: Span,
         fix: Fix,
     ) {
-        // After a splat, the list is that of the instances.
-        let is_splat = |step: &Decorated<TraversalOperator>| {
-            matches!(
-                step.value(),
-                TraversalOperator::AttrSplat(_) | TraversalOperator::FullSplat(_)
-            )
-        };
-        let Some(last) = steps.last().filter(|_| !steps.iter().any(is_splat)) else { return };
+        let Some(former_list) = self.former_list(start, steps) else { return };
+        let schema_fit = &former_list.schema_fit;
+        let Some(new_version) = &schema_fit.upgrade else { return };
 
-        // The search ignores indexes, so a local value may also be a list of such objects.
-        let (context, file) = (self.context, self.attribute.file);
-        let inferred =
-            context.typing().types.get(file, self.tree.span_of(start).to(self.tree.span_of(last)));
-        let is_object = inferred.is_some_and(|value| value.fields().is_some());
-        let is_whole = |name: &str| is_object || step_name(last) == Some(name);
-
-        let all: Option<Vec<_>> = self
-            .attributes(start, steps)
-            .into_iter()
-            .map(|found| {
-                let found = found?;
-                let is_single_object =
-                    |member: &Member| member.layers.is_empty() && member.body().is_some();
-                let has_changed = is_single_object(found.new.as_deref()?)
-                    && !found.old.as_deref().is_some_and(is_single_object);
-                (has_changed && is_whole(&found.name)).then_some(found)
-            })
-            .collect();
-        let Some(Attribute { name, schema_fit, .. }) = all.and_then(|all| all.into_iter().next())
-        else {
-            return;
-        };
-        let Some(new) = &schema_fit.upgrade else { return };
-
-        let mut diagnostic = FullDiagnostic::from(of_former_list(span, &name));
+        let mut diagnostic = FullDiagnostic::from(of_former_list(span, &former_list.name));
         diagnostic.set_migration(fix, Vec::new());
-        diagnostic.set_fix_needs(schema_fit.provider.address(), &Version::start_of(new.major));
-        if let Some(reason) = context.why_not_rewritable(file) {
-            diagnostic.withhold_fix(reason);
+        diagnostic
+            .set_fix_needs(schema_fit.provider.address(), &Version::start_of(new_version.major));
+        if let Some(refusal) = self.context.why_not_rewritable(self.attribute.file) {
+            diagnostic.withhold_fix(refusal);
         }
-        context.report(file, schema_fit.adjust_error(diagnostic));
+        self.context.report(self.attribute.file, schema_fit.adjust_error(diagnostic));
     }
 
+    /// Returns the first origin of `start` with its `steps`, if all origins are lists that have become objects.
+    fn former_list(
+        &self,
+        start: &Expression,
+        steps: &[Decorated<TraversalOperator>],
+    ) -> Option<UpgradedAttribute> {
+        // After a splat, the list contains the instances of the resource.
+        if steps.iter().any(|step| is_splat(step)) {
+            return None;
+        }
+        let last_step = steps.last()?;
+
+        let span = self.tree.span_of(start).to(self.tree.span_of(last_step));
+        let inferred = self.context.typing().types.get(self.attribute.file, span);
+        let is_object = inferred.is_some_and(|value| value.fields().is_some());
+
+        let mut first = None;
+        for origin in self.origins(start, steps) {
+            let origin = origin?;
+            // Origins ignore indexes, so a local value may also be a list of such objects.
+            let is_attribute_itself = is_object || step_name(last_step) == Some(&origin.name);
+            if !is_attribute_itself || !origin.has_become_object() {
+                return None;
+            }
+            first.get_or_insert(origin);
+        }
+        first
+    }
+
+    /// Reports the `key` in `lookup(resource, key, …)` if it names a removed attribute.
     fn check_lookup(&self, resource: &Expression, key: &Expression) {
         let Some(name) = key.as_str().and_then(|name| Ident::try_new(name).ok()) else { return };
         let step = Decorated::new(TraversalOperator::GetAttr(name.into()));
 
-        let is_removed = |found: &Attribute| {
-            found.new.is_none() && found.old.is_some() && found.schema_fit.upgrade.is_some()
-        };
-        if let Some(found) =
-            self.attributes(resource, &[step]).into_iter().flatten().find(is_removed)
-        {
-            let diagnostic = of_former_attribute(self.tree.span_of(key), &found.name);
-            self.context.report(self.attribute.file, found.schema_fit.adjust_error(diagnostic));
+        let origins = self.origins(resource, &[step]);
+        if let Some(removed) = origins.iter().flatten().find(|origin| origin.is_removed()) {
+            let diagnostic = of_former_attribute(self.tree.span_of(key), &removed.name);
+            self.context.report(self.attribute.file, removed.schema_fit.adjust_error(diagnostic));
         }
     }
 
-    /// Returns the attribute of a resource for each origin of `start` with its `steps`, if it is one.
-    fn attributes(
+    /// Returns the origins of `start` with its `steps`, with `None` for each origin that is not the attribute of a
+    /// resource with a known schema.
+    fn origins(
         &self,
         start: &Expression,
         steps: &[Decorated<TraversalOperator>],
-    ) -> Vec<Option<Attribute>> {
+    ) -> Vec<Option<UpgradedAttribute>> {
         let files = self.context.files();
-        let attribute = |origin: Origin| {
-            let Origin::Attribute(found) = origin else { return None };
-            let typing = files.get::<Typing>(&found.directory);
-            let resource = typing.interface.module.symbol(&found.address)?;
-            let schema_fit = typing.schema_fit(resource)?.clone();
-
-            let names = found.path.iter().map(|step| step.name.as_str());
-            let path: Vec<_> =
-                resource.symbol.type_name().into_iter().chain(names.clone()).collect();
-            let mut rest = names;
-            let first = typing.schema(resource)?.get(rest.next()?).cloned();
-            let new = rest.fold(first, |member, name| member?.get(name).cloned());
-            Some(Attribute {
-                name: (*path.last()?).to_owned(),
-                old: schema_fit.former(&path),
-                new,
-                schema_fit,
-            })
-        };
-        origins_of_part((self.attribute, self.tree), (start, steps), self.context.sources(), files)
-            .into_iter()
-            .map(attribute)
-            .collect()
+        let sources = self.context.sources();
+        let origins = origins_of_part((self.attribute, self.tree), (start, steps), sources, files);
+        origins.iter().map(|origin| UpgradedAttribute::of(origin, files)).collect()
     }
 }
 
-/// An attribute of a resource, in the new version of its provider and in the one before.
-struct Attribute {
+/// An attribute of a resource, in the new version of its provider and in the previous major version.
+struct UpgradedAttribute {
     name: String,
+    /// The old definition, if it is known.
     old: Option<Arc<Member>>,
+    /// The new definition, or `None` if the new version lacks the attribute.
     new: Option<Arc<Member>>,
     schema_fit: SchemaFit,
+}
+
+impl UpgradedAttribute {
+    fn of(origin: &Origin, files: Files<'_>) -> Option<Self> {
+        let Origin::Attribute(attribute) = origin else { return None };
+        let typing = files.get::<Typing>(&attribute.directory);
+        let resource = typing.interface.module.symbol(&attribute.address)?;
+        let schema_fit = typing.schema_fit(resource)?.clone();
+
+        let (outermost, nested) = attribute.path.split_first()?;
+        let mut new = typing.schema(resource)?.get(&outermost.name);
+        for step in nested {
+            new = new.and_then(|parent| parent.get(&step.name));
+        }
+
+        let mut path = Vec::from_iter(resource.symbol.type_name());
+        path.extend(attribute.path.iter().map(|step| step.name.as_str()));
+        let old = schema_fit.former(&path);
+
+        Some(Self { name: attribute.path.last()?.name.clone(), old, new: new.cloned(), schema_fit })
+    }
+
+    fn has_become_object(&self) -> bool {
+        let is_object = |member: &Member| member.layers.is_empty() && member.body().is_some();
+        self.new.as_deref().is_some_and(is_object) && !self.old.as_deref().is_some_and(is_object)
+    }
+
+    fn is_removed(&self) -> bool {
+        self.new.is_none() && self.old.is_some() && self.schema_fit.upgrade.is_some()
+    }
+}
+
+fn selects_first_element(step: &TraversalOperator) -> bool {
+    match step {
+        TraversalOperator::Index(Expression::Number(index)) => index.as_u64() == Some(0),
+        TraversalOperator::LegacyIndex(index) => *index.value() == 0,
+        _ => false,
+    }
+}
+
+fn is_splat(step: &TraversalOperator) -> bool {
+    matches!(step, TraversalOperator::AttrSplat(_) | TraversalOperator::FullSplat(_))
 }

@@ -1,4 +1,12 @@
-//! The declaration of `invalid-index`. The engine reports it with the functions in `messages.rs`.
+//! `invalid-index`: an index or a key that a value cannot have.
+//!
+//! ```hcl
+//! zone = ["a", "b"][2]
+//! name = helm_release.web.metadata[0].name # `metadata` is an object since version 3 of `helm`
+//! ```
+//!
+//! Inference reports most of these mistakes, with the functions in `messages.rs`. The pass only runs in the upgrade
+//! of a provider.
 
 mod former_lists;
 pub(crate) mod messages;

@@ -1,4 +1,13 @@
-//! The declaration of `invalid-value`. The engine reports it with the functions in `messages.rs`.
+//! `invalid-value`: a constant value that its attribute does not accept.
+//!
+//! ```hcl
+//! resource "azurerm_servicebus_namespace" "orders" {
+//!   minimum_tls_version = "1.1" # version 5 of `azurerm` no longer takes this value
+//! }
+//! ```
+//!
+//! The pass reports such values, which the migrations of a provider list. The engine reports all other values, with
+//! the functions in `messages.rs`.
 
 pub(crate) mod messages;
 mod rejected;

@@ -2,8 +2,9 @@
 
 use super::NAME;
 use crate::diagnostic::Diagnostic;
-use crate::migration::{new_demands, offer_fixes};
+use crate::migration::{Match, new_demands, offer_fixes};
 use crate::terraform::pass::ModuleContext;
+use crate::terraform::providers::SchemaFit;
 use crate::types::{Shape, Type, convert};
 
 pub(super) fn check(context: &ModuleContext<'_>) {
@@ -12,33 +13,45 @@ pub(super) fn check(context: &ModuleContext<'_>) {
         offer_fixes(context);
     }
 
-    for (found, schema_fit) in demands {
-        let [argument] = found.setting.items[..] else { continue };
-        let rejects = &found.migration.rejects;
-        let is_rejected =
-            |value: &Type| match convert(value, &Type::STRING).ok().as_ref().and_then(Type::as_str)
-            {
-                Some(text) => rejects.iter().any(|rejected| rejected == text),
-                // As in `var.is_fast ? 1 : 0`.
-                None => {
-                    matches!(value.shape(), Shape::Number(_))
-                        && !value.is_null()
-                        && *rejects == ["0", "1"]
-                }
-            };
-
-        let message = format!("`{}` no longer takes this value", found.setting.name);
-        let mut diagnostic = schema_fit.adjust_error(found.about(Diagnostic::new(
-            NAME,
-            argument.value_span(),
-            message,
-        )));
-        diagnostic.text_mut().help.clone_from(&found.migration.help);
-
-        match context.values_of(argument).iter().enumerate().find(|(_, value)| is_rejected(value)) {
-            Some((0, _)) => context.report(argument.file, diagnostic),
-            Some((_, in_scenario)) => context.report_value(in_scenario, diagnostic.into_public()),
-            None => {}
-        }
+    for (matched, schema_fit) in demands {
+        check_argument(&matched, schema_fit, context);
     }
+}
+
+/// Reports the first value of an argument that its migration rejects.
+fn check_argument(matched: &Match<'_>, schema_fit: &SchemaFit, context: &ModuleContext<'_>) {
+    let Match { migration, setting, .. } = matched;
+    let [argument] = setting.items[..] else { return };
+
+    let values = context.values_of(argument);
+    let Some(position) = values.iter().position(|value| is_rejected(value, &migration.rejects))
+    else {
+        return;
+    };
+
+    let message = format!("`{}` no longer takes this value", setting.name);
+    let diagnostic = matched.about(Diagnostic::new(NAME, argument.value_span(), message));
+    let mut diagnostic = schema_fit.adjust_error(diagnostic);
+    diagnostic.text_mut().help.clone_from(&migration.help);
+
+    // The first value holds for all inputs. Each of the other values belongs to a scenario.
+    if position == 0 {
+        context.report(argument.file, diagnostic);
+    } else {
+        context.report_value(&values[position], diagnostic.into_public());
+    }
+}
+
+/// Checks whether a value is one of the `rejected` constants, which are written as strings.
+fn is_rejected(value: &Type, rejected: &[String]) -> bool {
+    if let Ok(string) = convert(value, &Type::STRING)
+        && let Some(text) = string.as_str()
+    {
+        return rejected.iter().any(|constant| constant == text);
+    }
+
+    // An argument that rejects 0 and 1 has become a boolean. It also rejects a number that is not known, as in
+    // `var.is_fast ? 1 : 0`.
+    let is_number = matches!(value.shape(), Shape::Number(_)) && !value.is_null();
+    is_number && rejected == ["0", "1"]
 }

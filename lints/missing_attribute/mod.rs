@@ -1,10 +1,19 @@
-//! The declaration of `missing-attribute`. The engine reports it with the functions in `messages.rs`.
+//! `missing-attribute`: a block without a required attribute.
+//!
+//! The engine reports the attributes that a schema requires, with the functions in `messages.rs`. The pass adds the
+//! attributes that only the migrations of a provider know about:
+//!
+//! ```hcl
+//! data "aws_ami" "ubuntu" {
+//!   most_recent = true # needs `owners` in an upgrade to version 6 of `aws`
+//! }
+//! ```
 
 pub(crate) mod messages;
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
-use crate::migration::new_demands;
+use crate::migration::{Match, new_demands};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 
 declare_lint! {
@@ -20,16 +29,19 @@ declare_lint! {
 
 /// Reports the arguments that a new version of a provider needs in some cases, although its schema does not say so.
 fn check_new_demands(context: &ModuleContext<'_>) {
-    for (found, schema_fit) in
-        new_demands(context, |migration| migration.is_required && migration.default.is_none())
-    {
-        if found.setting.items.is_empty() {
-            let message =
-                format!("missing attribute `{}`, which is now required here", found.setting.name);
-            let mut diagnostic =
-                schema_fit.adjust_error(Diagnostic::new(NAME, found.block.header(), message));
-            diagnostic.text_mut().help.clone_from(&found.migration.help);
-            context.report(found.block.file, diagnostic);
+    // `changed-default` reports the required arguments that used to have a default.
+    let demands =
+        new_demands(context, |migration| migration.is_required && migration.default.is_none());
+
+    for (Match { migration, setting, block, .. }, schema_fit) in demands {
+        if !setting.items.is_empty() {
+            continue;
         }
+
+        let message = format!("missing attribute `{}`, which is now required here", setting.name);
+        let mut diagnostic =
+            schema_fit.adjust_error(Diagnostic::new(NAME, block.header(), message));
+        diagnostic.text_mut().help.clone_from(&migration.help);
+        context.report(block.file, diagnostic);
     }
 }

@@ -1,5 +1,19 @@
-//! The IAM resources of Google Cloud. A policy is authoritative for an object, and a binding for one of its
-//! roles.
+//! Competing IAM resources of Google Cloud. A policy is authoritative for an object, and a binding for one role
+//! of an object.
+//!
+//! ```hcl
+//! resource "google_storage_bucket_iam_binding" "readers" {
+//!   bucket  = "exports"
+//!   role    = "roles/storage.objectViewer"
+//!   members = ["group:sales@example.com"]
+//! }
+//!
+//! resource "google_storage_bucket_iam_member" "auditor" {
+//!   bucket = "exports"
+//!   role   = "roles/storage.objectViewer"
+//!   member = "group:audit@example.com" # each apply of the binding removes this member
+//! }
+//! ```
 //!
 //! Source: the notes at the top of each `*_iam` page, such as
 //! <https://registry.terraform.io/providers/hashicorp/google/latest/docs/resources/google_project_iam>.
@@ -12,8 +26,8 @@ use crate::terraform::pass::{ArgumentKey, EqualPair, Instance, ModuleContext};
 use indexmap::IndexMap;
 use std::borrow::Cow;
 
-/// The items that do not say which object the access is for.
-const OTHER_ITEMS: [&str; 10] = [
+/// The items besides `role` that do not say which object the access is for.
+const NON_IDENTIFYING_ITEMS: [&str; 9] = [
     "condition",
     "count",
     "depends_on",
@@ -23,60 +37,45 @@ const OTHER_ITEMS: [&str; 10] = [
     "member",
     "members",
     "policy_data",
-    "role",
 ];
 
 /// What a resource manages, from the most to the least.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Scope {
+enum IamScope {
+    /// All roles of an object.
     Policy,
+    /// All members of one role.
     Binding,
+    /// One member of one role.
     Member,
 }
 
-/// Splits a type such as `google_project_iam_member` into `google_project` and its scope.
-fn split_type(resource: &Declaration) -> Option<(&str, Scope)> {
-    let type_name = resource.symbol.type_name().filter(|name| name.starts_with("google_"))?;
-    match type_name.rsplit_once("_iam_")? {
-        (object_type, "policy") => Some((object_type, Scope::Policy)),
-        (object_type, "binding") => Some((object_type, Scope::Binding)),
-        (object_type, "member") => Some((object_type, Scope::Member)),
-        _ => None,
-    }
-}
-
-fn scope_of(resource: &Declaration) -> Scope {
-    split_type(resource).map_or(Scope::Member, |(_, scope)| scope)
-}
-
 pub(super) fn check(context: &ModuleContext<'_>) {
-    let module = context.module;
     let mut by_object_type: IndexMap<&str, Vec<&Declaration>> = IndexMap::new();
-    for resource in module.symbols(SymbolKind::Resource).filter(|found| module.is_reliable(found)) {
-        if let Some((object_type, _)) = split_type(resource) {
+    for resource in context.module.symbols(SymbolKind::Resource) {
+        if context.module.is_reliable(resource)
+            && let Some((object_type, _)) = split_type(resource)
+        {
             by_object_type.entry(object_type).or_default().push(resource);
         }
     }
 
     for mut resources in by_object_type.into_values() {
-        // Each resource is paired with the first one for the same object or role, which has the widest scope.
+        // Each resource is paired with the first resource for the same object or role, so the widest scope
+        // has to come first.
         sort::by_key(&mut resources, |resource| scope_of(resource));
-        check_scope(Scope::Policy, &resources, context);
+        check_scope(IamScope::Policy, &resources, context);
 
-        // A binding with a condition is separate from others for its role. Conditions are not compared.
+        // A binding with a condition is separate from other bindings for its role. Conditions are not compared.
         resources.retain(|resource| {
-            scope_of(resource) != Scope::Policy && !has_condition(resource, context)
+            scope_of(resource) != IamScope::Policy && !may_have_condition(resource, context)
         });
-        check_scope(Scope::Binding, &resources, context);
+        check_scope(IamScope::Binding, &resources, context);
     }
 }
 
-fn has_condition(resource: &Declaration, context: &ModuleContext<'_>) -> bool {
-    context.sources().items(resource).iter().any(|item| item.is("condition") || item.is("dynamic"))
-}
-
-/// Reports the `resources` that compete with a policy, or with a binding, among them.
-fn check_scope<'a>(scope: Scope, resources: &[&'a Declaration], context: &ModuleContext<'a>) {
+/// Reports the `resources` that compete with a resource of this `scope`. They must be sorted by their scopes.
+fn check_scope<'a>(scope: IamScope, resources: &[&'a Declaration], context: &ModuleContext<'a>) {
     if resources.first().is_none_or(|first| scope_of(first) != scope) {
         return;
     }
@@ -88,17 +87,20 @@ fn check_scope<'a>(scope: Scope, resources: &[&'a Declaration], context: &Module
     }
 }
 
-/// Returns the arguments that say which object an instance is for, and with [`Scope::Binding`] which role.
+/// Returns the arguments that say which object an instance is for, and with [`IamScope::Binding`] which role.
 fn keys_of<'a>(
     instance: &Instance<'a>,
-    scope: Scope,
+    scope: IamScope,
     context: &ModuleContext<'a>,
 ) -> Option<Vec<(Cow<'a, str>, ArgumentKey)>> {
+    let is_compared = |name: &str| match name {
+        "role" => scope == IamScope::Binding,
+        _ => !NON_IDENTIFYING_ITEMS.contains(&name),
+    };
+
     let items = context.sources().items(instance.declaration);
-    let mut names: Vec<Cow<'a, str>> = items.iter().map(|item| item.name()).collect();
-    names.retain(|name| {
-        !OTHER_ITEMS.contains(&&**name) || (scope == Scope::Binding && name == "role")
-    });
+    let mut names: Vec<Cow<'a, str>> =
+        items.iter().map(|item| item.name()).filter(|name| is_compared(name)).collect();
     names.sort();
 
     let mut keys = Vec::new();
@@ -109,14 +111,17 @@ fn keys_of<'a>(
     Some(keys)
 }
 
-fn report(pair: &EqualPair<'_>, scope: Scope, context: &ModuleContext<'_>) {
-    let (first, second) = (pair.first.declaration, pair.second.declaration);
-    let (label, help) = match scope {
-        Scope::Policy => ("this replaces all roles of the object", "grant all roles in one policy"),
-        _ => (
+fn report(pair: &EqualPair<'_>, scope: IamScope, context: &ModuleContext<'_>) {
+    let first = pair.first.declaration;
+    let second = pair.second.declaration;
+
+    let (label, help) = if scope == IamScope::Policy {
+        ("this replaces all roles of the object", "grant all roles in one policy")
+    } else {
+        (
             "this replaces all members of the role",
             "list all members in one binding, or use `…_iam_member` for each of them",
-        ),
+        )
     };
 
     let diagnostic = if first.id == second.id {
@@ -132,4 +137,24 @@ fn report(pair: &EqualPair<'_>, scope: Scope, context: &ModuleContext<'_>) {
     let causes: Vec<_> =
         arguments.iter().flatten().map(|cause| (cause.file, cause.value_span())).collect();
     context.report_because(pair.second.id, second.file, diagnostic.help(help), &causes);
+}
+
+/// Splits a type such as `google_project_iam_member` into `google_project` and its scope.
+fn split_type(resource: &Declaration) -> Option<(&str, IamScope)> {
+    let type_name = resource.symbol.type_name().filter(|name| name.starts_with("google_"))?;
+    match type_name.rsplit_once("_iam_")? {
+        (object_type, "policy") => Some((object_type, IamScope::Policy)),
+        (object_type, "binding") => Some((object_type, IamScope::Binding)),
+        (object_type, "member") => Some((object_type, IamScope::Member)),
+        _ => None,
+    }
+}
+
+fn scope_of(resource: &Declaration) -> IamScope {
+    split_type(resource).map_or(IamScope::Member, |(_, scope)| scope)
+}
+
+/// Checks whether a resource has a `condition` block, or a `dynamic` block that could generate one.
+fn may_have_condition(resource: &Declaration, context: &ModuleContext<'_>) -> bool {
+    context.sources().items(resource).iter().any(|item| item.is("condition") || item.is("dynamic"))
 }

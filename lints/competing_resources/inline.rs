@@ -1,4 +1,15 @@
 //! A list in a resource beside separate resources for its entries, such as the rules of a security group.
+//!
+//! ```hcl
+//! resource "aws_security_group" "web" {             # the owner
+//!   ingress { … }                                   # its inline list
+//! }
+//!
+//! resource "aws_security_group_rule" "ssh" {        # a separate entry
+//!   security_group_id = aws_security_group.web.id   # its link to the owner
+//!   type              = "ingress"
+//! }
+//! ```
 
 use super::NAME;
 use super::table::{INLINE_LISTS, InlineList};
@@ -8,6 +19,13 @@ use crate::terraform::identifiers::reference_names;
 use crate::terraform::ignore_changes::may_cover;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::{ArgumentKey, Instance, ModuleContext};
+
+/// An instance of a separate resource whose entry the owner removes.
+struct ListConflict<'a> {
+    entry: Instance<'a>,
+    /// The item of the owner that sets the list.
+    inline_item: Node<'a>,
+}
 
 pub(super) fn check(context: &ModuleContext<'_>) {
     let module = context.module;
@@ -23,64 +41,75 @@ pub(super) fn check(context: &ModuleContext<'_>) {
 fn check_entry<'a>(entry: &'a Declaration, list: &InlineList, context: &ModuleContext<'a>) {
     let Some(link) = context.argument(entry, list.link) else { return };
     let Some(owner) = linked_resource(link, list.owner, context) else { return };
-    let is_ignored = |ignore_changes| may_cover(ignore_changes, list.name);
-    if context.lifecycle(owner, "ignore_changes").is_some_and(is_ignored)
-        || context.may_be_disabled(entry)
-    {
+
+    let ignore_changes = context.lifecycle(owner, "ignore_changes");
+    if ignore_changes.is_some_and(|ignored| may_cover(ignored, list.name)) {
+        return;
+    }
+    if context.may_be_disabled(entry) {
         return;
     }
 
-    let Some((instance, inline)) = find_conflict(entry, owner, list, context) else { return };
+    let Some(conflict) = find_conflict(entry, owner, list, context) else { return };
+    let inline_item = conflict.inline_item;
+    let location = context.location(inline_item.file, inline_item.name_span(), entry.file);
+
     let message =
         format!("this resource competes with `{}` of `{}`", list.name, owner.symbol.address);
     let diagnostic = Diagnostic::new(NAME, entry.header, message)
-        .related_at(
-            context.location(inline.file, inline.name_span(), entry.file),
-            "each apply removes what is not listed here",
-        )
+        .related_at(location, "each apply removes what is not listed here")
         .help(format!("use either `{}` or `{}` for all entries", list.name, list.separate));
-    context.report_in(instance.id, entry.file, diagnostic);
+    context.report_in(conflict.entry.id, entry.file, diagnostic);
 }
 
-/// Returns the resource of a type whose attribute is the whole value of `link`.
+/// Returns the resource in a `link` of the form `argument = TYPE.NAME.attribute`, if `TYPE` is `type_name`.
 fn linked_resource<'a>(
     link: Node<'_>,
     type_name: &str,
     context: &ModuleContext<'a>,
 ) -> Option<&'a Declaration> {
+    // This only avoids parsing the value.
     if !link.has_name_in_code(type_name) {
         return None;
     }
 
     let tree = link.document().template_tree(link.value()?)?;
-    let [found_type, name, _] = reference_names(tree.expression())?[..] else { return None };
-    let resource = context.module.named(SymbolKind::Resource, &[found_type, name])?;
-    (found_type == type_name && context.module.is_reliable(resource)).then_some(resource)
+    let [root, name, _attribute] = reference_names(tree.expression())?[..] else { return None };
+    if root != type_name {
+        return None;
+    }
+
+    let resource = context.module.named(SymbolKind::Resource, &[root, name])?;
+    context.module.is_reliable(resource).then_some(resource)
 }
 
-/// Returns an instance of `entry` for whose inputs `owner` sets the list, and the item that sets it.
+/// Returns the first instance of `entry` that adds to the list while `owner` sets the list too.
 fn find_conflict<'a>(
     entry: &'a Declaration,
     owner: &'a Declaration,
     list: &InlineList,
     context: &ModuleContext<'a>,
-) -> Option<(Instance<'a>, Node<'a>)> {
+) -> Option<ListConflict<'a>> {
     let items = context.sources().items(owner);
     let may_set_list = |item: &Node<'_>| item.is(list.name) || item.is("dynamic");
     if !items.iter().any(may_set_list) {
         return None;
     }
 
-    let conflict = |instance: Instance<'a>| {
+    let conflict_in = |instance: Instance<'a>| {
         let owner = context.in_scenario(owner, instance.id.scenario);
-        let inline = items.iter().copied().find(|item| sets_list(*item, list.name, &owner))?;
-        adds_to(list, &instance, context).then_some((instance, inline))
+        let inline_item = *items.iter().find(|item| sets_list(**item, list.name, &owner))?;
+        if !adds_to(list, &instance, context) {
+            return None;
+        }
+        Some(ListConflict { entry: instance, inline_item })
     };
 
-    conflict(context.for_all_inputs(entry)).or_else(|| {
-        let scenarios = context.scenarios_of(owner).chain(context.scenarios_of(entry));
-        scenarios.flat_map(|scenario| context.instances_in(entry, scenario)).find_map(conflict)
-    })
+    if let Some(conflict) = conflict_in(context.for_all_inputs(entry)) {
+        return Some(conflict);
+    }
+    let scenarios = context.scenarios_of(owner).chain(context.scenarios_of(entry));
+    scenarios.flat_map(|scenario| context.instances_in(entry, scenario)).find_map(conflict_in)
 }
 
 /// Checks whether an item of `owner` certainly sets the list `name`. An empty list counts, since it removes all
@@ -100,6 +129,7 @@ fn adds_to(list: &InlineList, entry: &Instance<'_>, context: &ModuleContext<'_>)
     let Some((argument, expected)) = list.only_if else { return true };
     match context.argument_key(entry, argument) {
         Some(ArgumentKey::Value(value)) => value == expected,
+        // A flag such as the `egress` of `aws_network_acl_rule` is false by default.
         Some(ArgumentKey::Unset) => expected == "false",
         _ => false,
     }

@@ -13,10 +13,11 @@ pub(super) struct InlineList {
     pub(super) separate: &'static str,
     /// The argument of `separate` that refers to the owner.
     pub(super) link: &'static str,
-    /// An argument of `separate`, and the value with which it adds to this list and not to another one.
+    /// An argument of `separate`, and the value that it must have for the resource to add to this list.
     pub(super) only_if: Option<(&'static str, &'static str)>,
 }
 
+/// Creates a row from two pairs, each with a resource type and the name of one of its arguments.
 const fn row(
     (owner, name): (&'static str, &'static str),
     (separate, link): (&'static str, &'static str),

@@ -1,7 +1,19 @@
 //! Two calls of a local module that give one of its resources the same identity.
+//!
+//! ```hcl
+//! module "web" {
+//!   source = "./service" # has a log group with `name = "/apps/${var.name}"`
+//!   name   = "shop"
+//! }
+//!
+//! module "worker" {
+//!   source = "./service"
+//!   name   = "shop"
+//! }
+//! ```
 
-use super::identity::Identity;
-use super::{NAME, may_be_several};
+use super::identity::ResourceIdentity;
+use super::{NAME, may_have_several_instances};
 use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::span::Span;
@@ -21,12 +33,18 @@ use std::path::{Path, PathBuf};
 const MAX_RESOURCES: usize = 16;
 
 pub(super) fn check(context: &ModuleContext<'_>) {
-    let mut reported = HashSet::default();
-    for (directory, calls) in local_calls(context).iter().filter(|(_, calls)| may_be_several(calls))
-    {
-        for resource in &context.files().get::<NamedResources>(directory).0 {
+    // A call is reported once, even if it duplicates several resources.
+    let mut reported_calls = HashSet::default();
+
+    for (directory, calls) in &local_calls(context) {
+        if !may_have_several_instances(calls) {
+            continue;
+        }
+
+        let NamedResources(resources) = &*context.files().get(directory);
+        for resource in resources {
             for pair in context.equal_pairs(calls, |call| resource.keys_in(call, context)) {
-                if reported.insert(pair.second.declaration.id) {
+                if reported_calls.insert(pair.second.declaration.id) {
                     report(&pair, resource, context);
                 }
             }
@@ -51,40 +69,49 @@ fn local_calls<'a>(context: &ModuleContext<'a>) -> IndexMap<&'a Path, Vec<&'a De
 /// A resource without `count` or `for_each`, whose identity only depends on the variables of its module.
 struct NamedResource {
     address: String,
+    /// The file that defines the resource.
     path: PathBuf,
     header: Span,
+    /// The names of all variables that the identity depends on.
     variables: BTreeSet<String>,
-    /// The variables that are a whole name, each with whether its default can be one. With `null` for such
-    /// a variable, the cloud chooses the name.
-    name_variables: Vec<(String, bool)>,
+    name_variables: Vec<NameVariable>,
 }
 
-/// The [`NamedResource`]s of the module in a directory. Of those with the same variables, only the first is kept.
+/// A variable that is the whole name of an object, as in `name = var.name`. If it is `null`, the cloud chooses
+/// the name.
+struct NameVariable {
+    name: String,
+    /// Whether its default is neither `null` nor empty.
+    has_default_name: bool,
+}
+
+/// The [`NamedResource`]s of the module in a directory. If several resources depend on the same variables, only
+/// the first is kept.
 struct NamedResources(Vec<NamedResource>);
 
 impl Derived for NamedResources {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let module = files.get::<Module>(directory);
         // A provider of the module itself can have other settings in each call.
-        let is_configured =
-            |block: &Declaration| block.provider().is_some_and(|it| it.has_settings);
-        if module.may_hide(&["provider"]) || module.declarations.iter().any(is_configured) {
+        if may_configure_provider(&module) {
             return Self(Vec::new());
         }
 
         let typing = files.get::<Typing>(directory);
         let sources = Sources::new(&module, files);
 
-        let mut found: Vec<NamedResource> = Vec::new();
-        for resource in module.symbols(SymbolKind::Resource) {
-            if found.len() < MAX_RESOURCES
-                && let Some(named) = NamedResource::new(resource, &typing, &sources)
-                && found.iter().all(|earlier| earlier.variables != named.variables)
+        let mut resources: Vec<NamedResource> = Vec::new();
+        for declaration in module.symbols(SymbolKind::Resource) {
+            if resources.len() == MAX_RESOURCES {
+                break;
+            }
+            if let Some(resource) = NamedResource::new(declaration, &typing, &sources)
+                && resources.iter().all(|earlier| earlier.variables != resource.variables)
             {
-                found.push(named);
+                resources.push(resource);
             }
         }
-        Self(found)
+        Self(resources)
     }
 }
 
@@ -95,27 +122,34 @@ impl NamedResource {
             return None;
         }
 
-        let identity = Identity::of(resource, typing)?;
+        let identity = ResourceIdentity::of(resource, typing)?;
         let items = sources.items(resource);
-        let argument = |name: &str| items.iter().copied().find(|item| item.is(name));
-        if argument("lifecycle").is_some_and(|lifecycle| lifecycle.attribute("enabled").is_some()) {
+        let find_item = |name: &str| items.iter().copied().find(|item| item.is(name));
+
+        // With OpenTofu's `enabled`, the resource may not exist in both calls.
+        if find_item("lifecycle").is_some_and(|block| block.attribute("enabled").is_some()) {
             return None;
         }
 
         let mut name_variables = Vec::new();
         for name in &identity.names {
-            let name = argument(name)?;
-            if !typing.value_of(name).is_never_empty() {
-                let variable = whole_variable(name, module)?;
-                let has_default = typing.default_of(variable).is_some_and(Type::is_never_empty);
-                name_variables.push((variable.symbol.name().to_owned(), has_default));
+            let argument = find_item(name)?;
+            if typing.value_of(argument).is_never_empty() {
+                continue;
             }
+
+            let variable = whole_variable(argument, module)?;
+            name_variables.push(NameVariable {
+                name: variable.symbol.name().to_owned(),
+                has_default_name: typing.default_of(variable).is_some_and(Type::is_never_empty),
+            });
         }
 
         let mut variables = BTreeSet::new();
-        for part in identity.names.iter().chain(&identity.scopes).filter_map(|name| argument(name))
-        {
-            variables.extend(only_variables(part, resource, typing, sources)?);
+        for name in identity.names.iter().chain(&identity.scopes) {
+            if let Some(argument) = find_item(name) {
+                variables.extend(deciding_variables(argument, resource, typing, sources)?);
+            }
         }
 
         Some(Self {
@@ -133,29 +167,36 @@ impl NamedResource {
         call: &Instance<'_>,
         context: &ModuleContext<'_>,
     ) -> Option<Vec<ArgumentKey>> {
-        for (variable, has_default) in &self.name_variables {
-            let is_set = match context.argument(call.declaration, variable) {
-                Some(_) => context.argument_key(call, variable)? != ArgumentKey::Unset,
-                None => *has_default,
+        let is_written = |variable: &str| context.argument(call.declaration, variable).is_some();
+
+        for variable in &self.name_variables {
+            let has_name = if is_written(&variable.name) {
+                context.argument_key(call, &variable.name)? != ArgumentKey::Unset
+            } else {
+                variable.has_default_name
             };
-            if !is_set {
+            if !has_name {
                 return None;
             }
         }
 
         let mut keys = vec![context.argument_key(call, "providers")?];
         for variable in &self.variables {
-            // An argument that is `null` or empty is not the same as the default.
-            match (
-                context.argument_key(call, variable)?,
-                context.argument(call.declaration, variable),
-            ) {
-                (ArgumentKey::Unset, Some(_)) => return None,
-                (key, _) => keys.push(key),
+            let key = context.argument_key(call, variable)?;
+            // An argument that is `null` or empty has the key of a missing argument, but not its default.
+            if key == ArgumentKey::Unset && is_written(variable) {
+                return None;
             }
+            keys.push(key);
         }
         Some(keys)
     }
+}
+
+/// Checks whether a module may have a `provider` block with settings.
+fn may_configure_provider(module: &Module) -> bool {
+    let mut providers = module.declarations.iter().filter_map(|block| block.provider());
+    module.may_hide(&["provider"]) || providers.any(|provider| provider.has_settings)
 }
 
 /// Returns the variable that is the whole value of an argument, as in `name = var.name`.
@@ -167,7 +208,7 @@ fn whole_variable<'m>(argument: Node<'_>, module: &'m Module) -> Option<&'m Decl
 
 /// Returns the variables that an argument of `resource` depends on, or `None` if its value can differ between
 /// two calls for any other reason.
-fn only_variables(
+fn deciding_variables(
     argument: Node<'_>,
     resource: &Declaration,
     typing: &Typing,
@@ -179,12 +220,12 @@ fn only_variables(
 
     let interface = &typing.interface;
     let mut variables = Vec::new();
-    for used in interface.declarations_at(resource, argument.file, argument.value_span()) {
-        match used.symbol.kind {
-            SymbolKind::Variable => variables.push(used.symbol.name().to_owned()),
-            SymbolKind::Local if !sources.nodes(used).any(may_be_random) => {}
+    for dependency in interface.declarations_at(resource, argument.file, argument.value_span()) {
+        match dependency.symbol.kind {
+            SymbolKind::Variable => variables.push(dependency.symbol.name().to_owned()),
+            SymbolKind::Local if !sources.nodes(dependency).any(may_be_random) => {}
             // A data source without arguments, such as `aws_region`, describes the provider.
-            SymbolKind::Data if sources.items(used).is_empty() => {}
+            SymbolKind::Data if sources.items(dependency).is_empty() => {}
             _ => return None,
         }
     }
@@ -192,7 +233,8 @@ fn only_variables(
 }
 
 fn report(pair: &EqualPair<'_>, resource: &NamedResource, context: &ModuleContext<'_>) {
-    let (first, second) = (pair.first.declaration, pair.second.declaration);
+    let first = pair.first.declaration;
+    let second = pair.second.declaration;
     let address = &resource.address;
 
     let diagnostic = if first.id == second.id {

@@ -4,7 +4,6 @@ use crate::providers::{Member, flag};
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::Typing;
 use smol_str::SmolStr;
-use std::sync::Arc;
 
 /// The optional parts of an identity that default to a setting of the provider. A type with any other optional
 /// part, such as the destination of a route, is not checked.
@@ -30,8 +29,8 @@ const AWS_NAMES: [(&str, &str); 14] = [
     ("aws_secretsmanager_secret", "name"),
 ];
 
-/// Optional arguments in Azure and Google Cloud that can be a part of the path of an object, besides those that
-/// end like the name of a parent.
+/// Optional arguments in Azure and Google Cloud that can be a part of the path of an object, besides the
+/// arguments that [`may_name_parent`] accepts.
 const PATH_ARGUMENTS: [&str; 11] = [
     "directory",
     "folder",
@@ -47,14 +46,15 @@ const PATH_ARGUMENTS: [&str; 11] = [
 ];
 
 /// The arguments of a resource type that are equal if two resources manage the same object.
-pub(super) struct Identity {
+pub(super) struct ResourceIdentity {
     /// The arguments that name the object. If one is not set, the cloud chooses a name.
     pub(super) names: Vec<SmolStr>,
     /// The arguments that say where it is. They need not be set.
     pub(super) scopes: Vec<SmolStr>,
 }
 
-impl Identity {
+impl ResourceIdentity {
+    /// Returns the identity of the type of a resource, from the most reliable source that has one.
     pub(super) fn of(resource: &Declaration, typing: &Typing) -> Option<Self> {
         let schema = typing.schema(resource)?;
         let declared = typing.identity(resource);
@@ -63,6 +63,8 @@ impl Identity {
             .and_then(|declared| Self::from_provider(&declared, schema))
             .or_else(|| Self::from_table(schema))
             .or_else(|| Self::from_path(schema))?;
+
+        // Two configurations of a provider can be for different accounts or regions.
         identity.scopes.push("provider".into());
         Some(identity)
     }
@@ -74,7 +76,9 @@ impl Identity {
             let name = part.name.clone();
             if part.is(flag::REQUIRED) {
                 // A part such as `arn` is only known once the object exists.
-                schema.get(&name).filter(|argument| !argument.is(flag::READ_ONLY))?;
+                if schema.get(&name)?.is(flag::READ_ONLY) {
+                    return None;
+                }
                 identity.names.push(name);
             } else if PROVIDER_SCOPES.contains(&&*name) {
                 identity.scopes.push(name);
@@ -88,32 +92,33 @@ impl Identity {
         identity.scopes.extend(parents.map(|argument| argument.name.clone()));
 
         // Google Cloud gives an entry of a list, such as one rule of a perimeter, the identity of its owner.
-        let is_specific =
-            |name: &SmolStr| !schema.name.starts_with("google_") || names_itself(name, schema);
-        identity.names.iter().any(is_specific).then_some(identity)
+        let is_google = schema.name.starts_with("google_");
+        let has_own_name =
+            identity.names.iter().any(|name| !is_google || names_itself(name, schema));
+        has_own_name.then_some(identity)
     }
 
+    /// Looks up the type in [`AWS_NAMES`].
     fn from_table(schema: &Member) -> Option<Self> {
         let (_, name) = AWS_NAMES.iter().find(|(type_name, _)| **type_name == *schema.name)?;
         Some(Self { names: vec![(*name).into()], scopes: vec!["region".into()] })
     }
 
-    /// In Azure and Google Cloud, an object is identified by a path that ends with its `name`. It is not known
-    /// which arguments give the rest of the path, so all that may do so have to be equal.
+    /// Guesses the identity of a type in Azure or Google Cloud.
+    ///
+    /// There, an object is identified by a path that ends with its `name`. It is not known which arguments give
+    /// the rest of the path, so all candidates have to be equal.
     ///
     /// Sources: <https://google.aip.dev/122>, and
     /// <https://learn.microsoft.com/azure/azure-resource-manager/management/resource-name-rules>.
     fn from_path(schema: &Member) -> Option<Self> {
         let has_path = schema.name.starts_with("azurerm_") || schema.name.starts_with("google_");
-        let name = schema.get("name").filter(|name| has_path && name.is(flag::REQUIRED))?;
+        if !has_path {
+            return None;
+        }
 
-        let may_be_in_path = |argument: &&Arc<Member>| {
-            let is_plain = argument.layers.is_empty() && argument.body().is_none();
-            let is_named_so =
-                may_name_parent(&argument.name) || PATH_ARGUMENTS.contains(&&*argument.name);
-            is_plain && argument.name != name.name && (argument.is(flag::REQUIRED) || is_named_so)
-        };
-        let scopes = schema.members().iter().filter(may_be_in_path);
+        let name = schema.get("name").filter(|name| name.is(flag::REQUIRED))?;
+        let scopes = schema.members().iter().filter(|argument| may_be_in_path(argument));
         Some(Self {
             names: vec![name.name.clone()],
             scopes: scopes.map(|argument| argument.name.clone()).collect(),
@@ -128,6 +133,19 @@ fn names_itself(argument: &str, schema: &Member) -> bool {
     matches!(argument, "name" | "priority") || schema.name.ends_with(noun)
 }
 
+/// Checks whether an argument other than `name` may be a part of the path of an object.
+fn may_be_in_path(argument: &Member) -> bool {
+    let is_primitive = argument.layers.is_empty() && argument.body().is_none();
+    if !is_primitive || argument.name == "name" {
+        return false;
+    }
+
+    argument.is(flag::REQUIRED)
+        || may_name_parent(&argument.name)
+        || PATH_ARGUMENTS.contains(&&*argument.name)
+}
+
+/// Checks whether an argument is named like a reference to another object, such as `resource_group_name`.
 fn may_name_parent(argument: &str) -> bool {
     ["_id", "_name", "_url"].iter().any(|ending| argument.ends_with(ending))
 }

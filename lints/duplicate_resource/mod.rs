@@ -2,17 +2,29 @@
 //!
 //! The identity of a resource is the values that tell its object from others, such as the `name` of a log
 //! group. Two resources with the same identity manage the same object.
+//!
+//! ```hcl
+//! resource "aws_cloudwatch_log_group" "web" {
+//!   name = "/apps/web"
+//! }
+//!
+//! resource "aws_cloudwatch_log_group" "worker" {
+//!   name = "/apps/web"
+//! }
+//! ```
 
 mod calls;
 mod identity;
 
 use crate::diagnostic::Diagnostic;
+use crate::id::FileId;
 use crate::lint::declare_lint;
+use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::terraform::pass::{ArgumentKey, EqualPair, Instance, ModuleContext, ModulePass};
 use crate::text::listed;
-use identity::Identity;
+use identity::ResourceIdentity;
 use indexmap::IndexMap;
 
 declare_lint! {
@@ -32,30 +44,38 @@ fn check(context: &ModuleContext<'_>) {
         }
     }
 
-    for resources in by_type.values().filter(|resources| may_be_several(resources)) {
-        let Some(identity) = Identity::of(resources[0], context.typing()) else { continue };
+    for resources in by_type.values() {
+        if !may_have_several_instances(resources) {
+            continue;
+        }
+        let Some(identity) = ResourceIdentity::of(resources[0], context.typing()) else { continue };
 
-        for pair in context.equal_pairs(resources, |instance| keys_of(instance, &identity, context))
-        {
+        let pairs =
+            context.equal_pairs(resources, |instance| keys_of(instance, &identity, context));
+        for pair in pairs {
             report(&pair, &identity, context);
         }
     }
 }
 
 /// Checks whether some blocks can have more than one instance together.
-fn may_be_several(blocks: &[&Declaration]) -> bool {
+fn may_have_several_instances(blocks: &[&Declaration]) -> bool {
     blocks.len() > 1 || blocks.iter().any(|block| block.repetition.is_some())
 }
 
 /// Returns the values of the identity of an instance, unless the cloud chooses its name.
 fn keys_of(
     instance: &Instance<'_>,
-    identity: &Identity,
+    identity: &ResourceIdentity,
     context: &ModuleContext<'_>,
 ) -> Option<Vec<ArgumentKey>> {
     let mut keys = Vec::new();
     for name in &identity.names {
-        keys.push(context.argument_key(instance, name).filter(|key| *key != ArgumentKey::Unset)?);
+        let key = context.argument_key(instance, name)?;
+        if key == ArgumentKey::Unset {
+            return None;
+        }
+        keys.push(key);
     }
     for scope in &identity.scopes {
         keys.push(context.argument_key(instance, scope)?);
@@ -63,24 +83,25 @@ fn keys_of(
     Some(keys)
 }
 
-fn report(pair: &EqualPair<'_>, identity: &Identity, context: &ModuleContext<'_>) {
-    let (first, second) = (pair.first.declaration, pair.second.declaration);
-    let place = |argument: Node<'_>| (argument.file, argument.value_span());
-    let places_of_names = |resource: &Declaration| -> Vec<_> {
+fn report(pair: &EqualPair<'_>, identity: &ResourceIdentity, context: &ModuleContext<'_>) {
+    let first = pair.first.declaration;
+    let second = pair.second.declaration;
+    let name_locations = |resource: &Declaration| {
         let arguments = identity.names.iter().filter_map(|name| context.argument(resource, name));
-        arguments.map(place).collect()
+        arguments.map(value_location).collect::<Vec<_>>()
     };
 
-    let mut causes = places_of_names(second);
+    // The diagnostic points to the first argument that names the object.
+    let mut causes = name_locations(second);
     let Some(&(file, span)) = causes.iter().min() else { return };
     let names = listed(&identity.names, "or");
 
     let diagnostic = if first.id == second.id {
-        causes.extend(context.repetition(second).map(place));
+        causes.extend(context.repetition(second).map(value_location));
         Diagnostic::new(NAME, span, "several instances of this resource manage the same object")
             .help(format!("give each instance a different {names}"))
     } else {
-        causes.extend(places_of_names(first));
+        causes.extend(name_locations(first));
         let message =
             format!("this resource manages the same object as `{}`", first.symbol.address);
         Diagnostic::new(NAME, span, message)
@@ -88,4 +109,8 @@ fn report(pair: &EqualPair<'_>, identity: &Identity, context: &ModuleContext<'_>
             .help(format!("remove one of them, or change its {names}"))
     };
     context.report_because(pair.second.id, file, diagnostic, &causes);
+}
+
+fn value_location(argument: Node<'_>) -> (FileId, Span) {
+    (argument.file, argument.value_span())
 }

@@ -1,4 +1,10 @@
 //! `constant-condition`: a `where` or `assert` condition that is constant, or has a constant part.
+//!
+//! ```hcl
+//! where = true
+//! where = source.enabled == true && 1 < 2
+//! where = source.port != 80 || source.port != 443
+//! ```
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
@@ -21,14 +27,18 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     for condition in source.conditions() {
         for observation in &condition.observations {
             match observation {
-                Observation::Constant { expr, value, part } => {
-                    out.push(constant(source, condition, expr, *value, part.as_ref()));
+                Observation::Constant { expr, value, part: Some(operand) } => {
+                    out.push(removable_operand(source, expr, *value, operand));
                 }
-                Observation::Always { whole, of } => out.push(always(source, whole, of)),
-                Observation::Never { of } => {
-                    if let [one] = &of[..] {
-                        out.push(never(source, one));
-                    }
+                Observation::Constant { expr, value, part: None } => {
+                    out.push(constant_expression(source, condition, expr, *value));
+                }
+                Observation::Always { whole, of: comparisons } => {
+                    out.push(always_true(source, whole, comparisons));
+                }
+                // `contradictory-comparisons` reports several comparisons that are never true together.
+                Observation::Never { of: comparisons } if comparisons.len() == 1 => {
+                    out.push(never_true(source, &comparisons[0]));
                 }
                 _ => {}
             }
@@ -36,86 +46,112 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     }
 }
 
-fn constant(
+/// Reports an operand that does not change the result, such as `true` in `source.port == 80 && true`.
+fn removable_operand(source: &Source, expr: &Expr, value: bool, operand: &Part) -> Diagnostic {
+    let quoted = source.quote(expr);
+    let message = if is_literal(expr) {
+        format!("operand `{quoted}` has no effect")
+    } else {
+        format!("operand `{quoted}` is always {value} and has no effect")
+    };
+
+    let diagnostic = Diagnostic::new(NAME, expr.span, message);
+    source.without(diagnostic, operand, "remove it".to_owned(), removal_safety(expr))
+}
+
+/// Reports a constant that is the whole condition, or a part that cannot be removed from it.
+fn constant_expression(
     source: &Source,
     condition: &Condition,
     expr: &Expr,
     value: bool,
-    part: Option<&Part>,
 ) -> Diagnostic {
-    let quoted = source.quote(expr);
-    let literal = matches!(expr.bare().kind, Kind::Bool(_));
-    let safety = if literal { Safety::Safe } else { Safety::Unsafe };
-    let diagnostic = |message: String| Diagnostic::new(NAME, expr.span, message);
-    if let Some(part) = part {
-        let message = if literal {
-            format!("operand `{quoted}` has no effect")
-        } else {
-            format!("operand `{quoted}` is always {value} and has no effect")
-        };
-        return source.without(diagnostic(message), part, "remove it".to_owned(), safety);
-    }
-    let fact = "test a fact, as in `exists(contexts(rf.context.network))`";
-    let diagnostic = match (condition.is_whole(expr).then_some(condition.kind), value) {
-        (Some(ConditionKind::Where), true) => {
-            let diagnostic = diagnostic("`where` is always true and has no effect".to_owned());
-            let title = "remove `where`".to_owned();
-            return source.without_attribute(diagnostic, condition.attribute, title, safety);
+    const TEST_A_FACT: &str = "test a fact, as in `exists(contexts(rf.context.network))`";
+    let with_message = |message: &str| Diagnostic::new(NAME, expr.span, message);
+
+    let diagnostic = if condition.is_whole(expr) {
+        match (condition.kind, value) {
+            (ConditionKind::Where, true) => return ineffective_where(source, condition, expr),
+            (ConditionKind::Where, false) => {
+                with_message("`where` is always false, so nothing matches")
+                    .help("compare an attribute of `source`, or remove the whole block")
+            }
+            (ConditionKind::Assert, true) => {
+                with_message("`assert` is always true, so the policy never fails").help(TEST_A_FACT)
+            }
+            (ConditionKind::Assert, false) => {
+                with_message("`assert` is always false, so the policy always fails")
+                    .help(TEST_A_FACT)
+            }
         }
-        (Some(ConditionKind::Where), false) => {
-            diagnostic("`where` is always false, so nothing matches".to_owned())
-                .help("compare an attribute of `source`, or remove the whole block")
-        }
-        (Some(ConditionKind::Assert), true) => {
-            diagnostic("`assert` is always true, so the policy never fails".to_owned()).help(fact)
-        }
-        (Some(ConditionKind::Assert), false) => {
-            diagnostic("`assert` is always false, so the policy always fails".to_owned()).help(fact)
-        }
-        (None, _) => diagnostic(format!("`{quoted}` is always {value}")),
+    } else {
+        with_message(&format!("`{}` is always {value}", source.quote(expr)))
     };
-    if literal { diagnostic } else { written(source, diagnostic, expr, value) }
+
+    if is_literal(expr) {
+        return diagnostic;
+    }
+    with_literal_fix(source, diagnostic, expr, if value { "true" } else { "false" })
 }
 
-fn always(source: &Source, whole: &Expr, of: &[Term]) -> Diagnostic {
-    let message = match of {
-        [one] => {
-            format!("`{}` is always true, as integers have 64 bits", source.said(one))
+/// Reports a `where` whose whole value `expr` is always true.
+fn ineffective_where(source: &Source, condition: &Condition, expr: &Expr) -> Diagnostic {
+    let diagnostic = Diagnostic::new(NAME, expr.span, "`where` is always true and has no effect");
+    let title = "remove `where`".to_owned();
+    source.without_attribute(diagnostic, condition.attribute, title, removal_safety(expr))
+}
+
+/// Reports `comparisons` of which at least one is true, as in `source.port != 80 || source.port != 443`.
+fn always_true(source: &Source, whole: &Expr, comparisons: &[Term]) -> Diagnostic {
+    // There is no fix for several comparisons: without them, the condition would also be true for unknown values.
+    const HELP: &str = "compare with other values, or remove the comparisons";
+
+    match comparisons {
+        [comparison] => {
+            let comparison = source.said(comparison);
+            let message = format!("`{comparison}` is always true, as integers have 64 bits");
+            with_literal_fix(source, Diagnostic::new(NAME, whole.span, message), whole, "true")
         }
         [first, second] => {
             let first = source.said(first);
             let second = source.said(second);
-            format!("`{first}` or `{second}` is true for every known value")
+            let message = format!("`{first}` or `{second}` is true for every known value");
+            Diagnostic::new(NAME, whole.span, message).help(HELP)
         }
-        _ => "one of these comparisons is true for every known value".to_owned(),
-    };
-    let mut diagnostic = Diagnostic::new(NAME, whole.span, message);
-    if of.len() > 2 {
-        for said in of {
-            diagnostic = diagnostic.related(said.expr.span, "one of them");
+        _ => {
+            let message = "one of these comparisons is true for every known value";
+            let mut diagnostic = Diagnostic::new(NAME, whole.span, message).help(HELP);
+            for comparison in comparisons {
+                diagnostic = diagnostic.related(comparison.expr.span, "one of them");
+            }
+            diagnostic
         }
     }
-    if of.len() > 1 {
-        // Without the comparisons, the condition would also be true for unknown values.
-        return diagnostic.help("compare with other values, or remove the comparisons");
-    }
-    written(source, diagnostic, whole, true)
 }
 
-fn never(source: &Source, said: &Term) -> Diagnostic {
-    let message = format!("`{}` is never true, as integers have 64 bits", source.said(said));
-    let diagnostic = Diagnostic::new(NAME, said.expr.span, message);
-    written(source, diagnostic, said.expr, false)
+/// Reports a comparison that no integer satisfies, such as `source.port > 9223372036854775807`.
+fn never_true(source: &Source, comparison: &Term) -> Diagnostic {
+    let message = format!("`{}` is never true, as integers have 64 bits", source.said(comparison));
+    let diagnostic = Diagnostic::new(NAME, comparison.expr.span, message);
+    with_literal_fix(source, diagnostic, comparison.expr, "false")
 }
 
-/// Adds a fix to `diagnostic` that replaces `expr` with its constant `value`.
-fn written(source: &Source, diagnostic: Diagnostic, expr: &Expr, value: bool) -> Diagnostic {
-    let text = if value { "true" } else { "false" };
-    source.replaced(
-        diagnostic,
-        expr.span,
-        text,
-        format!("replace it with `{text}`"),
-        Safety::Unsafe,
-    )
+/// Adds a fix to `diagnostic` that replaces `expr` with the `literal` of its constant value.
+fn with_literal_fix(
+    source: &Source,
+    diagnostic: Diagnostic,
+    expr: &Expr,
+    literal: &str,
+) -> Diagnostic {
+    let title = format!("replace it with `{literal}`");
+    source.replaced(diagnostic, expr.span, literal, title, Safety::Unsafe)
+}
+
+/// Returns `Safe` for `true` and `false`. Any other constant was probably meant to test something.
+fn removal_safety(constant: &Expr) -> Safety {
+    if is_literal(constant) { Safety::Safe } else { Safety::Unsafe }
+}
+
+fn is_literal(expr: &Expr) -> bool {
+    matches!(expr.bare().kind, Kind::Bool(_))
 }

@@ -1,7 +1,15 @@
 //! `invalid-presentation`: errors in the `presentation.json` of a dialect.
 //!
 //! The file has a `format_version` and sections. A section maps resource types, rules or concepts to symbols
-//! such as `network/subnet`, or to labels: `"concept_labels": { "subnet": "Subnet" }`.
+//! such as `network/subnet`, or to labels.
+//!
+//! ```json
+//! {
+//!   "format_version": "1",
+//!   "resources": { "resource/aws_subnet": "network/subnet" },
+//!   "concept_labels": { "subnet": "Subnet" }
+//! }
+//! ```
 
 mod label;
 
@@ -37,34 +45,26 @@ const MAX_LENGTH: usize = 129;
 fn check(&Presentation { text, root, .. }: &Presentation<'_>, out: &mut Vec<Diagnostic>) {
     if text.len() > MAX_PRESENTATION {
         let max = grouped(MAX_PRESENTATION);
-        let found = grouped(text.len());
-        let message = format!("this file must have at most {max} bytes, found {found}");
-        return out.push(Diagnostic::new(NAME, Span::at(0), message));
+        let size = grouped(text.len());
+        let message = format!("this file must have at most {max} bytes, found {size}");
+        out.push(Diagnostic::new(NAME, Span::at(0), message));
+        return;
     }
 
     match parse(text) {
-        Ok(document) => Checker { text, root, out }.check(&document.value),
+        Ok(document) => PresentationChecker { text, root, out }.check(&document.value),
         Err(errors) => out.extend(errors),
     }
 }
 
 /// A checker for one file. `root` is the dialect that the file belongs to.
-struct Checker<'a> {
+struct PresentationChecker<'a> {
     text: &'a str,
     root: &'a Root,
     out: &'a mut Vec<Diagnostic>,
 }
 
-impl Checker<'_> {
-    fn report(&mut self, span: Span, message: String) {
-        self.out.push(Diagnostic::new(NAME, span, message));
-    }
-
-    /// Reports what only the JSON Schema of the file forbids. Rootform itself may accept it.
-    fn warn(&mut self, span: Span, message: String) {
-        self.out.push(Diagnostic::new(NAME, span, message).warning());
-    }
-
+impl PresentationChecker<'_> {
     fn check(&mut self, file: &Value) {
         let Some(properties) = self.expect_object(file) else { return };
 
@@ -80,10 +80,10 @@ impl Checker<'_> {
                 self.check_section(&property.value, *key_kind, *content);
             } else {
                 let sections = SECTIONS.map(|(section, ..)| section);
-                let known = [&["format_version"], &sections[..]].concat();
-                let help = format!("expected {}", quoted(&known));
+                let candidates = [&["format_version"], &sections[..]].concat();
+                let help = format!("expected {}", quoted(&candidates));
                 let message = format!("unknown name `{name}`");
-                self.report_unknown(&property.name, message, &known, properties, help);
+                self.report_unknown(&property.name, message, &candidates, properties, help);
             }
         }
 
@@ -117,8 +117,10 @@ impl Checker<'_> {
             return None;
         };
 
-        let names = properties.iter().map(|property| &property.name);
-        let names: Vec<_> = names.map(|name| (name.value(self.text), name.span)).collect();
+        let names: Vec<_> = properties
+            .iter()
+            .map(|Property { name, .. }| (name.value(self.text), name.span))
+            .collect();
         for_each_twice(&names, |name, first, span| {
             let diagnostic = Diagnostic::new(NAME, span, format!("`{name}` is already set"));
             self.out.push(diagnostic.related(first, "first set here"));
@@ -129,8 +131,8 @@ impl Checker<'_> {
     fn check_version(&mut self, value: &Value) {
         let is_current = value.as_string().is_some_and(|text| text.value(self.text) == "1");
         if !is_current {
-            let found = value.spelling(self.text);
-            self.report(value.span, format!("`format_version` must be `\"1\"`, found `{found}`"));
+            let version = value.spelling(self.text);
+            self.report(value.span, format!("`format_version` must be `\"1\"`, found `{version}`"));
         }
     }
 
@@ -173,10 +175,10 @@ impl Checker<'_> {
             return;
         }
 
-        let known = self.root.names.of_kind(kind);
+        let candidates = self.root.names.of_kind(kind);
         let word = kind.word();
         let help = format!("use the name of a {word} of this dialect");
-        self.report_unknown(name, format!("unknown {word} `{text}`"), &known, siblings, help);
+        self.report_unknown(name, format!("unknown {word} `{text}`"), &candidates, siblings, help);
     }
 
     /// Checks a key such as `resource/aws_subnet`.
@@ -185,15 +187,15 @@ impl Checker<'_> {
         let (block, type_name) = text.split_once('/').unwrap_or((&text, ""));
         let is_name_character = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
 
-        let reason = if !BLOCKS.contains(&block) {
-            format!("it must start with {}, followed by `/`", listed(&BLOCKS, "or"))
+        if !BLOCKS.contains(&block) {
+            let reason = format!("it must start with {}, followed by `/`", listed(&BLOCKS, "or"));
+            self.report(name.span, invalid("resource", &text, &reason));
         } else if type_name.is_empty() || !type_name.chars().all(is_name_character) {
-            "expected a resource type after `/`".to_owned()
+            let reason = "expected a resource type after `/`";
+            self.report(name.span, invalid("resource", &text, reason));
         } else {
             self.check_bounds_of_resource_type(name.span, &text, type_name);
-            return;
-        };
-        self.report(name.span, invalid("resource", &text, &reason));
+        }
     }
 
     /// Checks a `key` such as `resource/aws_subnet`, with its `type_name`, against the JSON Schema of the file.
@@ -209,20 +211,29 @@ impl Checker<'_> {
         }
     }
 
-    /// Reports an unknown name. The fix replaces it with a similar `known` name, unless one of the `siblings`
-    /// has that name already. Without a fix, `help` is shown.
+    fn report(&mut self, span: Span, message: String) {
+        self.out.push(Diagnostic::new(NAME, span, message));
+    }
+
+    /// Reports a value that only the JSON Schema of the file forbids. Rootform itself may accept it.
+    fn warn(&mut self, span: Span, message: String) {
+        self.out.push(Diagnostic::new(NAME, span, message).warning());
+    }
+
+    /// Reports an unknown name. The fix replaces it with a similar name among the `candidates`, unless one of the
+    /// `siblings` has that name already. Without a fix, `help` is shown.
     fn report_unknown(
         &mut self,
         name: &JsonString,
         message: String,
-        known: &[&str],
+        candidates: &[&str],
         siblings: &[Property],
         help: String,
     ) {
         let diagnostic = Diagnostic::new(NAME, name.span, message);
         let is_set = |name: &str| siblings.iter().any(|other| other.name.value(self.text) == name);
-        let suggestion =
-            similar_name(&name.value(self.text), known).filter(|suggestion| !is_set(suggestion));
+        let suggestion = similar_name(&name.value(self.text), candidates)
+            .filter(|suggestion| !is_set(suggestion));
 
         self.out.push(match suggestion {
             Some(suggestion) => {
@@ -245,6 +256,7 @@ fn symbol_fault(text: &str) -> Option<&'static str> {
     Some("expected a family and a name, such as `network/subnet`")
 }
 
-fn too_long(what: &str, text: &str) -> String {
-    format!("{what} must have at most {MAX_LENGTH} characters, found {}", text.len())
+/// Returns the message for a `text` that is longer than [`MAX_LENGTH`].
+fn too_long(subject: &str, text: &str) -> String {
+    format!("{subject} must have at most {MAX_LENGTH} characters, found {}", text.len())
 }

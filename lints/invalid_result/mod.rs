@@ -1,4 +1,18 @@
 //! `invalid-result`: a part of a rule that compiles, but that Rootform's results cannot represent.
+//!
+//! ```hcl
+//! rule "balancer" {
+//!   match { kind = "data" … }
+//!   composition { … } # a data source cannot have one
+//! }
+//!
+//! rule "store" {
+//!   relation "served-by" {
+//!     to       = rule.balancer # has no `as`, and thus no concept
+//!     external = "allow"
+//!   }
+//! }
+//! ```
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location};
 use crate::lint::declare_lint;
@@ -16,6 +30,7 @@ declare_lint! {
     passes: [SourcePass(check_compositions), RootPass(check_external_targets)],
 }
 
+/// Reports the `composition` blocks in rules for data sources.
 fn check_compositions(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     let rules: Vec<&Rule<'_>> =
         source.file.rules.iter().filter(|rule| composes_data_source(rule)).collect();
@@ -23,17 +38,18 @@ fn check_compositions(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
         return;
     }
 
-    // The model does not have the span of the block.
+    // The model does not have the span of a `composition` block, so the block is searched for in the document.
     for item in source.bodies().iter().flat_map(|body| &body.items) {
-        if let Item::Block(block) = item
-            && block.block_type.text == "composition"
-            && let Some(rule) =
-                rules.get(rules.partition_point(|rule| rule.span.end <= block.span.start))
-            && rule.span.covers(block.span)
-        {
-            let diagnostic =
-                Diagnostic::new(NAME, block.header, "a data source cannot have a `composition`")
-                    .help("remove the block, or move it to a rule for a resource");
+        let Item::Block(block) = item else { continue };
+        if block.block_type.text != "composition" {
+            continue;
+        }
+
+        let earlier_rules = rules.partition_point(|rule| rule.span.end <= block.span.start);
+        if rules.get(earlier_rules).is_some_and(|rule| rule.span.covers(block.span)) {
+            let message = "a data source cannot have a `composition`";
+            let diagnostic = Diagnostic::new(NAME, block.header, message)
+                .help("remove the block, or move it to a rule for a resource");
             out.push(diagnostic);
         }
     }
@@ -44,25 +60,27 @@ fn composes_data_source(rule: &Rule<'_>) -> bool {
     rule.composition.is_some() && kind.is_some_and(|kind| kind.value.value == "data")
 }
 
+/// Reports `external = "allow"` in the links to a rule without a concept.
 fn check_external_targets(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
     for (file, index) in root.files.iter().enumerate() {
-        for (to, external) in
-            index.external_links.iter().filter(|(to, _)| to.kind == SymbolKind::Rule)
-        {
+        for (to, external) in &index.external_links {
+            if to.kind != SymbolKind::Rule {
+                continue;
+            }
             let [(target_file, target)] = root.rules_of(to)[..] else { continue };
             if target.has_concept {
                 continue;
             }
 
+            let other_file =
+                if target_file == file { None } else { Some((context.texts)(target_file)) };
+            let location = Location { file: other_file, span: target.header };
+
             let name = &to.name.name;
-            let other_file = (target_file != file).then(|| (context.texts)(target_file));
-            let diagnostic = Diagnostic::new(
-                NAME,
-                *external,
-                format!("an external target needs a concept, but rule `{name}` has none"),
-            )
-            .related_at(Location { file: other_file, span: target.header }, "rule without `as`")
-            .help("add `as` to that rule, or remove `external`");
+            let message = format!("an external target needs a concept, but rule `{name}` has none");
+            let diagnostic = Diagnostic::new(NAME, *external, message)
+                .related_at(location, "rule without `as`")
+                .help("add `as` to that rule, or remove `external`");
             out.push(FileDiagnostic { file, diagnostic });
         }
     }

@@ -1,4 +1,12 @@
 //! `legacy-file-name`: a source with the extension `.rf` or `.hcl` instead of `.rf.hcl`.
+//!
+//! ```hcl
+//! # in `network.rf`, which should be `network.rf.hcl`
+//! concept "subnet" {}
+//! ```
+//!
+//! The pass reports `*.rf` files. The engine reports the blocks of Rootform in `*.hcl` files, with the function in
+//! `messages.rs`.
 
 pub(crate) mod messages;
 
@@ -21,11 +29,11 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     if source.file_type != FileType::LEGACY_ROOTFORM {
         return;
     }
+
     let text = source.document.text();
-    let start = text.len() - strip_bom(text).len();
-    let message = "Rootform ignores files with the extension `.rf`";
-    out.push(
-        Diagnostic::new(NAME, Span::at(start), message)
-            .help("run `rf migrate`, or change the extension to `.rf.hcl`"),
-    );
+    let after_bom = Span::at(text.len() - strip_bom(text).len());
+    let diagnostic =
+        Diagnostic::new(NAME, after_bom, "Rootform ignores files with the extension `.rf`")
+            .help("run `rf migrate`, or change the extension to `.rf.hcl`");
+    out.push(diagnostic);
 }

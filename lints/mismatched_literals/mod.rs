@@ -1,8 +1,12 @@
 //! `mismatched-literals`: an equality of two literals of different types.
+//!
+//! ```hcl
+//! where = "3" == 3
+//! ```
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
-use crate::rootform::expression::{Expr, Kind};
+use crate::rootform::expression::{Binary, Expr, Kind};
 use crate::rootform::passes::{ConditionKind, Source, SourcePass};
 
 declare_lint! {
@@ -14,26 +18,36 @@ declare_lint! {
 }
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
-    // The types in an assertion are checked when it is parsed.
-    let predicates = source.conditions().iter().filter(|c| c.kind == ConditionKind::Where);
-    for condition in predicates {
-        condition.comparisons(|expr, binary| {
-            let types = noun(&binary.left).zip(noun(&binary.right));
-            let Some((left, right)) = types.filter(|(left, right)| left != right) else { return };
-            if binary.operator.is_ordering() {
-                return;
-            }
-            let message = format!(
-                "`{}` compares {left} with {right}, which are never equal",
-                source.quote(expr)
-            );
-            let help = "compare an attribute of `source` with a literal of the same type";
-            out.push(Diagnostic::new(NAME, expr.span, message).help(help));
-        });
+    for condition in source.conditions() {
+        // The types in an `assert` are checked when it is parsed.
+        if condition.kind == ConditionKind::Where {
+            condition
+                .comparisons(|expr, binary| out.extend(check_comparison(source, expr, binary)));
+        }
     }
 }
 
-fn noun(expr: &Expr) -> Option<&'static str> {
+/// Checks a comparison `expr`, which has the operator and the operands in `binary`.
+fn check_comparison(source: &Source, expr: &Expr, binary: &Binary) -> Option<Diagnostic> {
+    // `ordering-non-number` checks `<` and the like.
+    if binary.operator.is_ordering() {
+        return None;
+    }
+
+    let left = type_of_literal(&binary.left)?;
+    let right = type_of_literal(&binary.right)?;
+    if left == right {
+        return None;
+    }
+
+    let message =
+        format!("`{}` compares {left} with {right}, which are never equal", source.quote(expr));
+    let help = "compare an attribute of `source` with a literal of the same type";
+    Some(Diagnostic::new(NAME, expr.span, message).help(help))
+}
+
+/// Returns the noun for the type of a literal, or `None` for any other expression.
+fn type_of_literal(expr: &Expr) -> Option<&'static str> {
     match expr.kind {
         Kind::String(_) => Some("a string"),
         Kind::Bool(_) => Some("a boolean"),

@@ -2,28 +2,36 @@
 //!
 //! Parts of an ARN can be unknown: [`ANY`] stands for any text, and [`FIELD`] for a text without `:`.
 
-use crate::terraform::policies::{ANY, FIELD, Service};
+use crate::terraform::policies::{ANY, FIELD, KeyRule, Kind, Service};
 
-const FORM: &str =
+const FORM_HELP: &str =
     "write `arn:PARTITION:SERVICE:REGION:ACCOUNT:RESOURCE`, of which some fields can be empty";
 
-/// Returns a help text if a resource is certainly invalid. With `needs_arn`, it must be an ARN or `*`;
-/// otherwise only texts that start with `arn:` are checked.
-pub(super) fn check_resource(text: &str, needs_arn: bool) -> Option<String> {
-    // IAM replaces policy variables such as `${aws:username}`.
-    let has_policy_variable = || text.contains("${");
-
-    if !text.starts_with("arn:") {
-        // An unknown field can be the word `arn`, but cannot hold the other fields.
-        let may_become_arn = text.contains(ANY) || (text.contains(FIELD) && text.contains(':'));
-        let may_be_valid = text == "*" || may_become_arn || has_policy_variable();
-        return if needs_arn && !may_be_valid { Some(FORM.to_owned()) } else { None };
+/// Returns a help text if a resource is certainly invalid in a policy of this `kind`.
+pub(super) fn check_resource(text: &str, kind: Option<Kind>) -> Option<String> {
+    if text.starts_with("arn:") {
+        return check_arn(text);
     }
 
+    // In other kinds of policies, a resource that does not start like an ARN is not checked.
+    let needs_arn = matches!(kind, Some(Kind::Identity | Kind::Resource(KeyRule::Required)));
+    if !needs_arn || text == "*" {
+        return None;
+    }
+
+    // An unknown field can be the word `arn`, but cannot hold the other fields.
+    let may_become_arn = text.contains(ANY) || (text.contains(FIELD) && text.contains(':'));
+    if may_become_arn || has_policy_variable(text) {
+        return None;
+    }
+    Some(FORM_HELP.to_owned())
+}
+
+/// Returns a help text if a text that starts with `arn:` is certainly invalid.
+fn check_arn(text: &str) -> Option<String> {
     if has_inner_arn(text) {
-        return Some(
-            "it contains another ARN: use that alone, or the name of the resource".to_owned(),
-        );
+        let help = "it contains another ARN: use that alone, or the name of the resource";
+        return Some(help.to_owned());
     }
 
     // A word directly after an unknown partition is the service without its `:`, as in `arn:${…}s3:::logs`.
@@ -32,13 +40,13 @@ pub(super) fn check_resource(text: &str, needs_arn: bool) -> Option<String> {
     let partition = fields[1];
     let after_partition = partition.strip_prefix(FIELD).unwrap_or_default();
     if after_partition.starts_with(|c: char| c.is_ascii_alphabetic()) && !partition.contains(ANY) {
-        return Some(FORM.to_owned());
+        return Some(FORM_HELP.to_owned());
     }
 
     let [_arn, _partition, service, _region, _account, resource] = fields[..] else {
         // A wildcard at the end, unknown text or a policy variable can stand for the other fields.
-        let may_have_more = text.ends_with('*') || text.contains(ANY) || has_policy_variable();
-        return if may_have_more { None } else { Some(FORM.to_owned()) };
+        let may_have_more = text.ends_with('*') || text.contains(ANY) || has_policy_variable(text);
+        return if may_have_more { None } else { Some(FORM_HELP.to_owned()) };
     };
 
     // Unknown text can contain `:`, which would shift the fields after it.
@@ -46,6 +54,11 @@ pub(super) fn check_resource(text: &str, needs_arn: bool) -> Option<String> {
         return None;
     }
     check_separator(service, resource)
+}
+
+/// Checks whether a text contains a variable such as `${aws:username}`, which IAM replaces.
+fn has_policy_variable(text: &str) -> bool {
+    text.contains("${")
 }
 
 /// Checks whether a field of an ARN, or the name after its resource type, is an ARN itself.

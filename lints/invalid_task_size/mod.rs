@@ -1,4 +1,12 @@
 //! `invalid-task-size`: a combination of CPU and memory that AWS Fargate does not offer.
+//!
+//! ```hcl
+//! resource "aws_ecs_task_definition" "api" {
+//!   requires_compatibilities = ["FARGATE"]
+//!   cpu                      = 1024
+//!   memory                   = 1024 # must be at least 2048 for this `cpu`
+//! }
+//! ```
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
@@ -13,26 +21,13 @@ declare_lint! {
     passes: [ModulePass(check)],
 }
 
-/// The memory in MiB that a task with a number of CPU units can have.
-enum Memory {
+/// The amounts of memory in MiB that a task with a certain number of CPU units can have.
+enum MemorySizes {
     OneOf([usize; 3]),
     Range { min: usize, max: usize, step: usize },
 }
 
-const GIB: usize = 1024;
-
-/// The sizes by their CPU units, in ascending order.
-const SIZES: [(usize, Memory); 7] = [
-    (256, Memory::OneOf([512, GIB, 2 * GIB])),
-    (512, Memory::Range { min: GIB, max: 4 * GIB, step: GIB }),
-    (1024, Memory::Range { min: 2 * GIB, max: 8 * GIB, step: GIB }),
-    (2048, Memory::Range { min: 4 * GIB, max: 16 * GIB, step: GIB }),
-    (4096, Memory::Range { min: 8 * GIB, max: 30 * GIB, step: GIB }),
-    (8192, Memory::Range { min: 16 * GIB, max: 60 * GIB, step: 4 * GIB }),
-    (16384, Memory::Range { min: 32 * GIB, max: 120 * GIB, step: 8 * GIB }),
-];
-
-impl Memory {
+impl MemorySizes {
     fn allows(&self, size: usize) -> bool {
         match *self {
             Self::OneOf(sizes) => sizes.contains(&size),
@@ -49,6 +44,20 @@ impl Memory {
         }
     }
 }
+
+/// One GiB, in MiB.
+const GIB: usize = 1024;
+
+/// The numbers of CPU units that Fargate offers, in ascending order, each with its amounts of memory.
+const SIZES: [(usize, MemorySizes); 7] = [
+    (256, MemorySizes::OneOf([512, GIB, 2 * GIB])),
+    (512, MemorySizes::Range { min: GIB, max: 4 * GIB, step: GIB }),
+    (1024, MemorySizes::Range { min: 2 * GIB, max: 8 * GIB, step: GIB }),
+    (2048, MemorySizes::Range { min: 4 * GIB, max: 16 * GIB, step: GIB }),
+    (4096, MemorySizes::Range { min: 8 * GIB, max: 30 * GIB, step: GIB }),
+    (8192, MemorySizes::Range { min: 16 * GIB, max: 60 * GIB, step: 4 * GIB }),
+    (16384, MemorySizes::Range { min: 32 * GIB, max: 120 * GIB, step: 8 * GIB }),
+];
 
 fn check(context: &ModuleContext<'_>) {
     for task in context.resources("aws_ecs_task_definition") {
@@ -68,15 +77,16 @@ fn check_instance(task: &Instance<'_>, context: &ModuleContext<'_>) {
 
     let Some(cpu) = value_of("cpu") else { return };
     let Some(units) = whole_number(&cpu) else { return };
-    // AWS adds larger sizes from time to time.
-    let Some((offered_units, offered_memory)) = SIZES.iter().find(|(offered, _)| *offered >= units)
-    else {
-        return;
-    };
+
+    let next_size = SIZES.iter().find(|(offered_units, _)| *offered_units >= units);
+    // A size above those in the table may be valid, since AWS adds larger sizes from time to time.
+    let Some((offered_units, offered_memory)) = next_size else { return };
+
     if *offered_units != units {
         let message = format!("Fargate has no tasks with {units} CPU units");
         let help = format!("the next larger size has {offered_units}");
-        return context.report_value(&cpu, Diagnostic::new(NAME, cpu.span, message).help(help));
+        context.report_value(&cpu, Diagnostic::new(NAME, cpu.span, message).help(help));
+        return;
     }
 
     if let Some(memory) = value_of("memory")

@@ -1,5 +1,11 @@
 //! `limit-exceeded`: a value that is too large. For Rootform, the engine reports it with the functions
 //! in `messages.rs`.
+//!
+//! ```hcl
+//! resource "aws_instance" "web" {
+//!   user_data = file("setup.sh") # has more than 16,384 bytes
+//! }
+//! ```
 
 pub(crate) mod messages;
 
@@ -29,12 +35,11 @@ fn check_sizes(context: &ModuleContext<'_>) {
             continue;
         }
 
-        let Limit { what, unit, max, is_fixed } = limit;
-        let message = format!(
-            "{what} must have at most {} {unit}, found {}",
-            grouped(max),
-            grouped(min_size)
-        );
+        let Limit { what: subject, unit, max, is_fixed } = limit;
+        let max = grouped(max);
+        let size = grouped(min_size);
+        let message = format!("{subject} must have at most {max} {unit}, found {size}");
+
         // Exceeding a limit that AWS raises on request is only a warning.
         let diagnostic = Diagnostic::new(NAME, name, message).at_most(Severity::error_if(is_fixed));
         context.report_in(instance, file, diagnostic);

@@ -1,7 +1,7 @@
 //! Misspelled sizes in the names of machine types.
 //!
 //! Clouds add families and sizes all the time. So a name is never compared with a list of types: it is only
-//! reported if a word in it is one typo away from a known one.
+//! reported if a word in it is one typo away from a known word.
 
 use crate::text::spelled;
 use crate::types::Type;
@@ -18,15 +18,15 @@ const GOOGLE_CLASSES: [&str; 13] = [
 /// Checks a name such as `m5.2xlarge` or `db.t3.micro`.
 pub(super) fn check_aws(value: &Type) -> Result<(), String> {
     let Some(name) = value.as_str() else { return Ok(()) };
-    let Some((_, size)) = name.rsplit_once('.') else {
-        let has_size = AWS_SIZES.iter().any(|size| name.ends_with(size));
-        return if has_size {
-            Err("expected a `.` between the family and the size".to_owned())
-        } else {
-            Ok(())
-        };
-    };
-    check_word(size.trim_start_matches(|digit: char| digit.is_ascii_digit()), &AWS_SIZES)
+
+    if let Some((_, size)) = name.rsplit_once('.') {
+        return check_word(size.trim_start_matches(|c: char| c.is_ascii_digit()), &AWS_SIZES);
+    }
+    // As in `t3-micro`.
+    if AWS_SIZES.iter().any(|size| name.ends_with(size)) {
+        return Err("expected a `.` between the family and the size".to_owned());
+    }
+    Ok(())
 }
 
 /// Checks a name such as `n2-standard-4`.
@@ -49,18 +49,22 @@ pub(super) fn check_azure(value: &Type) -> Result<(), String> {
     }
 }
 
-fn check_word(word: &str, known: &[&str]) -> Result<(), String> {
-    if known.contains(&word) {
+/// Rejects a `word` that is a misspelling of one of the `candidates`. Any other word may be new.
+fn check_word(word: &str, candidates: &[&str]) -> Result<(), String> {
+    if candidates.contains(&word) {
         return Ok(());
     }
 
-    let is_intended = |known: &&&str| {
-        known.eq_ignore_ascii_case(word)
-            || (word.len().abs_diff(known.len()) <= 1
-                && strsim::damerau_levenshtein(word, known) == 1)
-    };
-    match known.iter().find(is_intended) {
+    match candidates.iter().find(|candidate| is_typo_of(word, candidate)) {
         Some(intended) => Err(format!("expected `{intended}`, found `{}`", spelled(word))),
         None => Ok(()),
     }
+}
+
+/// Checks whether two different words only differ in their case, or by one edit.
+fn is_typo_of(word: &str, intended: &str) -> bool {
+    if word.eq_ignore_ascii_case(intended) {
+        return true;
+    }
+    word.len().abs_diff(intended.len()) <= 1 && strsim::damerau_levenshtein(word, intended) == 1
 }

@@ -7,24 +7,25 @@ use foldhash::HashMap;
 use std::sync::LazyLock;
 
 /// A small language in strings, and the arguments that have it.
-pub(super) struct Syntax {
+pub(super) struct ArgumentSyntax {
     /// The name of a value in messages.
     pub(super) noun: &'static str,
     /// Returns the reason if a string or a number is invalid, whatever its unknown parts are.
     pub(super) check: fn(&Type) -> Result<(), String>,
-    /// Each has a type, followed by the paths of its arguments. A data source starts with `data.`.
+    /// Rows with a resource type, followed by the paths of its arguments. The type of a data source starts with
+    /// `data.`, and a path that starts with `**.` is a name at any depth.
     arguments: &'static [&'static str],
 }
 
-static SYNTAXES: [Syntax; 10] = [
+static SYNTAXES: [ArgumentSyntax; 10] = [
     // https://docs.aws.amazon.com/eventbridge/latest/userguide/eb-scheduled-rule-pattern.html
-    Syntax {
+    ArgumentSyntax {
         noun: "schedule",
         check: schedules::check_rule_schedule,
         arguments: &["aws_cloudwatch_event_rule schedule_expression"],
     },
     // https://docs.aws.amazon.com/scheduler/latest/UserGuide/schedule-types.html
-    Syntax {
+    ArgumentSyntax {
         noun: "schedule",
         check: schedules::check_scheduler_schedule,
         arguments: &["aws_scheduler_schedule schedule_expression"],
@@ -32,7 +33,7 @@ static SYNTAXES: [Syntax; 10] = [
     // https://docs.aws.amazon.com/aws-backup/latest/devguide/plan-options-and-configuration.html
     // https://docs.aws.amazon.com/dlm/latest/APIReference/API_CreateRule.html
     // https://docs.aws.amazon.com/glue/latest/dg/monitor-data-warehouse-schedule.html
-    Syntax {
+    ArgumentSyntax {
         noun: "schedule",
         check: schedules::check_cron_only,
         arguments: &[
@@ -43,14 +44,14 @@ static SYNTAXES: [Syntax; 10] = [
         ],
     },
     // https://docs.aws.amazon.com/autoscaling/ec2/APIReference/API_PutScheduledUpdateGroupAction.html
-    Syntax {
+    ArgumentSyntax {
         noun: "schedule",
         check: schedules::check_crontab,
         arguments: &["aws_autoscaling_schedule recurrence"],
     },
     // The documentation of each argument in the provider, and
     // https://protobuf.dev/reference/protobuf/google.protobuf/#duration
-    Syntax {
+    ArgumentSyntax {
         noun: "duration",
         check: google::check_duration,
         arguments: &[
@@ -74,7 +75,7 @@ static SYNTAXES: [Syntax; 10] = [
         ],
     },
     // The validation in the provider, and https://cloud.google.com/iam/docs/principal-identifiers
-    Syntax {
+    ArgumentSyntax {
         noun: "member",
         check: google::check_member,
         arguments: &[
@@ -84,7 +85,7 @@ static SYNTAXES: [Syntax; 10] = [
         ],
     },
     // The provider compiles these, and `terraform validate` rejects an invalid one.
-    Syntax {
+    ArgumentSyntax {
         noun: "regular expression",
         check: check_pattern,
         arguments: &[
@@ -98,7 +99,7 @@ static SYNTAXES: [Syntax; 10] = [
         ],
     },
     // https://docs.aws.amazon.com/ec2/latest/instancetypes/instance-type-names.html
-    Syntax {
+    ArgumentSyntax {
         noun: "instance type",
         check: machine_types::check_aws,
         arguments: &[
@@ -113,7 +114,7 @@ static SYNTAXES: [Syntax; 10] = [
         ],
     },
     // https://cloud.google.com/compute/docs/machine-resource
-    Syntax {
+    ArgumentSyntax {
         noun: "machine type",
         check: machine_types::check_google,
         arguments: &[
@@ -124,7 +125,7 @@ static SYNTAXES: [Syntax; 10] = [
         ],
     },
     // https://learn.microsoft.com/azure/virtual-machines/vm-naming-conventions
-    Syntax {
+    ArgumentSyntax {
         noun: "size",
         check: machine_types::check_azure,
         arguments: &[
@@ -136,26 +137,31 @@ static SYNTAXES: [Syntax; 10] = [
     },
 ];
 
-/// The path of an argument, with its syntax.
-type Argument = (&'static str, &'static Syntax);
+/// An argument that has a syntax.
+pub(super) struct SyntaxUse {
+    /// The path through the nested blocks, such as `rule.schedule`.
+    pub(super) path: &'static str,
+    pub(super) syntax: &'static ArgumentSyntax,
+}
 
-/// By the kind and the type of a resource.
-static BY_TYPE: LazyLock<HashMap<(SymbolKind, &str), Vec<Argument>>> = LazyLock::new(|| {
-    let mut by_type: HashMap<_, Vec<Argument>> = HashMap::default();
+/// The arguments in [`SYNTAXES`], by the kind and the type of their resource.
+static BY_TYPE: LazyLock<HashMap<(SymbolKind, &str), Vec<SyntaxUse>>> = LazyLock::new(|| {
+    let mut by_type: HashMap<_, Vec<SyntaxUse>> = HashMap::default();
     for syntax in &SYNTAXES {
         for (type_name, paths) in syntax.arguments.iter().filter_map(|row| row.split_once(' ')) {
             let key = match type_name.strip_prefix("data.") {
                 Some(type_name) => (SymbolKind::Data, type_name),
                 None => (SymbolKind::Resource, type_name),
             };
-            by_type.entry(key).or_default().extend(paths.split(' ').map(|path| (path, syntax)));
+            let uses = paths.split(' ').map(|path| SyntaxUse { path, syntax });
+            by_type.entry(key).or_default().extend(uses);
         }
     }
     by_type
 });
 
 /// Returns the arguments of a resource or a data source that have a syntax.
-pub(super) fn arguments_of(resource: &Symbol) -> Vec<Argument> {
+pub(super) fn arguments_of(resource: &Symbol) -> &[SyntaxUse] {
     let type_name = resource.type_name().unwrap_or_default();
 
     // The IAM resources of Google Cloud are alike for all kinds of objects.
@@ -164,5 +170,5 @@ pub(super) fn arguments_of(resource: &Symbol) -> Vec<Argument> {
         Some(rest) if rest.ends_with("_iam_member") => "google_*_iam_member",
         _ => type_name,
     };
-    BY_TYPE.get(&(resource.kind, type_name)).cloned().unwrap_or_default()
+    BY_TYPE.get(&(resource.kind, type_name)).map_or(&[], Vec::as_slice)
 }

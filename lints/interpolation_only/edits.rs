@@ -7,7 +7,7 @@ use crate::syntax::token::{Token, TokenKind};
 
 /// Position of a value, which determines how it can span lines.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Place {
+pub(super) enum ValuePosition {
     /// At the end of a line.
     EndOfLine,
     /// In a list or in parentheses, where line breaks are allowed.
@@ -28,27 +28,20 @@ pub(super) fn innermost(mut tokens: &[Token]) -> &[Token] {
 
 /// Returns the edits that remove the wrappers and keep their comments in place, as the formatter
 /// does. Returns `None` for an expression that ends with a heredoc, and for line comments in a
-/// [`Place::Computed`].
-pub(super) fn unwrapping(text: &str, wrapper: &[Token], place: Place) -> Option<Vec<Edit>> {
+/// [`ValuePosition::Computed`].
+pub(super) fn remove_wrappers(
+    text: &str,
+    wrapper: &[Token],
+    position: ValuePosition,
+) -> Option<Vec<Edit>> {
     let expression = innermost(wrapper);
     if expression.last()?.kind == TokenKind::CloseHeredoc {
         return None;
     }
 
-    // The expression and the comments around it stay.
     let expression_span = span_of(expression);
-    let mut kept = vec![expression_span];
-    let mut line_comments = Vec::new();
-    for token in wrapper {
-        if token.kind.is_comment() && !expression_span.covers(token.span) {
-            kept.push(token.span);
-            if token.kind == TokenKind::LineComment {
-                line_comments.push(token.span);
-            }
-        }
-    }
-    kept.sort();
-    if place == Place::Computed && !line_comments.is_empty() {
+    let KeptParts { spans: mut kept, line_comments } = KeptParts::of(wrapper, expression_span);
+    if position == ValuePosition::Computed && !line_comments.is_empty() {
         return None;
     }
 
@@ -57,7 +50,7 @@ pub(super) fn unwrapping(text: &str, wrapper: &[Token], place: Place) -> Option<
     let is_multiline = breaks_line(expression);
     let last = kept.last_mut()?;
     let has_trailing_comment =
-        !is_multiline && place == Place::EndOfLine && line_comments == [*last];
+        !is_multiline && position == ValuePosition::EndOfLine && line_comments == [*last];
     if has_trailing_comment {
         let length = text.get(last.range())?.trim_end_matches(['\r', '\n']).len();
         last.end = last.start + length as u32;
@@ -65,29 +58,58 @@ pub(super) fn unwrapping(text: &str, wrapper: &[Token], place: Place) -> Option<
 
     // Outside of brackets, a line break would end the value.
     let has_line_break = is_multiline || !line_comments.is_empty();
-    let needs_parentheses = has_line_break && !has_trailing_comment && place != Place::Listed;
-    let opening = match needs_parentheses {
-        true if kept[0] == expression_span => "(",
-        true => "( ",
-        false => "",
-    };
+    let needs_parentheses =
+        has_line_break && !has_trailing_comment && position != ValuePosition::Listed;
 
     // Replace the text before, between and after the parts that stay.
     let whole = span_of(wrapper);
-    let mut edits = vec![Edit::replace(Span { start: whole.start, end: kept[0].start }, opening)];
-    for pair in kept.windows(2) {
-        let gap = Span { start: pair[0].end, end: pair[1].start };
-        edits.push(Edit::replace(gap, indent_after_comment(text, gap).unwrap_or(" ")));
-    }
+    let before = Span { start: whole.start, end: kept[0].start };
+    let after = Span { start: kept.last()?.end, end: whole.end };
 
-    let rest = Span { start: kept.last()?.end, end: whole.end };
-    let closing = if needs_parentheses {
-        format!("{})", indent_after_comment(text, rest).unwrap_or(""))
+    let (opening, closing) = if needs_parentheses {
+        let opening = if kept[0] == expression_span { "(" } else { "( " };
+        (opening, format!("{})", indent_after_comment(text, after).unwrap_or("")))
     } else {
-        String::new()
+        ("", String::new())
     };
-    edits.push(Edit::replace(rest, closing));
+
+    let mut edits = vec![Edit::replace(before, opening)];
+    edits.extend(kept.windows(2).map(|pair| replace_gap(text, pair[0], pair[1])));
+    edits.push(Edit::replace(after, closing));
     Some(edits)
+}
+
+/// The parts of a wrapper that stay: its expression, and the comments around the expression.
+struct KeptParts {
+    /// All parts, in the order of the source.
+    spans: Vec<Span>,
+    line_comments: Vec<Span>,
+}
+
+impl KeptParts {
+    fn of(wrapper: &[Token], expression: Span) -> Self {
+        let mut spans = vec![expression];
+        let mut line_comments = Vec::new();
+
+        for token in wrapper {
+            if !token.kind.is_comment() || expression.covers(token.span) {
+                continue;
+            }
+            spans.push(token.span);
+            if token.kind == TokenKind::LineComment {
+                line_comments.push(token.span);
+            }
+        }
+
+        spans.sort();
+        Self { spans, line_comments }
+    }
+}
+
+/// Returns the edit that leaves only whitespace between two parts that stay.
+fn replace_gap(text: &str, previous: Span, next: Span) -> Edit {
+    let gap = Span { start: previous.end, end: next.start };
+    Edit::replace(gap, indent_after_comment(text, gap).unwrap_or(" "))
 }
 
 /// Returns the indentation of the last line in `gap`, if `gap` follows a line comment.

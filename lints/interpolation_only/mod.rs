@@ -1,6 +1,12 @@
 //! `interpolation-only`: a quoted template that only consists of one interpolation.
 //!
 //! Such a template is called a wrapper: `"${var.name}"` wraps the expression `var.name`.
+//!
+//! ```hcl
+//! name = "${var.name}"        # a whole value
+//! tags = { "${var.key}" = 1 } # an object key
+//! size = "${var.size}" + 1    # an operand
+//! ```
 
 pub(crate) mod messages;
 
@@ -13,11 +19,10 @@ use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::languages::{Language, Semantics};
 use crate::lint::declare_lint;
 use crate::rootform::passes::SourcePass;
-use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::literal::{group, is_trivia, span_of, wrapped};
 use crate::syntax::token::{Token, TokenKind as T};
-use edits::{Place, innermost, unwrapping};
+use edits::{ValuePosition, innermost, remove_wrappers};
 
 declare_lint! {
     name: "interpolation-only",
@@ -41,21 +46,20 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
 
     let Document::Native { text, tokens, .. } = document else { return };
 
-    let mut next = 0;
+    // The wrappers before this token are nested in a wrapper that has been reported.
+    let mut first_unchecked = 0;
+
     for interpolation in document.words(T::OpenInterpolation) {
-        let Some(quote) = interpolation.checked_sub(1).filter(|quote| *quote >= next) else {
+        if interpolation <= first_unchecked {
             continue;
-        };
-        let (before, rest) = tokens.split_at(quote);
+        }
+
+        let (before, rest) = tokens.split_at(interpolation - 1);
         let Some(wrapper) = leading_wrapper(rest) else { continue };
         let after = &rest[wrapper.len()..];
 
         if !is_whole_value(text, before, wrapper, after) {
-            if language.semantics == Semantics::Terraform {
-                out.push(in_key_or_operand(wrapper, after));
-            } else if language.name == "terragrunt" {
-                out.extend(Some(in_key_or_operand(wrapper, after)).filter(|key| key.fix.is_some()));
-            }
+            out.extend(check_key_or_operand(wrapper, after, language.semantics));
             continue;
         }
 
@@ -64,12 +68,13 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
         if (language.is_placeholder)(&text[span_of(expression).range()]) {
             continue;
         }
+
         let safety = fix_safety(expression, after, language);
-        out.push(around_whole_value(text, wrapper, Place::Other, safety));
+        out.push(around_whole_value(text, wrapper, ValuePosition::Other, safety));
 
         // The expression may contain other templates, but nested wrappers are part of this diagnostic.
         if let Some(first) = expression.first() {
-            next = tokens.partition_point(|token| token.span.start < first.span.start);
+            first_unchecked = tokens.partition_point(|token| token.span.start < first.span.start);
         }
     }
 }
@@ -156,28 +161,51 @@ fn is_whole_value(text: &str, before: &[Token], wrapper: &[Token], after: &[Toke
     previous.kind == T::Equal && next_on_line.is_some_and(|token| token.kind.ends_line())
 }
 
-/// Reports a wrapper whose expression may need parentheses in its place.
-fn in_key_or_operand(wrapper: &[Token], after: &[Token]) -> Diagnostic {
-    let span = span_of(wrapper);
-    if after.iter().find(|token| !is_trivia(token.kind)).is_some_and(|next| next.kind == T::Equal)
-        && let [_, opening, .., closing, _] = wrapper
-    {
-        let edits = [
-            Edit::replace(Span { end: opening.span.end, ..span }, "("),
-            Edit::replace(Span { start: closing.span.start, ..span }, ")"),
-        ];
-        return Diagnostic::new(NAME, span, "unnecessary interpolation in an object key")
-            .quoting_no_secret()
-            .fix(Fix::safe("write the expression in parentheses instead", edits));
+/// Checks a wrapper that is not a whole value, so that its expression may need parentheses.
+fn check_key_or_operand(
+    wrapper: &[Token],
+    after: &[Token],
+    semantics: Semantics,
+) -> Option<Diagnostic> {
+    let next = after.iter().find(|token| !is_trivia(token.kind));
+    let is_object_key = next.is_some_and(|token| token.kind == T::Equal);
+
+    match semantics {
+        Semantics::Terraform | Semantics::Terragrunt if is_object_key => in_object_key(wrapper),
+        Semantics::Terraform => {
+            let diagnostic = Diagnostic::new(NAME, span_of(wrapper), MESSAGE)
+                .quoting_no_secret()
+                .help("remove the quotes and `${…}`; a key or an operation needs parentheses");
+            Some(diagnostic)
+        }
+        _ => None,
     }
-    Diagnostic::new(NAME, span, MESSAGE)
-        .quoting_no_secret()
-        .help("remove the quotes and `${…}`; a key or an operation needs parentheses")
 }
 
-fn around_whole_value(text: &str, wrapper: &[Token], place: Place, safety: Safety) -> Diagnostic {
+/// Reports the key in `{ "${var.key}" = 1 }`, which the fix turns into `{ (var.key) = 1 }`.
+fn in_object_key(wrapper: &[Token]) -> Option<Diagnostic> {
+    let [open_quote, opening, .., closing, close_quote] = wrapper else { return None };
+    let edits = [
+        Edit::replace(open_quote.span.to(opening.span), "("),
+        Edit::replace(closing.span.to(close_quote.span), ")"),
+    ];
+
+    let message = "unnecessary interpolation in an object key";
+    let diagnostic = Diagnostic::new(NAME, span_of(wrapper), message)
+        .quoting_no_secret()
+        .fix(Fix::safe("write the expression in parentheses instead", edits));
+    Some(diagnostic)
+}
+
+/// Reports a wrapper that is a whole value, as in `name = "${var.name}"`.
+fn around_whole_value(
+    text: &str,
+    wrapper: &[Token],
+    position: ValuePosition,
+    safety: Safety,
+) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span_of(wrapper), MESSAGE).quoting_no_secret();
-    let Some(edits) = unwrapping(text, wrapper, place) else {
+    let Some(edits) = remove_wrappers(text, wrapper, position) else {
         return diagnostic
             .help("write the expression without quotes, in parentheses if it has several lines");
     };

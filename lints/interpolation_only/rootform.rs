@@ -2,8 +2,13 @@
 //!
 //! A wrapper around a whole attribute value or list item has no meaning there. Templates elsewhere in an
 //! expression are reported as errors.
+//!
+//! ```hcl
+//! as = "${concept.subnet}"
+//! by = ["${target.id}", target.name]
+//! ```
 
-use super::edits::{Place, innermost};
+use super::edits::{ValuePosition, innermost};
 use super::{around_whole_value, is_string};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
@@ -15,6 +20,7 @@ use crate::syntax::token::{Token, TokenKind};
 
 pub(super) fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     let Document::Native { text, tokens, .. } = source.document else { return };
+    // This search only saves time.
     if !source.document.may_hold("${") {
         return;
     }
@@ -22,12 +28,13 @@ pub(super) fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     for body in source.bodies() {
         for (attribute, expected) in body.attributes() {
             let ValueRef::Native(value) = attribute.value else { continue };
+
             let next = tokens.partition_point(|token| token.span.start < attribute.span.end);
-            let place = match tokens.get(next) {
-                Some(token) if token.kind == TokenKind::Newline => Place::EndOfLine,
-                _ => Place::Other,
+            let position = match tokens.get(next) {
+                Some(token) if token.kind == TokenKind::Newline => ValuePosition::EndOfLine,
+                _ => ValuePosition::Other,
             };
-            check_value(text, expected, value, place, out);
+            check_value(text, expected, value, position, out);
         }
     }
 }
@@ -37,18 +44,18 @@ fn check_value(
     text: &str,
     expected: &Value,
     value: &[Token],
-    place: Place,
+    position: ValuePosition,
     out: &mut Vec<Diagnostic>,
 ) {
     if let Value::List(expected_item) | Value::OneOrList(expected_item) = expected
         && let Some(items) = elements(text, value)
     {
-        out.extend(check_wrapper(text, expected, value, place));
+        out.extend(check_wrapper(text, expected, value, position));
         for item in items {
-            check_value(text, expected_item, &value[item], Place::Listed, out);
+            check_value(text, expected_item, &value[item], ValuePosition::Listed, out);
         }
     } else if !matches!(expected, Value::Any | Value::List(_)) {
-        out.extend(check_wrapper(text, expected, value, place));
+        out.extend(check_wrapper(text, expected, value, position));
     }
 }
 
@@ -57,7 +64,7 @@ fn check_wrapper(
     text: &str,
     expected: &Value,
     value: &[Token],
-    place: Place,
+    position: ValuePosition,
 ) -> Option<Diagnostic> {
     let layers = layers(value);
     let depth = layers.iter().position(|layer| layer.is_wrapper)?;
@@ -66,12 +73,12 @@ fn check_wrapper(
 
     // The formatter replaces a constant with its value, so it cannot keep a comment in parentheses there.
     let is_constant = matches!(expected, Value::Static | Value::Enum(_));
-    let place = if is_constant && !is_string(innermost(wrapper)) {
-        Place::Computed
+    let position = if is_constant && !is_string(innermost(wrapper)) {
+        ValuePosition::Computed
     } else if is_in_parentheses {
-        Place::Listed
+        ValuePosition::Listed
     } else {
-        place
+        position
     };
-    Some(around_whole_value(text, wrapper, place, Safety::Safe))
+    Some(around_whole_value(text, wrapper, position, Safety::Safe))
 }

@@ -1,0 +1,114 @@
+//! Finds indexes such as `.0` among tokens, and rewrites them as `[0]`.
+
+use super::NAME;
+use super::splats::{follows_splat, rewrite_as_full_splat};
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::{Edit, Fix};
+use crate::span::Span;
+use crate::syntax::literal::is_trivia;
+use crate::syntax::token::{Token, TokenKind as T};
+use std::ops::Range;
+
+/// Checks the `tokens` of `text`. `span_in_file` converts a span in `text`, which can be a decoded JSON string.
+pub(super) fn check(
+    text: &str,
+    tokens: &[Token],
+    span_in_file: &impl Fn(Span) -> Span,
+    out: &mut Vec<Diagnostic>,
+) {
+    let mut position = 0;
+    while let Some(distance) = tokens[position..].iter().position(|token| token.kind == T::Dot) {
+        let dot = position + distance;
+        match LegacyIndexes::starting_at(dot, text, tokens) {
+            Some(indexes) => {
+                position = indexes.range.end;
+                out.push(indexes.into_diagnostic(text, tokens, span_in_file));
+            }
+            None => position = dot + 1,
+        }
+    }
+}
+
+/// Adjacent indexes in the old syntax, which get one diagnostic.
+struct LegacyIndexes {
+    /// The positions of their tokens.
+    range: Range<usize>,
+    /// The indexes without spaces and comments, such as `.0`.
+    with_dots: String,
+    /// The replacement, such as `[0]`.
+    in_brackets: String,
+}
+
+impl LegacyIndexes {
+    /// Reads the indexes that start with the token at `start`, if there are any.
+    fn starting_at(start: usize, text: &str, tokens: &[Token]) -> Option<Self> {
+        let mut with_dots = String::new();
+        let mut in_brackets = String::new();
+        let mut end = start;
+
+        while let Some(number) = number_after_dot(tokens, end) {
+            // `.0.1` is lexed as a dot and the number `0.1`, which is a different error.
+            let digits = tokens[number].text(text);
+            if !digits.bytes().all(|byte| byte.is_ascii_digit()) {
+                break;
+            }
+
+            with_dots.extend([".", digits]);
+            in_brackets.extend(["[", digits, "]"]);
+            end = number + 1;
+        }
+
+        if end == start {
+            return None;
+        }
+        Some(Self { range: start..end, with_dots, in_brackets })
+    }
+
+    fn into_diagnostic(
+        self,
+        text: &str,
+        tokens: &[Token],
+        span_in_file: &impl Fn(Span) -> Span,
+    ) -> Diagnostic {
+        let Self { range, with_dots, in_brackets } = self;
+        let dot = range.start;
+        let mut span = tokens[dot].span.to(tokens[range.end - 1].span);
+
+        let message = format!("legacy index syntax `{with_dots}`");
+        let diagnostic = Diagnostic::new(NAME, span_in_file(span), message);
+
+        // `a.*.b.0` has to become `a[*].b[0]`.
+        if follows_splat(tokens, dot) {
+            let help = "write the index in brackets and replace `.*` with `[*]`";
+            let Some(mut edit) = rewrite_as_full_splat(text, tokens, dot) else {
+                return diagnostic.help(help);
+            };
+            edit.span = span_in_file(edit.span);
+            return diagnostic.fix(Fix::safe(help, [edit]));
+        }
+
+        // The fix would remove the comment in `a./* first */0`.
+        if tokens[range].iter().any(|token| token.kind.is_comment()) {
+            return diagnostic.help("write the index in brackets and move the comment");
+        }
+
+        // `a .0` becomes `a[0]`, without the space.
+        if let Some(previous) = tokens[..dot].last()
+            && !is_trivia(previous.kind)
+        {
+            span.start = previous.span.end;
+        }
+        let title = format!("replace it with `{in_brackets}`");
+        diagnostic.fix(Fix::safe(title, [Edit::replace(span_in_file(span), in_brackets)]))
+    }
+}
+
+/// Returns the position of the number that follows the token at `dot`, if that token is a dot.
+fn number_after_dot(tokens: &[Token], dot: usize) -> Option<usize> {
+    if tokens.get(dot)?.kind != T::Dot {
+        return None;
+    }
+
+    let next = (dot + 1..tokens.len()).find(|&position| !is_trivia(tokens[position].kind))?;
+    (tokens[next].kind == T::Number).then_some(next)
+}

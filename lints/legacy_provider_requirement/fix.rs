@@ -1,0 +1,111 @@
+//! The fix that writes out the default source of a required provider, such as `hashicorp/random`.
+
+use crate::diagnostic::edit::{Edit, Fix, Safety};
+use crate::diagnostic::full::UnitDiagnostic;
+use crate::diagnostic::refusal::{OrRefusal, VersionRefusal, refuse_if};
+use crate::id::FileId;
+use crate::lints::unpinned_provider::other_source_in_caller;
+use crate::providers::{address, is_built_in, main_address};
+use crate::source::text::{indent_at, line_break};
+use crate::span::Span;
+use crate::syntax::document::{Node, ValueRef};
+use crate::syntax::literal::trimmed;
+use crate::syntax::token::{Token, TokenKind};
+use crate::terraform::model::ModuleFile;
+use crate::terraform::pass::ModuleContext;
+use crate::terraform::providers::Locks;
+use crate::version::Release;
+use foldhash::HashMap;
+
+/// The first release in which providers have sources.
+const FIRST_WITH_SOURCES: Release = Release::new(0, 13);
+
+/// Gives each diagnostic a fix, or the reason why it has none.
+pub(super) fn add_sources(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic]) {
+    // A module that still allows 0.12 may be run with a release that rejects the new form.
+    let allows_older = context.module.requirements.required_version().oldest().is_some()
+        && !context.toolchain().is_at_least(FIRST_WITH_SOURCES);
+    let safety = if allows_older { Safety::Unsafe } else { Safety::Safe };
+
+    let entries = required_providers(context);
+    context.fix_each(diagnostics, &|file, span| {
+        let is_too_old = context.toolchain().is_before(FIRST_WITH_SOURCES);
+        refuse_if(is_too_old, VersionRefusal::TooOldForSources)?;
+
+        let entry = entries.get(&(file, span)).ok_or(VersionRefusal::NotInRequiredProviders)?;
+        Ok((file, add_default_source(*entry, safety, context)?))
+    });
+}
+
+/// Returns the entries of all `required_providers` blocks, by the file and the span of their names.
+fn required_providers<'a>(context: &ModuleContext<'a>) -> HashMap<(FileId, Span), Node<'a>> {
+    let settings = context.sources().blocks("terraform", ModuleFile::is_primary);
+    settings
+        .iter()
+        .flat_map(|block| block.items().blocks("required_providers", 0))
+        .flat_map(|block| block.items().iter())
+        .map(|entry| ((entry.file, entry.name_span()), entry))
+        .collect()
+}
+
+/// Returns the fix for one entry, if the default source is certainly the right source.
+fn add_default_source(
+    entry: Node<'_>,
+    safety: Safety,
+    context: &ModuleContext<'_>,
+) -> OrRefusal<Fix> {
+    let name = entry.name();
+    refuse_if(!has_default_source(&name, context), VersionRefusal::UnknownNamespace)?;
+
+    let source_in_caller = other_source_in_caller(context, &name);
+    refuse_if(source_in_caller.is_some(), VersionRefusal::OtherSourceInCaller)?;
+
+    let source = format!("source = \"hashicorp/{name}\"");
+    let edits = insert_attribute(entry, &source).ok_or(VersionRefusal::EntryNotLiteral)?;
+    Ok(Fix { message: format!("add `{source}`"), safety, edits })
+}
+
+/// Checks whether the default source of a provider certainly exists: `rf` knows it, or the lock file has it.
+fn has_default_source(name: &str, context: &ModuleContext<'_>) -> bool {
+    let address = address(name);
+    let locks = context.files().get::<Locks>(&context.module.directory);
+
+    let is_known = is_built_in(&address) && main_address(&address) == address;
+    is_known || locks.providers.iter().any(|lock| lock.address == address)
+}
+
+/// Returns the edits that add an `attribute` to an entry, which is a version or an object.
+fn insert_attribute(entry: Node<'_>, attribute: &str) -> Option<Vec<Edit>> {
+    let ValueRef::Native(tokens) = entry.value()? else { return None };
+    let [first, second, ..] = trimmed(tokens) else { return None };
+
+    let text = entry.document().text();
+    let newline = line_break(text);
+    let indent = indent_at(text, entry.name_span().start);
+    let inner_indent = format!("{indent}{}", if indent.ends_with('\t') { "\t" } else { "  " });
+    let insert_after = |token: &Token, code| vec![Edit::insert(token.span.end as usize, code)];
+
+    let edits = match (first.kind, second.kind) {
+        // random = "~> 3.6"
+        (TokenKind::OpenQuote, _) => {
+            let opening =
+                format!("{{{newline}{inner_indent}{attribute}{newline}{inner_indent}version = ");
+            let closing = format!("{newline}{indent}}}");
+            Edit::around(entry.value_span(), opening, closing).into()
+        }
+        // random = {}
+        (TokenKind::OpenBrace, TokenKind::CloseBrace) => {
+            insert_after(first, format!(" {attribute} "))
+        }
+        // random = {
+        //   version = "~> 3.6"
+        // }
+        (TokenKind::OpenBrace, next) if next.ends_line() => {
+            insert_after(second, format!("{inner_indent}{attribute}{newline}"))
+        }
+        // random = { version = "~> 3.6" }
+        (TokenKind::OpenBrace, _) => insert_after(first, format!(" {attribute},")),
+        _ => return None,
+    };
+    Some(edits)
+}

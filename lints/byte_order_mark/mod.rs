@@ -1,4 +1,8 @@
 //! `byte-order-mark`: a U+FEFF character at the start of a file.
+//!
+//! ```text
+//! <U+FEFF>name = "web"
+//! ```
 
 use crate::analysis::TextPass;
 use crate::diagnostic::Diagnostic;
@@ -23,13 +27,12 @@ pub fn check(text: &str, _protected: &[Span], out: &mut Vec<Diagnostic>) {
     if !text.starts_with(MARK) {
         return;
     }
+
     let span = Span::new(0, MARK.len_utf8());
-    let message = "the file starts with a byte-order mark (U+FEFF)";
-    out.push(
-        Diagnostic::new(NAME, span, message)
-            .label("invisible character")
-            .fix(Fix::safe("remove it", [Edit::delete(span)])),
-    );
+    let diagnostic = Diagnostic::new(NAME, span, "the file starts with a byte-order mark (U+FEFF)")
+        .label("invisible character")
+        .fix(Fix::safe("remove it", [Edit::delete(span)]));
+    out.push(diagnostic);
 }
 
 #[cfg(test)]

@@ -1,5 +1,12 @@
 //! `dropped-attribute`: an attribute of an object literal that Terraform silently drops, because the type of
 //! the variable that receives the object lacks it.
+//!
+//! ```hcl
+//! variable "queue" {
+//!   type    = object({ size = number })
+//!   default = { size = 10, encrypted = true } # `encrypted` is dropped
+//! }
+//! ```
 
 pub(crate) mod messages;
 
@@ -34,15 +41,18 @@ fn check_default(context: &ModuleContext<'_>, variable: &Declaration) {
     }
 
     let name = variable.symbol.name();
-    if let Some(constraint) = context.interface().variable_type(name)
-        && has_objects(constraint)
-        && let Some(default) =
-            context.sources().items(variable).into_iter().find(|item| item.is("default"))
-    {
+    let Some(constraint) = context.interface().variable_type(name) else { return };
+    if !has_objects(constraint) {
+        return;
+    }
+
+    let items = context.sources().items(variable);
+    if let Some(default) = items.into_iter().find(|item| item.is("default")) {
         check_value(context, name, default, constraint);
     }
 }
 
+/// Checks the arguments of each `module` block against the variables of its child module.
 fn check_module_calls(context: &ModuleContext<'_>) {
     let use_counts = LazyCell::new(|| count_uses(context));
 
@@ -71,12 +81,28 @@ fn check_module_calls(context: &ModuleContext<'_>) {
     }
 }
 
+/// Reports the attributes in the value of `attribute` that the type `constraint` of a `variable` lacks.
+fn check_value(
+    context: &ModuleContext<'_>,
+    variable: &str,
+    attribute: Node<'_>,
+    constraint: &Type,
+) {
+    for diagnostic in dropped_attributes(variable, attribute, constraint) {
+        context.report(attribute.file, diagnostic);
+    }
+}
+
 /// Returns the local value in an argument of the form `name = local.value`.
 fn referenced_local<'a>(
     context: &ModuleContext<'a>,
     argument: Node<'_>,
 ) -> Option<&'a Declaration> {
-    let tree = argument.tree().filter(|_| !argument.is_json())?;
+    if argument.is_json() {
+        return None;
+    }
+
+    let tree = argument.tree()?;
     let ["local", name] = plain_reference(tree.expression())?[..] else { return None };
     context.module.named(SymbolKind::Local, &[name])
 }
@@ -96,16 +122,5 @@ fn has_objects(constraint: &Type) -> bool {
         Shape::Object(_) => true,
         Shape::Collection(_, elements) => has_objects(&elements.of),
         _ => false,
-    }
-}
-
-fn check_value(
-    context: &ModuleContext<'_>,
-    variable: &str,
-    attribute: Node<'_>,
-    constraint: &Type,
-) {
-    for diagnostic in dropped_attributes(variable, attribute, constraint) {
-        context.report(attribute.file, diagnostic);
     }
 }

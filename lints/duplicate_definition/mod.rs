@@ -1,5 +1,10 @@
 //! `duplicate-definition`: a definition with the same name as another one. In languages other than
 //! Terraform, the engine reports it with the functions in `messages.rs`.
+//!
+//! ```hcl
+//! variable "region" {}
+//! variable "region" {} # in the same file, or in another file of the module
+//! ```
 
 pub(crate) mod messages;
 
@@ -21,12 +26,12 @@ declare_lint! {
 fn check(context: &ModuleContext<'_>) {
     for duplicate in context.module.duplicates() {
         let first = &context.module.declarations[duplicate.first];
-        let place = context.location(first.file, first.header, duplicate.file);
+        let first_location = context.location(first.file, first.header, duplicate.file);
 
         let symbol = &duplicate.symbol;
         let message = format!("{} `{}` is already defined", symbol.kind.noun(), symbol.full_name());
         let diagnostic = Diagnostic::new(NAME, duplicate.header, message)
-            .related_at(place, "first defined here")
+            .related_at(first_location, "first defined here")
             .help("rename or remove one of them");
         context.report(duplicate.file, diagnostic);
     }

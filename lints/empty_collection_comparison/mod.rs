@@ -1,4 +1,8 @@
 //! `empty-collection-comparison`: a comparison with `[]` or `{}` that is never true.
+//!
+//! ```hcl
+//! has_zones = var.zones != [] # always true if `zones` is a `list(string)`
+//! ```
 
 use crate::analysis::{UnitContext, UnitPass};
 use crate::diagnostic::Diagnostic;
@@ -10,7 +14,7 @@ use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
 use crate::types::Collection;
-use hcl_edit::expr::{BinaryOperator, Expression};
+use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression};
 
 declare_lint! {
     name: "empty-collection-comparison",
@@ -22,6 +26,7 @@ declare_lint! {
     passes: [UnitPass(check)],
 }
 
+/// The operators that a value must use to have such a comparison.
 pub(crate) const OPERATORS: &[&str] = &["==", "!="];
 
 fn check(context: &UnitContext<'_>) {
@@ -34,11 +39,12 @@ fn check(context: &UnitContext<'_>) {
     });
 }
 
+/// Returns a diagnostic if the types of its sides decide the result of a comparison.
 fn check_comparison(
     context: &UnitContext<'_>,
     file: FileId,
     tree: &ValueTree<'_>,
-    comparison: &Comparison<'_>,
+    comparison: &EmptyLiteralComparison<'_>,
 ) -> Option<Diagnostic> {
     let operand = tree.span_of(comparison.operand);
     let literal = tree.span_of(comparison.literal);
@@ -72,7 +78,7 @@ fn check_comparison(
 }
 
 /// Reports a comparison of `operand` with `literal`. `noun` describes the operand, such as "a list", and
-/// `empty` is `[]` or `{}`.
+/// `empty` is `[]` or `{}`. The fix turns `x == []` into `length(x) == 0`.
 pub(crate) fn never_equal(
     operand: Span,
     noun: &str,
@@ -87,33 +93,42 @@ pub(crate) fn never_equal(
     }
 
     let [open, close] = Edit::around(operand, "length(", ")");
-    diagnostic
-        .fix(Fix::risky("compare the length with 0", [open, close, Edit::replace(literal, "0")]))
+    let edits = [open, close, Edit::replace(literal, "0")];
+    diagnostic.fix(Fix::risky("compare the length with 0", edits))
 }
 
 /// A comparison of an `operand` with the `literal` `[]` or `{}`.
-pub(crate) struct Comparison<'e> {
+pub(crate) struct EmptyLiteralComparison<'e> {
     pub(crate) operand: &'e Expression,
     pub(crate) literal: &'e Expression,
 }
 
-/// Calls `found` for each comparison with `[]` or `{}` in an expression.
-pub(crate) fn find_comparisons(expression: &Expression, mut found: impl FnMut(Comparison<'_>)) {
-    let is_empty = |side: &Expression| match unwrapped(side) {
+/// Calls `visit` for each comparison with `[]` or `{}` in an expression.
+pub(crate) fn find_comparisons(
+    expression: &Expression,
+    mut visit: impl FnMut(EmptyLiteralComparison<'_>),
+) {
+    visit_parts(expression, &mut |part, _| {
+        let Some(BinaryOp { lhs_expr: left, operator, rhs_expr: right, .. }) = part.as_binary_op()
+        else {
+            return;
+        };
+        if !matches!(operator.value(), BinaryOperator::Eq | BinaryOperator::NotEq) {
+            return;
+        }
+
+        if is_empty_literal(right) {
+            visit(EmptyLiteralComparison { operand: left, literal: right });
+        } else if is_empty_literal(left) {
+            visit(EmptyLiteralComparison { operand: right, literal: left });
+        }
+    });
+}
+
+fn is_empty_literal(expression: &Expression) -> bool {
+    match unwrapped(expression) {
         Expression::Array(array) => array.is_empty(),
         Expression::Object(object) => object.is_empty(),
         _ => false,
-    };
-
-    visit_parts(expression, &mut |part, _| {
-        if let Some(node) = part.as_binary_op()
-            && matches!(node.operator.value(), BinaryOperator::Eq | BinaryOperator::NotEq)
-        {
-            if is_empty(&node.rhs_expr) {
-                found(Comparison { operand: &node.lhs_expr, literal: &node.rhs_expr });
-            } else if is_empty(&node.lhs_expr) {
-                found(Comparison { operand: &node.rhs_expr, literal: &node.lhs_expr });
-            }
-        }
-    });
+    }
 }

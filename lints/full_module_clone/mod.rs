@@ -1,9 +1,16 @@
 //! `full-module-clone`: pinned Git module that is cloned with its history.
+//!
+//! ```hcl
+//! module "network" {
+//!   source = "git::https://example.com/network.git?ref=v1.2.0" # lacks `&depth=1`
+//! }
+//! ```
 
 use super::unpinned_module::BRANCHES;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
 use crate::lint::declare_lint;
+use crate::span::Span;
 use crate::terraform::model::SourceKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 
@@ -19,28 +26,38 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     for block in context.module.call_blocks() {
-        if let Some(source) = block.source()
-            && source.kind == SourceKind::Repository
-            && !source.is_mercurial()
-            && let Some(revision) = source.revision()
-            // A shallow clone needs the name of a tag or branch.
-            && !looks_like_commit(revision)
-            // A branch such as `main` does not pin the module.
-            && !BRANCHES.contains(&revision)
-            && source.parameter("depth").is_none()
-        {
-            let diagnostic =
-                Diagnostic::new(NAME, source.span, "this module is cloned with its history");
-            let text = context.text(block.file);
-            let written = text[source.span.range()].trim_end_matches('"');
-            let end = source.span.start as usize + written.len();
-            let edits = written.ends_with(revision).then(|| [Edit::insert(end, "&depth=1")]);
-            context.report(
-                block.file,
-                diagnostic.help("add `&depth=1` to the source").fix_from_help(edits),
-            );
+        let Some(source) = block.source() else { continue };
+        let is_git = source.kind == SourceKind::Repository && !source.is_mercurial();
+        if !is_git || source.parameter("depth").is_some() {
+            continue;
         }
+
+        let Some(revision) = source.revision() else { continue };
+        // A shallow clone needs the name of a tag or branch.
+        if looks_like_commit(revision) {
+            continue;
+        }
+        // A branch such as `main` does not pin the module.
+        if BRANCHES.contains(&revision) {
+            continue;
+        }
+
+        let edit = add_depth(&context.text(block.file), source.span, revision);
+        let diagnostic =
+            Diagnostic::new(NAME, source.span, "this module is cloned with its history")
+                .help("add `&depth=1` to the source")
+                .fix_from_help(edit.map(|edit| [edit]));
+        context.report(block.file, diagnostic);
     }
+}
+
+/// Returns the edit that appends `&depth=1` to the string at `source`, if the string ends with its `revision`.
+fn add_depth(text: &str, source: Span, revision: &str) -> Option<Edit> {
+    let before_closing_quote = text[source.range()].trim_end_matches('"');
+    if !before_closing_quote.ends_with(revision) {
+        return None;
+    }
+    Some(Edit::insert(source.start as usize + before_closing_quote.len(), "&depth=1"))
 }
 
 /// Returns whether a revision can be the full or abbreviated hash of a commit.

@@ -1,17 +1,28 @@
 //! `ineffective-try`: an argument of `try` that fails for every input.
+//!
+//! ```hcl
+//! variable "backup" {
+//!   type = object({ retention = optional(number) })
+//! }
+//!
+//! locals {
+//!   days = try(var.backup.retentoin, 7)    # the type has no such attribute
+//!   zone = try(module.dns[0].zone, "none") # the call has no `count`
+//! }
+//! ```
+
+mod inferred;
 
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
 use crate::lint::declare_lint;
-use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
 use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_for_template_expr;
-use crate::syntax::selections::Selections;
 use crate::terraform::model::SymbolKind;
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::types::{Marks, Shape, Type};
+use crate::types::Shape;
 use hcl_edit::expr::{Expression, ForIntro, FuncCall, Traversal, TraversalOperator};
 use hcl_edit::template::ForTemplateExpr;
 use hcl_edit::visit::{Visit, visit_for_intro, visit_func_call};
@@ -29,6 +40,7 @@ declare_lint! {
 const LABEL: &str = "this always fails, so `try` never uses it";
 
 fn check(context: &ModuleContext<'_>) {
+    // An override that cannot be read may change the type of a variable, or add `count` to a call.
     if context.module.may_be_overridden() {
         return;
     }
@@ -36,14 +48,14 @@ fn check(context: &ModuleContext<'_>) {
     for (file, _) in context.module.configuration() {
         let Some(document) = context.sources().valid_document(file) else { continue };
         document.visit_trees_with(&["try"], |tree| {
-            TryCalls { context, file, tree, loop_variables: Vec::new() }
-                .visit_expr(tree.expression());
+            let mut checker = TryChecker { context, file, tree, loop_variables: Vec::new() };
+            checker.visit_expr(tree.expression());
         });
     }
 }
 
-/// A reference such as `var.backup.days`, with the root `var` and the name `backup`.
-struct Reference<'e> {
+/// An argument of `try` that is a reference. `var.backup.days` has the root `var` and the name `backup`.
+struct TryArgument<'e> {
     root: &'e str,
     name: &'e str,
     /// The attributes and indexes after the name.
@@ -51,20 +63,16 @@ struct Reference<'e> {
     traversal: &'e Traversal,
 }
 
-impl<'e> Reference<'e> {
+impl<'e> TryArgument<'e> {
     fn of(expression: &'e Expression) -> Option<Self> {
         let traversal = unwrapped(expression).as_traversal()?;
+        let root = traversal.expr.as_variable()?.as_str();
         let (first, steps) = traversal.operators.split_first()?;
         let TraversalOperator::GetAttr(name) = first.value() else { return None };
-        Some(Self {
-            root: traversal.expr.as_variable()?.as_str(),
-            name: name.as_str(),
-            steps,
-            traversal,
-        })
+        Some(Self { root, name: name.as_str(), steps, traversal })
     }
 
-    /// Returns whether both name the same attributes with a different number of indexes, as in
+    /// Returns whether both arguments name the same attributes with a different number of indexes, as in
     /// `try(module.dns[0].zone, module.dns.zone)`. Such a call is meant to work with and without `count`.
     fn differs_only_in_indexes(&self, other: &Self) -> bool {
         self.root == other.root
@@ -73,6 +81,7 @@ impl<'e> Reference<'e> {
             && self.attributes().eq(other.attributes())
     }
 
+    /// Returns the names in the steps, without the indexes.
     fn attributes(&self) -> impl Iterator<Item = &str> {
         self.steps.iter().filter_map(|step| match step.value() {
             TraversalOperator::GetAttr(name) => Some(name.as_str()),
@@ -81,60 +90,42 @@ impl<'e> Reference<'e> {
     }
 }
 
-/// Checks whether a type has an object with exactly these attributes, at any level.
-fn has_object(declared: &Type, attributes: &[&str]) -> bool {
-    match declared.shape() {
-        Shape::Collection(_, elements) => has_object(&elements.of, attributes),
-        Shape::Object(_) if declared.names() == attributes => true,
-        _ => declared.parts().any(|part| has_object(part, attributes)),
-    }
-}
-
-/// Checks whether two names differ by a typo, or one is the plural of the first word of the other.
-fn are_related(a: &str, b: &str) -> bool {
-    let is_plural = |plural: &str, other: &str| plural.strip_suffix('s') == other.split('_').next();
-    is_plural(a, b) || is_plural(b, a) || similar_name(a, &[b]).is_some()
-}
-
 /// Visitor that checks the calls of `try` in one value.
-struct TryCalls<'a> {
+struct TryChecker<'a> {
     context: &'a ModuleContext<'a>,
     file: FileId,
     tree: &'a ValueTree<'a>,
-    /// The names of the elements in the loops so far.
+    /// The value variables of the `for` expressions and directives so far: `v` in `for k, v in …`.
     loop_variables: Vec<Ident>,
 }
 
-impl TryCalls<'_> {
+impl TryChecker<'_> {
     fn check_try(&self, call: &FuncCall) {
-        let references: Vec<_> = call.args.iter().filter_map(Reference::of).collect();
-        for reference in &references {
-            let diagnostic = match reference.root {
-                "var" => self.check_variable(reference),
-                "module" => self.check_module_call(reference),
-                _ => self.check_iterator(reference).or_else(|| self.check_inferred(reference)),
+        let arguments: Vec<_> = call.args.iter().filter_map(TryArgument::of).collect();
+        for argument in &arguments {
+            let diagnostic = match argument.root {
+                "var" => self.check_variable(argument),
+                "module" => self.check_module_call(argument),
+                _ => self.check_iterator(argument).or_else(|| self.check_inferred(argument)),
             };
 
             if let Some(diagnostic) = diagnostic
-                && !references.iter().any(|other| reference.differs_only_in_indexes(other))
+                && !arguments.iter().any(|other| argument.differs_only_in_indexes(other))
             {
                 self.context.report(self.file, diagnostic.label(LABEL));
             }
         }
     }
 
-    /// Follows a reference through the type of its variable, and reports the first attribute that it lacks.
-    fn check_variable(&self, reference: &Reference<'_>) -> Option<Diagnostic> {
-        let mut current = self.context.interface().variable_type(reference.name)?;
-        for step in reference.steps {
+    /// Follows `var.NAME.…` through the type of the variable, and reports the first attribute that the type lacks.
+    fn check_variable(&self, argument: &TryArgument<'_>) -> Option<Diagnostic> {
+        let mut current = self.context.interface().variable_type(argument.name)?;
+        for step in argument.steps {
             current = match (current.shape(), step.value()) {
                 (Shape::Object(_), TraversalOperator::GetAttr(name)) => {
                     let Some(field) = current.field(name) else {
-                        return Some(self.unknown_attribute(
-                            reference.name,
-                            name,
-                            &current.names(),
-                        ));
+                        let attributes = current.names();
+                        return Some(self.unknown_attribute(argument.name, name, &attributes));
                     };
                     field
                 }
@@ -151,129 +142,46 @@ impl TryCalls<'_> {
         None
     }
 
+    /// Reports a `name` that is not among the `attributes` of an object in the type of a `variable`.
     fn unknown_attribute(
         &self,
         variable: &str,
         name: &Decorated<Ident>,
-        known: &[&str],
+        attributes: &[&str],
     ) -> Diagnostic {
         let span = self.tree.span_of(name);
         let name = name.as_str();
 
         let message = format!("the type of `var.{variable}` has no attribute `{name}` here");
         let diagnostic = Diagnostic::new(NAME, span, message);
-        match similar_name(name, known) {
+        match similar_name(name, attributes) {
             Some(suggestion) => diagnostic.suggest(span, suggestion),
             None => diagnostic.help("add it to the type with `optional`, or remove this argument"),
         }
     }
 
     /// Reports `rule.port` for `rule.value.port`, where `rule` is the iterator of a `dynamic` block.
-    fn check_iterator(&self, reference: &Reference<'_>) -> Option<Diagnostic> {
-        let Reference { root, name, traversal, .. } = *reference;
+    fn check_iterator(&self, argument: &TryArgument<'_>) -> Option<Diagnostic> {
+        let TryArgument { root, name, traversal, .. } = *argument;
         let iterator = self.context.type_at(self.file, self.tree.span_of(&traversal.expr));
-        let is_iterator = iterator.names() == ["key", "value"]
-            && self.loop_variables.iter().all(|other| other.as_str() != root);
-        if !is_iterator || iterator.field(name).is_some() {
+        if iterator.names() != ["key", "value"] || iterator.field(name).is_some() {
+            return None;
+        }
+        // The element of a `for` loop can have these two attributes too.
+        if self.loop_variables.iter().any(|variable| variable.as_str() == root) {
             return None;
         }
 
         let message = format!("the iterator `{root}` only has `key` and `value`");
-        Some(
-            Diagnostic::new(NAME, self.tree.span_of(traversal), message)
-                .help(did_you_mean(&format!("{root}.value.{name}"))),
-        )
-    }
-
-    /// Reports the first attribute that an inferred object lacks, as in `each.value.retry` or `rule.port`.
-    fn check_inferred(&self, reference: &Reference<'_>) -> Option<Diagnostic> {
-        let mut prefix = self.tree.span_of(&reference.traversal.expr);
-        for step in &reference.traversal.operators {
-            let TraversalOperator::GetAttr(name) = step.value() else {
-                prefix = prefix.to(self.tree.span_of(step));
-                continue;
-            };
-
-            let object = self.context.type_at(self.file, prefix);
-            if matches!(object.shape(), Shape::Object(_)) && object.field(name).is_none() {
-                return self.check_missing_attribute(reference, &object, name);
-            }
-            prefix = prefix.to(self.tree.span_of(name));
-        }
-        None
-    }
-
-    /// Reports an attribute that an object lacks, if there is evidence for a mistake.
-    ///
-    /// An object may gain the attribute: a literal with the next edit, and a resource with the next version of
-    /// its provider. There, `try` is how an optional attribute is read.
-    fn check_missing_attribute(
-        &self,
-        reference: &Reference<'_>,
-        object: &Type,
-        name: &Decorated<Ident>,
-    ) -> Option<Diagnostic> {
-        if object.marks().has(Marks::ORIGIN) {
-            return None;
-        }
-
-        let known = object.names();
-        let Some(variable) = self.variable_with_type(object, self.tree.span_of(name)) else {
-            // The attributes of a resource are not written in the module, so most of them are never read.
-            let is_written = reference.root == "local";
-            return if is_written { self.check_unread_attribute(&known, name) } else { None };
-        };
-
-        // The variable is only recognized by the names of its attributes, which is no proof for a fix.
-        let mut diagnostic = self.unknown_attribute(variable, name, &known);
-        diagnostic.fix_in_words();
-        Some(diagnostic)
-    }
-
-    /// Returns a variable that the declaration around `span` uses, and in whose type `object` occurs.
-    fn variable_with_type(&self, object: &Type, span: Span) -> Option<&str> {
-        if object.is_present() {
-            return None;
-        }
-
-        let user = self.context.declaration_at(self.file, span)?;
-        let interface = self.context.interface();
-        let variables = interface.variables_at(user, self.file, user.span);
-        variables.into_iter().map(|variable| variable.symbol.name()).find(|variable| {
-            let declared = interface.variable_type(variable);
-            declared.is_some_and(|declared| has_object(declared, &object.names()))
-        })
-    }
-
-    /// Reports an attribute that is read and never set, if a related one among those that are `known` is set
-    /// and never read. Both are then probably meant to be the same, as `ports` and `port_numbers` are.
-    fn check_unread_attribute(
-        &self,
-        known: &[&str],
-        name: &Decorated<Ident>,
-    ) -> Option<Diagnostic> {
-        let intended =
-            known.iter().find(|other| are_related(name, other) && !self.may_be_read(other))?;
-
-        let message = format!("this object never has an attribute `{}`", name.as_str());
-        let help = format!("did you mean `{intended}`, which is never read?");
-        Some(Diagnostic::new(NAME, self.tree.span_of(name), message).help(help))
-    }
-
-    /// Checks whether any expression of the module may select an attribute with this name.
-    fn may_be_read(&self, name: &str) -> bool {
-        self.context.module.configuration().any(|(file, _)| {
-            self.context.sources().valid_document(file).is_none_or(|document| {
-                Selections::with_name(document, name).may_have(|selection| selection.selects(name))
-            })
-        })
+        let help = did_you_mean(&format!("{root}.value.{name}"));
+        Some(Diagnostic::new(NAME, self.tree.span_of(traversal), message).help(help))
     }
 
     /// Reports a numeric index on a module call that has neither `count` nor `for_each`.
-    fn check_module_call(&self, reference: &Reference<'_>) -> Option<Diagnostic> {
+    fn check_module_call(&self, argument: &TryArgument<'_>) -> Option<Diagnostic> {
         let module = self.context.module;
-        let call = module.named(SymbolKind::Module, &[reference.name])?;
-        let index = reference.steps.first()?;
+        let call = module.named(SymbolKind::Module, &[argument.name])?;
+        let index = argument.steps.first()?;
         let is_number = match index.value() {
             TraversalOperator::Index(key) => unwrapped(key).is_number(),
             step => matches!(step, TraversalOperator::LegacyIndex(_)),
@@ -287,7 +195,7 @@ impl TryCalls<'_> {
     }
 }
 
-impl Visit for TryCalls<'_> {
+impl Visit for TryChecker<'_> {
     fn visit_for_intro(&mut self, node: &ForIntro) {
         self.loop_variables.push(node.value_var.value().clone());
         visit_for_intro(self, node);

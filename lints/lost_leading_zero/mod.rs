@@ -1,4 +1,11 @@
 //! `lost-leading-zero`: a number such as `0123` where a string is needed, which becomes `"123"`.
+//!
+//! ```hcl
+//! variable "area_code" {
+//!   type    = string
+//!   default = 030 # becomes "30"
+//! }
+//! ```
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
@@ -26,42 +33,53 @@ declare_lint! {
 /// The number of digits in the ID of an AWS account. Such a number is reported wherever it is.
 const ACCOUNT_ID_LENGTH: usize = 12;
 
+/// The words in the name of an attribute or a variable that show that it is a file mode.
+const FILE_MODE_WORDS: [&str; 6] = ["chmod", "mode", "permission", "permissions", "perms", "umask"];
+
 fn check(context: &ModuleContext<'_>) {
     for file in context.module.file_ids() {
-        // JSON does not allow leading zeros.
-        let Some(document @ Document::Native { text, tokens, .. }) =
-            context.sources().valid_document(file)
-        else {
+        if let Some(document) = context.sources().valid_document(file) {
+            check_file(document, file, context);
+        }
+    }
+}
+
+fn check_file(document: Document<'_>, file: FileId, context: &ModuleContext<'_>) {
+    // JSON does not allow leading zeros.
+    let Document::Native { text, tokens, .. } = document else { return };
+
+    // The numbers that become strings, by the start of their attribute. Each attribute is only parsed once.
+    let mut converted_by_attribute: HashMap<u32, HashSet<Span>> = HashMap::default();
+
+    for number in document.words(TokenKind::Number).map(|position| tokens[position].span) {
+        let digits = &text[number.range()];
+        if !has_leading_zero(digits) {
             continue;
+        }
+        let Some(attribute) = document.attribute_at(number) else { continue };
+
+        // In a `variable` block, the name of the variable says what the number is for.
+        let name = match context.declaration_at(file, number) {
+            Some(owner) if owner.variable().is_some() => owner.symbol.name().into(),
+            _ => attribute.name(),
         };
+        // A file mode such as `0644` means the same without its zero.
+        if is_file_mode(digits, &name) {
+            continue;
+        }
 
-        // By the start of each attribute, the numbers in it that become strings.
-        let mut converted: HashMap<u32, HashSet<Span>> = HashMap::default();
-        let numbers = document.words(TokenKind::Number).map(|at| tokens[at].span);
-        for number in numbers.filter(|number| has_leading_zero(&text[number.range()])) {
-            let Some(attribute) = document.attribute_at(number) else { continue };
-            // A file mode such as `0644` means the same without its zero.
-            let owner =
-                context.declaration_at(file, number).filter(|owner| owner.variable().is_some());
-            let name = owner.map_or(attribute.name(), |variable| variable.symbol.name().into());
-            if is_file_mode(&text[number.range()], &name) {
-                continue;
-            }
+        let converted = converted_by_attribute
+            .entry(attribute.name_span().start)
+            .or_insert_with(|| converted_numbers(attribute, file, context));
 
-            let in_attribute = converted
-                .entry(attribute.name_span().start)
-                .or_insert_with(|| converted_numbers(attribute, file, context));
-            let diagnostic =
-                Diagnostic::new(NAME, number, "this number loses its leading zero as a string");
-            if in_attribute.contains(&number) {
-                let fix = Fix::risky("put it in quotes", Edit::around(number, "\"", "\""));
-                context.report(file, diagnostic.fix(fix));
-            } else if number.len() == ACCOUNT_ID_LENGTH {
-                context.report(
-                    file,
-                    diagnostic.help("if it is the ID of an account, put it in quotes"),
-                );
-            }
+        let diagnostic =
+            Diagnostic::new(NAME, number, "this number loses its leading zero as a string");
+        if converted.contains(&number) {
+            let fix = Fix::risky("put it in quotes", Edit::around(number, "\"", "\""));
+            context.report(file, diagnostic.fix(fix));
+        } else if digits.len() == ACCOUNT_ID_LENGTH {
+            let help = "if it is the ID of an account, put it in quotes";
+            context.report(file, diagnostic.help(help));
         }
     }
 }
@@ -71,11 +89,8 @@ fn has_leading_zero(number: &str) -> bool {
 }
 
 fn is_file_mode(digits: &str, name: &str) -> bool {
-    let is_octal = digits.len() <= 5 && !digits.contains(['8', '9']);
-    is_octal
-        && name.split('_').any(|word| {
-            matches!(word, "chmod" | "mode" | "permission" | "permissions" | "perms" | "umask")
-        })
+    let is_short_octal = digits.len() <= 5 && !digits.contains(['8', '9']);
+    is_short_octal && name.split('_').any(|word| FILE_MODE_WORDS.contains(&word))
 }
 
 /// Returns the spans of the numbers in an attribute that are certainly converted to strings.
@@ -84,12 +99,12 @@ fn converted_numbers(
     file: FileId,
     context: &ModuleContext<'_>,
 ) -> HashSet<Span> {
-    let mut found = HashSet::default();
+    let mut numbers = HashSet::default();
     if let Some(tree) = attribute.tree() {
         let target = target_type(attribute, file, context).unwrap_or(Type::UNKNOWN);
-        collect(tree.expression(), &target, &tree, &mut found);
+        collect_converted(tree.expression(), &target, &tree, &mut numbers);
     }
-    found
+    numbers
 }
 
 /// Returns the type to which the value of an attribute in `file` is converted.
@@ -114,26 +129,27 @@ fn target_type(attribute: Node<'_>, file: FileId, context: &ModuleContext<'_>) -
 }
 
 /// Adds the numbers in an expression that become strings when it is converted to `target`.
-fn collect(
+fn collect_converted(
     expression: &Expression,
     target: &Type,
     tree: &ValueTree<'_>,
-    found: &mut HashSet<Span>,
+    numbers: &mut HashSet<Span>,
 ) {
-    let element = || if target.kind().is_some() { target.element() } else { Type::UNKNOWN };
+    let element_type = || if target.kind().is_some() { target.element() } else { Type::UNKNOWN };
     match unwrapped(expression) {
         number @ Expression::Number(_) if matches!(target.shape(), Shape::String(_)) => {
-            found.insert(tree.span_of(number));
+            numbers.insert(tree.span_of(number));
         }
         Expression::Array(items) => {
             for item in items {
-                collect(item, &element(), tree, found);
+                collect_converted(item, &element_type(), tree, numbers);
             }
         }
         Expression::Object(object) => {
             for (key, value) in object {
                 let field = key_name(key).and_then(|name| target.field(name));
-                collect(value.expr(), &field.cloned().unwrap_or_else(element), tree, found);
+                let field_type = field.cloned().unwrap_or_else(element_type);
+                collect_converted(value.expr(), &field_type, tree, numbers);
             }
         }
         _ => {}

@@ -1,4 +1,9 @@
 //! `mismatched-comparison`: `==` or `!=` between values whose types are never equal.
+//!
+//! ```hcl
+//! copies  = var.backup == "true" ? 2 : 1 # a bool is never equal to a string
+//! is_full = var.zones == ["a", "b"]      # a list is never equal to a tuple
+//! ```
 
 use crate::analysis::{UnitContext, UnitPass};
 use crate::diagnostic::Diagnostic;
@@ -23,33 +28,23 @@ declare_lint! {
 
 fn check(context: &UnitContext<'_>) {
     context.visit_values(&["==", "!="], |file, tree| {
-        let comparisons = Comparisons { context, file, tree };
+        let checker = ComparisonChecker { context, file, tree };
         visit_parts(tree.expression(), &mut |part, _| {
-            if let Some(diagnostic) = comparisons.check(part) {
+            if let Some(diagnostic) = checker.check(part) {
                 context.report(file, diagnostic);
             }
         });
     });
 }
 
-/// The checker of the comparisons in the value of one attribute.
-struct Comparisons<'a> {
+/// A checker for the comparisons in the value of one attribute.
+struct ComparisonChecker<'a> {
     context: &'a UnitContext<'a>,
     file: FileId,
     tree: &'a ValueTree<'a>,
 }
 
-impl Comparisons<'_> {
-    /// Returns the type of an operand, if it is certainly a bool, a number or a string.
-    fn primitive_type(&self, operand: &Expression) -> Option<Type> {
-        let operand_type = self.context.type_at(self.file, self.tree.span_of(operand));
-        // A deferred type, such as that of `each.value`, is only settled in a plan.
-        let is_certain = operand_type.is_primitive()
-            && !operand_type.is_null()
-            && !operand_type.marks().has(Marks::DEFERRED);
-        is_certain.then_some(operand_type)
-    }
-
+impl ComparisonChecker<'_> {
     fn check(&self, part: &Expression) -> Option<Diagnostic> {
         let comparison = part.as_binary_op()?;
         let result = match comparison.operator.value() {
@@ -72,6 +67,7 @@ impl Comparisons<'_> {
         Some(diagnostic.label(format!("this is always {result}")))
     }
 
+    /// Checks a comparison of two different types among bool, number and string.
     fn check_primitives(
         &self,
         left: &Expression,
@@ -89,15 +85,26 @@ impl Comparisons<'_> {
         Some(Diagnostic::new(NAME, span, format!("{left} is never equal to {right}")).help(help))
     }
 
-    /// Checks a comparison of a list, a set or a map with a value in brackets, which is a tuple or an object.
+    /// Returns the type of an operand, if it is certainly a bool, a number or a string.
+    fn primitive_type(&self, operand: &Expression) -> Option<Type> {
+        let operand_type = self.context.type_at(self.file, self.tree.span_of(operand));
+        // A deferred type, such as that of `each.value`, is only settled in a plan.
+        let is_certain = operand_type.is_primitive()
+            && !operand_type.is_null()
+            && !operand_type.marks().has(Marks::DEFERRED);
+        is_certain.then_some(operand_type)
+    }
+
+    /// Checks a comparison of a list, a set or a map with a `literal` in brackets, which is a tuple or an object.
     fn check_collection(
         &self,
         operand: &Expression,
-        written: &Expression,
+        literal: &Expression,
         span: Span,
     ) -> Option<Diagnostic> {
         // `empty-collection-comparison` reports `[]` and `{}`.
-        let is_keyed = match unwrapped(written) {
+        let literal = unwrapped(literal);
+        let is_object = match literal {
             Expression::Array(items) if !items.is_empty() => false,
             Expression::Object(items) if !items.is_empty() => true,
             Expression::ForExpr(for_expression) => for_expression.key_expr.is_some(),
@@ -105,37 +112,43 @@ impl Comparisons<'_> {
         };
 
         let collection = self.context.type_at(self.file, self.tree.span_of(operand));
-        let conversion = match (collection.kind()?, is_keyed) {
-            (Collection::List, false) => "tolist",
-            (Collection::Set, false) => "toset",
-            (Collection::Map, true) => "tomap",
+        let conversion = match collection.kind()? {
+            Collection::List if !is_object => "tolist",
+            Collection::Set if !is_object => "toset",
+            Collection::Map if is_object => "tomap",
             _ => return None,
         };
 
-        let found = if is_keyed { "an object" } else { "a tuple" };
-        let message = format!("{} is never equal to {found}", collection.noun());
-        let written_span = self.tree.span_of(unwrapped(written));
+        let literal_noun = if is_object { "an object" } else { "a tuple" };
+        let message = format!("{} is never equal to {literal_noun}", collection.noun());
+
+        // The fix turns `var.zones == ["a"]` into `var.zones == tolist(["a"])`.
+        let literal = self.tree.span_of(literal);
         let mut diagnostic =
-            Diagnostic::new(NAME, span, message).fix(Fix::call(written_span, conversion));
-        if !self.can_convert(&collection, written_span) {
+            Diagnostic::new(NAME, span, message).fix(Fix::call(literal, conversion));
+        if !self.has_same_element_type(literal, &collection) || !self.is_fixable_at(literal) {
             diagnostic.fix_in_words();
         }
         Some(diagnostic)
     }
 
-    /// Checks whether the value at `span` gets exactly the type of `collection` by a conversion, and whether a
-    /// fix may change the result of the comparison.
-    fn can_convert(&self, collection: &Type, span: Span) -> bool {
+    /// Checks whether a conversion gives the `literal` exactly the type of `collection`.
+    fn has_same_element_type(&self, literal: Span, collection: &Type) -> bool {
+        let literal = self.context.type_at(self.file, literal);
         // The result of a `for` can be empty, and then has no element type.
-        let written = self.context.type_at(self.file, span);
+        let has_elements = literal.is_present() && literal.length() > Some(0);
+
         let element = collection.element();
-        let has_same_elements = written.is_present()
-            && written.length() > Some(0)
-            && written.parts().all(|part| part.is_primitive() && part.noun() == element.noun());
+        has_elements
+            && literal.parts().all(|part| part.is_primitive() && part.noun() == element.noun())
+    }
+
+    /// Checks whether a fix may change the result of the comparison around `span`.
+    fn is_fixable_at(&self, span: Span) -> bool {
+        let Some(attribute) = self.context.attribute_at(self.file, span) else { return false };
 
         // In `count` and `for_each`, a corrected comparison can destroy instances.
-        let attribute = self.context.attribute_at(self.file, span);
-        has_same_elements
-            && attribute.is_some_and(|it| !it.is_json() && !it.is("count") && !it.is("for_each"))
+        let decides_instances = attribute.is("count") || attribute.is("for_each");
+        !decides_instances && !attribute.is_json()
     }
 }

@@ -1,9 +1,14 @@
 //! `missing-argument`: a call of a Terraform module that does not set a required variable.
+//!
+//! ```hcl
+//! module "network" {
+//!   source = "./network" # has `variable "region" {}`, which has no default
+//! }
+//! ```
 
 pub(crate) mod messages;
 
 use crate::lint::declare_lint;
-use crate::messages::missing_argument;
 use crate::terraform::model::{Declaration, Module, Role, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use foldhash::HashSet;
@@ -34,7 +39,7 @@ fn check(context: &ModuleContext<'_>) {
 
         let missing = unset_variables(call, &called);
         if !missing.is_empty() {
-            context.report(call.file, missing_argument::missing(call.header, "argument", &missing));
+            context.report(call.file, messages::missing(call.header, "argument", &missing));
         }
     }
 }
@@ -42,13 +47,13 @@ fn check(context: &ModuleContext<'_>) {
 /// Returns the sorted names of the variables of `called` that have no default and that `call` does not set.
 fn unset_variables<'m>(call: &Declaration, called: &'m Module) -> Vec<&'m str> {
     let arguments = call.call().into_iter().flat_map(|call| &call.arguments);
-    let set: HashSet<&str> = arguments.map(|argument| &*argument.name.name).collect();
+    let set_names: HashSet<&str> = arguments.map(|argument| &*argument.name.name).collect();
 
     let mut unset = Vec::new();
     for declaration in called.symbols(SymbolKind::Variable) {
         let name = declaration.symbol.name();
         let is_required = declaration.variable().is_some_and(|variable| !variable.has_default);
-        if is_required && !set.contains(name) {
+        if is_required && !set_names.contains(name) {
             unset.push(name);
         }
     }

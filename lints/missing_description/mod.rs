@@ -1,4 +1,9 @@
 //! `missing-description`: a definition without a `description`.
+//!
+//! ```hcl
+//! concept "subnet" {}  # in Rootform
+//! variable "region" {} # in Terraform
+//! ```
 
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;

@@ -19,11 +19,12 @@ pub(crate) struct Limit<'a> {
 /// Reports a value that exceeds a limit. `count` is `None` if the actual count is unknown.
 pub(crate) fn exceeded(
     span: Span,
-    Limit { what, unit, max }: &Limit<'_>,
+    limit: &Limit<'_>,
     count: Option<usize>,
     code: &'static str,
 ) -> Diagnostic {
-    let mut message = format!("{what} must have at most {} {unit}", grouped(*max));
+    let max = grouped(limit.max);
+    let mut message = format!("{} must have at most {max} {}", limit.what, limit.unit);
     if let Some(count) = count {
         message = format!("{message}, found {}", grouped(count));
     }

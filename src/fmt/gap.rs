@@ -1,83 +1,136 @@
 //! Gaps: the comments and blank lines between the items of a body.
+//!
+//! ```hcl
+//! a = 1 # This comment is in the last line of `a`, and not in a gap.
+//!
+//! # This comment is in the gap before `b`.
+//!
+//! # This comment is in the same gap, and attached to `b`.
+//! b = 2
+//! ```
 
-use super::document::Document;
-use crate::syntax::token::{Token, TokenKind as T};
+use super::document::TokenDocument;
+use crate::syntax::token::TokenKind;
 use std::ops::Range;
 
-/// Returns the index after the token that ends the line of token `from`, if only comments follow in
-/// that line.
-pub(super) fn line_end(tokens: &[Token], from: usize) -> usize {
-    let mut at = from;
-    while let Some(token) = tokens.get(at) {
+/// An iterator over the items of a body, each with the gap before it.
+pub(super) struct BodyItems<'a> {
+    doc: &'a TokenDocument<'a>,
+    /// The part of the outline that has not been visited.
+    remaining: Range<usize>,
+    /// The tokens of the body, from its first whole line up to its `}` or the end of the file.
+    body: Range<usize>,
+    /// The first token of the next gap.
+    gap_start: usize,
+}
+
+/// An attribute or a block, with the gap before it.
+pub(super) struct BodyItem {
+    /// Its index in the outline.
+    pub(super) index: usize,
+    pub(super) gap: ItemGap,
+    /// The token after its last line.
+    pub(super) end: usize,
+}
+
+/// The comments and blank lines before an item, or after the last item of a body. A gap may be empty.
+pub(super) struct ItemGap {
+    pub(super) tokens: Range<usize>,
+    /// Whether no item comes before the gap.
+    pub(super) starts_body: bool,
+    /// Whether no item comes after the gap.
+    pub(super) ends_body: bool,
+}
+
+impl<'a> BodyItems<'a> {
+    pub(super) fn of_file(doc: &'a TokenDocument<'a>) -> Self {
+        Self { doc, remaining: 0..doc.outline.len(), body: 0..doc.tokens.len(), gap_start: 0 }
+    }
+
+    /// Returns `None` if the body starts in the line of its brace, as in `a { b = 1 }`. Such a body has no gaps.
+    pub(super) fn of_block(doc: &'a TokenDocument<'a>, block: usize) -> Option<Self> {
+        let item = doc.outline.item(block);
+        let start = line_end(doc, item.brace? + 1);
+        if !doc.tokens[start - 1].kind.ends_line() {
+            return None;
+        }
+
+        let remaining = block + 1..doc.outline.after(block);
+        Some(Self { doc, remaining, body: start..item.end - 1, gap_start: start })
+    }
+
+    /// Returns the gap after the last item. All items must have been visited.
+    pub(super) fn last_gap(&self) -> ItemGap {
+        ItemGap { ends_body: true, ..self.gap_up_to(self.body.end) }
+    }
+
+    fn gap_up_to(&self, end: usize) -> ItemGap {
+        let starts_body = self.gap_start == self.body.start;
+        ItemGap { tokens: self.gap_start..end, starts_body, ends_body: false }
+    }
+}
+
+impl Iterator for BodyItems<'_> {
+    type Item = BodyItem;
+
+    fn next(&mut self) -> Option<BodyItem> {
+        let index = self.remaining.next()?;
+        let item = self.doc.outline.item(index);
+        let gap = self.gap_up_to(item.name);
+        let end = line_end(self.doc, item.end);
+
+        self.remaining.start = self.doc.outline.after(index);
+        self.gap_start = end;
+        Some(BodyItem { index, gap, end })
+    }
+}
+
+impl ItemGap {
+    /// Returns the line break of each blank line.
+    pub(super) fn blank_lines(&self, doc: &TokenDocument) -> impl Iterator<Item = usize> {
+        self.tokens.clone().filter(|&token| {
+            doc.tokens[token].kind == TokenKind::Newline
+                && (token == self.tokens.start || doc.tokens[token - 1].kind.ends_line())
+        })
+    }
+
+    pub(super) fn has_blank_line(&self, doc: &TokenDocument) -> bool {
+        self.blank_lines(doc).next().is_some()
+    }
+
+    pub(super) fn starts_with_blank_line(&self, doc: &TokenDocument) -> bool {
+        !self.tokens.is_empty() && doc.tokens[self.tokens.start].kind == TokenKind::Newline
+    }
+
+    pub(super) fn comments(&self, doc: &TokenDocument) -> impl DoubleEndedIterator<Item = usize> {
+        doc.comments(self.tokens.clone())
+    }
+
+    pub(super) fn has_comment(&self, doc: &TokenDocument) -> bool {
+        self.comments(doc).next().is_some()
+    }
+
+    /// Returns the token after the last blank line, where the comments start that are attached to the next item.
+    pub(super) fn attached_start(&self, doc: &TokenDocument) -> usize {
+        self.blank_lines(doc).last().map_or(self.tokens.start, |blank_line| blank_line + 1)
+    }
+
+    /// Returns the part of the gap before `token`.
+    pub(super) fn before(&self, token: usize) -> Self {
+        Self { tokens: self.tokens.start..token, ..*self }
+    }
+}
+
+/// Skips the comments and the line break that start with the token `start`. Returns the first token of the next
+/// line, or the next token of code if the line goes on.
+pub(super) fn line_end(doc: &TokenDocument, start: usize) -> usize {
+    let mut end = start;
+    while let Some(token) = doc.tokens.get(end) {
         match token.kind {
-            T::BlockComment => at += 1,
-            kind if kind.ends_line() => return at + 1,
+            TokenKind::BlockComment => end += 1,
+            kind if kind.ends_line() => return end + 1,
             _ => break,
         }
     }
-    at
-}
-
-/// Returns the line breaks of the blank lines in a gap, as indexes of tokens.
-pub(super) fn blank_lines(tokens: &[Token], gap: Range<usize>) -> impl Iterator<Item = usize> + '_ {
-    let start = gap.start;
-    gap.filter(move |&n| is_blank(tokens, start, n))
-}
-
-/// Whether token `n` of a gap is a blank line. The gap starts with token `start`, which starts a
-/// line.
-fn is_blank(tokens: &[Token], start: usize, n: usize) -> bool {
-    tokens[n].kind == T::Newline && (n == start || tokens[n - 1].kind.ends_line())
-}
-
-/// Whether a gap starts with a blank line.
-pub(super) fn begins_blank(tokens: &[Token], gap: &Range<usize>) -> bool {
-    !gap.is_empty() && tokens[gap.start].kind == T::Newline
-}
-
-/// Returns the start of the comments that end the gap, without a blank line after them.
-pub(super) fn near(tokens: &[Token], gap: Range<usize>) -> usize {
-    blank_lines(tokens, gap.clone()).last().map_or(gap.start, |blank| blank + 1)
-}
-
-/// Iterates over the items of a body with the gap before each.
-pub(super) struct Gaps<'a> {
-    doc: &'a Document<'a>,
-    /// Start of the next gap.
-    at: usize,
-    /// End of the body: its `}`, or the end of the file.
-    end: usize,
-}
-
-impl<'a> Gaps<'a> {
-    /// Starts with the first item of `block`, or of the document. A one-line block has no gaps.
-    pub(super) fn new(doc: &'a Document<'a>, block: Option<usize>) -> Option<Self> {
-        let Some(block) = block else {
-            return Some(Self { doc, at: 0, end: doc.tokens.len() });
-        };
-        if doc.is_one_line(block) {
-            return None;
-        }
-        let item = doc.outline.item(block);
-        let at = line_end(doc.tokens, item.brace? + 1);
-        Some(Self { doc, at, end: item.end - 1 })
-    }
-
-    /// Returns the gap before the item of this index, which must be the next one of the body.
-    pub(super) fn before(&mut self, index: usize) -> Range<usize> {
-        let item = self.doc.outline.item(index);
-        let gap = self.at..item.name;
-        self.at = line_end(self.doc.tokens, item.end);
-        gap
-    }
-
-    /// Returns the gap after the last item. Call it after [`Self::before`] for all items.
-    pub(super) fn tail(&self) -> Range<usize> {
-        self.at..self.end
-    }
-
-    /// Returns the index after the last line of the current item.
-    pub(super) fn passed(&self) -> usize {
-        self.at
-    }
+    end
 }

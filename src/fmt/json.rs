@@ -5,59 +5,81 @@ use crate::diagnostic::Diagnostic;
 use crate::source::text::line_break;
 use crate::syntax::json::visit_tokens;
 
+const INDENT: &str = "  ";
+
 /// Formats `text`. Returns `None` if that changes nothing, or the first error of the text.
 ///
 /// All line breaks become the same as the first one.
 pub fn format(text: &str) -> Result<Option<String>, Vec<Diagnostic>> {
     let line_break = line_break(text);
-    let mut out = Output { text, same: 0, changed: None };
-    // A line break and the indentation after it.
-    let mut line = line_break.to_owned();
-    let mut last = "";
-    visit_tokens(text, |span| {
-        let token = &text[span.range()];
-        let opened = matches!(last, "{" | "[");
-        let closes = matches!(token, "}" | "]");
-        if opened {
-            line.push_str("  ");
+    let mut printer = JsonPrinter {
+        output: LazyOutput { original: text, same_length: 0, changed: None },
+        new_line: line_break.to_owned(),
+        previous: None,
+    };
+    visit_tokens(text, |span| printer.print(&text[span.range()]))?;
+
+    printer.output.push(line_break);
+    Ok(printer.output.finish())
+}
+
+/// A writer of tokens that puts the right white space between them.
+struct JsonPrinter<'t> {
+    output: LazyOutput<'t>,
+    /// A line break, followed by the current indentation.
+    new_line: String,
+    previous: Option<&'t str>,
+}
+
+impl<'t> JsonPrinter<'t> {
+    fn print(&mut self, token: &'t str) {
+        let follows_opening = matches!(self.previous, Some("{" | "["));
+        let is_closing = matches!(token, "}" | "]");
+        if follows_opening {
+            self.new_line.push_str(INDENT);
         }
-        if closes {
-            line.truncate(line.len() - 2);
+        if is_closing {
+            self.new_line.truncate(self.new_line.len() - INDENT.len());
         }
-        match (last, token) {
-            ("", _) | (_, "," | ":") => {}
-            (":", _) => out.push(" "),
-            _ if opened && closes => {}
-            _ => out.push(&line),
+
+        match (self.previous, token) {
+            (None, _) | (_, "," | ":") => {}
+            (Some(":"), _) => self.output.push(" "),
+            // `{}` and `[]` stay on one line.
+            _ if follows_opening && is_closing => {}
+            _ => self.output.push(&self.new_line),
         }
-        out.push(token);
-        last = token;
-    })?;
-    out.push(line_break);
-    Ok(out.finish())
+        self.output.push(token);
+        self.previous = Some(token);
+    }
 }
 
 /// Output that is only allocated once it differs from the original text.
-struct Output<'t> {
-    text: &'t str,
-    /// Length of the common start of both texts.
-    same: usize,
+struct LazyOutput<'t> {
+    original: &'t str,
+    /// The length of the common start of the output and the original.
+    same_length: usize,
+    /// The whole output, once it differs.
     changed: Option<String>,
 }
 
-impl Output<'_> {
+impl LazyOutput<'_> {
     fn push(&mut self, part: &str) {
-        if self.changed.is_none() && self.text[self.same..].starts_with(part) {
-            self.same += part.len();
+        if let Some(changed) = &mut self.changed {
+            changed.push_str(part);
+        } else if self.original[self.same_length..].starts_with(part) {
+            self.same_length += part.len();
         } else {
-            let same = &self.text[..self.same];
-            self.changed.get_or_insert_with(|| same.to_owned()).push_str(part);
+            self.changed = Some([&self.original[..self.same_length], part].concat());
         }
     }
 
+    /// Returns the output, or `None` if it is equal to the original.
     fn finish(self) -> Option<String> {
-        let longer = self.same < self.text.len();
-        self.changed.or_else(|| longer.then(|| self.text[..self.same].to_owned()))
+        if self.changed.is_none() && self.same_length < self.original.len() {
+            return Some(self.original[..self.same_length].to_owned());
+        }
+        self.changed
     }
 }
 
@@ -66,8 +88,8 @@ mod tests {
     use super::*;
 
     fn laid_out(text: &str) -> String {
-        let out = format(text).unwrap().expect("not right yet");
-        assert_eq!(format(&out), Ok(None), "not right after one go: {out}");
+        let out = format(text).unwrap().expect("the text is formatted already");
+        assert_eq!(format(&out), Ok(None), "not stable: {out}");
         out
     }
 

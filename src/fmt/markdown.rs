@@ -5,86 +5,121 @@ use super::skip::{Skip, directive};
 use super::{Formatted, Formatter};
 use crate::config::Style;
 use crate::languages::{FileType, name_of_stdin};
+use crate::source::text::BOM;
 use crate::syntax::markdown::{CodeBlock, Markdown};
 use std::path::Path;
 
 pub(super) fn format(text: &str, style: Style, formatter: &mut Formatter) -> Formatted {
     let markdown = Markdown::parse(text);
-    let is_skipped = skipped_blocks(&markdown, text);
+    let skipped = skipped_blocks(&markdown, text);
 
     let mut out = String::with_capacity(text.len());
-    let mut copied = 0;
-    let mut expected = Vec::new();
-    for (block, is_skipped) in markdown.blocks.iter().zip(is_skipped) {
-        // Examples have `...` and placeholders, so an invalid block is no error.
-        let result =
-            (!is_skipped).then(|| formatter.format_in_style(&block.code, file_type(block), style));
-        let Some(Formatted::Changed(code)) = result else {
-            expected.push(block.code.clone());
-            continue;
-        };
-
-        out += &text[copied..block.lines.start as usize];
-        write_lines(&code, block, text, &mut out);
-        copied = block.lines.end as usize;
-        expected.push(code);
+    let mut copied_end = 0;
+    let mut expected_blocks = Vec::new();
+    for (block, is_skipped) in markdown.blocks.iter().zip(skipped) {
+        // Examples have `...` and placeholders, so an invalid block is not an error.
+        if !is_skipped
+            && let Formatted::Changed(code) =
+                formatter.format_in_style(&block.code, file_type(block), style)
+        {
+            out += &text[copied_end..block.lines.start as usize];
+            write_lines(&code, block, text, &mut out);
+            copied_end = block.lines.end as usize;
+            expected_blocks.push(code);
+        } else {
+            expected_blocks.push(block.code.clone());
+        }
     }
-    if copied == 0 {
+    if copied_end == 0 {
         return Formatted::Unchanged;
     }
-    out += &text[copied..];
+    out += &text[copied_end..];
 
     // A new line could end its block, for example if it starts with a fence.
-    let is_read_back =
-        Markdown::parse(&out).blocks.into_iter().map(|block| block.code).eq(expected);
-    if is_read_back { Formatted::Changed(out) } else { Formatted::Rejected(Rejection::Syntax) }
+    let new_blocks = Markdown::parse(&out).blocks.into_iter().map(|block| block.code);
+    if new_blocks.ne(expected_blocks) {
+        return Formatted::Rejected(Rejection::Syntax);
+    }
+    Formatted::Changed(out)
 }
 
 fn file_type(block: &CodeBlock) -> FileType {
-    FileType::of(Path::new(match block.language {
+    let file_name = match block.language {
         "hcl" => name_of_stdin(&block.code),
         "rf" => "example.rf.hcl",
         "tfvars" => "example.tfvars",
         _ => "example.tf",
-    }))
+    };
+    FileType::of(Path::new(file_name))
 }
 
 /// Returns for each block whether a comment skips it, or terraform-docs writes it and would undo a change.
 fn skipped_blocks(markdown: &Markdown, text: &str) -> Vec<bool> {
-    let mut is_skipped = vec![false; markdown.blocks.len()];
+    let mut skipped = vec![false; markdown.blocks.len()];
     for comment in &markdown.comments {
-        let words =
+        let content =
             text[comment.content.range()].trim_matches(|c: char| c == '-' || c.is_whitespace());
-        let is_hook = |start: &str| words.starts_with(start) && words.ends_with("DOCS HOOK");
-        let later =
+        let next_block =
             markdown.blocks.partition_point(|block| block.start < comment.content.start as usize);
 
-        match (directive(words), comment.block) {
-            (Some(Skip::File), _) if later == 0 => return vec![true; markdown.blocks.len()],
-            (Some(Skip::Item), Some(block)) => is_skipped[block] = true,
-            _ if words == "BEGIN_TF_DOCS" || is_hook("BEGINNING OF") => {
-                is_skipped[later..].fill(true);
+        match (directive(content), comment.block) {
+            (Some(Skip::File), _) if next_block == 0 => return vec![true; markdown.blocks.len()],
+            (Some(Skip::Item), Some(block)) => skipped[block] = true,
+            _ => {
+                if let Some(marker) = DocsMarker::parse(content) {
+                    skipped[next_block..].fill(marker == DocsMarker::Begin);
+                }
             }
-            _ if words == "END_TF_DOCS" || is_hook("END OF") => is_skipped[later..].fill(false),
-            _ => {}
         }
     }
-    is_skipped
+    skipped
 }
 
-/// Appends `code` with the indentation, the `>` and the line ending of the opening fence of a block.
+/// A comment that delimits the output of terraform-docs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum DocsMarker {
+    /// `<!-- BEGIN_TF_DOCS -->` or `<!-- BEGINNING OF PRE-COMMIT-TERRAFORM DOCS HOOK -->`
+    Begin,
+    /// `<!-- END_TF_DOCS -->` or `<!-- END OF PRE-COMMIT-TERRAFORM DOCS HOOK -->`
+    End,
+}
+
+impl DocsMarker {
+    fn parse(content: &str) -> Option<Self> {
+        let is_of_hook = content.ends_with("DOCS HOOK");
+        if content == "BEGIN_TF_DOCS" || (is_of_hook && content.starts_with("BEGINNING OF")) {
+            Some(Self::Begin)
+        } else if content == "END_TF_DOCS" || (is_of_hook && content.starts_with("END OF")) {
+            Some(Self::End)
+        } else {
+            None
+        }
+    }
+}
+
+/// Appends `code` with the indentation, the `>` and the line ending of the opening fence of `block`.
 fn write_lines(code: &str, block: &CodeBlock, text: &str, out: &mut String) {
+    let prefix = line_prefix(block, text);
+    let up_to_code = &text[..block.lines.start as usize];
+    let line_ending = if up_to_code.ends_with("\r\n") { "\r\n" } else { "\n" };
+
+    for line in code.lines() {
+        out.push_str(if line.is_empty() { prefix.trim_end() } else { &prefix });
+        out.push_str(line);
+        out.push_str(line_ending);
+    }
+}
+
+/// Returns the start of each line that keeps the code of `block` in its list item or its quote.
+fn line_prefix(block: &CodeBlock, text: &str) -> String {
     let before_fence =
-        text[..block.start].rsplit('\n').next().unwrap_or_default().trim_start_matches('\u{feff}');
+        text[..block.start].rsplit('\n').next().unwrap_or_default().trim_start_matches(BOM);
+
     // Below the marker of a list, the lines of its item have spaces.
     let mut prefix: String =
         before_fence.chars().map(|c| if matches!(c, '>' | '\t') { c } else { ' ' }).collect();
     if prefix.ends_with('>') {
         prefix.push(' ');
     }
-    let ending = if text[..block.lines.start as usize].ends_with("\r\n") { "\r\n" } else { "\n" };
-
-    for line in code.lines() {
-        out.extend([if line.is_empty() { prefix.trim_end() } else { &prefix }, line, ending]);
-    }
+    prefix
 }

@@ -12,18 +12,20 @@ pub(crate) mod skip;
 
 use crate::config::Style;
 use crate::diagnostic::Diagnostic;
+use crate::diagnostic::edit::{Edit, apply};
 use crate::languages::{FileType, Form};
 use crate::syntax::lexer::lex;
 use crate::syntax::native::Reader;
 use crate::syntax::token::Token;
 use canonical::{Options, Rejection, terraform};
-use document::Document;
+use document::TokenDocument;
+use full::KeptContents;
 use std::borrow::Cow;
 
 /// Maximum number of steps that change a text.
 const MAX_ROUNDS: usize = 16;
 
-/// Formats texts, and reuses its buffers.
+/// A formatter that reuses its buffers from one text to the next.
 #[derive(Default)]
 pub struct Formatter {
     reader: Reader,
@@ -49,6 +51,7 @@ impl Formatter {
         self.format_in_style(text, file_type, options.into())
     }
 
+    /// Like [`Self::format`], with all settings.
     pub(crate) fn format_in_style(
         &mut self,
         text: &str,
@@ -58,61 +61,53 @@ impl Formatter {
         if file_type == FileType::MARKDOWN {
             return markdown::format(text, style, self);
         }
+        if file_type.is_json {
+            return format_json(text, file_type, style);
+        }
 
-        let FileType { language, is_json } = file_type;
-        if is_json && !language.formats_json {
-            return Formatted::Unchanged;
-        }
-        if is_json {
-            return match json::format(text) {
-                Ok(out) if style.canonical_json && language.form == Form::Rootform => {
-                    let canonical = canonical::json::format(out.as_deref().unwrap_or(text), style);
-                    Formatted::of(canonical.map(|canonical| canonical.or(out)))
-                }
-                Ok(out) => Formatted::of(Ok(out)),
-                Err(errors) => Formatted::Invalid(errors),
-            };
-        }
         let mut errors = self.reader.read(text);
         if skip::skips_file(text, &self.reader.tokens) {
             return Formatted::Unchanged;
         }
-        if errors.is_empty() && language.form != Form::Rootform {
+
+        let form = file_type.language.form;
+        if errors.is_empty() && form != Form::Rootform {
             errors = self.reader.duplicate_attributes(text);
         }
         if !errors.is_empty() {
             return Formatted::Invalid(errors);
         }
-        self.format_valid(text, language.form, style)
-    }
 
-    /// Formats a `text` without errors, which `read` has read already.
-    pub(crate) fn format_read(
-        &mut self,
-        text: &str,
-        read: &Reader,
-        form: Form,
-        style: Style,
-    ) -> Formatted {
-        if skip::skips_file(text, &read.tokens) {
-            return Formatted::Unchanged;
-        }
-
-        self.reader.tokens.clone_from(&read.tokens);
-        self.reader.outline = read.outline.copy();
         self.format_valid(text, form, style)
     }
 
-    /// Formats the `text` that the reader has.
+    /// Formats a `text` without errors, and reuses the tokens of a `reader` that has read it already.
+    pub(crate) fn format_read(
+        &mut self,
+        text: &str,
+        reader: &Reader,
+        form: Form,
+        style: Style,
+    ) -> Formatted {
+        if skip::skips_file(text, &reader.tokens) {
+            return Formatted::Unchanged;
+        }
+
+        self.reader.tokens.clone_from(&reader.tokens);
+        self.reader.outline = reader.outline.copy();
+        self.format_valid(text, form, style)
+    }
+
+    /// Formats a `text` without errors, which must be the last text that `self.reader` has read.
     fn format_valid(&mut self, text: &str, form: Form, style: Style) -> Formatted {
-        let formatted = match form {
+        let result = match form {
             Form::Rootform => {
                 canonical::format_in_style(text, &mut self.reader, style, &mut self.scratch)
             }
             Form::Terraform | Form::Layout if style.is_full => self.format_full(text, form, style),
             Form::Terraform | Form::Layout => self.format_standard(text, form, style),
         };
-        Formatted::of(formatted.map_err(|failure| self.cause(text, failure)))
+        Formatted::from_result(result.map_err(|rejection| self.root_cause(text, rejection)))
     }
 
     /// Applies the standard style, and then the steps of the full style until none changes the text.
@@ -130,14 +125,14 @@ impl Formatter {
                 current = Cow::Owned(standard);
             }
 
-            let doc = Document::new(&current, &self.reader.tokens, &self.reader.outline);
+            let doc = TokenDocument::new(&current, &self.reader);
             let Some(next) = full::step(&doc, style.line_width) else {
-                return Ok((current != text).then(|| current.into_owned()));
+                return Ok(if current == text { None } else { Some(current.into_owned()) });
             };
 
-            let before = full::Contents::of(&current, &self.reader);
+            let contents = KeptContents::new(&current, &self.reader);
             read_result(&mut self.reader, &next)?;
-            before.check(&full::Contents::of(&next, &self.reader))?;
+            contents.check(&KeptContents::new(&next, &self.reader))?;
             current = Cow::Owned(next);
         }
         Err(Rejection::Unstable)
@@ -150,40 +145,70 @@ impl Formatter {
         form: Form,
         style: Style,
     ) -> Result<Option<String>, Rejection> {
-        let Self { reader, scratch } = self;
         let mut edited = None;
         if form == Form::Terraform {
-            edited = terraform::format(text, reader)?;
+            edited = terraform::format(text, &mut self.reader)?;
+
             if style.terraform_order {
-                edited = terraform::sort(edited.as_deref().unwrap_or(text), reader)?.or(edited);
+                let sorted = terraform::sort(edited.as_deref().unwrap_or(text), &mut self.reader)?;
+                edited = sorted.or(edited);
             }
         }
-        let text = edited.as_deref().unwrap_or(text);
-        let out = skip::laid_out(text, &reader.tokens, &reader.outline, scratch);
-        if let Some(out) = &out {
-            same_tokens(text, &reader.tokens, out)?;
-        }
-        Ok(out.or(edited))
+
+        let laid_out = self.lay_out(edited.as_deref().unwrap_or(text))?;
+        Ok(laid_out.or(edited))
     }
 
-    /// Returns why formatting `text` failed. If removing spaces from it joins tokens, that is the
-    /// reason, and not a bug.
-    fn cause(&mut self, text: &str, failure: Rejection) -> Rejection {
-        let Self { reader, scratch } = self;
-        reader.read(text);
-        let out = skip::laid_out(text, &reader.tokens, &reader.outline, scratch);
-        out.and_then(|out| same_tokens(text, &reader.tokens, &out).err()).unwrap_or(failure)
+    /// Applies the layout to the last text that `self.reader` has read, and checks that no token has changed.
+    fn lay_out(&mut self, text: &str) -> Result<Option<String>, Rejection> {
+        let doc = TokenDocument::new(text, &self.reader);
+        let Some(laid_out) = skip::lay_out_unskipped(&doc, &mut self.scratch) else {
+            return Ok(None);
+        };
+
+        check_same_tokens(&doc, &laid_out)?;
+        Ok(Some(laid_out))
+    }
+
+    /// Returns the reason to report for a `rejection` of `text`. If the layout alone joins tokens of the text, the
+    /// rejection is caused by the text, and not by a bug.
+    fn root_cause(&mut self, text: &str, rejection: Rejection) -> Rejection {
+        self.reader.read(text);
+        self.lay_out(text).err().unwrap_or(rejection)
     }
 }
 
 impl Formatted {
-    fn of(result: Result<Option<String>, Rejection>) -> Self {
+    fn from_result(result: Result<Option<String>, Rejection>) -> Self {
         match result {
             Ok(None) => Self::Unchanged,
-            Ok(Some(out)) => Self::Changed(out),
-            Err(failure) => Self::Rejected(failure),
+            Ok(Some(formatted)) => Self::Changed(formatted),
+            Err(rejection) => Self::Rejected(rejection),
         }
     }
+}
+
+fn format_json(text: &str, file_type: FileType, style: Style) -> Formatted {
+    let language = file_type.language;
+    if !language.formats_json {
+        return Formatted::Unchanged;
+    }
+
+    let laid_out = match json::format(text) {
+        Ok(laid_out) => laid_out,
+        Err(errors) => return Formatted::Invalid(errors),
+    };
+    if !style.canonical_json || language.form != Form::Rootform {
+        return Formatted::from_result(Ok(laid_out));
+    }
+
+    let canonical = canonical::json::format(laid_out.as_deref().unwrap_or(text), style);
+    Formatted::from_result(canonical.map(|canonical| canonical.or(laid_out)))
+}
+
+/// Applies `edits` to `text`. Returns `None` if there are no edits, or if they overlap.
+fn apply_if_any(text: &str, edits: &[Edit]) -> Option<String> {
+    if edits.is_empty() { None } else { apply(text, edits) }
 }
 
 /// Reads the result of a step, and rejects it if it has syntax errors.
@@ -191,15 +216,18 @@ fn read_result(reader: &mut Reader, text: &str) -> Result<(), Rejection> {
     if reader.read(text).is_empty() { Ok(()) } else { Err(Rejection::Syntax) }
 }
 
-/// Checks that `out` has the same tokens as `text`. Removing spaces can join two: `a.1 .5`.
-fn same_tokens(text: &str, tokens: &[Token], out: &str) -> Result<(), Rejection> {
-    let after = lex(out);
-    let differs =
-        |(old, new): (&Token, &Token)| old.kind != new.kind || old.text(text) != new.text(out);
-    let at = match tokens.iter().zip(&after).position(differs) {
-        None if tokens.len() == after.len() => return Ok(()),
-        at => at.unwrap_or(tokens.len().min(after.len())),
+/// Checks that `laid_out` has the same tokens as `original`. Removing spaces can join two tokens: `a.1 .5`.
+fn check_same_tokens(original: &TokenDocument, laid_out: &str) -> Result<(), Rejection> {
+    let new_tokens = lex(laid_out);
+    let is_same = |(old, new): &(&Token, &Token)| {
+        old.kind == new.kind && old.text(original.text) == new.text(laid_out)
     };
-    let before = &text[..tokens.get(at).map_or(text.len(), |t| t.span.start as usize)];
-    Err(Rejection::Tokens { line: before.matches('\n').count() + 1 })
+    let same_count = original.tokens.iter().zip(&new_tokens).take_while(is_same).count();
+
+    let difference = match original.tokens.get(same_count) {
+        Some(token) => token.span.start as usize,
+        None if same_count == new_tokens.len() => return Ok(()),
+        None => original.text.len(),
+    };
+    Err(Rejection::Tokens { line: original.text[..difference].matches('\n').count() + 1 })
 }

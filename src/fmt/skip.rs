@@ -1,146 +1,169 @@
-//! `# rf-fmt: skip` in the comment lines directly above an item: the lines of the item stay
-//! unchanged. `# rf-fmt: skip-file` before the first item: the whole file does.
+//! Comments that turn the formatter off.
+//!
+//! ```hcl
+//! # rf-fmt: skip
+//! matrix = [1, 0,
+//!           0, 1]
+//! ```
+//!
+//! `rf-fmt: skip` in the comment lines directly above an item keeps the lines of the item unchanged.
+//! `rf-fmt: skip-file` before the first item keeps the whole file unchanged.
 
-use super::layout::{self, layout};
-use crate::source::text::strip_bom;
-use crate::syntax::comments::above;
+use super::document::TokenDocument;
+use super::layout::{Scratch, layout};
+use crate::syntax::comments;
+use crate::syntax::literal::is_trivia;
 use crate::syntax::native::Reader;
-use crate::syntax::outline::Outline;
-use crate::syntax::token::{Token, TokenKind as T};
+use crate::syntax::token::{Token, TokenKind};
 use std::ops::Range;
 
-/// Start of every comment for the formatter.
+/// The prefix of all directives for the formatter.
 pub(crate) const MARK: &str = "rf-fmt:";
 
-/// Whether the item of this index has `# rf-fmt: skip` above it.
-#[inline]
-pub(super) fn is_skipped(text: &str, tokens: &[Token], outline: &Outline, index: usize) -> bool {
-    let name = outline.item(index).name;
-    // Most items have no comment above them.
-    let before = |n: usize| name.checked_sub(n).map(|at| tokens[at].kind);
-    let comment = if before(1) == Some(T::Newline) { before(2) } else { before(1) };
-    comment.is_some_and(T::is_comment) && has_directive_above(text, tokens, name)
-}
-
-fn has_directive_above(text: &str, tokens: &[Token], name: usize) -> bool {
-    let above = above(tokens, name)..name;
-    above.clone().any(|n| {
-        tokens[n].kind.is_comment()
-            && directive_in(tokens[n].text(text)) == Some(Skip::Item)
-            && applies_to_item(tokens, n, above.clone())
-    })
-}
-
-/// Whether the comment of index `comment` can apply to an item: it starts one of the lines `above`
-/// the item, which are all tokens from the comment lines directly above up to its name.
-pub(crate) fn applies_to_item(tokens: &[Token], comment: usize, above: Range<usize>) -> bool {
-    let begins_line = comment == 0 || tokens[comment - 1].kind.ends_line();
-    begins_line
-        && above.contains(&comment)
-        // A comment in the line of the item may follow the end of another item.
-        && tokens[comment..above.end].iter().any(|token| token.kind.ends_line())
-}
-
-/// What a comment for the formatter applies to.
+/// The code that a directive keeps unchanged.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Skip {
+    /// `rf-fmt: skip`
     Item,
+    /// `rf-fmt: skip-file`
     File,
 }
 
-/// Whether a comment before the first item is `rf-fmt: skip-file`.
-pub(crate) fn skips_file(text: &str, tokens: &[Token]) -> bool {
-    let mut leading =
-        tokens.iter().take_while(|token| token.kind.is_comment() || token.kind == T::Newline);
-    leading
-        .any(|token| token.kind.is_comment() && directive_in(token.text(text)) == Some(Skip::File))
-}
-
-fn directive_in(comment: &str) -> Option<Skip> {
-    directive(match comment.strip_prefix("/*") {
-        Some(inside) => inside.strip_suffix("*/").unwrap_or(inside),
-        None => comment.trim_start_matches(['#', '/']),
-    })
-}
-
-/// Reads the `content` of a comment. A reason can follow the directive.
+/// Parses the `content` of a comment, without its delimiters. A reason can follow the directive.
 pub(crate) fn directive(content: &str) -> Option<Skip> {
-    match content.trim_start().strip_prefix(MARK)?.split_whitespace().next()? {
+    let keyword = content.trim_start().strip_prefix(MARK)?.split_whitespace().next()?;
+    match keyword {
         "skip" => Some(Skip::Item),
         "skip-file" => Some(Skip::File),
         _ => None,
     }
 }
 
-/// Returns the tokens of the lines of each skipped item, without the last line break.
-pub(super) fn skipped_lines(text: &str, tokens: &[Token], outline: &Outline) -> Vec<Range<usize>> {
+/// Returns the directive in a token, if the token is a comment.
+fn directive_in(token: Token, text: &str) -> Option<Skip> {
+    if !token.kind.is_comment() {
+        return None;
+    }
+
+    let comment = token.text(text);
+    let content = match comment.strip_prefix("/*") {
+        Some(rest) => rest.strip_suffix("*/").unwrap_or(rest),
+        None => comment.trim_start_matches(['#', '/']),
+    };
+    directive(content)
+}
+
+/// Checks whether a comment before the first item is `rf-fmt: skip-file`.
+pub(crate) fn skips_file(text: &str, tokens: &[Token]) -> bool {
+    tokens
+        .iter()
+        .take_while(|token| is_trivia(token.kind))
+        .any(|token| directive_in(*token, text) == Some(Skip::File))
+}
+
+/// Checks whether an item has `rf-fmt: skip` above it.
+#[inline]
+pub(super) fn is_skipped(doc: &TokenDocument, item: usize) -> bool {
+    let name = doc.outline.item(item).name;
+
+    // Most items have no comment above them.
+    let follows_comment = match &doc.tokens[..name] {
+        [.., comment, Token { kind: TokenKind::Newline, .. }] | [.., comment] => {
+            comment.kind.is_comment()
+        }
+        [] => false,
+    };
+    follows_comment && has_directive_above(doc, name)
+}
+
+fn has_directive_above(doc: &TokenDocument, name: usize) -> bool {
+    let above = comments::above(doc.tokens, name)..name;
+    above.clone().any(|token| {
+        directive_in(doc.tokens[token], doc.text) == Some(Skip::Item)
+            && applies_to_item(doc.tokens, token, above.clone())
+    })
+}
+
+/// Checks whether a directive in the token `comment` applies to an item: the comment has to start a line above the
+/// item. `above` has all tokens from the comment lines directly above the item up to its name.
+pub(crate) fn applies_to_item(tokens: &[Token], comment: usize, above: Range<usize>) -> bool {
+    let starts_line = comment == 0 || tokens[comment - 1].kind.ends_line();
+    if !starts_line || !above.contains(&comment) {
+        return false;
+    }
+
+    // A comment in the line of the item may follow the end of another item.
+    tokens[comment..above.end].iter().any(|token| token.kind.ends_line())
+}
+
+/// Applies the layout to all lines except the lines of skipped items. Returns `None` if that changes nothing.
+pub(super) fn lay_out_unskipped(doc: &TokenDocument, scratch: &mut Scratch) -> Option<String> {
+    let laid_out = layout(doc.text, doc.tokens, scratch)?;
+    let skipped = skipped_lines(doc);
+    if skipped.is_empty() {
+        return Some(laid_out);
+    }
+
+    // Both texts have the same tokens, unless removing spaces has joined two tokens. Such a text is rejected later.
+    let mut reader = Reader::default();
+    reader.read(&laid_out);
+    if reader.tokens.len() != doc.tokens.len() {
+        return Some(laid_out);
+    }
+
+    let laid_out_doc = TokenDocument::new(&laid_out, &reader);
+    let mut out = String::with_capacity(laid_out.len());
+    let mut copied_end = 0;
+    for lines in &skipped {
+        let replaced = line_bytes(&laid_out_doc, lines);
+        out.push_str(&laid_out[copied_end..replaced.start]);
+        out.push_str(&doc.text[line_bytes(doc, lines)]);
+        copied_end = replaced.end;
+    }
+    out.push_str(&laid_out[copied_end..]);
+
+    if out == doc.text { None } else { Some(out) }
+}
+
+/// Returns the tokens of the lines of each skipped item. An item inside of a skipped block is not listed again.
+pub(super) fn skipped_lines(doc: &TokenDocument) -> Vec<Range<usize>> {
     let mut lines = Vec::new();
-    let mut index = 0;
-    while index < outline.len() {
-        if !is_skipped(text, tokens, outline, index) {
-            index += 1;
-            continue;
+    let mut item = 0;
+    while item < doc.outline.len() {
+        if is_skipped(doc, item) {
+            lines.push(with_comments_beside(doc.tokens, doc.outline.item(item).tokens()));
+            item = doc.outline.after(item);
+        } else {
+            item += 1;
         }
-        let item = outline.item(index);
-        let mut first = item.name;
-        let mut end = item.end;
-        while first > 0 && tokens[first - 1].kind == T::BlockComment {
-            first -= 1;
-        }
-        while tokens.get(end).is_some_and(|t| t.kind.is_comment()) {
-            end += 1;
-            if tokens[end - 1].kind == T::LineComment {
-                break;
-            }
-        }
-        lines.push(first..end);
-        index = outline.after(index);
     }
     lines
 }
 
-/// Returns the bytes of the lines of these tokens, with the spaces before the first token.
-pub(super) fn line_bytes(text: &str, tokens: &[Token], lines: &Range<usize>) -> Range<usize> {
-    let start = match lines.start.checked_sub(1) {
-        Some(before) => tokens[before].span.end as usize,
-        None => text.len() - strip_bom(text).len(),
-    };
-    let end = tokens[lines.end - 1].span.end as usize;
-    let bytes = &text[start..end];
-    let line_break = if bytes.ends_with("\r\n") { 2 } else { usize::from(bytes.ends_with('\n')) };
-    start..end - line_break
+/// Extends the tokens of an `item` by the comments in its first and last line: `/* a */ b = 1 # c`.
+fn with_comments_beside(tokens: &[Token], item: Range<usize>) -> Range<usize> {
+    let Range { mut start, mut end } = item;
+    while start > 0 && tokens[start - 1].kind == TokenKind::BlockComment {
+        start -= 1;
+    }
+
+    for comment in tokens[item.end..].iter().take_while(|token| token.kind.is_comment()) {
+        end += 1;
+        if comment.kind.ends_line() {
+            break;
+        }
+    }
+    start..end
 }
 
-/// Applies the layout to all lines but those of skipped items. Returns `None` if that changes
-/// nothing.
-pub(super) fn laid_out(
-    text: &str,
-    tokens: &[Token],
-    outline: &Outline,
-    scratch: &mut layout::Scratch,
-) -> Option<String> {
-    let out = layout(text, tokens, scratch)?;
-    let skipped = skipped_lines(text, tokens, outline);
-    if skipped.is_empty() {
-        return Some(out);
-    }
-    // The tokens of both texts are the same, unless removing spaces joins two of them. Then the
-    // text is rejected later.
-    let mut reader = Reader::default();
-    reader.read(&out);
-    if reader.tokens.len() != tokens.len() {
-        return Some(out);
-    }
-    let mut kept = String::with_capacity(out.len());
-    let mut at = 0;
-    for lines in &skipped {
-        let place = line_bytes(&out, &reader.tokens, lines);
-        kept.push_str(&out[at..place.start]);
-        kept.push_str(&text[line_bytes(text, tokens, lines)]);
-        at = place.end;
-    }
-    kept.push_str(&out[at..]);
-    (kept != text).then_some(kept)
+/// Returns the bytes of the tokens of some `lines`, with the first indentation and without the last line break.
+pub(super) fn line_bytes(doc: &TokenDocument, lines: &Range<usize>) -> Range<usize> {
+    let start = doc.line_start(lines.start);
+    let end = doc.tokens[lines.end - 1].span.end as usize;
+
+    let text = &doc.text[start..end];
+    let without_line_break = text.strip_suffix("\r\n").or(text.strip_suffix('\n')).unwrap_or(text);
+    start..start + without_line_break.len()
 }
 
 #[cfg(test)]
@@ -150,10 +173,9 @@ mod tests {
     fn lines(text: &str) -> Vec<String> {
         let mut reader = Reader::default();
         assert_eq!(reader.read(text), []);
-        skipped_lines(text, &reader.tokens, &reader.outline)
-            .iter()
-            .map(|range| text[line_bytes(text, &reader.tokens, range)].to_owned())
-            .collect()
+
+        let doc = TokenDocument::new(text, &reader);
+        skipped_lines(&doc).iter().map(|lines| text[line_bytes(&doc, lines)].to_owned()).collect()
     }
 
     #[test]

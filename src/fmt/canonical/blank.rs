@@ -1,79 +1,81 @@
 //! Blank lines: one before and after each block that spans lines, none at the start and end of a
 //! body, never two in a row.
 
-use super::Document;
-use super::gap::{Gaps, begins_blank, blank_lines};
 use crate::diagnostic::edit::Edit;
+use crate::fmt::document::TokenDocument;
+use crate::fmt::gap::{BodyItem, BodyItems, ItemGap};
 use crate::span::Span;
 use std::ops::Range;
 
-/// Adds the edits of all bodies to `out`.
-pub(super) fn edits(doc: &Document, out: &mut Vec<Edit>) {
-    body(doc, None, out);
-    bodies(doc, 0..doc.outline.len(), out);
+/// Adds the edits for all bodies of the file.
+pub(super) fn edit_file(doc: &TokenDocument, edits: &mut Vec<Edit>) {
+    edit_body(doc, BodyItems::of_file(doc), edits);
+    edit_bodies_among(doc, 0..doc.outline.len(), edits);
 }
 
-/// Like [`edits`], only for the inside of these top-level `blocks`.
-pub(super) fn edits_in(doc: &Document, blocks: &[usize], out: &mut Vec<Edit>) {
+/// Adds the edits for the inside of these top-level `blocks`.
+pub(super) fn edit_blocks(doc: &TokenDocument, blocks: &[usize], edits: &mut Vec<Edit>) {
     for &block in blocks {
-        bodies(doc, block..doc.outline.after(block), out);
+        edit_bodies_among(doc, block..doc.outline.after(block), edits);
     }
 }
 
-/// Adds the edits of the blocks among `items`, a range of the outline.
-fn bodies(doc: &Document, items: Range<usize>, out: &mut Vec<Edit>) {
-    for block in doc.unskipped(items).filter(|&n| doc.outline.item(n).is_block()) {
-        body(doc, Some(block), out);
-    }
-}
-
-fn body(doc: &Document, block: Option<usize>, out: &mut Vec<Edit>) {
-    let Some(mut gaps) = Gaps::new(doc, block) else { return };
-    let mut first = true;
-    let mut after_block = false;
-    for index in doc.outline.body(block) {
-        let gap = gaps.before(index);
-        let is_block = doc.spans_lines(index);
-        let wanted = !first && (after_block || is_block);
-        // A blank line before comments that are not directly above the block is enough.
-        let found = if after_block {
-            begins_blank(doc.tokens, &gap)
-        } else {
-            blank_lines(doc.tokens, gap.clone()).next().is_some()
-        };
-        if wanted && !found {
-            out.push(Edit::insert(doc.line_start(gap.start), doc.line_break));
+/// Adds the edits for each block in a range of the outline.
+fn edit_bodies_among(doc: &TokenDocument, items: Range<usize>, edits: &mut Vec<Edit>) {
+    for block in doc.unskipped(items).filter(|&item| doc.is_block(item)) {
+        if let Some(body) = BodyItems::of_block(doc, block) {
+            edit_body(doc, body, edits);
         }
-        surplus(doc, gap, first, false, out);
-        first = false;
-        after_block = is_block;
     }
-    let tail = gaps.tail();
-    let comments = tail.clone().any(|n| doc.tokens[n].kind.is_comment());
-    if after_block && comments && !begins_blank(doc.tokens, &tail) {
-        out.push(Edit::insert(doc.line_start(tail.start), doc.line_break));
-    }
-    surplus(doc, tail, first, true, out);
 }
 
-/// Removes blank lines of `gap` that follow another one. `head` and `foot` tell whether those at
-/// the start and end of the body are removed too.
-fn surplus(doc: &Document, gap: Range<usize>, head: bool, foot: bool, out: &mut Vec<Edit>) {
-    let mut blank = blank_lines(doc.tokens, gap.clone()).peekable();
-    if blank.peek().is_none() {
+fn edit_body(doc: &TokenDocument, mut body: BodyItems, edits: &mut Vec<Edit>) {
+    let mut follows_block = false;
+    for BodyItem { index, gap, .. } in &mut body {
+        let is_block = doc.is_multiline_block(index);
+        let lacks_blank_line = if follows_block {
+            !gap.starts_with_blank_line(doc)
+        } else {
+            // Before a block, a blank line anywhere among the comments is enough.
+            is_block && !gap.starts_body && !gap.has_blank_line(doc)
+        };
+
+        if lacks_blank_line {
+            edits.push(insert_blank_line(doc, &gap));
+        }
+        remove_surplus(doc, &gap, edits);
+        follows_block = is_block;
+    }
+
+    let gap = body.last_gap();
+    if follows_block && gap.has_comment(doc) && !gap.starts_with_blank_line(doc) {
+        edits.push(insert_blank_line(doc, &gap));
+    }
+    remove_surplus(doc, &gap, edits);
+}
+
+fn insert_blank_line(doc: &TokenDocument, gap: &ItemGap) -> Edit {
+    Edit::insert(doc.line_start(gap.tokens.start), doc.line_break)
+}
+
+/// Removes each blank line of `gap` that follows another blank line, or is at the start or the end of the body.
+fn remove_surplus(doc: &TokenDocument, gap: &ItemGap, edits: &mut Vec<Edit>) {
+    if !gap.has_blank_line(doc) {
         return;
     }
-    let is_comment = |&n: &usize| doc.tokens[n].kind.is_comment();
-    let first = gap.clone().find(is_comment).unwrap_or(gap.end);
-    let last_comment = gap.clone().rev().find(is_comment);
-    let mut last = None;
-    for n in blank {
-        let doubled = last.is_some_and(|last| last + 1 == n);
-        let at_edge = (head && n < first) || (foot && last_comment.is_none_or(|last| n > last));
-        if doubled || at_edge {
-            let start = doc.line_start(n);
-            out.push(Edit::delete(Span::new(start, doc.tokens[n].span.end as usize)));
+    let first_comment = gap.comments(doc).next();
+    let last_comment = gap.comments(doc).next_back();
+
+    let mut previous = None;
+    for line in gap.blank_lines(doc) {
+        let is_repeated = previous.is_some_and(|previous| previous + 1 == line);
+        let starts_body = gap.starts_body && first_comment.is_none_or(|comment| line < comment);
+        let ends_body = gap.ends_body && last_comment.is_none_or(|comment| line > comment);
+
+        if is_repeated || starts_body || ends_body {
+            let span = Span::new(doc.line_start(line), doc.tokens[line].span.end as usize);
+            edits.push(Edit::delete(span));
         }
-        last = Some(n);
+        previous = Some(line);
     }
 }

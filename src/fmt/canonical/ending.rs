@@ -1,91 +1,93 @@
-//! Line breaks: those of the first line everywhere, and exactly one at the end of the file. Also
-//! removes a byte order mark.
+//! Line breaks: all are like the line break of the first line, and the file ends with one. Also removes a byte
+//! order mark.
 
-use super::{Document, skip};
+use crate::fmt::document::TokenDocument;
+use crate::fmt::skip::{line_bytes, skipped_lines};
 use crate::sort;
-use crate::source::text::{LineEnding, line_endings};
-use crate::syntax::token::TokenKind as T;
+use crate::source::text::{LineEnding, has_bom, line_endings};
+use crate::syntax::token::TokenKind;
 use memchr::memchr;
 use std::ops::Range;
 
 /// Corrects the line breaks and the end of the text. Returns `None` if that changes nothing.
 ///
-/// Skipped items keep theirs. So do heredocs, whose line breaks are a part of their value.
-pub(super) fn ended(doc: &Document) -> Option<String> {
-    let uniform = doc.start() == 0 && is_uniform(doc.text);
-    let converted = if uniform { None } else { Some(converted(doc)) };
-    let text = converted.as_deref().unwrap_or(doc.text);
-
-    with_final_line_break(text, doc).or(converted).filter(|out| out != doc.text)
+/// Skipped items keep their line breaks. So do heredocs, whose line breaks are a part of their value.
+pub(super) fn normalize(doc: &TokenDocument) -> Option<String> {
+    let normalized = if has_bom(doc.text) || has_mixed_line_breaks(doc.text) {
+        let converted = convert_line_breaks(doc);
+        with_final_line_break(&converted, doc).unwrap_or(converted)
+    } else {
+        with_final_line_break(doc.text, doc)?
+    };
+    if normalized == doc.text { None } else { Some(normalized) }
 }
 
 /// Returns `text`, which has the tokens of `doc`, with a line break as its last character. A text that only has
 /// white space becomes empty. Returns `None` if that changes nothing.
-pub(in crate::fmt) fn with_final_line_break(text: &str, doc: &Document) -> Option<String> {
-    if text.bytes().all(|b| b.is_ascii_whitespace()) {
+pub(in crate::fmt) fn with_final_line_break(text: &str, doc: &TokenDocument) -> Option<String> {
+    if text.bytes().all(|byte| byte.is_ascii_whitespace()) {
         return if text.is_empty() { None } else { Some(String::new()) };
     }
 
     // Blank lines at the end are removed by another step.
     let trimmed = text.trim_end_matches([' ', '\t']);
     if trimmed.ends_with('\n') {
-        return (trimmed.len() < text.len()).then(|| trimmed.to_owned());
+        return if trimmed.len() == text.len() { None } else { Some(trimmed.to_owned()) };
     }
 
     // Spaces at the end of a comment are part of it.
-    let ends_in_comment = doc.tokens.last().is_some_and(|t| t.kind == T::LineComment);
-    let last_line = if ends_in_comment { text } else { trimmed };
-    Some([last_line, doc.line_break].concat())
+    let ends_in_comment = doc.tokens.last().is_some_and(|last| last.kind == TokenKind::LineComment);
+    let kept = if ends_in_comment { text } else { trimmed };
+    Some([kept, doc.line_break].concat())
 }
 
-fn is_uniform(text: &str) -> bool {
-    memchr(b'\r', text.as_bytes()).is_none() || !line_endings(text).mixed()
+fn has_mixed_line_breaks(text: &str) -> bool {
+    // The search for `\r` is faster, and rules out most files.
+    memchr(b'\r', text.as_bytes()).is_some() && line_endings(text).mixed()
 }
 
-/// Removes the byte order mark, and converts the line breaks to those of the first line.
-fn converted(doc: &Document) -> String {
-    let first = line_endings(doc.text).first;
+/// Removes the byte order mark, and converts all line breaks to the line break of the first line.
+fn convert_line_breaks(doc: &TokenDocument) -> String {
+    let ending = line_endings(doc.text).first;
+
     let mut out = String::with_capacity(doc.text.len());
-    let mut at = doc.start();
-    for kept in kept(doc) {
-        convert(&doc.text[at..kept.start], first, &mut out);
-        out.push_str(&doc.text[kept.clone()]);
-        at = kept.end;
+    let mut copied_end = doc.start();
+    for range in verbatim_ranges(doc) {
+        push_converted(&doc.text[copied_end..range.start], ending, &mut out);
+        copied_end = range.end;
+        out.push_str(&doc.text[range]);
     }
-    convert(&doc.text[at..], first, &mut out);
+    push_converted(&doc.text[copied_end..], ending, &mut out);
     out
 }
 
-/// Returns the ranges of bytes whose line breaks stay, in order.
-fn kept(doc: &Document) -> Vec<Range<usize>> {
-    let skipped: Vec<Range<usize>> = skip::skipped_lines(doc.text, doc.tokens, doc.outline)
-        .iter()
-        .map(|lines| skip::line_bytes(doc.text, doc.tokens, lines))
-        .collect();
-    let mut kept = heredocs(doc);
-    kept.retain(|text| {
-        let inside = |lines: &Range<usize>| lines.start <= text.start && text.end <= lines.end;
-        !skipped.iter().any(inside)
+/// Returns the ranges of bytes whose line breaks stay. They are sorted, and do not overlap.
+fn verbatim_ranges(doc: &TokenDocument) -> Vec<Range<usize>> {
+    let skipped: Vec<_> = skipped_lines(doc).iter().map(|lines| line_bytes(doc, lines)).collect();
+
+    let mut ranges = heredocs(doc);
+    ranges.retain(|heredoc| {
+        !skipped.iter().any(|item| item.start <= heredoc.start && heredoc.end <= item.end)
     });
-    kept.extend(skipped);
-    sort::by_key(&mut kept, |range| range.start);
-    kept
+    ranges.extend(skipped);
+    sort::by_key(&mut ranges, |range| range.start);
+    ranges
 }
 
 /// Returns the texts of the outermost heredocs, from the line after `<<EOT` up to the closing line.
-fn heredocs(doc: &Document) -> Vec<Range<usize>> {
+fn heredocs(doc: &TokenDocument) -> Vec<Range<usize>> {
     let mut texts = Vec::new();
     let mut depth = 0_usize;
     let mut start = 0;
     for token in doc.tokens {
         match token.kind {
-            T::OpenHeredoc => {
+            TokenKind::OpenHeredoc => {
                 if depth == 0 {
                     start = token.span.end as usize;
                 }
                 depth += 1;
             }
-            T::CloseHeredoc => {
+            TokenKind::CloseHeredoc => {
                 depth = depth.saturating_sub(1);
                 if depth == 0 {
                     texts.push(start..token.span.start as usize);
@@ -97,10 +99,10 @@ fn heredocs(doc: &Document) -> Vec<Range<usize>> {
     texts
 }
 
-/// Writes `text` to `out` with line breaks of this kind.
-fn convert(text: &str, kind: Option<LineEnding>, out: &mut String) {
+/// Appends `text` with this line `ending`.
+fn push_converted(text: &str, ending: Option<LineEnding>, out: &mut String) {
     for line in text.split_inclusive('\n') {
-        match (line.strip_suffix('\n'), kind) {
+        match (line.strip_suffix('\n'), ending) {
             (Some(line), Some(LineEnding::Lf)) => {
                 out.push_str(line.trim_end_matches('\r'));
                 out.push('\n');

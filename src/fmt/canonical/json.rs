@@ -1,14 +1,15 @@
 //! The canonical form of Rootform sources in JSON. Each expression is formatted as native syntax, and the
 //! properties of each body get the order of the language. Static strings are never parsed, so they stay.
 
-use super::order::RootformOrder;
+use super::order::RankAssigner;
+use super::value::span_if_any;
 use super::{Rejection, verify};
 use crate::config::Style;
 use crate::diagnostic::edit::{Edit, apply};
-use crate::fmt::MAX_ROUNDS;
 use crate::fmt::layout::Scratch;
+use crate::fmt::{MAX_ROUNDS, apply_if_any};
 use crate::rootform::bodies::{SourceBody, bodies};
-use crate::schema::Value;
+use crate::schema::{Body, Value};
 use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::{BodyRef, Document, ValueRef};
@@ -16,9 +17,6 @@ use crate::syntax::json;
 use crate::syntax::native::Reader;
 use crate::syntax::template::JsonTemplate;
 use crate::syntax::token::{Token, TokenKind};
-
-/// The name of the properties that are comments.
-pub(super) const COMMENT: &str = "//";
 
 /// Formats a valid `text` that has the layout of JSON, which no edit changes. Returns `None` if it is canonical.
 pub(in crate::fmt) fn format(text: &str, style: Style) -> Result<Option<String>, Rejection> {
@@ -32,7 +30,8 @@ pub(in crate::fmt) fn format(text: &str, style: Style) -> Result<Option<String>,
             Some(next) => current = next,
             None if current == text => return Ok(None),
             None => {
-                verify::check_json(Document::Json { text, value: &parse(text)?.value }, document)?;
+                let original = parse(text)?;
+                verify::check_json(Document::Json { text, value: &original.value }, document)?;
                 return Ok(Some(current));
             }
         }
@@ -45,19 +44,24 @@ fn next_step(document: Document<'_>, style: Style) -> Result<Option<String>, Rej
     let text = document.text();
     let bodies = bodies(document, &[]);
 
-    // The blocks at the top level keep their order.
-    let mut edits = if style.order { sort_outermost(text, &bodies[1..]) } else { Vec::new() };
-    if edits.is_empty() {
-        for (attribute, kind) in bodies.iter().flat_map(SourceBody::attributes) {
-            for (value, kind) in values_in(attribute.value, kind) {
-                edits.extend(format_value(text, value, kind, style)?);
-            }
+    if style.order {
+        // The first body is the top level, whose blocks keep their order.
+        let edits = sort_outermost(text, &bodies[1..]);
+        if !edits.is_empty() {
+            return Ok(apply(text, &edits));
         }
     }
-    Ok(if edits.is_empty() { None } else { apply(text, &edits) })
+
+    let mut edits = Vec::new();
+    for (attribute, kind) in bodies.iter().flat_map(SourceBody::attributes) {
+        for (value, kind) in values_in(attribute.value, kind) {
+            edits.extend(format_value(text, value, kind, style)?);
+        }
+    }
+    Ok(apply_if_any(text, &edits))
 }
 
-/// Returns the edits that sort bodies. One inside of another that is sorted waits for the next step.
+/// Returns the edits that sort bodies. A body inside of another body that is sorted waits for the next step.
 fn sort_outermost(text: &str, bodies: &[SourceBody<'_>]) -> Vec<Edit> {
     let mut edits = Vec::new();
     let mut last_sorted = Span::default();
@@ -68,7 +72,7 @@ fn sort_outermost(text: &str, bodies: &[SourceBody<'_>]) -> Vec<Edit> {
         }
 
         let properties = object.as_object().unwrap_or_default();
-        for (old, new) in properties.iter().zip(sorted(text, properties, RootformOrder(declared))) {
+        for (old, new) in properties.iter().zip(sorted_properties(text, properties, declared)) {
             if old.span() != new.span() {
                 edits.push(Edit::replace(old.span(), &text[new.span().range()]));
                 last_sorted = object.span;
@@ -79,37 +83,48 @@ fn sort_outermost(text: &str, bodies: &[SourceBody<'_>]) -> Vec<Edit> {
 }
 
 /// Returns the properties of a body in their order. Comments at its start are about the whole body, and stay
-/// there. Others move with the property below them.
-fn sorted<'a>(
+/// there. Other comments move with the property below them.
+fn sorted_properties<'a>(
     text: &str,
     properties: &'a [json::Property],
-    order: RootformOrder,
+    declared: &'static Body,
 ) -> impl Iterator<Item = &'a json::Property> {
-    let is_comment = |property: &json::Property| property.name.value(text) == COMMENT;
-    let (heading, rest) =
-        properties.split_at(properties.iter().take_while(|first| is_comment(first)).count());
+    let heading_length =
+        properties.iter().take_while(|property| is_comment(property, text)).count();
+    let (heading, rest) = properties.split_at(heading_length);
 
-    let mut rank = order.ranks();
+    let mut ranks = RankAssigner::new(declared);
     let mut groups = Vec::new();
-    for group in rest.split_inclusive(|property| !is_comment(property)) {
+    for group in rest.split_inclusive(|property| !is_comment(property, text)) {
         let name = group[group.len() - 1].name.value(text);
-        groups.push((rank(&name, order.0.block(&name).is_some()), group));
+        let rank = if declared.block(&name).is_some() {
+            ranks.next_block(&name)
+        } else {
+            ranks.next_attribute(&name)
+        };
+        groups.push((rank, group));
     }
+
     sort::by_key(&mut groups, |(rank, _)| *rank);
     heading.iter().chain(groups.into_iter().flat_map(|(_, group)| group))
 }
 
-/// Returns the value of an attribute, or the items of its list, each with its type.
+/// Checks whether a property is a comment: `"//": "…"`.
+pub(super) fn is_comment(property: &json::Property, text: &str) -> bool {
+    property.name.value(text) == "//"
+}
+
+/// Returns the value of an attribute, or the elements of its list, each with its type.
 pub(super) fn values_in<'a>(
     value: ValueRef<'a>,
     kind: &'a Value,
 ) -> Vec<(&'a json::Value, &'a Value)> {
     let ValueRef::Json(value) = value else { return Vec::new() };
     match (kind, value.as_array()) {
-        (Value::List(item) | Value::OneOrList(item), Some(items)) => {
-            items.iter().map(|value| (value, &**item)).collect()
+        (Value::List(element_kind) | Value::OneOrList(element_kind), Some(elements)) => {
+            elements.iter().map(|element| (element, element_kind.as_ref())).collect()
         }
-        (Value::OneOrList(item), None) => vec![(value, item)],
+        (Value::OneOrList(element_kind), None) => vec![(value, element_kind)],
         _ => vec![(value, kind)],
     }
 }
@@ -123,18 +138,21 @@ pub(super) fn expression_in(text: &str, value: &json::Value, kind: &Value) -> Op
 
     let template = JsonTemplate::of(&value.as_string()?.value(text));
     let tokens = template.interpolation().ok()?;
-    let needs_lines = |kind| {
-        matches!(kind, TokenKind::LineComment | TokenKind::OpenHeredoc | TokenKind::OpenBrace)
-    };
-    let has_lines = |token: &Token| {
-        token.kind != TokenKind::Newline && token.text(&template.text).contains(['\r', '\n'])
-    };
-    if tokens.iter().any(|token| needs_lines(token.kind) || has_lines(token)) {
+    if tokens.iter().any(|token| may_need_line_breaks(*token, &template.text)) {
         return None;
     }
 
-    let span = tokens.first()?.span.to(tokens.last()?.span);
+    let span = span_if_any(tokens)?;
     Some(template.text[span.range()].replace(['\r', '\n'], " "))
+}
+
+/// Checks whether a token contains a line break, or starts something in which line breaks matter.
+fn may_need_line_breaks(token: Token, text: &str) -> bool {
+    match token.kind {
+        TokenKind::LineComment | TokenKind::OpenHeredoc | TokenKind::OpenBrace => true,
+        TokenKind::Newline => false,
+        _ => token.text(text).contains(['\r', '\n']),
+    }
 }
 
 /// Returns the edit for a value whose expression is not canonical.
@@ -145,30 +163,44 @@ fn format_value(
     style: Style,
 ) -> Result<Option<Edit>, Rejection> {
     let Some(source) = expression_in(text, value, kind) else { return Ok(None) };
+    let Some(expression) = format_expression(&source, kind, style)? else { return Ok(None) };
 
-    // A source with only this expression gets all passes, their verification, and the check of the length.
-    let is_condition = matches!(kind, Value::Predicate | Value::Assertion);
-    let start = if is_condition { "policy \"p\" {\n  assert = " } else { "rule \"r\" {\n  as = " };
-    let end = "\n}\n";
-    let native = format!("{start}{source}{end}");
-    let mut reader = Reader::default();
-    if !reader.read(&native).is_empty() {
-        return Ok(None);
-    }
-
-    let native = super::format_in_style(&native, &mut reader, style, &mut Scratch::default())?
-        .unwrap_or(native);
-    let Some(expression) = native.strip_prefix(start).and_then(|rest| rest.strip_suffix(end))
-    else {
-        return Ok(None);
-    };
-    if style.literals && is_condition && matches!(expression, "true" | "false") {
+    // `"${true}"` becomes `true`.
+    if style.literals && is_condition(kind) && matches!(expression.as_str(), "true" | "false") {
         return Ok(Some(Edit::replace(value.span, expression)));
     }
 
     // A string that only differs in its escapes keeps them.
     let canonical = format!("${{{}}}", expression.trim());
-    let is_same = value.as_string().is_some_and(|string| string.value(text) == canonical);
-    Ok((!is_same)
-        .then(|| Edit::replace(value.span, serde_json::Value::from(canonical).to_string())))
+    if value.as_string().is_some_and(|string| string.value(text) == canonical) {
+        return Ok(None);
+    }
+    Ok(Some(Edit::replace(value.span, serde_json::Value::from(canonical).to_string())))
+}
+
+/// Formats `source` as the only value of a native file, so that it gets all passes, their verification, and the
+/// check of its length. Returns `None` if that file is invalid, or if formatting changes more than the value.
+fn format_expression(
+    source: &str,
+    kind: &Value,
+    style: Style,
+) -> Result<Option<String>, Rejection> {
+    let prefix =
+        if is_condition(kind) { "policy \"p\" {\n  assert = " } else { "rule \"r\" {\n  as = " };
+    let suffix = "\n}\n";
+    let file = format!("{prefix}{source}{suffix}");
+
+    let mut reader = Reader::default();
+    if !reader.read(&file).is_empty() {
+        return Ok(None);
+    }
+
+    let formatted = super::format_in_style(&file, &mut reader, style, &mut Scratch::default())?;
+    let formatted = formatted.unwrap_or(file);
+    let expression = formatted.strip_prefix(prefix).and_then(|rest| rest.strip_suffix(suffix));
+    Ok(expression.map(str::to_owned))
+}
+
+fn is_condition(kind: &Value) -> bool {
+    matches!(kind, Value::Predicate | Value::Assertion)
 }

@@ -1,69 +1,105 @@
 //! Rootform limits the bytes of an expression, including its whitespace. An expression that only
 //! exceeds the limit when it is formatted stays as it was, with the block that it is aligned with.
 
-use super::Document;
-use crate::diagnostic::edit::{Edit, apply};
+use crate::diagnostic::edit::Edit;
+use crate::fmt::apply_if_any;
+use crate::fmt::document::TokenDocument;
 use crate::rootform::expression::parse_native;
 use crate::rootform::grammar::STRUCTURE;
 use crate::rootform::typing::MAX_BYTES;
 use crate::schema::{BodyId, Value};
 use crate::sort;
+use crate::span::Span;
 use crate::syntax::document::ValueRef;
 use crate::syntax::literal::span_of;
 
-/// Returns the text of `after` with the blocks of `before` in which a value has become too long, if
-/// there are any. Both must have the same items.
-pub(super) fn restored(before: &Document, after: &Document) -> Option<String> {
-    let is_long = |index| {
-        !after.outline.item(index).is_block() && span_of(after.value(index)).len() > MAX_BYTES
-    };
-    if !(0..after.outline.len()).any(is_long) {
+/// Returns the text of `after`, with the original text of each block in which a value has become too long. Returns
+/// `None` if there is no such block. Both documents must have the same items.
+pub(super) fn restore_long_values(before: &TokenDocument, after: &TokenDocument) -> Option<String> {
+    let has_long_value = (0..after.outline.len())
+        .any(|item| !after.is_block(item) && span_of(after.value(item)).len() > MAX_BYTES);
+    if !has_long_value {
         return None;
     }
-    let mut edits = Vec::new();
-    restore([before, after], [None, None], STRUCTURE.file, &mut edits);
-    apply(after.text, &edits).filter(|_| !edits.is_empty())
+
+    let edits = LengthGuard { before, after }.edits_in(None, STRUCTURE.file);
+    apply_if_any(after.text, &edits)
 }
 
-/// Adds the edits for a block, whose indexes in the two documents are `blocks`.
-fn restore(docs: [&Document; 2], blocks: [Option<usize>; 2], body: BodyId, out: &mut Vec<Edit>) {
-    let [before, after] = docs;
-    let from = out.len();
-    let body = STRUCTURE.schema.body(body);
-    for (old, new) in by_name(before, blocks[0]).into_iter().zip(by_name(after, blocks[1])) {
-        if after.outline.item(new).is_block() {
-            if let Some(block) = body.block(after.name(new)) {
-                restore(docs, [Some(old), Some(new)], block.body, out);
-            }
-        } else if let Some(attribute) = body.attribute(after.name(new)) {
-            let old = before.value(old);
-            let new = after.value(new);
-            if is_too_long(after.text, ValueRef::Native(new), &attribute.value)
-                && !is_too_long(before.text, ValueRef::Native(old), &attribute.value)
-                && let [Some(old), Some(new)] = blocks
+/// A source before and after formatting.
+struct LengthGuard<'a> {
+    before: &'a TokenDocument<'a>,
+    after: &'a TokenDocument<'a>,
+}
+
+/// The indexes of one item in the outlines of both documents.
+#[derive(Clone, Copy)]
+struct ItemPair {
+    before: usize,
+    after: usize,
+}
+
+impl LengthGuard<'_> {
+    /// Returns the edits that restore `block` or blocks inside of it. `None` stands for the file.
+    fn edits_in(&self, block: Option<ItemPair>, body: BodyId) -> Vec<Edit> {
+        let declared = STRUCTURE.schema.body(body);
+
+        let mut edits = Vec::new();
+        for item in self.items_of(block) {
+            let name = self.after.name(item.after);
+            if self.after.is_block(item.after) {
+                if let Some(inner) = declared.block(name) {
+                    edits.extend(self.edits_in(Some(item), inner.body));
+                }
+            } else if let Some(block) = block
+                && let Some(attribute) = declared.attribute(name)
+                && self.has_become_too_long(item, &attribute.value)
             {
-                let span = |doc: &Document, at| span_of(&doc.tokens[doc.outline.item(at).tokens()]);
-                out.truncate(from);
-                out.push(Edit::replace(span(after, new), &before.text[span(before, old).range()]));
-                return;
+                // This also restores the inner blocks, so their edits are dropped.
+                return vec![self.restore(block)];
             }
         }
+        edits
+    }
+
+    /// Pairs the items of a body by their names. Formatting keeps the order of the items that share a name.
+    fn items_of(&self, block: Option<ItemPair>) -> impl Iterator<Item = ItemPair> {
+        let before = items_by_name(self.before, block.map(|block| block.before));
+        let after = items_by_name(self.after, block.map(|block| block.after));
+        before.into_iter().zip(after).map(|(before, after)| ItemPair { before, after })
+    }
+
+    fn has_become_too_long(&self, attribute: ItemPair, kind: &Value) -> bool {
+        let before = ValueRef::Native(self.before.value(attribute.before));
+        let after = ValueRef::Native(self.after.value(attribute.after));
+        is_too_long(self.after.text, after, kind) && !is_too_long(self.before.text, before, kind)
+    }
+
+    fn restore(&self, block: ItemPair) -> Edit {
+        let original = &self.before.text[item_span(self.before, block.before).range()];
+        Edit::replace(item_span(self.after, block.after), original)
     }
 }
 
-/// Returns the items of a block sorted by name. Formatting keeps the order of those with one name.
-fn by_name(doc: &Document, block: Option<usize>) -> Vec<usize> {
+fn items_by_name(doc: &TokenDocument, block: Option<usize>) -> Vec<usize> {
     let mut items: Vec<usize> = doc.outline.body(block).collect();
-    sort::by_key(&mut items, |index| (doc.name(*index), doc.outline.item(*index).is_block()));
+    sort::by_key(&mut items, |&item| (doc.name(item), doc.is_block(item)));
     items
 }
 
+fn item_span(doc: &TokenDocument, item: usize) -> Span {
+    span_of(&doc.tokens[doc.outline.item(item).tokens()])
+}
+
+/// Checks whether Rootform rejects a value of this `kind` for its length. The limit applies to each element of a list.
 fn is_too_long(text: &str, value: ValueRef<'_>, kind: &Value) -> bool {
     match (kind, value) {
-        (Value::List(item) | Value::OneOrList(item), _) => match value.elements(text) {
-            Some(elements) => elements.into_iter().any(|value| is_too_long(text, value, item)),
-            None => is_too_long(text, value, item),
-        },
+        (Value::List(element_kind) | Value::OneOrList(element_kind), _) => {
+            let Some(elements) = value.elements(text) else {
+                return is_too_long(text, value, element_kind);
+            };
+            elements.into_iter().any(|element| is_too_long(text, element, element_kind))
+        }
         (
             Value::Predicate | Value::Assertion | Value::Reference | Value::Traversal,
             ValueRef::Native(tokens),

@@ -1,6 +1,7 @@
-//! The meaning of a value. Two values have the same one if the language cannot tell them apart: without comments,
-//! spaces, parentheses and wrappers around the whole field, with constant strings evaluated and numbers by their
-//! exact value.
+//! The meaning of a value. Two values have the same meaning if the language cannot tell them apart.
+//!
+//! Comments, spaces, and the parentheses and wrappers around the whole value do not count. Constant strings are
+//! evaluated, and numbers are compared by their exact value.
 
 use crate::eval::static_string;
 use crate::schema::Value;
@@ -8,8 +9,10 @@ use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::parse::{expression, unwrapped};
 use hcl_edit::expr::Expression;
 
+/// The part of a value that formatting must not change.
 #[derive(PartialEq, Eq, Debug)]
-pub(super) enum Meaning {
+pub(super) enum ValueMeaning {
+    /// The result of a constant string.
     Constant(String),
     List(Vec<Self>),
     Expression(Fingerprint),
@@ -17,46 +20,56 @@ pub(super) enum Meaning {
     Code(String),
 }
 
-/// Returns the meaning of the expression `value` in a field that takes `kind`, or `None` if
-/// hcl-edit rejects it.
-pub(super) fn meaning(kind: &Value, value: &str) -> Option<Meaning> {
-    // Comments may come before the expression only in parentheses.
-    Some(Tree::parse(&format!("({value}\n)"))?.meaning(kind))
+impl ValueMeaning {
+    /// Returns the meaning of `source` in an attribute of this `kind`, or `None` if hcl-edit rejects it.
+    pub(super) fn parse(source: &str, kind: &Value) -> Option<Self> {
+        // Comments may come before the expression only in parentheses.
+        let parenthesized = format!("({source}\n)");
+        Some(ParsedValue::parse(&parenthesized)?.meaning(kind))
+    }
 }
 
 /// An expression and the text that its spans refer to.
-pub(super) struct Tree<'a> {
+pub(super) struct ParsedValue<'a> {
     pub(super) text: &'a str,
     pub(super) expr: Expression,
 }
 
-impl<'a> Tree<'a> {
-    /// Parses `value`. Returns `None` if hcl-edit rejects it.
-    pub(super) fn parse(value: &'a str) -> Option<Self> {
-        Some(Self { text: value, expr: expression(value)? })
+impl<'a> ParsedValue<'a> {
+    /// Returns `None` if hcl-edit rejects `text`.
+    pub(super) fn parse(text: &'a str) -> Option<Self> {
+        Some(Self { text, expr: expression(text)? })
     }
 
-    /// Returns its meaning in a field that takes `kind`.
-    pub(super) fn meaning(&self, kind: &Value) -> Meaning {
+    /// Returns the meaning of the value in an attribute of this `kind`.
+    pub(super) fn meaning(&self, kind: &Value) -> ValueMeaning {
         self.meaning_of(&self.expr, kind)
     }
 
-    /// Returns the meaning of a whole field, or of an item of a list.
-    fn meaning_of(&self, field: &Expression, kind: &Value) -> Meaning {
-        let by_tree = |expr| Meaning::Expression(Fingerprint::exact(expr, self.text));
-        match (kind, unwrapped(field)) {
-            (Value::List(item) | Value::OneOrList(item), Expression::Array(items)) => {
-                Meaning::List(items.iter().map(|expr| self.meaning_of(expr, item)).collect())
-            }
-            (Value::Any | Value::List(_), _) => by_tree(field),
-            (Value::OneOrList(item), one) => self.meaning_of(one, item),
-            (Value::Static | Value::Enum(_), inner) => {
-                static_string(field, self.text).map_or_else(|_| by_tree(inner), Meaning::Constant)
-            }
-            (Value::Predicate | Value::Assertion | Value::Reference | Value::Traversal, inner) => {
-                by_tree(inner)
+    /// Returns the meaning of the whole value, or of an element of a list.
+    fn meaning_of(&self, expr: &Expression, kind: &Value) -> ValueMeaning {
+        let inner = unwrapped(expr);
+        match (kind, inner) {
+            (
+                Value::List(element_kind) | Value::OneOrList(element_kind),
+                Expression::Array(list),
+            ) => ValueMeaning::List(
+                list.iter().map(|element| self.meaning_of(element, element_kind)).collect(),
+            ),
+            (Value::Any | Value::List(_), _) => self.fingerprint(expr),
+            (Value::OneOrList(element_kind), _) => self.meaning_of(inner, element_kind),
+            (Value::Static | Value::Enum(_), _) => match static_string(expr, self.text) {
+                Ok(string) => ValueMeaning::Constant(string),
+                Err(_) => self.fingerprint(inner),
+            },
+            (Value::Predicate | Value::Assertion | Value::Reference | Value::Traversal, _) => {
+                self.fingerprint(inner)
             }
         }
+    }
+
+    fn fingerprint(&self, expr: &Expression) -> ValueMeaning {
+        ValueMeaning::Expression(Fingerprint::exact(expr, self.text))
     }
 }
 
@@ -65,8 +78,10 @@ mod tests {
     use super::*;
 
     fn same(kind: &Value, left: &str, right: &str) -> bool {
-        let left = meaning(kind, left).unwrap_or_else(|| panic!("refused: {left}"));
-        left == meaning(kind, right).unwrap_or_else(|| panic!("refused: {right}"))
+        let meaning = |source: &str| {
+            ValueMeaning::parse(source, kind).unwrap_or_else(|| panic!("rejected: {source}"))
+        };
+        meaning(left) == meaning(right)
     }
 
     #[test]
@@ -116,7 +131,7 @@ mod tests {
 
     #[test]
     fn rejected_expressions_have_no_meaning() {
-        assert_eq!(meaning(&Value::Any, "{ a = 1, a = 2 }"), None);
-        assert_eq!(meaning(&Value::Any, "[<<E\nE\n, <<E\nE\n]"), None);
+        assert_eq!(ValueMeaning::parse("{ a = 1, a = 2 }", &Value::Any), None);
+        assert_eq!(ValueMeaning::parse("[<<E\nE\n, <<E\nE\n]", &Value::Any), None);
     }
 }

@@ -8,7 +8,7 @@
 //! Labels, order, blank lines and line breaks only need tokens and the outline: `label`, `order`,
 //! `blank` and `ending`.
 //!
-//! Before a changed Rootform file is returned, `verify` compares it with the original, and `length`
+//! Before a changed Rootform file is returned, `verify` compares its `shape` with the original, and `length`
 //! restores expressions that have become too long.
 
 mod blank;
@@ -20,6 +20,7 @@ mod meaning;
 mod order;
 mod passes;
 mod rootform;
+mod shape;
 mod suppressed;
 pub(super) mod terraform;
 #[cfg(test)]
@@ -29,19 +30,15 @@ mod verify;
 
 pub use crate::config::FmtSettings as Options;
 
-use super::document::Document;
-use super::{MAX_ROUNDS, gap, layout, skip};
+use super::document::TokenDocument;
+use super::{MAX_ROUNDS, layout, read_result, skip};
 use crate::config::{BlankLines, Style};
-use crate::diagnostic::edit::apply;
-use crate::fmt::read_result;
-use crate::rootform::grammar::{STRUCTURE, Structure};
+use crate::diagnostic::edit::{Edit, apply};
 use crate::syntax::native::Reader;
 use order::RootformOrder;
-use rootform::Values;
 use std::fmt;
-use suppressed::Suppressed;
 
-/// Why a formatted text is rejected. The original stays unchanged.
+/// The reason why a formatted text is rejected. The original stays unchanged.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Rejection {
     /// It is not valid.
@@ -67,18 +64,17 @@ pub enum Rejection {
 
 impl fmt::Display for Rejection {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let item = |item: &str| match item {
+        let describe = |item: &str| match item {
             "" => "the file".to_owned(),
             item => format!("`{item}`"),
         };
+
         match self {
             Self::Syntax => f.write_str("the formatted file would be invalid")?,
-            Self::Comments { item: name } => {
-                write!(f, "comments in {} would be lost or moved", item(name))?;
+            Self::Comments { item } => {
+                write!(f, "comments in {} would be lost or moved", describe(item))?;
             }
-            Self::Meaning { item: name } => {
-                write!(f, "the meaning of {} would change", item(name))?;
-            }
+            Self::Meaning { item } => write!(f, "the meaning of {} would change", describe(item))?,
             Self::Unstable => f.write_str("formatting twice would give a different result")?,
             Self::Tokens { line } => {
                 return write!(
@@ -113,56 +109,58 @@ pub(super) fn format_in_style(
     style: Style,
     scratch: &mut layout::Scratch,
 ) -> Result<Option<String>, Rejection> {
-    let mut steps = Steps { style, scratch, sorted_blocks: Vec::new() };
-    let doc = Document::new(text, &reader.tokens, &reader.outline);
-    let Some(mut out) = steps.next(&doc) else { return Ok(None) };
-    let mut rounds = 0;
-    loop {
-        read_result(reader, &out)?;
-        match steps.next(&Document::new(&out, &reader.tokens, &reader.outline)) {
-            None => break,
-            Some(_) if rounds == MAX_ROUNDS => return Err(Rejection::Unstable),
-            Some(next) => out = next,
-        }
-        rounds += 1;
-    }
-    if out == text {
-        return Ok(None);
-    }
-    let mut original = Reader::default();
-    original.read(text);
-    let before = Document::new(text, &original.tokens, &original.outline);
-    let after = Document::new(&out, &reader.tokens, &reader.outline);
+    let steps = RootformSteps { style, scratch, sorted_blocks: Vec::new() };
+    let Some(formatted) = steps.run(text, reader)? else { return Ok(None) };
+
+    let mut original_reader = Reader::default();
+    original_reader.read(text);
+    let before = TokenDocument::new(text, &original_reader);
+    let after = TokenDocument::new(&formatted, reader);
     verify::check(&before, &after)?;
-    let Some(out) = length::restored(&before, &after) else { return Ok(Some(out)) };
-    read_result(reader, &out)?;
-    verify::check(&before, &Document::new(&out, &reader.tokens, &reader.outline))?;
-    Ok((out != text).then_some(out))
+
+    let Some(restored) = length::restore_long_values(&before, &after) else {
+        return Ok(Some(formatted));
+    };
+    read_result(reader, &restored)?;
+    verify::check(&before, &TokenDocument::new(&restored, reader))?;
+    Ok(if restored == text { None } else { Some(restored) })
 }
 
 /// The steps that format one Rootform source.
-struct Steps<'a> {
+struct RootformSteps<'a> {
     style: Style,
     scratch: &'a mut layout::Scratch,
-    /// The top-level blocks in which an item has moved, by their indexes in the outline. No step changes these.
+    /// The top-level blocks in which an item has moved, by their indexes in the outline. No step changes these indexes.
     sorted_blocks: Vec<usize>,
 }
 
-impl Steps<'_> {
+impl RootformSteps<'_> {
+    /// Applies steps until none changes the text. Returns `None` if the result is equal to `text`.
+    ///
+    /// `reader` must have read `text` last. Afterwards it has read the result.
+    fn run(mut self, text: &str, reader: &mut Reader) -> Result<Option<String>, Rejection> {
+        let Some(mut current) = self.step(&TokenDocument::new(text, reader)) else {
+            return Ok(None);
+        };
+
+        for _ in 0..=MAX_ROUNDS {
+            read_result(reader, &current)?;
+            match self.step(&TokenDocument::new(&current, reader)) {
+                Some(next) => current = next,
+                None if current == text => return Ok(None),
+                None => return Ok(Some(current)),
+            }
+        }
+        Err(Rejection::Unstable)
+    }
+
     /// Returns the text after the first step that changes it, or `None` if none does.
-    fn next(&mut self, doc: &Document) -> Option<String> {
-        if let Some(text) = ending::ended(doc) {
+    fn step(&mut self, doc: &TokenDocument) -> Option<String> {
+        if let Some(text) = ending::normalize(doc) {
             return Some(text);
         }
 
-        let Structure { schema, file } = &*STRUCTURE;
-        let mut edits = Vec::new();
-        for index in doc.unskipped(0..doc.outline.len()) {
-            label::quote(doc, doc.outline.item(index).labels(), &mut edits);
-        }
-        let suppressed = &Suppressed::of(doc);
-        Values { doc, schema, literals: self.style.literals, suppressed }
-            .edits(*file, None, &mut edits);
+        let edits = self.label_and_value_edits(doc);
         if !edits.is_empty() {
             return apply(doc.text, &edits);
         }
@@ -171,20 +169,25 @@ impl Steps<'_> {
             return Some(text);
         }
 
-        match self.style.blank_lines {
-            BlankLines::Nowhere => {}
-            BlankLines::InSortedBlocks => blank::edits_in(doc, &self.sorted_blocks, &mut edits),
-            BlankLines::Everywhere => blank::edits(doc, &mut edits),
-        }
+        let edits = self.blank_line_edits(doc);
         if !edits.is_empty() {
             return apply(doc.text, &edits);
         }
 
-        skip::laid_out(doc.text, doc.tokens, doc.outline, self.scratch)
+        skip::lay_out_unskipped(doc, self.scratch)
+    }
+
+    fn label_and_value_edits(&self, doc: &TokenDocument) -> Vec<Edit> {
+        let mut edits = Vec::new();
+        for item in doc.unskipped(0..doc.outline.len()) {
+            label::quote(doc, doc.outline.item(item).labels(), &mut edits);
+        }
+        rootform::edit_values(doc, self.style, &mut edits);
+        edits
     }
 
     /// Returns the text with all items in their order, or `None` if none has to move.
-    fn sort(&mut self, doc: &Document) -> Option<String> {
+    fn sort(&mut self, doc: &TokenDocument) -> Option<String> {
         if !self.style.order {
             return None;
         }
@@ -193,9 +196,17 @@ impl Steps<'_> {
             return None;
         }
 
-        let sets_blank_lines = self.style.blank_lines != BlankLines::Nowhere;
-        let text = order::sorted_in(doc, &unsorted, sets_blank_lines);
-        self.sorted_blocks.extend(unsorted.iter().map(|(block, _)| block));
-        Some(text)
+        self.sorted_blocks.extend(unsorted.iter().map(|block| block.index));
+        Some(order::sort_blocks(doc, &unsorted, self.style.blank_lines))
+    }
+
+    fn blank_line_edits(&self, doc: &TokenDocument) -> Vec<Edit> {
+        let mut edits = Vec::new();
+        match self.style.blank_lines {
+            BlankLines::Nowhere => {}
+            BlankLines::InSortedBlocks => blank::edit_blocks(doc, &self.sorted_blocks, &mut edits),
+            BlankLines::Everywhere => blank::edit_file(doc, &mut edits),
+        }
+        edits
     }
 }

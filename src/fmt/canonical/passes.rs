@@ -3,7 +3,7 @@
 //! They delete delimiters and replace constants. They never copy the source of a node, since
 //! comments around an expression are not part of its node.
 
-use super::meaning::Tree;
+use super::meaning::ParsedValue;
 use crate::diagnostic::edit::Edit;
 use crate::eval::static_string;
 use crate::span::Span;
@@ -17,69 +17,91 @@ use hcl_edit::template::Element;
 use hcl_edit::visit::Visit;
 use hcl_edit::{Formatted, Number, Span as _};
 
-/// Deletes the delimiters of `expr` if it is a wrapper: a quoted template that contains a single
-/// interpolation and nothing else. Also deletes the line breaks next to them. Returns the
-/// expression inside.
-pub(super) fn unwrap<'e>(
-    tree: &Tree,
+/// Number of digits in the largest signed integer of 64 bits.
+const MAX_DIGITS: usize = 19;
+
+/// Turns `"${a}"` into `a`, and returns the expression inside.
+///
+/// Returns `None` if `expr` is not a *wrapper*: a quoted template that contains a single interpolation and nothing
+/// else. The line breaks next to the delimiters are deleted too.
+pub(super) fn remove_wrapper<'e>(
+    value: &ParsedValue,
     expr: &'e Expression,
     edits: &mut Vec<Edit>,
 ) -> Option<&'e Expression> {
     let Expression::StringTemplate(template) = expr else { return None };
-    let Element::Interpolation(part) = template.as_single_element()? else { return None };
+    let Element::Interpolation(interpolation) = template.as_single_element()? else { return None };
+
     let wrapper = Span::from(template.span()?);
-    let tokens = lex(&tree.text[wrapper.range()]);
-    let inside = tokens.get(2..tokens.len().checked_sub(2)?)?;
+    let tokens = lex(&value.text[wrapper.range()]);
+    let [_quote, _open, inside @ .., _close, _closing_quote] = &tokens[..] else { return None };
+
     let is_kept = |token: &Token| token.kind != TokenKind::Newline;
     let first = inside.iter().position(is_kept)?;
-    let last = inside.iter().rposition(is_kept)?;
-    // The line break after a heredoc belongs to it.
-    let last = last + usize::from(inside[last].kind == TokenKind::CloseHeredoc);
+    let mut last = inside.iter().rposition(is_kept)?;
+    // The line break after a heredoc belongs to the heredoc.
+    if inside[last].kind == TokenKind::CloseHeredoc {
+        last += 1;
+    }
+
     let kept = inside[first].span.to(inside.get(last)?.span);
-    keep(wrapper, kept.shifted(wrapper.start), edits);
-    Some(&part.expr)
+    delete_around(wrapper, kept.shifted(wrapper.start), edits);
+    Some(&interpolation.expr)
 }
 
-/// Deletes `span` except for `kept`.
-fn keep(span: Span, kept: Span, edits: &mut Vec<Edit>) {
-    let around = [Span { end: kept.start, ..span }, Span { start: kept.end, ..span }];
-    edits.extend(around.into_iter().filter(|span| !span.is_empty()).map(Edit::delete));
-}
-
-/// Turns `expr` into a direct literal. Returns false if it is not a constant string on one line, or
-/// if a comment would be lost.
-pub(super) fn literal(tree: &Tree, expr: &Expression, edits: &mut Vec<Edit>) -> bool {
+/// Turns a constant string such as `true ? "a" : "b"` into the literal `"a"`.
+///
+/// Returns `false` if `expr` is not a constant string on one line, or if a comment would be lost.
+pub(super) fn write_as_literal(
+    value: &ParsedValue,
+    expr: &Expression,
+    edits: &mut Vec<Edit>,
+) -> bool {
     let Some(span) = expr.span().map(Span::from) else { return false };
-    let Ok(string) = static_string(expr, tree.text) else { return false };
-    if string.contains('\n') || lex(&tree.text[span.range()]).iter().any(|t| t.kind.is_comment()) {
+    let Ok(string) = static_string(expr, value.text) else { return false };
+    if string.contains('\n') {
         return false;
     }
-    match unwrapped(expr) {
-        // A literal in parentheses or wrappers keeps its spelling.
-        Expression::String(literal) => keep(span, literal.span().map_or(span, Span::from), edits),
-        _ => edits.push(Edit::replace(span, in_quotes(&string))),
+    if lex(&value.text[span.range()]).iter().any(|token| token.kind.is_comment()) {
+        return false;
+    }
+
+    // A literal in parentheses or wrappers keeps its spelling.
+    if let Expression::String(literal) = unwrapped(expr) {
+        delete_around(span, literal.span().map_or(span, Span::from), edits);
+    } else {
+        edits.push(Edit::replace(span, in_quotes(&string)));
     }
     true
 }
 
-/// Writes the numbers of `expr` that are integers as integers.
-pub(super) fn integers(tree: &Tree, expr: &Expression, edits: &mut Vec<Edit>) {
-    Integers { text: tree.text, edits }.visit_expr(expr);
+/// Deletes `span` except for `kept`.
+fn delete_around(span: Span, kept: Span, edits: &mut Vec<Edit>) {
+    let before = Span { start: span.start, end: kept.start };
+    let after = Span { start: kept.end, end: span.end };
+    edits.extend([before, after].into_iter().filter(|part| !part.is_empty()).map(Edit::delete));
 }
 
-struct Integers<'a> {
+/// Turns each number in `expr` whose value is an integer, such as `1.0` or `1e3`, into a plain integer.
+pub(super) fn write_integers(value: &ParsedValue, expr: &Expression, edits: &mut Vec<Edit>) {
+    IntegerPass { text: value.text, edits }.visit_expr(expr);
+}
+
+struct IntegerPass<'a> {
     text: &'a str,
     edits: &'a mut Vec<Edit>,
 }
 
-impl Visit for Integers<'_> {
+impl Visit for IntegerPass<'_> {
     fn visit_number(&mut self, number: &Formatted<Number>) {
         let Some(span) = number.span() else { return };
+
         // hcl-edit includes the signs before a number.
-        let Some(digits) = lex(&self.text[span.clone()]).pop() else { return };
-        let digits = Span::new(span.start + digits.span.start as usize, span.end);
-        if let Some(integer) = as_integer(&self.text[digits.range()]) {
-            self.edits.push(Edit::replace(digits, integer));
+        let Some(last_token) = lex(&self.text[span.clone()]).pop() else { return };
+        let unsigned = Span::new(span.start + last_token.span.start as usize, span.end);
+
+        if let Some(integer) = as_integer(&self.text[unsigned.range()]) {
+            self.edits.push(Edit::replace(unsigned, integer));
         }
     }
 }
@@ -87,18 +109,24 @@ impl Visit for Integers<'_> {
 /// Returns the number literal `spelling` as a plain integer. Returns `None` if it already is one,
 /// or if its exact value is not an integer that fits into signed 64 bits.
 pub(super) fn as_integer(spelling: &str) -> Option<String> {
-    let is_plain = spelling.bytes().all(|b| b.is_ascii_digit());
-    if is_plain && (spelling == "0" || !spelling.starts_with('0')) {
+    let has_only_digits = spelling.bytes().all(|byte| byte.is_ascii_digit());
+    if has_only_digits && (spelling == "0" || !spelling.starts_with('0')) {
         return None;
     }
+
     let (digits, exponent) = decimal(spelling)?;
     if digits.is_empty() {
         return Some("0".to_owned());
     }
-    let zeros = usize::try_from(exponent).ok().filter(|zeros| digits.len() + zeros <= 19)?;
-    let written = digits + &"0".repeat(zeros);
-    written.parse::<i64>().ok()?;
-    Some(written)
+
+    // The digits have no zero at their end, so a negative exponent leaves a fraction.
+    let zeros = usize::try_from(exponent).ok()?;
+    if digits.len() + zeros > MAX_DIGITS {
+        return None;
+    }
+
+    let integer = digits + &"0".repeat(zeros);
+    if integer.parse::<i64>().is_ok() { Some(integer) } else { None }
 }
 
 #[cfg(test)]
@@ -107,7 +135,7 @@ mod tests {
 
     #[test]
     fn integral_numbers_become_integers() {
-        for (spelling, written) in [
+        for (spelling, integer) in [
             ("1.0", "1"),
             ("1e3", "1000"),
             ("1E+3", "1000"),
@@ -119,7 +147,7 @@ mod tests {
             ("9223372036854775807.0", "9223372036854775807"),
             ("0.00001e5", "1"),
         ] {
-            assert_eq!(as_integer(spelling).as_deref(), Some(written), "{spelling}");
+            assert_eq!(as_integer(spelling).as_deref(), Some(integer), "{spelling}");
         }
     }
 

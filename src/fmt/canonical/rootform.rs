@@ -2,106 +2,143 @@
 //! without fractions or exponents. The type of an attribute in the schema decides which of these
 //! apply.
 
-use super::Document;
-use super::meaning::Tree;
-use super::passes::{as_integer, integers, literal, unwrap};
-use super::skip::is_skipped;
-use super::suppressed::Suppressed;
-use super::value::Field;
+use super::meaning::ParsedValue;
+use super::passes::{as_integer, remove_wrapper, write_as_literal, write_integers};
+use super::suppressed::SuppressedValues;
+use super::value::{AttributeValue, LineJoining};
+use crate::config::Style;
 use crate::diagnostic::edit::Edit;
-use crate::schema::{BodyId, Schema, Value};
+use crate::fmt::document::TokenDocument;
+use crate::fmt::skip::is_skipped;
+use crate::rootform::grammar::STRUCTURE;
+use crate::schema::{BodyId, Value};
 use crate::syntax::literal::is_trivia;
-use crate::syntax::token::{Token, TokenKind as T};
+use crate::syntax::token::{Token, TokenKind};
 use hcl_edit::expr::Expression;
 
-pub(super) struct Values<'a> {
-    pub(super) doc: &'a Document<'a>,
-    pub(super) schema: &'a Schema,
-    /// Whether constant strings become direct literals.
-    pub(super) literals: bool,
-    pub(super) suppressed: &'a Suppressed,
+/// Adds the edits for all values that the schema knows.
+pub(super) fn edit_values(doc: &TokenDocument, style: Style, edits: &mut Vec<Edit>) {
+    let suppressed = SuppressedValues::find(doc);
+    let passes = ValuePasses { doc, writes_literals: style.literals, suppressed };
+    passes.edit_body(None, STRUCTURE.file, edits);
 }
 
-impl Values<'_> {
-    /// Adds the edits for the values in the body of `block`, or of the file, to `out`.
-    pub(super) fn edits(&self, body: BodyId, block: Option<usize>, out: &mut Vec<Edit>) {
-        let Self { doc, schema, .. } = *self;
-        let skipped = |index| is_skipped(doc.text, doc.tokens, doc.outline, index);
-        for index in doc.outline.body(block) {
-            let name = doc.name(index);
-            if doc.outline.item(index).is_block() {
-                if let Some(known) = schema.body(body).block(name).filter(|_| !skipped(index)) {
-                    self.edits(known.body, Some(index), out);
-                }
-            } else if let Some(attribute) = schema.body(body).attribute(name) {
-                let kind = &attribute.value;
-                if self.may_change(kind, doc.value(index))
-                    && !skipped(index)
-                    && !self.suppressed.contains(doc, index)
+/// The passes over the values of one file.
+struct ValuePasses<'a> {
+    doc: &'a TokenDocument<'a>,
+    /// Whether constant strings become direct literals.
+    writes_literals: bool,
+    suppressed: SuppressedValues,
+}
+
+impl ValuePasses<'_> {
+    /// Adds the edits for the values in `block`, at any depth. `None` stands for the file.
+    fn edit_body(&self, block: Option<usize>, body: BodyId, edits: &mut Vec<Edit>) {
+        let doc = self.doc;
+        let declared = STRUCTURE.schema.body(body);
+
+        for item in doc.outline.body(block) {
+            let name = doc.name(item);
+            if doc.is_block(item) {
+                if let Some(inner) = declared.block(name)
+                    && !is_skipped(doc, item)
                 {
-                    let field = Field { doc, index, kind, as_terraform: false };
-                    field.rewrite(|tree, edits| self.field(kind, tree, &tree.expr, edits), out);
+                    self.edit_body(Some(item), inner.body, edits);
                 }
+            } else if let Some(attribute) = declared.attribute(name) {
+                self.edit_attribute(item, &attribute.value, edits);
             }
         }
     }
 
-    /// Whether a pass may change a value. This only needs the tokens, so that most values are not
-    /// parsed.
-    fn may_change(&self, kind: &Value, value: &[Token]) -> bool {
-        let opens =
-            |pair: &[Token]| pair[0].kind == T::OpenQuote && pair[1].kind == T::OpenInterpolation;
-        let has_wrapper = || value.windows(2).any(opens);
-        let is_integer = |token: &Token| {
-            token.kind != T::Number || as_integer(token.text(self.doc.text)).is_none()
-        };
-        match kind {
-            Value::Any => false,
-            Value::Static | Value::Enum(_) if self.literals => !is_literal(value),
-            Value::Predicate | Value::Assertion => has_wrapper() || !value.iter().all(is_integer),
-            Value::List(item) | Value::OneOrList(item) => self.may_change(item, value),
-            _ => has_wrapper(),
-        }
-    }
-
-    /// Runs the passes over the whole value of an attribute that takes `kind`, or over an item of a
-    /// list.
-    fn field(&self, kind: &Value, tree: &Tree, expr: &Expression, edits: &mut Vec<Edit>) {
-        let is_static = matches!(kind, Value::Static | Value::Enum(_));
-        if is_static && self.literals && literal(tree, expr, edits) {
+    fn edit_attribute(&self, attribute: usize, kind: &Value, edits: &mut Vec<Edit>) {
+        let doc = self.doc;
+        if !self.may_change(doc.value(attribute), kind) {
             return;
         }
-        if let Some(inner) = unwrap(tree, expr, edits) {
-            return self.field(kind, tree, inner, edits);
+        if is_skipped(doc, attribute) || self.suppressed.contains(doc, attribute) {
+            return;
         }
-        match (kind, expr) {
-            (_, Expression::Parenthesis(inner)) => self.field(kind, tree, inner.inner(), edits),
-            (Value::List(item) | Value::OneOrList(item), Expression::Array(items)) => {
-                items.iter().for_each(|expr| self.field(item, tree, expr, edits));
+
+        let value = AttributeValue { doc, attribute, kind, joining: LineJoining::Minimal };
+        value.rewrite(|parsed, edits| self.run(parsed, &parsed.expr, kind, edits), edits);
+    }
+
+    /// Checks whether a pass may change a value. This only needs the tokens, so that most values are not parsed.
+    fn may_change(&self, value: &[Token], kind: &Value) -> bool {
+        match kind {
+            Value::Any => false,
+            Value::Static | Value::Enum(_) if self.writes_literals => !is_literal(value),
+            Value::Predicate | Value::Assertion => {
+                may_have_wrapper(value) || self.has_integer_to_rewrite(value)
             }
-            (Value::OneOrList(item), _) => self.field(item, tree, expr, edits),
-            (Value::Predicate | Value::Assertion, _) => integers(tree, expr, edits),
+            Value::List(element_kind) | Value::OneOrList(element_kind) => {
+                self.may_change(value, element_kind)
+            }
+            _ => may_have_wrapper(value),
+        }
+    }
+
+    fn has_integer_to_rewrite(&self, value: &[Token]) -> bool {
+        let mut numbers = value.iter().filter(|token| token.kind == TokenKind::Number);
+        numbers.any(|number| as_integer(number.text(self.doc.text)).is_some())
+    }
+
+    /// Runs the passes over `expr`, which is the whole `value` or an element of its list.
+    fn run(&self, value: &ParsedValue, expr: &Expression, kind: &Value, edits: &mut Vec<Edit>) {
+        let is_static = matches!(kind, Value::Static | Value::Enum(_));
+        if is_static && self.writes_literals && write_as_literal(value, expr, edits) {
+            return;
+        }
+        if let Some(inner) = remove_wrapper(value, expr, edits) {
+            self.run(value, inner, kind, edits);
+            return;
+        }
+
+        match (kind, expr) {
+            (_, Expression::Parenthesis(parentheses)) => {
+                self.run(value, parentheses.inner(), kind, edits);
+            }
+            (
+                Value::List(element_kind) | Value::OneOrList(element_kind),
+                Expression::Array(list),
+            ) => {
+                for element in list {
+                    self.run(value, element, element_kind, edits);
+                }
+            }
+            (Value::OneOrList(element_kind), _) => self.run(value, expr, element_kind, edits),
+            (Value::Predicate | Value::Assertion, _) => write_integers(value, expr, edits),
             _ => {}
         }
     }
 }
 
-/// Whether a value is a direct literal, or a list of them.
+/// Checks whether a string in a value starts with `"${`.
+fn may_have_wrapper(value: &[Token]) -> bool {
+    value.windows(2).any(|pair| {
+        pair[0].kind == TokenKind::OpenQuote && pair[1].kind == TokenKind::OpenInterpolation
+    })
+}
+
+/// Checks whether a value is a direct literal, or a list of direct literals.
 fn is_literal(value: &[Token]) -> bool {
-    let is_part = |token: &Token| match token.kind {
-        T::OpenQuote
-        | T::QuotedText
-        | T::CloseQuote
-        | T::OpenHeredoc
-        | T::HeredocText
-        | T::CloseHeredoc
-        | T::OpenBracket
-        | T::CloseBracket
-        | T::Comma => true,
+    let is_part_of_literal = |token: &Token| match token.kind {
+        TokenKind::OpenQuote
+        | TokenKind::QuotedText
+        | TokenKind::CloseQuote
+        | TokenKind::OpenHeredoc
+        | TokenKind::HeredocText
+        | TokenKind::CloseHeredoc
+        | TokenKind::OpenBracket
+        | TokenKind::CloseBracket
+        | TokenKind::Comma => true,
         kind => is_trivia(kind),
     };
-    // A second bracket may be an index.
-    value.iter().filter(|t| t.kind == T::OpenBracket).count() < 2 && value.iter().all(is_part)
+
+    // A second bracket may be an index: `["a"]["0"]`.
+    let bracket_count = value.iter().filter(|token| token.kind == TokenKind::OpenBracket).count();
+    bracket_count < 2 && value.iter().all(is_part_of_literal)
 }
 
 #[cfg(test)]
@@ -109,52 +146,54 @@ mod tests {
     use super::*;
     use crate::properties::config;
     use crate::syntax::lexer::lex;
-    use crate::syntax::outline::Outline;
+    use crate::syntax::native::Reader;
     use proptest::prelude::*;
+    use proptest::sample::select;
 
-    fn value() -> impl Strategy<Value = String> {
-        let leaves = ["\"a\"", "\"$${a}\"", "\"0\"", "x", "x.y", "1", "1.0", "true", "<<E\na\nE\n"];
-        prop::sample::select(leaves.to_vec()).prop_map(str::to_owned).prop_recursive(
-            4,
-            16,
-            3,
-            |part| {
-                let forms = [
-                    "(@)",
-                    "\"${@}\"",
-                    "\"a${@}\"",
-                    "[@, @]",
-                    "@[@]",
-                    "@ ? @ : @",
-                    "f(@)",
-                    "@ == @",
-                    "[for v in @ : v]",
-                    "{ k = @ }.k",
-                ];
-                let parts = prop::collection::vec(part, 3);
-                (prop::sample::select(forms.to_vec()), parts).prop_map(|(form, parts)| {
-                    parts.iter().fold(form.to_owned(), |text, part| text.replacen('@', part, 1))
-                })
-            },
-        )
+    const LEAVES: &[&str] =
+        &["\"a\"", "\"$${a}\"", "\"0\"", "x", "x.y", "1", "1.0", "true", "<<E\na\nE\n"];
+
+    /// Expressions in which each `@` stands for another expression.
+    const FORMS: &[&str] = &[
+        "(@)",
+        "\"${@}\"",
+        "\"a${@}\"",
+        "[@, @]",
+        "@[@]",
+        "@ ? @ : @",
+        "f(@)",
+        "@ == @",
+        "[for v in @ : v]",
+        "{ k = @ }.k",
+    ];
+
+    fn source() -> impl Strategy<Value = String> {
+        select(LEAVES).prop_map(str::to_owned).prop_recursive(4, 16, 3, |part| {
+            (select(FORMS), prop::collection::vec(part, 3)).prop_map(|(form, parts)| {
+                parts.iter().fold(form.to_owned(), |text, part| text.replacen('@', part, 1))
+            })
+        })
     }
 
     proptest! {
         #![proptest_config(config())]
 
         #[test]
-        fn token_check_never_misses_a_change(value in value()) {
-            let text = value.trim_end();
-            let outline = Outline::default();
-            let doc = &Document::new(text, &[], &outline);
-            let Some(tree) = Tree::parse(text) else { return Ok(()) };
-            let list = |kind| Value::List(Box::new(kind));
-            for kind in [Value::Static, Value::Assertion, Value::Reference, list(Value::Static)] {
-                for literals in [true, false] {
-                    let values = Values { doc, schema: &Schema::default(), literals, suppressed: &Suppressed::of(doc) };
+        fn token_check_never_misses_a_change(source in source()) {
+            let text = source.trim_end();
+            let Some(value) = ParsedValue::parse(text) else { return Ok(()) };
+            let reader = Reader::default();
+            let doc = TokenDocument::new(text, &reader);
+
+            let list = Value::List(Box::new(Value::Static));
+            for kind in [Value::Static, Value::Assertion, Value::Reference, list] {
+                for writes_literals in [true, false] {
+                    let suppressed = SuppressedValues::find(&doc);
+                    let passes = ValuePasses { doc: &doc, writes_literals, suppressed };
+
                     let mut edits = Vec::new();
-                    values.field(&kind, &tree, &tree.expr, &mut edits);
-                    let may_change = values.may_change(&kind, &lex(text));
+                    passes.run(&value, &value.expr, &kind, &mut edits);
+                    let may_change = passes.may_change(&lex(text), &kind);
                     prop_assert!(may_change || edits.is_empty(), "{text}: {edits:?}");
                 }
             }

@@ -3,18 +3,19 @@
 //! Labels are quoted, an interpolation that is the whole value of an attribute is unwrapped, and
 //! the types of variables are written as types. Sorting is a separate step, which is off by default.
 
-use super::meaning::Tree;
+use super::meaning::ParsedValue;
 use super::order::{self, TerraformOrder};
-use super::passes::unwrap;
-use super::suppressed::Suppressed;
-use super::value::{Field, spans_lines};
-use super::{Document, Rejection, label};
-use crate::diagnostic::edit::{Edit, apply};
-use crate::fmt::read_result;
+use super::passes::remove_wrapper;
+use super::suppressed::SuppressedValues;
+use super::value::{AttributeValue, LineJoining, gets_parentheses_in_terraform, span_if_any};
+use super::{Rejection, label};
+use crate::diagnostic::edit::Edit;
+use crate::fmt::document::TokenDocument;
+use crate::fmt::{apply_if_any, read_result};
 use crate::schema::Value;
 use crate::syntax::lexer::lex;
 use crate::syntax::native::Reader;
-use crate::syntax::token::{Token, TokenKind as T};
+use crate::syntax::token::{Token, TokenKind};
 use hcl_edit::Span as _;
 use std::cell::LazyCell;
 
@@ -23,26 +24,33 @@ use std::cell::LazyCell;
 ///
 /// `reader` must have read `text` last, without errors. Afterwards it has read the result.
 pub(crate) fn format(text: &str, reader: &mut Reader) -> Result<Option<String>, Rejection> {
-    let edits = edits(&Document::new(text, &reader.tokens, &reader.outline));
-    let Some(out) = apply(text, &edits).filter(|_| !edits.is_empty()) else { return Ok(None) };
-    read_result(reader, &out)?;
-    let again = self::edits(&Document::new(&out, &reader.tokens, &reader.outline));
-    if again.is_empty() { Ok(Some(out)) } else { Err(Rejection::Unstable) }
+    let edits = canonical_edits(&TokenDocument::new(text, reader));
+    let Some(formatted) = apply_if_any(text, &edits) else { return Ok(None) };
+
+    read_result(reader, &formatted)?;
+    if !canonical_edits(&TokenDocument::new(&formatted, reader)).is_empty() {
+        return Err(Rejection::Unstable);
+    }
+    Ok(Some(formatted))
 }
 
 /// Like [`format`], for the order of the items in blocks.
 pub(crate) fn sort(text: &str, reader: &mut Reader) -> Result<Option<String>, Rejection> {
-    let sorted = |text: &str, reader: &Reader| {
-        let doc = Document::new(text, &reader.tokens, &reader.outline);
-        Some(order::sorted(&doc, TerraformOrder::TopLevel)).filter(|out| out != text)
-    };
-    let Some(out) = sorted(text, reader) else { return Ok(None) };
+    let sorted = order::sort_file(&TokenDocument::new(text, reader), TerraformOrder::TopLevel);
+    if sorted == text {
+        return Ok(None);
+    }
+
     let item_count = reader.outline.len();
-    read_result(reader, &out)?;
-    if reader.outline.len() != item_count || sorted_lines(&out) != sorted_lines(text) {
+    read_result(reader, &sorted)?;
+    if reader.outline.len() != item_count || sorted_lines(&sorted) != sorted_lines(text) {
         return Err(Rejection::Meaning { item: String::new() });
     }
-    if sorted(&out, reader).is_none() { Ok(Some(out)) } else { Err(Rejection::Unstable) }
+
+    if order::sort_file(&TokenDocument::new(&sorted, reader), TerraformOrder::TopLevel) != sorted {
+        return Err(Rejection::Unstable);
+    }
+    Ok(Some(sorted))
 }
 
 /// Returns the lines that are not blank, which sorting only moves.
@@ -52,69 +60,88 @@ fn sorted_lines(text: &str) -> Vec<&str> {
     lines
 }
 
-fn edits(doc: &Document) -> Vec<Edit> {
-    let suppressed = LazyCell::new(|| Suppressed::of(doc));
-    let mut out = Vec::new();
-    for top in doc.outline.body(None) {
-        let is_type = |&index: &usize| doc.name(index) == "type";
-        let variable_type = match doc.name(top) {
-            "variable" => doc.outline.body(Some(top)).find(is_type),
-            _ => None,
-        };
-        for index in doc.unskipped(top..doc.outline.after(top)) {
-            let item = doc.outline.item(index);
-            if item.is_block() {
-                label::decode(doc, item.labels(), &mut out);
-            } else if variable_type == Some(index) {
-                out.extend(type_constraint(doc, doc.value(index)));
-            } else if is_wrapped(doc, index) && !suppressed.contains(doc, index) {
-                let field = Field { doc, index, kind: &Value::Reference, as_terraform: true };
-                field.rewrite(unwrap_all, &mut out);
+fn canonical_edits(doc: &TokenDocument) -> Vec<Edit> {
+    let suppressed = LazyCell::new(|| SuppressedValues::find(doc));
+
+    let mut edits = Vec::new();
+    for top_level in doc.outline.body(None) {
+        let variable_type = type_of_variable(doc, top_level);
+
+        for item in doc.unskipped(top_level..doc.outline.after(top_level)) {
+            if doc.is_block(item) {
+                label::quote_and_decode(doc, doc.outline.item(item).labels(), &mut edits);
+            } else if variable_type == Some(item) {
+                edits.extend(modernize_type(doc, doc.value(item)));
+            } else if may_be_wrapper(doc, item) && !suppressed.contains(doc, item) {
+                let value = AttributeValue {
+                    doc,
+                    attribute: item,
+                    kind: &Value::Reference,
+                    joining: LineJoining::LikeTerraform,
+                };
+                value.rewrite(remove_all_wrappers, &mut edits);
             }
         }
     }
-    out
+    edits
 }
 
-/// Whether the value of an attribute may be a wrapper that `terraform fmt` removes. It keeps
-/// wrappers that contain a template outside of quotes, such as a heredoc with an interpolation.
-/// This only needs the tokens, so that most values are not parsed.
-fn is_wrapped(doc: &Document, index: usize) -> bool {
-    let [.., end, close] = &doc.tokens[..doc.outline.item(index).end] else { return false };
-    if (end.kind, close.kind) != (T::CloseSequence, T::CloseQuote) {
+/// Returns the item `type` in `block`, if that is a `variable` block.
+fn type_of_variable(doc: &TokenDocument, block: usize) -> Option<usize> {
+    if doc.name(block) != "variable" {
+        return None;
+    }
+    doc.outline.body(Some(block)).find(|&item| doc.name(item) == "type")
+}
+
+/// Checks whether the value of an attribute may be a wrapper, `"${…}"`, that `terraform fmt` removes. This only
+/// needs the tokens, so that most values are not parsed.
+fn may_be_wrapper(doc: &TokenDocument, attribute: usize) -> bool {
+    // The end is checked first, since the outline has it and the start of the value has to be searched.
+    let [.., close, quote] = &doc.tokens[..doc.outline.item(attribute).end] else { return false };
+    if close.kind != TokenKind::CloseSequence || quote.kind != TokenKind::CloseQuote {
         return false;
     }
-    let [open, interpolation, inside @ .., _, _] = doc.value(index) else { return false };
-    let mut quotes = 0_usize;
-    let mut is_quoted = |token: &Token| {
-        match token.kind {
-            T::OpenQuote => quotes += 1,
-            T::CloseQuote => quotes = quotes.saturating_sub(1),
-            T::OpenInterpolation | T::OpenDirective => return quotes > 0,
-            _ => {}
-        }
-        true
-    };
-    (open.kind, interpolation.kind) == (T::OpenQuote, T::OpenInterpolation)
-        && inside.iter().all(&mut is_quoted)
+
+    let [quote, open, inside @ .., _, _] = doc.value(attribute) else { return false };
+    if quote.kind != TokenKind::OpenQuote || open.kind != TokenKind::OpenInterpolation {
+        return false;
+    }
+
+    // `terraform fmt` keeps a wrapper that contains a heredoc with an interpolation, for example.
+    !has_sequence_outside_of_quotes(inside)
 }
 
-/// Removes nested wrappers around a value. Stops at a value that spans lines, since that gets
-/// parentheses, and `terraform fmt` keeps wrappers in parentheses.
-fn unwrap_all(tree: &Tree, edits: &mut Vec<Edit>) {
-    let mut expr = &tree.expr;
-    while let Some(inner) = unwrap(tree, expr, edits) {
-        expr = inner;
-        if expr.span().is_none_or(|span| spans_lines(&lex(&tree.text[span]))) {
+/// Checks whether a `${` or `%{` in `tokens` is not in a quoted string.
+fn has_sequence_outside_of_quotes(tokens: &[Token]) -> bool {
+    let mut depth = 0_usize;
+    for token in tokens {
+        match token.kind {
+            TokenKind::OpenQuote => depth += 1,
+            TokenKind::CloseQuote => depth = depth.saturating_sub(1),
+            TokenKind::OpenInterpolation | TokenKind::OpenDirective if depth == 0 => return true,
+            _ => {}
+        }
+    }
+    false
+}
+
+/// Turns `"${"${a}"}"` into `a`. Stops at a value that spans lines, since that value gets parentheses, and
+/// `terraform fmt` keeps wrappers in parentheses.
+fn remove_all_wrappers(value: &ParsedValue, edits: &mut Vec<Edit>) {
+    let mut expr = &value.expr;
+    while let Some(inner) = remove_wrapper(value, expr, edits) {
+        let Some(span) = inner.span() else { return };
+        if gets_parentheses_in_terraform(&lex(&value.text[span])) {
             return;
         }
+        expr = inner;
     }
 }
 
 /// Replaces the type of a variable by the syntax of Terraform 0.12 and later.
-fn type_constraint(doc: &Document, value: &[Token]) -> Option<Edit> {
-    let (first, last) = value.first().zip(value.last())?;
-    let span = first.span.to(last.span);
+fn modernize_type(doc: &TokenDocument, value: &[Token]) -> Option<Edit> {
+    let span = span_if_any(value)?;
     let constraint = match &doc.text[span.range()] {
         "\"string\"" => "string",
         "\"list\"" => "list(string)",
@@ -219,7 +246,7 @@ mod tests {
 
     #[test]
     fn quoted_types_of_variables_are_unquoted() {
-        for (constraint, written) in [
+        for (constraint, expected) in [
             ("\"string\"", "string"),
             ("/* c */ \"list\" # d", "/* c */ list(string) # d"),
             ("\"map\"", "map(string)"),
@@ -232,7 +259,7 @@ mod tests {
             ("\"${string}\"", "\"${string}\""),
         ] {
             let variable = |constraint| format!("variable \"v\" {{\n  type = {constraint}\n}}\n");
-            assert_eq!(formatted(&variable(constraint)), variable(written));
+            assert_eq!(formatted(&variable(constraint)), variable(expected));
         }
         let elsewhere =
             "variable \"v\" {\n  validation {\n    type = \"list\"\n  }\n}\n\ntype = list\n";

@@ -3,25 +3,22 @@ use crate::fmt::{Formatted, Formatter};
 use crate::languages::FileType;
 
 /// Formats `text`, which must be valid, and checks that the result is stable.
-fn formatted_with(text: &str, options: Options) -> String {
+fn formatted(text: &str) -> String {
+    let options = Options::default();
     let mut reader = Reader::default();
     assert_eq!(reader.read(text), [], "{text:?}");
     let mut scratch = layout::Scratch::default();
     let out = match format(text, &mut reader, options, &mut scratch) {
         Ok(out) => out.unwrap_or_else(|| text.to_owned()),
-        Err(failure) => panic!("{failure}: {text:?}"),
+        Err(rejection) => panic!("{rejection}: {text:?}"),
     };
+
     assert_eq!(reader.read(&out), []);
-    assert_eq!(
-        layout::layout(&out, &reader.tokens, &mut scratch).filter(|_| !out.contains("rf-fmt")),
-        None
-    );
+    if !out.contains(skip::MARK) {
+        assert_eq!(layout::layout(&out, &reader.tokens, &mut scratch), None);
+    }
     assert_eq!(format(&out, &mut reader, options, &mut scratch), Ok(None), "not stable: {out:?}");
     out
-}
-
-fn formatted(text: &str) -> String {
-    formatted_with(text, Options::default())
 }
 
 #[test]

@@ -2,64 +2,101 @@
 //!
 //! A value stays unchanged if hcl-edit rejects it, or if its meaning would change.
 
-use super::Document;
-use super::meaning::{Tree, meaning};
-use crate::diagnostic::edit::{Edit, apply};
+use super::meaning::{ParsedValue, ValueMeaning};
+use crate::diagnostic::edit::Edit;
+use crate::fmt::apply_if_any;
+use crate::fmt::document::TokenDocument;
 use crate::schema::Value;
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::breaks_line;
-use crate::syntax::token::{Token, TokenKind as T};
+use crate::syntax::token::{Token, TokenKind};
 
-/// An attribute whose value is rewritten.
-pub(super) struct Field<'a> {
-    pub(super) doc: &'a Document<'a>,
-    /// Its index in the outline.
-    pub(super) index: usize,
-    /// Type of the attribute in the schema.
+/// The value of an attribute that is rewritten.
+pub(super) struct AttributeValue<'a> {
+    pub(super) doc: &'a TokenDocument<'a>,
+    /// The index of the attribute in the outline.
+    pub(super) attribute: usize,
+    /// The type of the attribute in the schema.
     pub(super) kind: &'a Value,
-    /// Whether to join lines like `terraform fmt`: it adds parentheses to more values than
-    /// necessary, and leaves a blank line after a comment that ends the value.
-    pub(super) as_terraform: bool,
+    pub(super) joining: LineJoining,
 }
 
-impl Field<'_> {
-    /// Runs `pass` on the value and adds its edits to `out`, unless they would change the meaning.
-    pub(super) fn rewrite(&self, pass: impl FnOnce(&Tree, &mut Vec<Edit>), out: &mut Vec<Edit>) {
-        let value = self.doc.value(self.index);
-        let Some((first, last)) = value.first().zip(value.last()) else { return };
-        let span = first.span.to(last.span);
-        let Some(tree) = Tree::parse(&self.doc.text[span.range()]) else { return };
-        let mut edits = Vec::new();
-        pass(&tree, &mut edits);
-        let Some(after) = apply(tree.text, &edits).filter(|_| !edits.is_empty()) else { return };
-        if meaning(self.kind, &after) != Some(tree.meaning(self.kind)) {
+/// The treatment of the line breaks that a value still has after its wrapper is removed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum LineJoining {
+    /// The value only gets parentheses if it would be invalid without them.
+    Minimal,
+    /// `terraform fmt` adds parentheses to more values than necessary, and leaves a blank line after a comment that
+    /// ends the value.
+    LikeTerraform,
+}
+
+impl AttributeValue<'_> {
+    /// Runs `pass` on the value and adds its edits to `edits`, unless they would change the meaning.
+    pub(super) fn rewrite(
+        &self,
+        pass: impl FnOnce(&ParsedValue, &mut Vec<Edit>),
+        edits: &mut Vec<Edit>,
+    ) {
+        let Some(span) = span_if_any(self.doc.value(self.attribute)) else { return };
+        let Some(value) = ParsedValue::parse(&self.doc.text[span.range()]) else { return };
+
+        let mut value_edits = Vec::new();
+        pass(&value, &mut value_edits);
+        let Some(rewritten) = apply_if_any(value.text, &value_edits) else { return };
+        if ValueMeaning::parse(&rewritten, self.kind) != Some(value.meaning(self.kind)) {
             return;
         }
-        let in_document = |edit: Edit| Edit::replace(edit.span.shifted(span.start), edit.text);
-        out.extend(edits.into_iter().map(in_document));
-        let tokens = lex(&after);
-        // A comment or a heredoc at the end takes the rest of the line.
-        let ends_line = after.ends_with('\n');
-        let next = self.doc.tokens.get(self.doc.outline.item(self.index).end);
-        if (ends_line && next.is_some_and(|next| next.kind != T::Newline))
-            || breaks_line(&tokens[..tokens.len() - usize::from(ends_line)])
-            || (self.as_terraform && spans_lines(&tokens))
+
+        for edit in value_edits {
+            edits.push(Edit::replace(edit.span.shifted(span.start), edit.text));
+        }
+        self.join_lines(span, &rewritten, edits);
+    }
+
+    /// Adds the edits that keep the attribute valid if the value at `span` has line breaks once it is `rewritten`.
+    fn join_lines(&self, span: Span, rewritten: &str, edits: &mut Vec<Edit>) {
+        let is_like_terraform = self.joining == LineJoining::LikeTerraform;
+        let tokens = lex(rewritten);
+        let next_token = self.doc.tokens.get(self.doc.outline.item(self.attribute).end);
+
+        // A comment or a heredoc at the end takes the rest of the line, so anything after the value, such as the
+        // `}` of a block in one line, would move to the next line.
+        let ends_line = rewritten.ends_with('\n');
+        let displaces_next_token =
+            ends_line && next_token.is_some_and(|next| next.kind != TokenKind::Newline);
+        let inner_tokens = if ends_line { &tokens[..tokens.len() - 1] } else { &tokens[..] };
+
+        if displaces_next_token
+            || breaks_line(inner_tokens)
+            || (is_like_terraform && gets_parentheses_in_terraform(&tokens))
         {
-            out.extend(Edit::around(span, "(", ")"));
-        } else if let (true, Some(next), Some(last)) = (ends_line, next, tokens.last())
-            && !(self.as_terraform && last.kind.is_comment())
+            edits.extend(Edit::around(span, "(", ")"));
+            return;
+        }
+
+        // If the value brings its own line break, the line break of the attribute would become a blank line.
+        let ends_in_comment = tokens.last().is_some_and(|last| last.kind.is_comment());
+        if ends_line
+            && !(is_like_terraform && ends_in_comment)
+            && let Some(line_break) = next_token
         {
-            out.push(Edit::delete(Span { start: span.end, end: next.span.end }));
+            edits.push(Edit::delete(Span { start: span.end, end: line_break.span.end }));
         }
     }
 }
 
-/// Whether `terraform fmt` adds parentheses to a value with these tokens. It does if the value
-/// contains a line break, unless the first token is `(` and the last is `)`, even if these do not
-/// match.
-pub(super) fn spans_lines(tokens: &[Token]) -> bool {
+/// Returns the span from the first to the last of `tokens`.
+pub(super) fn span_if_any(tokens: &[Token]) -> Option<Span> {
+    Some(tokens.first()?.span.to(tokens.last()?.span))
+}
+
+/// Checks whether `terraform fmt` adds parentheses to a value with these tokens. It does if the value contains a
+/// line break, unless the first token is `(` and the last is `)`, even if these do not match.
+pub(super) fn gets_parentheses_in_terraform(tokens: &[Token]) -> bool {
     let [first, between @ .., last] = tokens else { return false };
-    (first.kind, last.kind) != (T::OpenParen, T::CloseParen)
-        && between.iter().any(|token| token.kind == T::Newline)
+    let looks_parenthesized =
+        first.kind == TokenKind::OpenParen && last.kind == TokenKind::CloseParen;
+    !looks_parenthesized && between.iter().any(|token| token.kind == TokenKind::Newline)
 }

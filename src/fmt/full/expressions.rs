@@ -2,7 +2,7 @@
 //! range of their tokens.
 
 use super::tree;
-use crate::fmt::document::Document;
+use crate::fmt::document::TokenDocument;
 use crate::syntax::literal::span_of;
 use foldhash::HashMap;
 use hcl_edit::Span as _;
@@ -15,14 +15,16 @@ use std::ops::Range;
 /// The expressions that can be split. All others are missing: strings, references, arithmetic, most
 /// comparisons, and brackets that are empty or contain only one such expression.
 #[derive(Default)]
-pub(super) struct Expressions(HashMap<Range<usize>, Splittable>);
+pub(super) struct SplitPoints(HashMap<Range<usize>, Splittable>);
 
+/// An expression that can be split.
 pub(super) struct Splittable {
-    pub(super) shape: Shape,
-    pub(super) place: Place,
+    pub(super) shape: SplitShape,
+    pub(super) context: SplitContext,
 }
 
-pub(super) enum Shape {
+/// The form of an expression, with the tokens at which it is split.
+pub(super) enum SplitShape {
     /// A list, an object or a `for`.
     Collection,
     Parentheses,
@@ -46,7 +48,7 @@ pub(super) enum Shape {
 
 /// What the surroundings of an expression allow if it is alone in a long line.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Place {
+pub(super) enum SplitContext {
     /// It can be split at its operators, because nothing beside it could be mistaken for an operand: it is a
     /// condition, the value of a `for` without a key, or all that is in a call, an index or parentheses.
     Enclosed,
@@ -56,19 +58,19 @@ pub(super) enum Place {
     Fixed,
 }
 
-impl Place {
-    /// Returns the place of an operand of the expression in this place. Only brackets end [`Place::Fixed`].
+impl SplitContext {
+    /// Returns the context of an operand of an expression in this context. Only brackets end [`Self::Fixed`].
     fn of_operand(self, usual: Self) -> Self {
         if self == Self::Fixed { Self::Fixed } else { usual }
     }
 }
 
-impl Expressions {
+impl SplitPoints {
     /// Parses the expression with these tokens, and adds it with all that it contains.
-    pub(super) fn add(&mut self, doc: &Document, tokens: Range<usize>, place: Place) {
+    pub(super) fn add(&mut self, doc: &TokenDocument, tokens: Range<usize>, context: SplitContext) {
         let span = span_of(&doc.tokens[tokens]);
         if let Some(tree) = tree::parse(&doc.text[span.range()]) {
-            Walker { doc, offset: span.start as usize, found: self }.visit(&tree, place);
+            SplitFinder { doc, offset: span.start as usize, points: self }.visit(&tree, context);
         }
     }
 
@@ -78,52 +80,54 @@ impl Expressions {
 }
 
 /// A walk over one tree. Its methods return `None` if a node has no span.
-struct Walker<'a> {
-    doc: &'a Document<'a>,
+struct SplitFinder<'a> {
+    doc: &'a TokenDocument<'a>,
     /// The byte of the document at which the spans of the tree start.
     offset: usize,
-    found: &'a mut Expressions,
+    points: &'a mut SplitPoints,
 }
 
-impl Walker<'_> {
+impl SplitFinder<'_> {
     /// Adds `expr` and the expressions in it, as far as they can be split. Returns its tokens.
-    fn visit(&mut self, expr: &Expression, place: Place) -> Option<Range<usize>> {
+    fn visit(&mut self, expr: &Expression, context: SplitContext) -> Option<Range<usize>> {
         // hcl-edit has no reliable spans for operations, so they return the range of their operands.
         match expr {
-            Expression::BinaryOp(operation) => return self.visit_operation(operation, place),
+            Expression::BinaryOp(operation) => {
+                return self.visit_operation(operation, context);
+            }
             Expression::Conditional(conditional) => {
-                return self.visit_conditional(conditional, place);
+                return self.visit_conditional(conditional, context);
             }
             _ => {}
         }
 
         let shape = match expr {
             Expression::Array(list) => {
-                let elements = self.visit_all(list.iter(), Place::Open)?;
-                self.is_worth_splitting(&elements).then_some(Shape::Collection)
+                let elements = self.visit_all(list.iter(), SplitContext::Open)?;
+                self.is_worth_splitting(&elements).then_some(SplitShape::Collection)
             }
             Expression::Object(object) => {
-                let values =
-                    self.visit_all(object.iter().map(|(_, value)| value.expr()), Place::Open)?;
-                (!values.is_empty()).then_some(Shape::Collection)
+                let values = object.iter().map(|(_, value)| value.expr());
+                self.visit_all(values, SplitContext::Open)?;
+                (!object.is_empty()).then_some(SplitShape::Collection)
             }
             Expression::ForExpr(for_expr) => {
                 self.visit_for(for_expr)?;
-                Some(Shape::Collection)
+                Some(SplitShape::Collection)
             }
             Expression::Parenthesis(parentheses) => {
-                let inner = self.visit(parentheses.inner(), Place::Enclosed)?;
-                self.can_split(&inner).then_some(Shape::Parentheses)
+                let inner = self.visit(parentheses.inner(), SplitContext::Enclosed)?;
+                self.can_split(&inner).then_some(SplitShape::Parentheses)
             }
             Expression::FuncCall(call) => {
-                let argument_place =
-                    if call.args.len() == 1 { Place::Enclosed } else { Place::Open };
-                let arguments = self.visit_all(call.args.iter(), argument_place)?;
+                let argument_context =
+                    if call.args.len() == 1 { SplitContext::Enclosed } else { SplitContext::Open };
+                let arguments = self.visit_all(call.args.iter(), argument_context)?;
                 self.shape_of_call(call, &arguments)
             }
             Expression::UnaryOp(operation) => {
-                let operand = self.visit(&operation.expr, place)?;
-                self.can_split(&operand).then_some(Shape::Operation(operand))
+                let operand = self.visit(&operation.expr, context)?;
+                self.can_split(&operand).then_some(SplitShape::Operation(operand))
             }
             Expression::Traversal(traversal) => {
                 self.visit_traversal(traversal)?;
@@ -133,37 +137,38 @@ impl Walker<'_> {
         };
 
         let tokens = self.tokens_of(expr.span()?);
-        Some(self.record(tokens, shape, place))
+        Some(self.record(tokens, shape, context))
     }
 
     fn visit_all<'e>(
         &mut self,
         items: impl Iterator<Item = &'e Expression>,
-        place: Place,
+        context: SplitContext,
     ) -> Option<Vec<Range<usize>>> {
-        items.map(|item| self.visit(item, place)).collect()
+        items.map(|item| self.visit(item, context)).collect()
     }
 
     fn visit_for(&mut self, for_expr: &ForExpr) -> Option<()> {
-        self.visit(&for_expr.intro.collection_expr, Place::Fixed)?;
+        self.visit(&for_expr.intro.collection_expr, SplitContext::Fixed)?;
 
-        let value_place = if for_expr.key_expr.is_some() { Place::Open } else { Place::Enclosed };
-        self.visit_all(for_expr.key_expr.iter(), Place::Open)?;
-        self.visit(&for_expr.value_expr, value_place)?;
+        let value_context =
+            if for_expr.key_expr.is_some() { SplitContext::Open } else { SplitContext::Enclosed };
+        self.visit_all(for_expr.key_expr.iter(), SplitContext::Open)?;
+        self.visit(&for_expr.value_expr, value_context)?;
 
         if let Some(filter) = &for_expr.cond {
-            self.visit(&filter.expr, Place::Fixed)?;
+            self.visit(&filter.expr, SplitContext::Fixed)?;
         }
         Some(())
     }
 
     /// Visits the parts of `a[b].c`, which is never split itself. Its author may have split them.
     fn visit_traversal(&mut self, traversal: &Traversal) -> Option<()> {
-        self.visit(&traversal.expr, Place::Fixed)?;
+        self.visit(&traversal.expr, SplitContext::Fixed)?;
 
         for operator in &traversal.operators {
             if let TraversalOperator::Index(index) = operator.value() {
-                self.visit(index, Place::Enclosed)?;
+                self.visit(index, SplitContext::Enclosed)?;
             }
         }
         Some(())
@@ -172,52 +177,60 @@ impl Walker<'_> {
     fn visit_conditional(
         &mut self,
         conditional: &Conditional,
-        place: Place,
+        context: SplitContext,
     ) -> Option<Range<usize>> {
-        let condition = self.visit(&conditional.cond_expr, place.of_operand(Place::Enclosed))?;
-        let true_branch = self.visit(&conditional.true_expr, place.of_operand(Place::Open))?;
-        let false_branch = self.visit(&conditional.false_expr, place.of_operand(Place::Open))?;
+        let condition =
+            self.visit(&conditional.cond_expr, context.of_operand(SplitContext::Enclosed))?;
+        let true_branch =
+            self.visit(&conditional.true_expr, context.of_operand(SplitContext::Open))?;
+        let false_branch =
+            self.visit(&conditional.false_expr, context.of_operand(SplitContext::Open))?;
 
         let tokens = condition.start..false_branch.end;
-        let shape = Shape::Conditional {
+        let shape = SplitShape::Conditional {
             question: self.doc.next_code(condition.end - 1)?,
             colon: self.doc.next_code(true_branch.end - 1)?,
             false_branch,
         };
-        Some(self.record(tokens, Some(shape), place))
+        Some(self.record(tokens, Some(shape), context))
     }
 
-    fn visit_operation(&mut self, operation: &BinaryOp, place: Place) -> Option<Range<usize>> {
+    fn visit_operation(
+        &mut self,
+        operation: &BinaryOp,
+        context: SplitContext,
+    ) -> Option<Range<usize>> {
         let operator = *operation.operator.value();
         if matches!(operator, BinaryOperator::And | BinaryOperator::Or) {
             let mut operands = Vec::new();
             add_operands(operation, &mut operands);
-            let operands = self.visit_all(operands.into_iter(), place.of_operand(Place::Open))?;
+            let operands =
+                self.visit_all(operands.into_iter(), context.of_operand(SplitContext::Open))?;
 
             let tokens = operands.first()?.start..operands.last()?.end;
             let later_starts = operands[1..].iter().map(|operand| operand.start).collect();
-            return Some(self.record(tokens, Some(Shape::Logic(later_starts)), place));
+            return Some(self.record(tokens, Some(SplitShape::Logic(later_starts)), context));
         }
 
         let BinaryOp { lhs_expr: left, rhs_expr: right, .. } = operation;
-        let left_tokens = self.visit(left, Place::Fixed)?;
-        let right_tokens = self.visit(right, Place::Fixed)?;
+        let left_tokens = self.visit(left, SplitContext::Fixed)?;
+        let right_tokens = self.visit(right, SplitContext::Fixed)?;
         let tokens = left_tokens.start..right_tokens.end;
 
         // Any other operand would hide the operator after a closing bracket.
         let shape = if !is_comparison(operator) {
             None
         } else if is_wrapped_for(left) && is_word(right) {
-            Some(Shape::Operation(left_tokens))
+            Some(SplitShape::Operation(left_tokens))
         } else if is_word(left) && is_wrapped_for(right) {
-            Some(Shape::Operation(right_tokens))
+            Some(SplitShape::Operation(right_tokens))
         } else {
             None
         };
-        Some(self.record(tokens, shape, place))
+        Some(self.record(tokens, shape, context))
     }
 
-    fn shape_of_call(&self, call: &FuncCall, arguments: &[Range<usize>]) -> Option<Shape> {
+    fn shape_of_call(&self, call: &FuncCall, arguments: &[Range<usize>]) -> Option<SplitShape> {
         if !self.is_worth_splitting(arguments) {
             return None;
         }
@@ -228,7 +241,7 @@ impl Walker<'_> {
             _ => None,
         };
         let open = (0..arguments[0].start).rfind(|&token| self.doc.tokens[token].kind.opens())?;
-        Some(Shape::Call { open, trailing_argument })
+        Some(SplitShape::Call { open, trailing_argument })
     }
 
     /// Checks whether a list or a call with these items is split. A single string gains nothing from its own line.
@@ -241,13 +254,18 @@ impl Walker<'_> {
     }
 
     fn can_split(&self, tokens: &Range<usize>) -> bool {
-        self.found.0.contains_key(tokens)
+        self.points.0.contains_key(tokens)
     }
 
     /// Adds the expression with these `tokens` if it has a shape, and returns them.
-    fn record(&mut self, tokens: Range<usize>, shape: Option<Shape>, place: Place) -> Range<usize> {
+    fn record(
+        &mut self,
+        tokens: Range<usize>,
+        shape: Option<SplitShape>,
+        context: SplitContext,
+    ) -> Range<usize> {
         if let Some(shape) = shape {
-            self.found.0.insert(tokens.clone(), Splittable { shape, place });
+            self.points.0.insert(tokens.clone(), Splittable { shape, context });
         }
         tokens
     }

@@ -1,7 +1,8 @@
 //! The lines of a document, and which of them must not get another line break.
 
-use crate::fmt::document::Document;
-use crate::syntax::token::{Token, TokenKind as T};
+use crate::fmt::document::TokenDocument;
+use crate::syntax::literal::is_trivia;
+use crate::syntax::token::{Token, TokenKind};
 use std::ops::Range;
 
 /// Comments for other tools that apply to the next line, but not to any further one.
@@ -9,7 +10,7 @@ const NEXT_LINE_DIRECTIVES: [&str; 5] =
     ["tflint-ignore:", "trivy:ignore", "tfsec:ignore", "nosemgrep", "renovate:"];
 
 /// A line of code. All lines of a heredoc or a string belong to the line in which it starts.
-pub(super) struct Line {
+pub(super) struct CodeLine {
     /// Its tokens, including the line break.
     pub(super) tokens: Range<usize>,
     /// Whether no line break may be added to it, because it has a comment, a heredoc or a string over
@@ -19,19 +20,19 @@ pub(super) struct Line {
     pub(super) pins_next: bool,
 }
 
-impl Line {
+impl CodeLine {
     pub(super) fn is_blank(&self, tokens: &[Token]) -> bool {
-        tokens[self.tokens.start].kind == T::Newline
+        tokens[self.tokens.start].kind == TokenKind::Newline
     }
 
     fn has_only_comments(&self, tokens: &[Token]) -> bool {
-        let mut kinds = tokens[self.tokens.clone()].iter().map(|token| token.kind);
-        !self.is_blank(tokens) && kinds.all(|kind| kind.is_comment() || kind == T::Newline)
+        !self.is_blank(tokens)
+            && tokens[self.tokens.clone()].iter().all(|token| is_trivia(token.kind))
     }
 }
 
 /// Returns all lines of `doc`.
-pub(super) fn of(doc: &Document) -> Vec<Line> {
+pub(super) fn read_lines(doc: &TokenDocument) -> Vec<CodeLine> {
     let mut lines = Vec::new();
     let mut start = 0;
     let mut follows_directive = false;
@@ -50,21 +51,19 @@ pub(super) fn of(doc: &Document) -> Vec<Line> {
 }
 
 /// Returns the line that starts with the token `start`, without regard to the lines above it.
-fn read_line(doc: &Document, start: usize) -> Line {
+fn read_line(doc: &TokenDocument, start: usize) -> CodeLine {
     let mut is_pinned = false;
     let mut pins_next = false;
 
     let mut end = start;
     while let Some(token) = doc.tokens.get(end) {
         let next = skip_template(doc.tokens, end);
+        let is_template = next > end + 1;
         if token.kind.is_comment() {
             is_pinned = true;
-            let comment = token.text(doc.text);
-            pins_next |= NEXT_LINE_DIRECTIVES.iter().any(|directive| comment.contains(directive));
-        } else if next > end + 1 {
-            let mut kinds = doc.tokens[end..next].iter().map(|token| token.kind);
-            is_pinned |=
-                kinds.any(|kind| kind.is_comment() || matches!(kind, T::Newline | T::OpenHeredoc));
+            pins_next |= has_next_line_directive(token.text(doc.text));
+        } else if is_template {
+            is_pinned |= has_comment_or_line_break(&doc.tokens[end..next]);
         }
 
         end = next;
@@ -72,23 +71,31 @@ fn read_line(doc: &Document, start: usize) -> Line {
             break;
         }
     }
-    Line { tokens: start..end, is_pinned, pins_next }
+    CodeLine { tokens: start..end, is_pinned, pins_next }
+}
+
+fn has_next_line_directive(comment: &str) -> bool {
+    NEXT_LINE_DIRECTIVES.iter().any(|directive| comment.contains(directive))
+}
+
+fn has_comment_or_line_break(template: &[Token]) -> bool {
+    template.iter().any(|token| is_trivia(token.kind) || token.kind == TokenKind::OpenHeredoc)
 }
 
 /// Returns the index after the string or heredoc that starts with the token `start`. For any other token,
-/// returns the index of the next one.
+/// returns the index of the next token.
 #[inline]
 pub(super) fn skip_template(tokens: &[Token], start: usize) -> usize {
-    if !matches!(tokens[start].kind, T::OpenQuote | T::OpenHeredoc) {
+    if !matches!(tokens[start].kind, TokenKind::OpenQuote | TokenKind::OpenHeredoc) {
         return start + 1;
     }
 
     let mut depth = 0;
     for (index, token) in tokens.iter().enumerate().skip(start) {
         match token.kind {
-            T::OpenQuote | T::OpenHeredoc => depth += 1,
-            T::CloseQuote | T::CloseHeredoc if depth == 1 => return index + 1,
-            T::CloseQuote | T::CloseHeredoc => depth -= 1,
+            TokenKind::OpenQuote | TokenKind::OpenHeredoc => depth += 1,
+            TokenKind::CloseQuote | TokenKind::CloseHeredoc if depth == 1 => return index + 1,
+            TokenKind::CloseQuote | TokenKind::CloseHeredoc => depth -= 1,
             _ => {}
         }
     }

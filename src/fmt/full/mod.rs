@@ -20,46 +20,52 @@ mod long_lines;
 mod punctuation;
 mod row;
 mod split_brackets;
+mod splitter;
 mod tree;
 mod verify;
 
-pub(super) use verify::Contents;
+pub(super) use verify::KeptContents;
 
+use super::apply_if_any;
 use super::canonical::ending::with_final_line_break;
-use super::document::Document;
-use crate::diagnostic::edit::{Edit, apply};
-use crate::syntax::token::TokenKind as T;
-use brackets::Brackets;
-use lines::Line;
+use super::document::TokenDocument;
+use crate::diagnostic::edit::Edit;
+use crate::syntax::token::TokenKind;
+use brackets::ValueBrackets;
+use lines::CodeLine;
 use std::ops::Range;
 
-/// An attribute that is not skipped.
-struct Attribute<'a> {
-    doc: &'a Document<'a>,
+/// An attribute that is not skipped, with the facts about it that the steps share.
+struct StyledAttribute<'a> {
+    doc: &'a TokenDocument<'a>,
     /// The index of the token of its name.
     name: usize,
     /// The tokens after its `=`.
     value: Range<usize>,
     /// The lines from its name to the end of its value.
-    lines: &'a [Line],
-    brackets: Brackets,
+    lines: &'a [CodeLine],
+    brackets: ValueBrackets,
     /// The tokens between the braces of its block, if that starts in the same line: `a { b = 1 }`.
     one_line_body: Option<Range<usize>>,
 }
 
 /// Returns the text after the first step that changes it, or `None` if none does. `doc` must have its layout.
-pub(super) fn step(doc: &Document, line_width: usize) -> Option<String> {
-    let lines = lines::of(doc);
-    let attributes = attributes(doc, &lines);
+pub(super) fn step(doc: &TokenDocument, line_width: usize) -> Option<String> {
+    let lines = lines::read_lines(doc);
+    let attributes = unskipped_attributes(doc, &lines);
+    let split_long_lines = |attribute: &StyledAttribute| long_lines::edits(attribute, line_width);
 
     edit_attributes(doc, &attributes, punctuation::edits)
         .or_else(|| edit_attributes(doc, &attributes, split_brackets::edits))
-        .or_else(|| edit_attributes(doc, &attributes, |it| long_lines::edits(it, line_width)))
-        .or_else(|| edited(doc, &blank_lines::edits(doc, &lines)))
+        .or_else(|| edit_attributes(doc, &attributes, split_long_lines))
+        .or_else(|| apply_if_any(doc.text, &blank_lines::edits(doc, &lines)))
         .or_else(|| with_final_line_break(doc.text, doc))
 }
 
-fn attributes<'a>(doc: &'a Document<'a>, mut lines: &'a [Line]) -> Vec<Attribute<'a>> {
+fn unskipped_attributes<'a>(
+    doc: &'a TokenDocument<'a>,
+    mut lines: &'a [CodeLine],
+) -> Vec<StyledAttribute<'a>> {
     let mut attributes = Vec::with_capacity(doc.outline.len());
     for index in doc.unskipped(0..doc.outline.len()) {
         let item = doc.outline.item(index);
@@ -71,18 +77,19 @@ fn attributes<'a>(doc: &'a Document<'a>, mut lines: &'a [Line]) -> Vec<Attribute
         lines = &lines[lines_before..];
         let line_count = lines.iter().take_while(|line| line.tokens.start < item.end).count();
 
+        // The block of `a { b = 1 }` comes directly before its attribute in the outline.
         let one_line_body = match doc.previous_in_line(item.name) {
-            Some(brace) if doc.tokens[brace].kind == T::OpenBrace => {
+            Some(brace) if doc.tokens[brace].kind == TokenKind::OpenBrace => {
                 Some(doc.outline.item(index - 1).inside(doc.tokens))
             }
             _ => None,
         };
 
         let value = item.inside(doc.tokens);
-        attributes.push(Attribute {
+        attributes.push(StyledAttribute {
             doc,
             name: item.name,
-            brackets: Brackets::find(doc, value.clone()),
+            brackets: ValueBrackets::find(doc, value.clone()),
             value,
             lines: &lines[..line_count],
             one_line_body,
@@ -91,11 +98,11 @@ fn attributes<'a>(doc: &'a Document<'a>, mut lines: &'a [Line]) -> Vec<Attribute
     attributes
 }
 
-/// Applies a step to each attribute whose tree it provably keeps. Returns `None` if that changes nothing.
+/// Applies a step to each attribute, unless it would change the tree of the value. Returns `None` if nothing changes.
 fn edit_attributes(
-    doc: &Document,
-    attributes: &[Attribute],
-    step: impl Fn(&Attribute) -> Vec<Edit>,
+    doc: &TokenDocument,
+    attributes: &[StyledAttribute],
+    step: impl Fn(&StyledAttribute) -> Vec<Edit>,
 ) -> Option<String> {
     let mut all_edits = Vec::new();
     for attribute in attributes {
@@ -104,9 +111,5 @@ fn edit_attributes(
             all_edits.extend(edits);
         }
     }
-    edited(doc, &all_edits)
-}
-
-fn edited(doc: &Document, edits: &[Edit]) -> Option<String> {
-    if edits.is_empty() { None } else { apply(doc.text, edits) }
+    apply_if_any(doc.text, &all_edits)
 }

@@ -1,19 +1,31 @@
 //! Step 1 of the full style: commas, and `=` instead of `:` in objects.
+//!
+//! ```hcl
+//! before = [
+//!   { a : 1, }
+//!   , { b : 2 }
+//! ]
+//!
+//! after = [
+//!   { a = 1 },
+//!   { b = 2 },
+//! ]
+//! ```
 
-use super::Attribute;
-use super::brackets::{Bracket, Item, Kind};
+use super::StyledAttribute;
+use super::brackets::{BracketItem, BracketKind, BracketPair};
 use crate::diagnostic::edit::Edit;
-use crate::fmt::document::Document;
-use crate::syntax::token::TokenKind as T;
+use crate::fmt::document::TokenDocument;
+use crate::syntax::token::TokenKind;
 
-pub(super) fn edits(attribute: &Attribute) -> Vec<Edit> {
+pub(super) fn edits(attribute: &StyledAttribute) -> Vec<Edit> {
     let doc = attribute.doc;
 
     let mut edits = Vec::new();
     for bracket in attribute.brackets.iter() {
         match bracket.kind {
-            Kind::Object if !bracket.is_json => punctuate_object(doc, bracket, &mut edits),
-            Kind::List | Kind::Call => punctuate_sequence(doc, bracket, &mut edits),
+            BracketKind::Object if !bracket.is_json => punctuate_object(doc, bracket, &mut edits),
+            BracketKind::List | BracketKind::Call => punctuate_sequence(doc, bracket, &mut edits),
             _ => {}
         }
     }
@@ -21,10 +33,10 @@ pub(super) fn edits(attribute: &Attribute) -> Vec<Edit> {
 }
 
 /// Replaces each `:` with `=`, and removes the commas that do not separate two items in one line.
-fn punctuate_object(doc: &Document, object: &Bracket, edits: &mut Vec<Edit>) {
+fn punctuate_object(doc: &TokenDocument, object: &BracketPair, edits: &mut Vec<Edit>) {
     for item in &object.items {
         if let Some(separator) = item.separator
-            && doc.tokens[separator].kind == T::Colon
+            && doc.tokens[separator].kind == TokenKind::Colon
         {
             edits.push(Edit::replace(doc.tokens[separator].span, "="));
         }
@@ -37,17 +49,18 @@ fn punctuate_object(doc: &Document, object: &Bracket, edits: &mut Vec<Edit>) {
     }
 }
 
-/// Puts the commas of a list or a call directly behind their items, and settles the last one.
-fn punctuate_sequence(doc: &Document, bracket: &Bracket, edits: &mut Vec<Edit>) {
+/// Puts the commas of a list or a call directly behind their items, and adds or removes the last comma.
+fn punctuate_sequence(doc: &TokenDocument, bracket: &BracketPair, edits: &mut Vec<Edit>) {
     // Nothing may follow the marker that ends a heredoc, so a comma after it stays where it is.
-    let is_movable = |item: &&Item| !item.ends_in_heredoc(doc.tokens);
+    let is_movable = |item: &&BracketItem| !item.ends_in_heredoc(doc.tokens);
     let add_comma =
-        |item: &Item| Edit::insert(doc.tokens[item.tokens.end - 1].span.end as usize, ",");
+        |item: &BracketItem| Edit::insert(doc.tokens[item.tokens.end - 1].span.end as usize, ",");
 
     for item in bracket.items.iter().filter(is_movable) {
         let Some(comma) = item.comma else { continue };
 
         if doc.next_in_line(comma) == Some(bracket.close) {
+            // `[a, b,]` becomes `[a, b]`.
             edits.push(Edit::delete(doc.tokens[comma].span));
         } else if doc.previous_in_line(comma).is_none() {
             edits.push(add_comma(item));
@@ -56,7 +69,7 @@ fn punctuate_sequence(doc: &Document, bracket: &Bracket, edits: &mut Vec<Edit>) 
     }
 
     // Authors disagree about the last comma of a call, so only lists get one.
-    if bracket.kind == Kind::List
+    if bracket.kind == BracketKind::List
         && !bracket.is_json
         && doc.previous_in_line(bracket.close).is_none()
         && let Some(last) = bracket.items.last().filter(is_movable)
@@ -67,10 +80,10 @@ fn punctuate_sequence(doc: &Document, bracket: &Bracket, edits: &mut Vec<Edit>) 
 }
 
 /// Removes a comma that starts a line, and the line if there is nothing else in it.
-fn remove_leading_comma(doc: &Document, comma: usize) -> Edit {
+fn remove_leading_comma(doc: &TokenDocument, comma: usize) -> Edit {
     let span = doc.tokens[comma].span;
     let next = doc.tokens[comma + 1];
 
-    let is_alone = doc.tokens[comma - 1].kind.ends_line() && next.kind == T::Newline;
+    let is_alone = doc.tokens[comma - 1].kind.ends_line() && next.kind == TokenKind::Newline;
     Edit::delete(if is_alone { span.to(next.span) } else { span })
 }

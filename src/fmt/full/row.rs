@@ -1,8 +1,8 @@
 //! Rows: the lines that a long line would be split into, and their widths.
 
-use super::brackets::Bracket;
+use super::brackets::BracketPair;
 use crate::diagnostic::edit::Edit;
-use crate::fmt::document::Document;
+use crate::fmt::document::TokenDocument;
 use std::ops::Range;
 
 /// Number of spaces that the layout adds for the contents of brackets.
@@ -10,23 +10,24 @@ const INDENT: usize = 2;
 
 /// A long line, or a part of it that would be a line of its own.
 #[derive(Clone)]
-pub(super) struct Row<'a> {
+pub(super) struct SplitRow<'a> {
     pub(super) tokens: Range<usize>,
-    pub(super) parent: Parent<'a>,
+    pub(super) parent: RowParent<'a>,
     /// Whether step 1 will add a comma to it, as to the last row in a list.
     pub(super) gets_comma: bool,
+    /// The number of spaces before it.
     indent: usize,
-    new_parenthesis: Option<Parenthesis>,
+    new_parenthesis: Option<NewParenthesis>,
 }
 
 /// What directly contains the tokens of a row, which decides how it is split further.
 #[derive(Clone, Copy)]
-pub(super) enum Parent<'a> {
+pub(super) enum RowParent<'a> {
     /// A body: the row is an attribute.
     Body,
     /// The body around a block that is in one line: the row is this block.
     BodyOfBlock,
-    Bracket(&'a Bracket),
+    Bracket(&'a BracketPair),
     /// New parentheses: the row is the expression that needs them.
     NewParentheses,
     /// A conditional, `&&` or `||`: the row is an operand with its operator.
@@ -35,8 +36,9 @@ pub(super) enum Parent<'a> {
     Unbalanced,
 }
 
+/// A parenthesis that is added to a row.
 #[derive(Clone, Copy)]
-enum Parenthesis {
+enum NewParenthesis {
     /// `(` after the tokens of the row.
     Opening,
     /// `)` before the tokens of the row.
@@ -44,17 +46,22 @@ enum Parenthesis {
 }
 
 /// A row that is split after an opening and before a closing bracket.
-pub(super) struct Opened<'a> {
-    pub(super) head: Row<'a>,
-    pub(super) inside: Row<'a>,
-    pub(super) tail: Row<'a>,
+pub(super) struct OpenedRow<'a> {
+    /// The tokens up to and including the opening bracket.
+    pub(super) head: SplitRow<'a>,
+    pub(super) inside: SplitRow<'a>,
+    /// The tokens from the closing bracket on.
+    pub(super) tail: SplitRow<'a>,
 }
 
-impl<'a> Row<'a> {
+impl<'a> SplitRow<'a> {
     /// Creates the row for a whole line, whose `tokens` do not include its line break.
-    pub(super) fn of_line(doc: &Document, tokens: Range<usize>, parent: Parent<'a>) -> Self {
-        let line_start = doc.tokens[..tokens.start].last().map_or(0, |token| token.span.end);
-        let indent = (doc.tokens[tokens.start].span.start - line_start) as usize;
+    pub(super) fn of_line(
+        doc: &TokenDocument,
+        tokens: Range<usize>,
+        parent: RowParent<'a>,
+    ) -> Self {
+        let indent = doc.tokens[tokens.start].span.start as usize - doc.line_start(tokens.start);
         Self { tokens, parent, gets_comma: false, indent, new_parenthesis: None }
     }
 
@@ -62,7 +69,7 @@ impl<'a> Row<'a> {
     pub(super) fn cut(
         &self,
         starts: impl IntoIterator<Item = usize>,
-        parent: Parent<'a>,
+        parent: RowParent<'a>,
     ) -> Vec<Self> {
         let mut rows = Vec::new();
         let mut start = self.tokens.start;
@@ -75,9 +82,9 @@ impl<'a> Row<'a> {
     }
 
     /// Moves the tokens `inside` of a pair of brackets into an indented row.
-    pub(super) fn open(&self, inside: Range<usize>, parent: Parent<'a>) -> Opened<'a> {
-        let edge = Self { parent: Parent::Unbalanced, tokens: self.tokens.clone(), ..*self };
-        Opened {
+    pub(super) fn open(&self, inside: Range<usize>, parent: RowParent<'a>) -> OpenedRow<'a> {
+        let edge = Self { parent: RowParent::Unbalanced, tokens: self.tokens.clone(), ..*self };
+        OpenedRow {
             head: Self { tokens: self.tokens.start..inside.start, gets_comma: false, ..edge },
             tail: Self { tokens: inside.end..self.tokens.end, ..edge },
             inside: Self {
@@ -92,9 +99,10 @@ impl<'a> Row<'a> {
 
     /// Moves the tokens of an `expression` into an indented row, between new parentheses.
     pub(super) fn parenthesize(&self, expression: Range<usize>) -> Vec<Self> {
-        let Opened { mut head, inside, mut tail } = self.open(expression, Parent::NewParentheses);
-        head.new_parenthesis = Some(Parenthesis::Opening);
-        tail.new_parenthesis = Some(Parenthesis::Closing);
+        let OpenedRow { mut head, inside, mut tail } =
+            self.open(expression, RowParent::NewParentheses);
+        head.new_parenthesis = Some(NewParenthesis::Opening);
+        tail.new_parenthesis = Some(NewParenthesis::Closing);
         vec![head, inside, tail]
     }
 
@@ -105,7 +113,7 @@ impl<'a> Row<'a> {
 }
 
 /// Adds the edits that turn a line into `rows`.
-pub(super) fn add_edits(doc: &Document, rows: &[Row], edits: &mut Vec<Edit>) {
+pub(super) fn add_edits(doc: &TokenDocument, rows: &[SplitRow], edits: &mut Vec<Edit>) {
     // Several insertions at one offset keep their order.
     let mut insert_before = |token: usize, text: &str| {
         edits.push(Edit::insert(doc.tokens[token - 1].span.end as usize, text));
@@ -116,27 +124,29 @@ pub(super) fn add_edits(doc: &Document, rows: &[Row], edits: &mut Vec<Edit>) {
             insert_before(row.tokens.start, doc.line_break);
         }
         match row.new_parenthesis {
-            Some(Parenthesis::Opening) => insert_before(row.tokens.end, " ("),
-            Some(Parenthesis::Closing) => insert_before(row.tokens.start, ")"),
+            Some(NewParenthesis::Opening) => insert_before(row.tokens.end, " ("),
+            Some(NewParenthesis::Closing) => insert_before(row.tokens.start, ")"),
             None => {}
         }
     }
 }
 
 /// The columns of the tokens of one line, without its indentation and the spaces that align `=`.
-pub(super) struct Columns {
+pub(super) struct TokenColumns {
     /// The index of the first token.
     first: usize,
+    /// The columns that each token covers.
     of_tokens: Vec<Range<usize>>,
 }
 
-impl Columns {
-    pub(super) fn of(doc: &Document, line: Range<usize>) -> Self {
+impl TokenColumns {
+    pub(super) fn measure(doc: &TokenDocument, line: Range<usize>) -> Self {
         let mut of_tokens = Vec::with_capacity(line.len());
         let mut column = 0;
         let mut previous_end = doc.tokens[line.start].span.start;
         for token in &doc.tokens[line.clone()] {
-            let start = column + usize::from(token.span.start > previous_end);
+            let has_space_before = token.span.start > previous_end;
+            let start = column + usize::from(has_space_before);
             column = start + token.text(doc.text).chars().count();
             previous_end = token.span.end;
             of_tokens.push(start..column);
@@ -145,24 +155,26 @@ impl Columns {
     }
 
     /// Returns the width of `row` after the layout.
-    pub(super) fn width(&self, row: &Row) -> usize {
+    pub(super) fn width(&self, row: &SplitRow) -> usize {
         let Range { start, end } = row.tokens;
 
         // A new parenthesis has the same space beside it as the expression that it replaces in the row.
-        let code = match row.new_parenthesis {
+        let code_width = match row.new_parenthesis {
             None => self.of_token(end - 1).end - self.of_token(start).start,
-            Some(Parenthesis::Opening) => self.of_token(end).start - self.of_token(start).start + 1,
-            Some(Parenthesis::Closing) => {
+            Some(NewParenthesis::Opening) => {
+                self.of_token(end).start - self.of_token(start).start + 1
+            }
+            Some(NewParenthesis::Closing) => {
                 self.of_token(end - 1).end - self.of_token(start - 1).end + 1
             }
         };
-        row.indent + code + usize::from(row.gets_comma)
+        row.indent + code_width + usize::from(row.gets_comma)
     }
 
     /// Returns the width that `row` would have if it only had these `tokens`.
-    pub(super) fn width_of_part(&self, row: &Row, tokens: Range<usize>) -> usize {
+    pub(super) fn width_of_part(&self, row: &SplitRow, tokens: Range<usize>) -> usize {
         let gets_comma = row.gets_comma && tokens.end == row.tokens.end;
-        self.width(&Row { tokens, gets_comma, ..*row })
+        self.width(&SplitRow { tokens, gets_comma, ..*row })
     }
 
     fn of_token(&self, token: usize) -> &Range<usize> {

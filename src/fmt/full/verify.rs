@@ -1,56 +1,66 @@
 //! Checks that a step of the full style has only changed punctuation and line breaks.
 
-use super::{Attribute, tree};
+use super::{StyledAttribute, tree};
 use crate::diagnostic::edit::{Edit, apply};
 use crate::fmt::canonical::Rejection;
 use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::native::Reader;
-use crate::syntax::token::TokenKind as T;
+use crate::syntax::token::TokenKind;
 
 /// Checks whether the value of `attribute` has the same tree after `edits`. This is false if hcl-edit cannot
 /// parse it, so such a value stays as it is.
-pub(super) fn keeps_tree(attribute: &Attribute, edits: &[Edit]) -> bool {
-    let Attribute { doc, value, .. } = attribute;
+pub(super) fn keeps_tree(attribute: &StyledAttribute, edits: &[Edit]) -> bool {
+    let StyledAttribute { doc, value, .. } = attribute;
 
     // A new parenthesis is inserted directly after the `=`.
     let span = Span {
         start: doc.tokens[value.start - 1].span.end,
         end: doc.tokens[value.end - 1].span.end,
     };
-    let mut own_edits = Vec::new();
+
+    let mut value_edits = Vec::new();
     for edit in edits.iter().filter(|edit| span.covers(edit.span)) {
         let relative =
             Span { start: edit.span.start - span.start, end: edit.span.end - span.start };
-        own_edits.push(Edit::replace(relative, edit.text.as_str()));
+        value_edits.push(Edit::replace(relative, edit.text.as_str()));
     }
 
-    let fingerprint = |text: &str| Some(Fingerprint::of(&tree::parse(text.trim_start())?));
     let before = &doc.text[span.range()];
-    match (fingerprint(before), apply(before, &own_edits)) {
-        (Some(expected), Some(after)) => fingerprint(&after) == Some(expected),
-        _ => false,
-    }
+    let Some(expected) = fingerprint(before) else { return false };
+    let Some(after) = apply(before, &value_edits) else { return false };
+    fingerprint(&after) == Some(expected)
+}
+
+fn fingerprint(value: &str) -> Option<Fingerprint> {
+    let tree = tree::parse(value.trim_start())?;
+    Some(Fingerprint::of(&tree))
 }
 
 /// Everything in a document that the full style must keep, besides the trees of its values.
-pub(in crate::fmt) struct Contents<'a> {
+pub(in crate::fmt) struct KeptContents<'a> {
     item_count: usize,
     comments: Vec<&'a str>,
     /// The texts of all other tokens, without the punctuation that the style changes.
     code: Vec<&'a str>,
 }
 
-impl<'a> Contents<'a> {
-    pub(in crate::fmt) fn of(text: &'a str, reader: &Reader) -> Self {
+impl<'a> KeptContents<'a> {
+    pub(in crate::fmt) fn new(text: &'a str, reader: &Reader) -> Self {
         let mut comments = Vec::new();
         let mut code = Vec::new();
         for token in &reader.tokens {
             match token.kind {
-                T::Newline | T::Comma | T::OpenParen | T::CloseParen => {}
+                TokenKind::Newline
+                | TokenKind::Comma
+                | TokenKind::OpenParen
+                | TokenKind::CloseParen => {}
                 // The comment at the end of a file may get a line break.
-                T::LineComment | T::BlockComment => comments.push(token.text(text).trim_end()),
-                T::Colon => code.push("="),
+                TokenKind::LineComment | TokenKind::BlockComment => {
+                    comments.push(token.text(text).trim_end());
+                }
+                // `{ a : 1 }` becomes `{ a = 1 }`.
+                TokenKind::Colon => code.push("="),
                 _ => code.push(token.text(text)),
             }
         }
@@ -58,7 +68,7 @@ impl<'a> Contents<'a> {
     }
 
     /// Checks that `after` has the same contents.
-    pub(in crate::fmt) fn check(&self, after: &Contents) -> Result<(), Rejection> {
+    pub(in crate::fmt) fn check(&self, after: &KeptContents) -> Result<(), Rejection> {
         if self.comments != after.comments {
             return Err(Rejection::Comments { item: String::new() });
         }

@@ -1,180 +1,237 @@
 //! Checks in one pass, without storing anything, whether a text already has its layout.
 //!
-//! If it does, the widths of its cells are those that the layout would compute, and the cells of a
-//! run are aligned if they start in one column, one past the widest text before them. If it does
-//! not, `layout` computes everything from the start.
+//! If the spaces inside of the cells are right, the cells have the widths that the layout would compute. The cells of
+//! consecutive lines are then aligned if they all start one column after the widest text before them. If any check
+//! fails, `layout` computes everything from the start.
 
-use super::spacing::{space_between, space_for_all};
-use super::{indent, width};
+use super::ColumnUnit;
+use super::indent::{LineNesting, OpenBrackets};
+use super::spacing::{has_space_between, has_space_between_kinds};
 use crate::syntax::token::{KINDS, Token, TokenKind};
 use memchr::memchr;
 
-/// Whether [`layout`](super::layout) would change nothing. `open` is a buffer.
+/// Checks whether [`layout`](super::layout) would change nothing. `brackets` is only a buffer.
 ///
 /// Inlined into `layout`, it takes a fifth more instructions.
 #[inline(never)]
-pub(super) fn is_laid_out(text: &str, plain: bool, tokens: &[Token], open: &mut Vec<u32>) -> bool {
-    // In a plain text a byte is a column, which makes the compiled function shorter.
-    if plain {
-        has_right_lines::<true>(text, tokens, open)
-    } else {
-        has_right_lines::<false>(text, tokens, open)
+pub(super) fn is_laid_out(
+    text: &str,
+    tokens: &[Token],
+    unit: ColumnUnit,
+    brackets: &mut OpenBrackets,
+) -> bool {
+    brackets.clear();
+
+    // The check is compiled for each unit, since the code for bytes is shorter.
+    let has_right_lines = match unit {
+        ColumnUnit::Byte => LineChecker::<true>::new(text, tokens).check_all(brackets),
+        ColumnUnit::Grapheme => LineChecker::<false>::new(text, tokens).check_all(brackets),
+    };
+    has_right_lines && !has_tab_outside_of_tokens(text, tokens)
+}
+
+/// Checks whether there is a tab between two tokens, or after the last token. [`LineChecker`] takes it for a space.
+fn has_tab_outside_of_tokens(text: &str, tokens: &[Token]) -> bool {
+    if memchr(b'\t', text.as_bytes()).is_none() {
+        return false;
     }
+
+    let gap_starts = std::iter::once(0).chain(tokens.iter().map(|token| token.span.end as usize));
+    let gap_ends = tokens.iter().map(|token| token.span.start as usize).chain([text.len()]);
+    gap_starts.zip(gap_ends).any(|(start, end)| text[start..end].contains('\t'))
 }
 
-fn has_right_lines<const PLAIN: bool>(text: &str, tokens: &[Token], open: &mut Vec<u32>) -> bool {
-    open.clear();
-    let mut lines = Lines::<PLAIN> { text, tokens, at: 0, end: 0 };
-    let mut assigns = Run::default();
-    let mut comments = Run::default();
-    while lines.at < tokens.len() {
-        let Some(line) = lines.next_line() else { return false };
-        let blank = tokens[line.first].kind == TokenKind::Newline;
-        let wanted = if blank { 0 } else { 2 * indent(line.lead, open) };
-        if line.margin != wanted || !assigns.add(line.assign) || !comments.add(line.comment) {
-            return false;
-        }
-    }
-    // There are only spaces and tabs between tokens.
-    assigns.ends_well()
-        && comments.ends_well()
-        && (memchr(b'\t', text.as_bytes()).is_none() || !has_tab_in_gap(text, tokens))
-}
-
-/// Whether there is a tab between two tokens, or after the last.
-fn has_tab_in_gap(text: &str, tokens: &[Token]) -> bool {
-    let starts = tokens.iter().map(|t| t.span.start as usize).chain([text.len()]);
-    let ends = std::iter::once(0).chain(tokens.iter().map(|t| t.span.end as usize));
-    ends.zip(starts).any(|(end, start)| text[end..start].contains('\t'))
-}
-
-/// Position of a cell that is aligned, in columns of its line.
-#[derive(Clone, Copy)]
-struct Cell {
-    /// End of the text before it.
-    before: u32,
-    /// Start of the cell.
-    start: u32,
+/// A cursor that measures a text line by line.
+struct LineChecker<'a, const BYTE_IS_COLUMN: bool> {
+    text: &'a str,
+    tokens: &'a [Token],
+    next_token: usize,
+    /// The offset of the current line.
+    line_start: u32,
 }
 
 /// A line whose cells have the right spaces inside.
-struct Line {
-    /// Index of the first token.
-    first: usize,
-    /// The spaces before it.
-    margin: u32,
-    /// Brackets that its lead opens more than it closes.
-    lead: i32,
-    assign: Option<Cell>,
-    comment: Option<Cell>,
+struct MeasuredLine {
+    is_blank: bool,
+    /// The number of spaces before its first token.
+    indentation: u32,
+    /// The number of brackets that its lead opens, minus the number that it closes.
+    lead_nesting: i32,
+    assign: Option<CellColumns>,
+    comment: Option<CellColumns>,
 }
 
-/// Reads a text line by line. In a `PLAIN` text a byte is a column.
-struct Lines<'a, const PLAIN: bool> {
-    text: &'a str,
-    tokens: &'a [Token],
-    /// The next token.
-    at: usize,
-    /// Where the token before it ends.
-    end: u32,
+/// The position of a cell in its line.
+#[derive(Clone, Copy)]
+struct CellColumns {
+    /// The column at which the text before the cell ends.
+    previous_end: u32,
+    start: u32,
 }
 
-impl<const PLAIN: bool> Lines<'_, PLAIN> {
-    /// Returns the next line. Returns `None` at the end, or if the spaces within its cells are
-    /// wrong.
-    fn next_line(&mut self) -> Option<Line> {
-        let first = self.at;
-        let start = self.end;
-        let mut last = *self.tokens.get(first)?;
-        let margin = last.span.start - start;
-        // Columns of the line so far minus its bytes.
-        let mut excess = self.excess(last);
-        let mut before = None;
+impl<'a, const BYTE_IS_COLUMN: bool> LineChecker<'a, BYTE_IS_COLUMN> {
+    fn new(text: &'a str, tokens: &'a [Token]) -> Self {
+        Self { text, tokens, next_token: 0, line_start: 0 }
+    }
+
+    /// Checks the spaces, the indentation and the alignment of all lines.
+    fn check_all(mut self, brackets: &mut OpenBrackets) -> bool {
+        let mut assigns = CellRun::default();
+        let mut comments = CellRun::default();
+
+        while !self.is_at_end() {
+            let Some(line) = self.next_line() else { return false };
+
+            let indentation = if line.is_blank { 0 } else { brackets.add_line(line.lead_nesting) };
+            if line.indentation != indentation {
+                return false;
+            }
+            if !assigns.accepts(line.assign) || !comments.accepts(line.comment) {
+                return false;
+            }
+        }
+        assigns.is_tight() && comments.is_tight()
+    }
+
+    /// Measures the next line. Returns `None` if the spaces inside of its cells are wrong.
+    fn next_line(&mut self) -> Option<MeasuredLine> {
+        let first = self.advance()?;
+        let indentation = first.span.start - self.line_start;
         let mut assign = None;
         let mut comment = None;
-        // Open brackets: up to a heredoc; of these, before the `=`; after the `=`.
-        let mut open = last.kind.nesting();
-        let mut open_before = 0;
-        let mut open_after = 0;
-        let mut heredoc = last.kind == TokenKind::OpenHeredoc;
-        let mut right = true;
-        let mut ended = last.kind.ends_line();
-        self.at += 1;
-        while !ended && let Some(next) = self.tokens.get(self.at).copied() {
-            self.at += 1;
-            let gap = next.span.start - last.span.end;
-            let common = COMMON[last.kind as usize][next.kind as usize];
-            if common == ASK {
-                let cell = Cell {
-                    before: (last.span.end - start).wrapping_add(excess),
-                    start: (next.span.start - start).wrapping_add(excess),
-                };
-                let begins_cell = match next.kind {
-                    TokenKind::Equal if assign.is_none() => {
-                        assign = Some(cell);
-                        open_before = open;
-                        true
-                    }
-                    TokenKind::LineComment => true,
-                    TokenKind::BlockComment => self.at == self.tokens.len(),
-                    _ => false,
-                };
-                if begins_cell && next.kind.is_comment() {
-                    comment = Some(cell);
+        let mut nesting = LineNesting::default();
+        nesting.add(first.kind);
+
+        let mut before_left = None;
+        let mut left = first;
+        let mut extra_columns = self.extra_columns(first);
+        let mut has_right_spaces = true;
+        let mut has_ended = first.kind.ends_line();
+        while !has_ended && let Some(right) = self.advance() {
+            let spaces = right.span.start - left.span.end;
+            let simple_spaces = SIMPLE_SPACES[left.kind as usize][right.kind as usize];
+
+            if simple_spaces == NOT_SIMPLE {
+                if right.kind == TokenKind::Equal && assign.is_none() {
+                    assign = Some(self.cell_between(left, right, extra_columns));
+                    nesting.start_value();
+                } else if self.is_final_comment(right) {
+                    comment = Some(self.cell_between(left, right, extra_columns));
+                } else {
+                    let has_space = has_space_between(self.text, before_left, left, right);
+                    has_right_spaces &= spaces == u32::from(has_space);
                 }
-                let nesting = next.kind.nesting();
-                open_after += if assign.is_some() { nesting } else { 0 };
-                open += if heredoc { 0 } else { nesting };
-                heredoc |= next.kind == TokenKind::OpenHeredoc;
-                right &=
-                    begins_cell || gap == u32::from(space_between(self.text, before, last, next));
-                ended = next.kind.ends_line();
+                nesting.add(right.kind);
+                has_ended = right.kind.ends_line();
             } else {
-                right &= gap == u32::from(common);
+                has_right_spaces &= spaces == u32::from(simple_spaces);
             }
-            excess = excess.wrapping_add(self.excess(next));
-            before = Some(last.kind);
-            last = next;
+
+            extra_columns = extra_columns.wrapping_add(self.extra_columns(right));
+            before_left = Some(left.kind);
+            left = right;
         }
-        self.end = last.span.end;
-        let mut lead = open;
-        if let Some(cell) = assign {
-            if open_after == 0 {
-                lead = open_before;
-            } else {
-                // The value spans lines, so that the `=` does not start a cell.
-                right &= cell.start == cell.before + 1;
-                assign = None;
-            }
+        self.line_start = left.span.end;
+
+        // A value that spans lines is part of the lead, so there is one space before its `=`.
+        if let Some(cell) = assign
+            && !nesting.is_value_balanced()
+        {
+            has_right_spaces &= cell.start == cell.previous_end + 1;
+            assign = None;
         }
-        right.then_some(Line { first, margin, lead, assign, comment })
+        if !has_right_spaces {
+            return None;
+        }
+
+        let is_blank = first.kind == TokenKind::Newline;
+        let lead_nesting =
+            if assign.is_some() { nesting.before_assign } else { nesting.whole_line };
+        Some(MeasuredLine { is_blank, indentation, lead_nesting, assign, comment })
+    }
+
+    #[inline]
+    fn advance(&mut self) -> Option<Token> {
+        let token = *self.tokens.get(self.next_token)?;
+        self.next_token += 1;
+        Some(token)
+    }
+
+    fn is_at_end(&self) -> bool {
+        self.next_token == self.tokens.len()
+    }
+
+    /// Checks whether the current `token` is a comment after which its line has no other token.
+    #[inline]
+    fn is_final_comment(&self, token: Token) -> bool {
+        token.kind == TokenKind::LineComment
+            || (token.kind == TokenKind::BlockComment && self.is_at_end())
+    }
+
+    /// Returns the position of a cell that starts with `right`. `extra_columns` is the sum for the line up to `left`.
+    #[inline]
+    fn cell_between(&self, left: Token, right: Token, extra_columns: u32) -> CellColumns {
+        CellColumns {
+            previous_end: (left.span.end - self.line_start).wrapping_add(extra_columns),
+            start: (right.span.start - self.line_start).wrapping_add(extra_columns),
+        }
     }
 
     /// Returns the columns of a token minus its bytes, modulo 2³².
     #[inline]
-    fn excess(&self, token: Token) -> u32 {
-        if PLAIN {
+    fn extra_columns(&self, token: Token) -> u32 {
+        if BYTE_IS_COLUMN {
             return 0;
         }
-        width(self.text, false, token).wrapping_sub(token.span.end - token.span.start)
+        ColumnUnit::Grapheme.width(self.text, token).wrapping_sub(token.span.end - token.span.start)
     }
 }
 
-/// Spaces between two tokens, by the kinds of the left and the right one. [`ASK`] if the kinds are
-/// not enough, or if the right token can start a cell, end the line, or open or close a bracket.
-static COMMON: [[u8; KINDS.len()]; KINDS.len()] = {
-    let mut table = [[ASK; KINDS.len()]; KINDS.len()];
+/// The cells of consecutive lines, which have to start in one column.
+#[derive(Default)]
+struct CellRun {
+    /// The cell with the widest text before it, or `None` outside of a run.
+    widest: Option<CellColumns>,
+}
+
+impl CellRun {
+    /// Adds the `cell` of the next line, or ends the run if that line has none. Returns whether the cells are aligned.
+    fn accepts(&mut self, cell: Option<CellColumns>) -> bool {
+        let Some(cell) = cell else {
+            let is_tight = self.is_tight();
+            self.widest = None;
+            return is_tight;
+        };
+
+        let widest = self.widest.get_or_insert(cell);
+        widest.previous_end = widest.previous_end.max(cell.previous_end);
+        cell.start == widest.start
+    }
+
+    /// Checks whether the cells start one column after the widest text before them.
+    fn is_tight(&self) -> bool {
+        self.widest.is_none_or(|widest| widest.start == widest.previous_end + 1)
+    }
+}
+
+/// The entry in [`SIMPLE_SPACES`] if the kinds of two tokens do not decide on the space, or if the right token can
+/// start a cell or a heredoc, end the line, or open or close a bracket.
+const NOT_SIMPLE: u8 = u8::MAX;
+
+/// The number of spaces between two tokens, by the kind of the left and then of the right token.
+static SIMPLE_SPACES: [[u8; KINDS.len()]; KINDS.len()] = {
+    let mut table = [[NOT_SIMPLE; KINDS.len()]; KINDS.len()];
     let mut left = 0;
     while left < KINDS.len() {
         let mut right = 0;
         while right < KINDS.len() {
             let kind = KINDS[right];
-            let special = kind.nesting() != 0
+            let affects_line = kind.nesting() != 0
                 || kind.ends_line()
                 || kind.is_comment()
                 || matches!(kind, TokenKind::Equal | TokenKind::OpenHeredoc);
-            if !special && let Some(space) = space_for_all(KINDS[left], kind) {
-                table[left][right] = space as u8;
+            if !affects_line && let Some(has_space) = has_space_between_kinds(KINDS[left], kind) {
+                table[left][right] = has_space as u8;
             }
             right += 1;
         }
@@ -182,38 +239,3 @@ static COMMON: [[u8; KINDS.len()]; KINDS.len()] = {
     }
     table
 };
-
-const ASK: u8 = u8::MAX;
-
-/// Cells of consecutive lines, which must start in one column.
-#[derive(Default)]
-struct Run {
-    /// Column where they start, and the widest text before them; `None` outside of a run.
-    so_far: Option<(u32, u32)>,
-}
-
-impl Run {
-    /// Adds the cell of the next line, if it has one. Returns false if the cells are not aligned.
-    fn add(&mut self, cell: Option<Cell>) -> bool {
-        match (cell, &mut self.so_far) {
-            (None, _) => {
-                let ended_well = self.ends_well();
-                self.so_far = None;
-                ended_well
-            }
-            (Some(cell), None) => {
-                self.so_far = Some((cell.start, cell.before));
-                true
-            }
-            (Some(cell), Some((start, widest))) => {
-                *widest = cell.before.max(*widest);
-                cell.start == *start
-            }
-        }
-    }
-
-    /// Whether the cells start one column after the widest text before them.
-    fn ends_well(&self) -> bool {
-        self.so_far.is_none_or(|(start, widest)| start == widest + 1)
-    }
-}

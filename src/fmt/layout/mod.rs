@@ -1,16 +1,25 @@
 //! Layout: the number of spaces before each token, equal to the output of the reference formatter.
 //!
-//! It never adds, removes or changes a token, a comment or a line break. This file splits the text
-//! into lines, indents and aligns them. `spacing` decides on spaces between adjacent tokens.
-//! `check` detects texts that already have their layout.
+//! It never adds, removes or changes a token, a comment or a line break. A line has up to three *cells*: the lead,
+//! the assignment from its `=`, and the comment. The cells of consecutive lines are aligned:
+//!
+//! ```hcl
+//! name    = "web" # shown in the console
+//! enabled = true  # for now
+//! ```
+//!
+//! This file splits the text into lines and aligns them. `indent` indents them, and `spacing` decides on the spaces
+//! between adjacent tokens. `check` detects texts that already have their layout.
 
 mod check;
+mod indent;
 mod spacing;
 
 use crate::syntax::lexer::BYTE_ORDER_MARK;
 use crate::syntax::token::{Token, TokenKind};
+use indent::{LineNesting, OpenBrackets};
 use memchr::memchr;
-use spacing::space_between;
+use spacing::has_space_between;
 use unicode_segmentation::UnicodeSegmentation;
 
 /// Buffers that [`layout`] reuses.
@@ -18,18 +27,14 @@ use unicode_segmentation::UnicodeSegmentation;
 pub struct Scratch {
     /// Number of spaces before each token.
     spaces: Vec<u32>,
-    lines: Vec<Line>,
-    /// Number of open brackets, for each line that opened some.
-    open: Vec<u32>,
+    lines: Vec<LayoutLine>,
+    brackets: OpenBrackets,
 }
 
-/// A line: the tokens up to its line break, in up to three cells.
-struct Line {
-    /// Index of the first token.
-    first: usize,
-    /// Index of the `=` that the assign cell begins with.
+/// The cells of a line, each as the index of its first token.
+struct LayoutLine {
+    lead: usize,
     assign: Option<usize>,
-    /// Index of the comment that ends the line.
     comment: Option<usize>,
 }
 
@@ -38,124 +43,125 @@ struct Line {
 /// `tokens` must be those of `text`, and `text` a valid document. A byte order mark is removed.
 /// Spaces after the last token are kept.
 pub fn layout(text: &str, tokens: &[Token], scratch: &mut Scratch) -> Option<String> {
-    let Scratch { spaces, lines, open } = scratch;
-    // If a byte is a column, widths are differences of offsets.
-    let plain = text.is_ascii() && memchr(b'\r', text.as_bytes()).is_none();
-    if !text.starts_with(BYTE_ORDER_MARK) && check::is_laid_out(text, plain, tokens, open) {
+    let unit = ColumnUnit::for_text(text);
+    if !text.starts_with(BYTE_ORDER_MARK)
+        && check::is_laid_out(text, tokens, unit, &mut scratch.brackets)
+    {
         return None;
     }
-    spaces.clear();
-    spaces.reserve(tokens.len());
-    lines.clear();
-    open.clear();
-    while spaces.len() < tokens.len() {
-        lines.push(line(text, tokens, spaces, open));
+
+    scratch.spaces.clear();
+    scratch.spaces.reserve(tokens.len());
+    scratch.lines.clear();
+    scratch.brackets.clear();
+    while scratch.spaces.len() < tokens.len() {
+        scratch.add_line(text, tokens);
     }
-    align(text, plain, tokens, lines, spaces, |line| line.assign);
-    align(text, plain, tokens, lines, spaces, |line| line.comment);
-    Some(write(text, tokens, spaces))
+
+    scratch.align(text, tokens, unit, |line| line.assign);
+    scratch.align(text, tokens, unit, |line| line.comment);
+    Some(write(text, tokens, &scratch.spaces))
 }
 
-/// Finds the end of the line that starts with the first token without an entry in `spaces`, and
-/// adds the spaces before its tokens. Those before a cell are set later, by [`align`].
-fn line(text: &str, tokens: &[Token], spaces: &mut Vec<u32>, open: &mut Vec<u32>) -> Line {
-    let first = spaces.len();
-    let line = &tokens[first..];
-    spaces.push(0);
-    let mut assign = None;
-    let mut before = None;
-    let mut last = line[0];
-    // Open brackets after the `=`.
-    let mut open_after = last.kind.nesting();
-    for next in &line[1..] {
-        if last.kind.ends_line() {
-            break;
-        }
-        if next.kind == TokenKind::Equal && assign.is_none() {
-            assign = Some(spaces.len());
-            open_after = 0;
-        }
-        spaces.push(u32::from(space_between(text, before, last, *next)));
-        open_after += next.kind.nesting();
-        before = Some(last.kind);
-        last = *next;
-    }
-    // A value that spans lines is part of the lead.
-    assign = assign.filter(|_| open_after == 0);
-    let lead = &tokens[first..assign.unwrap_or(spaces.len())];
-    let until_heredoc = lead.iter().scan(false, |heredoc, token| {
-        let counts = !*heredoc;
-        *heredoc |= token.kind == TokenKind::OpenHeredoc;
-        counts.then_some(token.kind.nesting())
-    });
-    let lead = until_heredoc.sum();
-    if tokens[first].kind != TokenKind::Newline {
-        spaces[first] = 2 * indent(lead, open);
-    }
-    let end = spaces.len() - 1;
-    let comment = (last.kind.is_comment() && end > first).then_some(end);
-    Line { first, assign, comment }
-}
+impl Scratch {
+    /// Adds the next line, and the spaces before its tokens. [`Self::align`] later corrects the spaces before cells.
+    fn add_line(&mut self, text: &str, tokens: &[Token]) {
+        let first = self.spaces.len();
+        self.spaces.push(0);
 
-/// Returns the indentation level of a line whose lead opens `sum` brackets more than it closes, and
-/// updates `open`.
-fn indent(sum: i32, open: &mut Vec<u32>) -> u32 {
-    let mut closings = if sum < 0 { sum.unsigned_abs() } else { 0 };
-    while closings > 0 {
-        match open.last_mut() {
-            Some(opened) if *opened > closings => {
-                *opened -= closings;
+        let mut assign = None;
+        let mut before_left = None;
+        let mut left = tokens[first];
+        let mut nesting = LineNesting::default();
+        nesting.add(left.kind);
+        for &right in &tokens[first + 1..] {
+            if left.kind.ends_line() {
                 break;
             }
-            Some(opened) => {
-                closings -= *opened;
-                open.pop();
+            if right.kind == TokenKind::Equal && assign.is_none() {
+                assign = Some(self.spaces.len());
+                nesting.start_value();
             }
-            None => break,
+            nesting.add(right.kind);
+
+            self.spaces.push(u32::from(has_space_between(text, before_left, left, right)));
+            before_left = Some(left.kind);
+            left = right;
+        }
+
+        // A value that spans lines is part of the lead.
+        if !nesting.is_value_balanced() {
+            assign = None;
+        }
+        if tokens[first].kind != TokenKind::Newline {
+            let lead_nesting =
+                if assign.is_some() { nesting.before_assign } else { nesting.whole_line };
+            self.spaces[first] = self.brackets.add_line(lead_nesting);
+        }
+
+        let last = self.spaces.len() - 1;
+        let comment = if last > first && left.kind.is_comment() { Some(last) } else { None };
+        self.lines.push(LayoutLine { lead: first, assign, comment });
+    }
+
+    /// Aligns one cell in each run of consecutive lines that have this cell. It starts one column after the widest
+    /// text before it.
+    fn align(
+        &mut self,
+        text: &str,
+        tokens: &[Token],
+        unit: ColumnUnit,
+        cell_of: impl Fn(&LayoutLine) -> Option<usize>,
+    ) {
+        let Self { spaces, lines, .. } = self;
+
+        for run in lines.chunk_by(|a, b| cell_of(a).is_some() && cell_of(b).is_some()) {
+            // Until the widest text is known, `spaces` holds the width of the text before each cell.
+            let mut widest = 0;
+            for line in run {
+                let Some(cell) = cell_of(line) else { break };
+                let space_width: u32 = spaces[line.lead..cell].iter().sum();
+                let token_width: u32 =
+                    tokens[line.lead..cell].iter().map(|token| unit.width(text, *token)).sum();
+
+                spaces[cell] = space_width + token_width;
+                widest = widest.max(spaces[cell]);
+            }
+
+            for cell in run.iter().map_while(&cell_of) {
+                spaces[cell] = widest - spaces[cell] + 1;
+            }
         }
     }
-    let levels = open.len() as u32;
-    if sum > 0 {
-        open.push(sum.unsigned_abs());
-    }
-    levels
 }
 
-/// Aligns the cells of each run of consecutive lines that have one, one column after the widest
-/// text before them. `start_of` returns the first token of the cell.
-fn align(
-    text: &str,
-    plain: bool,
-    tokens: &[Token],
-    lines: &[Line],
-    spaces: &mut [u32],
-    start_of: impl Fn(&Line) -> Option<usize>,
-) {
-    for run in lines.chunk_by(|a, b| start_of(a).is_some() && start_of(b).is_some()) {
-        // Until the widest text is known, `spaces` holds the width of the text before the cell.
-        let mut widest = 0;
-        for line in run {
-            let Some(start) = start_of(line) else { break };
-            let cells = line.first..start;
-            let blanks: u32 = spaces[cells.clone()].iter().sum();
-            let columns: u32 = tokens[cells].iter().map(|token| width(text, plain, *token)).sum();
-            spaces[start] = blanks + columns;
-            widest = widest.max(blanks + columns);
-        }
-        for start in run.iter().map_while(&start_of) {
-            spaces[start] = widest - spaces[start] + 1;
-        }
-    }
+/// The part of a text that takes one column.
+#[derive(Clone, Copy)]
+enum ColumnUnit {
+    /// A grapheme cluster of Unicode 15.0.
+    Grapheme,
+    /// A byte. This is faster, and gives the same widths in a text that has only ASCII and no `\r`.
+    Byte,
 }
 
-/// Returns the width of a token in columns: one for each grapheme cluster of Unicode 15.0.
-#[inline]
-fn width(text: &str, plain: bool, token: Token) -> u32 {
-    if plain { token.span.end - token.span.start } else { graphemes(token.text(text)) }
+impl ColumnUnit {
+    fn for_text(text: &str) -> Self {
+        let is_plain = text.is_ascii() && memchr(b'\r', text.as_bytes()).is_none();
+        if is_plain { Self::Byte } else { Self::Grapheme }
+    }
+
+    /// Returns the width of a token in columns.
+    #[inline]
+    fn width(self, text: &str, token: Token) -> u32 {
+        match self {
+            Self::Byte => token.span.end - token.span.start,
+            Self::Grapheme => count_graphemes(token.text(text)),
+        }
+    }
 }
 
 #[cold]
-fn graphemes(text: &str) -> u32 {
+fn count_graphemes(text: &str) -> u32 {
     if text.is_ascii() && !text.contains('\r') {
         return text.len() as u32;
     }
@@ -165,13 +171,14 @@ fn graphemes(text: &str) -> u32 {
 /// Writes the tokens of `text` with `spaces` before them.
 fn write(text: &str, tokens: &[Token], spaces: &[u32]) -> String {
     let mut out = String::with_capacity(text.len() + text.len() / 8);
-    let mut last = if text.starts_with(BYTE_ORDER_MARK) { BYTE_ORDER_MARK.len() } else { 0 };
+    let mut copied_end = if text.starts_with(BYTE_ORDER_MARK) { BYTE_ORDER_MARK.len() } else { 0 };
     for (token, &count) in tokens.iter().zip(spaces) {
         out.extend(std::iter::repeat_n(' ', count as usize));
         out.push_str(token.text(text));
-        last = token.span.end as usize;
+        copied_end = token.span.end as usize;
     }
-    out.extend(std::iter::repeat_n(' ', text.len() - last));
+
+    out.extend(std::iter::repeat_n(' ', text.len() - copied_end));
     out
 }
 

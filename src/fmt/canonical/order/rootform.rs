@@ -1,52 +1,76 @@
-//! The order of Rootform, which is that of its grammar. Unknown items and duplicate attributes come
-//! last.
+//! The order of Rootform, which is the order of its grammar. Unknown items and duplicate attributes come last.
 
-use super::{Document, Order, Position};
-use crate::rootform::grammar::{STRUCTURE, Structure};
+use super::{BodyOrder, SortKey};
+use crate::fmt::document::TokenDocument;
+use crate::rootform::grammar::STRUCTURE;
 use crate::schema::Body;
 
 /// The attributes of an emission that may also follow its `match` block.
 const MAY_FOLLOW_MATCH: [&str; 3] = ["external", "disclose", "prefix"];
 
+/// The rank of the items that come after all others.
+const LAST: usize = usize::MAX;
+
+/// The order in which the schema declares the items of a body.
 #[derive(Clone, Copy)]
-pub(crate) struct RootformOrder(pub(crate) &'static Body);
+pub(crate) struct RootformOrder(&'static Body);
 
 impl RootformOrder {
     pub(crate) fn of_file() -> Self {
-        let Structure { schema, file } = &*STRUCTURE;
-        Self(schema.body(*file))
+        Self(STRUCTURE.schema.body(STRUCTURE.file))
+    }
+}
+
+impl BodyOrder for RootformOrder {
+    fn inside(self, doc: &TokenDocument, block: usize) -> Option<Self> {
+        let declaration = self.0.block(doc.name(block))?;
+        Some(Self(STRUCTURE.schema.body(declaration.body)))
     }
 
-    /// Returns a function that is given the name of each item in turn, and whether it is a block. It returns the rank.
-    pub(crate) fn ranks(self) -> impl FnMut(&str, bool) -> usize {
-        // The ranks of the attributes so far, as bits.
-        let mut seen = 0_u64;
-        let mut is_after_match = false;
-        move |name, is_block| {
-            is_after_match |= is_block && name == "match";
-            match self.0.rank(name, is_block) {
-                Some(rank) if is_block => rank,
-                Some(rank) if seen & (1 << rank) == 0 => {
-                    seen |= 1 << rank;
-                    let follows_match = is_after_match && MAY_FOLLOW_MATCH.contains(&name);
-                    if follows_match { self.0.items.len() + rank } else { rank }
-                }
-                _ => usize::MAX,
-            }
+    fn sort_keys(self, doc: &TokenDocument) -> impl FnMut(usize) -> SortKey {
+        let mut ranks = RankAssigner::new(self.0);
+        move |item| {
+            let name = doc.name(item);
+            let rank = if doc.is_block(item) {
+                ranks.next_block(name)
+            } else {
+                ranks.next_attribute(name)
+            };
+            SortKey { group: 0, rank }
         }
     }
 }
 
-impl Order for RootformOrder {
-    fn inside(self, doc: &Document, block: usize) -> Option<Self> {
-        Some(Self(STRUCTURE.schema.body(self.0.block(doc.name(block))?.body)))
+/// The state that ranks the items of one body. A rank depends on the earlier items, so all must be passed in turn.
+pub(crate) struct RankAssigner {
+    declared: &'static Body,
+    /// One bit for the rank of each attribute so far.
+    seen_attributes: u64,
+    is_after_match: bool,
+}
+
+impl RankAssigner {
+    pub(crate) fn new(declared: &'static Body) -> Self {
+        Self { declared, seen_attributes: 0, is_after_match: false }
     }
 
-    fn positions(self, doc: &Document) -> impl FnMut(usize) -> Position {
-        let mut rank = self.ranks();
-        move |index| Position {
-            group: 0,
-            rank: rank(doc.name(index), doc.outline.item(index).is_block()),
+    pub(crate) fn next_block(&mut self, name: &str) -> usize {
+        self.is_after_match |= name == "match";
+        self.declared.rank(name, true).unwrap_or(LAST)
+    }
+
+    pub(crate) fn next_attribute(&mut self, name: &str) -> usize {
+        let Some(rank) = self.declared.rank(name, false) else { return LAST };
+
+        let is_duplicate = self.seen_attributes & (1 << rank) != 0;
+        if is_duplicate {
+            return LAST;
         }
+        self.seen_attributes |= 1 << rank;
+
+        if self.is_after_match && MAY_FOLLOW_MATCH.contains(&name) {
+            return self.declared.items.len() + rank;
+        }
+        rank
     }
 }

@@ -1,21 +1,22 @@
-//! The order of Terraform, which is that of HashiCorp's style guide.
+//! The order of Terraform, which is the order of HashiCorp's style guide.
 
-use super::{Document, Order, Position};
-use Slot::{Argument, Block, OtherArguments, OtherBlocks};
+use super::{BodyOrder, SortKey};
+use crate::fmt::document::TokenDocument;
+use StyleGuideSlot::{Argument, Block, OtherArguments, OtherBlocks};
 
-/// The items that have one position.
+/// A place in the order, with the items that belong there.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Slot {
-    Argument(&'static str),
-    Block(&'static str),
+pub(crate) enum StyleGuideSlot<'a> {
+    Argument(&'a str),
+    Block(&'a str),
     OtherArguments,
     OtherBlocks,
 }
 
-/// The groups of a body.
-type Groups = &'static [&'static [Slot]];
+/// The slots of a body, in groups that blank lines separate.
+type SlotGroups = &'static [&'static [StyleGuideSlot<'static>]];
 
-const RESOURCE: Groups = &[
+const RESOURCE: SlotGroups = &[
     &[Argument("count"), Argument("for_each"), Argument("provider")],
     &[OtherArguments],
     &[OtherBlocks],
@@ -23,7 +24,7 @@ const RESOURCE: Groups = &[
     &[Argument("depends_on")],
 ];
 
-const MODULE: Groups = &[
+const MODULE: SlotGroups = &[
     &[Argument("source"), Argument("version")],
     &[Argument("count"), Argument("for_each"), Argument("providers")],
     &[OtherArguments],
@@ -31,7 +32,7 @@ const MODULE: Groups = &[
     &[Argument("depends_on")],
 ];
 
-const VARIABLE: Groups = &[
+const VARIABLE: SlotGroups = &[
     &[
         Argument("type"),
         Argument("description"),
@@ -42,7 +43,7 @@ const VARIABLE: Groups = &[
     &[OtherBlocks],
 ];
 
-const OUTPUT: Groups = &[
+const OUTPUT: SlotGroups = &[
     &[Argument("description"), Argument("value"), Argument("sensitive"), OtherArguments],
     &[OtherBlocks],
     &[Argument("depends_on")],
@@ -52,42 +53,48 @@ const OUTPUT: Groups = &[
 pub(crate) enum TerraformOrder {
     /// The items stay where they are, and some of them are sorted inside.
     TopLevel,
-    Groups(Groups),
+    /// The items are sorted into these slots.
+    Groups(SlotGroups),
 }
 
-impl Order for TerraformOrder {
-    fn inside(self, doc: &Document, block: usize) -> Option<Self> {
+impl BodyOrder for TerraformOrder {
+    fn inside(self, doc: &TokenDocument, block: usize) -> Option<Self> {
         let Self::TopLevel = self else { return None };
-        Some(match doc.name(block) {
-            "resource" | "data" | "ephemeral" => Self::Groups(RESOURCE),
-            "module" => Self::Groups(MODULE),
-            "variable" => Self::Groups(VARIABLE),
-            "output" => Self::Groups(OUTPUT),
-            // It can contain a data source.
-            "check" => Self::TopLevel,
-            _ => return None,
-        })
+        match doc.name(block) {
+            "resource" | "data" | "ephemeral" => Some(Self::Groups(RESOURCE)),
+            "module" => Some(Self::Groups(MODULE)),
+            "variable" => Some(Self::Groups(VARIABLE)),
+            "output" => Some(Self::Groups(OUTPUT)),
+            // A `check` block can contain a data source.
+            "check" => Some(Self::TopLevel),
+            _ => None,
+        }
     }
 
-    fn positions(self, doc: &Document) -> impl FnMut(usize) -> Position {
-        move |index| {
-            let Self::Groups(groups) = self else { return Position::default() };
-            let is_block = doc.outline.item(index).is_block();
-            let has_name = |slot: &Slot| match *slot {
-                Argument(name) => !is_block && name == doc.name(index),
-                Block(name) => is_block && name == doc.name(index),
-                OtherArguments | OtherBlocks => false,
-            };
-            let others = if is_block { OtherBlocks } else { OtherArguments };
-            find(groups, has_name)
-                .or_else(|| find(groups, |slot| *slot == others))
-                .unwrap_or_default()
+    fn sort_keys(self, doc: &TokenDocument) -> impl FnMut(usize) -> SortKey {
+        move |item| match self {
+            Self::TopLevel => SortKey::default(),
+            Self::Groups(groups) => sort_key(doc, item, groups),
         }
     }
 }
 
-fn find(groups: Groups, is_wanted: impl Fn(&Slot) -> bool) -> Option<Position> {
-    groups.iter().enumerate().find_map(|(group, slots)| {
-        Some(Position { group, rank: slots.iter().position(&is_wanted)? })
-    })
+/// Returns the key of the slot that names `item`, or else the key of the slot for the other arguments or blocks.
+fn sort_key(doc: &TokenDocument, item: usize, groups: SlotGroups) -> SortKey {
+    let name = doc.name(item);
+    let (named_slot, other_slot) = if doc.is_block(item) {
+        (Block(name), OtherBlocks)
+    } else {
+        (Argument(name), OtherArguments)
+    };
+    find_slot(groups, named_slot).or_else(|| find_slot(groups, other_slot)).unwrap_or_default()
+}
+
+fn find_slot(groups: SlotGroups, wanted: StyleGuideSlot<'_>) -> Option<SortKey> {
+    for (group, slots) in groups.iter().enumerate() {
+        if let Some(rank) = slots.iter().position(|slot| *slot == wanted) {
+            return Some(SortKey { group, rank });
+        }
+    }
+    None
 }

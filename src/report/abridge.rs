@@ -13,14 +13,14 @@ const FEW_DIAGNOSTICS: usize = 20;
 /// Maximum number of different warnings of one lint that are shown.
 const MAX_WARNINGS: usize = 10;
 
-/// What [`abridge`] has removed.
+/// The diagnostics that [`abridge`] has removed.
 #[derive(Default)]
-pub(crate) struct Removed<'a> {
+pub(crate) struct RemovedDiagnostics<'a> {
     /// The diagnostics of lints that only give advice.
     pub(crate) advice: Vec<FileReport<'a>>,
-    /// The files that are not formatted. They make the run fail, and so have to be named.
+    /// The paths of the files that are not formatted. They make the run fail, and so have to be named.
     pub(crate) unformatted: Vec<&'a str>,
-    /// The number of removed diagnostics, without those of these files.
+    /// The number of removed diagnostics, except the diagnostics about formatting.
     pub(crate) count: usize,
 }
 
@@ -29,86 +29,130 @@ pub(crate) struct Removed<'a> {
 pub(crate) fn abridge<'a>(
     reports: &mut [FileReport<'a>],
     is_asked_for: &dyn Fn(&str) -> bool,
-) -> Removed<'a> {
-    let total = |reports: &[FileReport<'_>]| {
-        reports.iter().map(|report| report.diagnostics.len()).sum::<usize>()
-    };
-    let before = total(reports);
-    if before <= FEW_DIAGNOSTICS {
-        return Removed::default();
+) -> RemovedDiagnostics<'a> {
+    let count_before = count_diagnostics(reports);
+    if count_before <= FEW_DIAGNOSTICS {
+        return RemovedDiagnostics::default();
     }
 
-    let may_fold = |level: Level, found: &FullDiagnostic| {
-        let is_raised = level == Level::Deny
-            && Declaration::named(found.lint)
-                .is_some_and(|lint| lint.group.default_level() != level);
-        !is_raised && found.lint != unformatted::NAME && !is_asked_for(found.lint)
+    let unformatted = take_unformatted(reports);
+    let advice = take_advice(reports, is_asked_for);
+    merge_repeats(reports, is_asked_for);
+    limit_warnings(reports);
+
+    let count = count_before - count_diagnostics(reports) - unformatted.len();
+    RemovedDiagnostics { advice, unformatted, count }
+}
+
+fn count_diagnostics(reports: &[FileReport<'_>]) -> usize {
+    reports.iter().map(|report| report.diagnostics.len()).sum()
+}
+
+/// Removes the diagnostics that formatting fixes, and returns the path for each of them.
+fn take_unformatted<'a>(reports: &mut [FileReport<'a>]) -> Vec<&'a str> {
+    let mut paths = Vec::new();
+    for report in reports {
+        let removed = report
+            .diagnostics
+            .extract_if(.., |(_, diagnostic)| diagnostic.is_fixed_by_formatting());
+        paths.extend(removed.map(|_| report.path));
+    }
+    paths
+}
+
+/// Moves the advice of each report into a report of its own.
+fn take_advice<'a>(
+    reports: &mut [FileReport<'a>],
+    is_asked_for: &dyn Fn(&str) -> bool,
+) -> Vec<FileReport<'a>> {
+    let is_removed = |(level, diagnostic): &mut (Level, FullDiagnostic)| {
+        may_fold(*level, diagnostic.lint, is_asked_for) && is_advice(*level, diagnostic.lint)
     };
 
     let mut advice = Vec::new();
-    let mut unformatted = Vec::new();
-    for report in reports.iter_mut() {
-        let about_format =
-            report.diagnostics.extract_if(.., |(_, found)| found.is_fixed_by_formatting());
-        unformatted.extend(about_format.map(|_| report.path));
-
-        let is_folded = |(level, found): &mut (Level, FullDiagnostic)| {
-            may_fold(*level, found) && is_advice(*level, found.lint)
-        };
-        let diagnostics = report.diagnostics.extract_if(.., is_folded).collect();
-        advice.push(FileReport { diagnostics, ..report.clone() });
+    for report in reports {
+        let diagnostics = report.diagnostics.extract_if(.., is_removed).collect();
+        advice.push(report.with_diagnostics(diagnostics));
     }
+    advice
+}
 
-    merge_repeats(reports, &may_fold);
-    limit_warnings(reports);
-    Removed { advice, count: before - total(reports) - unformatted.len(), unformatted }
+/// Checks whether a diagnostic may be left out as advice or as a repeat. A user who raises a lint to `deny` has
+/// asked for it too.
+fn may_fold(level: Level, name: &str, is_asked_for: &dyn Fn(&str) -> bool) -> bool {
+    let is_raised = level == Level::Deny
+        && Declaration::named(name).is_some_and(|lint| lint.group.default_level() != Level::Deny);
+    !is_raised && name != unformatted::NAME && !is_asked_for(name)
 }
 
 fn is_advice(level: Level, name: &str) -> bool {
+    if level != Level::Warn {
+        return false;
+    }
     let Some(lint) = Declaration::named(name) else { return false };
+
     let is_housekeeping = [unused_definition::NAME, unpinned_module::NAME].contains(&name)
         || name.starts_with("legacy-");
-    level == Level::Warn
-        && (is_housekeeping || matches!(lint.group, Group::Style | Group::Pedantic))
+    is_housekeeping || matches!(lint.group, Group::Style | Group::Pedantic)
 }
 
-/// Keeps the first diagnostic with each message, and adds the number of the others to it.
-fn merge_repeats(
-    reports: &mut [FileReport<'_>],
-    may_fold: &dyn Fn(Level, &FullDiagnostic) -> bool,
-) {
-    let key = |level: Level, found: &FullDiagnostic| {
-        (level == Level::Deny, found.lint, found.message.clone())
-    };
+/// The parts in which a diagnostic has to agree with an earlier diagnostic to be a repeat.
+#[derive(PartialEq, Eq, Hash)]
+struct RepeatKey {
+    is_error: bool,
+    lint: &'static str,
+    message: String,
+}
 
-    let mut counts: HashMap<_, usize> = HashMap::default();
-    for (level, found) in reports.iter().flat_map(|report| &report.diagnostics) {
-        *counts.entry(key(*level, found)).or_default() += 1;
+impl RepeatKey {
+    fn new(level: Level, diagnostic: &FullDiagnostic) -> Self {
+        Self {
+            is_error: level == Level::Deny,
+            lint: diagnostic.lint,
+            message: diagnostic.message.clone(),
+        }
+    }
+}
+
+/// Keeps the first diagnostic with each message, and adds the number of its repeats to the message.
+fn merge_repeats(reports: &mut [FileReport<'_>], is_asked_for: &dyn Fn(&str) -> bool) {
+    let mut counts: HashMap<RepeatKey, usize> = HashMap::default();
+    for (level, diagnostic) in reports.iter().flat_map(|report| &report.diagnostics) {
+        *counts.entry(RepeatKey::new(*level, diagnostic)).or_default() += 1;
     }
 
     for report in reports {
-        report.diagnostics.retain_mut(|(level, found)| {
-            if !may_fold(*level, found) {
+        report.diagnostics.retain_mut(|(level, diagnostic)| {
+            if !may_fold(*level, diagnostic.lint, is_asked_for) {
                 return true;
             }
 
-            let Some(count) = counts.remove(&key(*level, found)) else { return false };
+            // The first diagnostic takes the count, so its repeats find none.
+            let Some(count) = counts.remove(&RepeatKey::new(*level, diagnostic)) else {
+                return false;
+            };
             if count > 1 {
-                found.text_mut().message =
-                    format!("{} (and in {})", found.message, counted(count - 1, "more place"));
+                let repeats = counted(count - 1, "more place");
+                diagnostic.text_mut().message =
+                    format!("{} (and in {repeats})", diagnostic.message);
             }
             true
         });
     }
 }
 
+/// Keeps all errors, and the first [`MAX_WARNINGS`] warnings of each lint.
 fn limit_warnings(reports: &mut [FileReport<'_>]) {
     let mut counts: HashMap<&str, usize> = HashMap::default();
     for report in reports {
-        report.diagnostics.retain(|(level, found)| {
-            let count = counts.entry(found.lint).or_default();
-            *count += usize::from(*level != Level::Deny);
-            *level == Level::Deny || *count <= MAX_WARNINGS
+        report.diagnostics.retain(|(level, diagnostic)| {
+            if *level == Level::Deny {
+                return true;
+            }
+
+            let count = counts.entry(diagnostic.lint).or_default();
+            *count += 1;
+            *count <= MAX_WARNINGS
         });
     }
 }

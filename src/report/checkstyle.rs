@@ -1,18 +1,21 @@
 //! Checkstyle XML, which Jenkins and reviewdog read. Only files with diagnostics are listed.
 
 use super::xml::escaped;
-use super::{FileReport, Root};
+use super::{FileReport, Root, headline};
 use crate::source::text::{LineIndex, Position};
 use std::fmt::Write as _;
 
+/// The start of the report.
 pub(super) const BEGIN: &str =
     "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<checkstyle version=\"4.3\">\n";
 
+/// The end of the report.
 pub(super) const END: &str = "</checkstyle>\n";
 
 /// Appends the element for `report`.
 pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
     let index = LineIndex::new(report.text);
+
     // Writing to a string cannot fail.
     let _ = writeln!(out, "  <file name=\"{}\">", escaped(&root.path(report.path)));
     for (level, diagnostic) in report.full_diagnostics() {
@@ -21,7 +24,7 @@ pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
             out,
             "    <error line=\"{line}\" column=\"{column}\" severity=\"{}\" message=\"{}\" source=\"{}\"/>",
             level.word(),
-            escaped(&super::headline(diagnostic)),
+            escaped(&headline(diagnostic)),
             escaped(diagnostic.lint),
         );
     }

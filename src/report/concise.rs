@@ -2,28 +2,34 @@
 
 use super::{FileReport, Style, escape, headline, logs};
 use crate::lint::Level;
-use crate::source::text::LineIndex;
+use crate::source::text::{LineIndex, Position};
 use std::fmt::Write as _;
+
+const BOLD_RED: &str = "\x1b[1m\x1b[91m";
+const BOLD_YELLOW: &str = "\x1b[1m\x1b[33m";
+const RESET: &str = "\x1b[0m";
 
 /// Appends the diagnostics of `report`.
 pub(super) fn render(report: &FileReport<'_>, style: Style, out: &mut String) {
     let index = LineIndex::new(report.text);
-    let start = if logs::starts_command(report.path) { "./" } else { "" };
-    let path = format!("{start}{}", escape::line(report.path));
+
+    // A path such as `::error::a.tf` would start a command in the log of a CI service.
+    let prefix = if logs::starts_command(report.path) { "./" } else { "" };
+    let path = format!("{prefix}{}", escape::line(report.path));
+
     for (level, diagnostic) in report.full_diagnostics() {
-        let at = index.position(diagnostic.span.start);
-        let (on, off) = match level {
-            _ if !style.color => ("", ""),
-            Level::Deny => ("\u{1b}[1m\u{1b}[91m", "\u{1b}[0m"),
-            Level::Allow | Level::Warn => ("\u{1b}[1m\u{1b}[33m", "\u{1b}[0m"),
-        };
+        let Position { line, column } = index.position(diagnostic.span.start);
         let message = escape::line(&headline(diagnostic).replace('\n', " "));
+        let (color, reset) = match level {
+            _ if !style.color => ("", ""),
+            Level::Deny => (BOLD_RED, RESET),
+            Level::Allow | Level::Warn => (BOLD_YELLOW, RESET),
+        };
+
         // Writing to a string cannot fail.
         let _ = writeln!(
             out,
-            "{path}:{}:{}: {on}{}[{}]{off} {message}",
-            at.line,
-            at.column,
+            "{path}:{line}:{column}: {color}{}[{}]{reset} {message}",
             level.word(),
             diagnostic.lint,
         );

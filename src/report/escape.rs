@@ -6,53 +6,70 @@ use std::borrow::Cow;
 use unicode_width::{UnicodeWidthChar as _, UnicodeWidthStr as _};
 
 /// Width of a tab in cells.
-const TAB: usize = 4;
+const TAB_WIDTH: usize = 4;
+
 /// Maximum length of a message in characters.
 const LONGEST_MESSAGE: usize = 600;
-/// Marks omitted text.
+
+/// The symbol for omitted text.
 pub(super) const ELLIPSIS: char = '…';
 
-/// How a character of a source is displayed.
-pub(super) enum Shown {
-    /// Unchanged, with this width in cells.
-    Itself(usize),
-    /// Replaced by this text.
-    As(Cow<'static, str>),
+/// The first of Unicode's symbols for control characters, `␀`. The others follow in the order of ASCII.
+const CONTROL_PICTURES: u32 = 0x2400;
+
+const ZERO_WIDTH_JOINER: char = '\u{200d}';
+
+/// The way in which a character is displayed.
+///
+/// Characters that move the cursor, change colors or change the direction of writing are replaced, and invisible
+/// characters are made visible.
+pub(super) enum ShownChar {
+    Unchanged { character: char, width: usize },
+    Replaced(Cow<'static, str>),
 }
 
-impl Shown {
+impl ShownChar {
+    /// Decides how `character` is displayed after the `previous` character.
+    #[inline]
+    pub(super) fn new(character: char, previous: Option<char>) -> Self {
+        if matches!(character, ' '..='~') {
+            return Self::Unchanged { character, width: 1 };
+        }
+        Self::for_special(character, previous)
+    }
+
+    fn for_special(character: char, previous: Option<char>) -> Self {
+        let code = u32::from(character);
+        match character {
+            '\t' => Self::Unchanged { character, width: TAB_WIDTH },
+            '\0'..='\u{1f}' => {
+                let symbol = char::from_u32(CONTROL_PICTURES + code).unwrap_or('?');
+                Self::Replaced(symbol.to_string().into())
+            }
+            '\u{7f}' => Self::Replaced("␡".into()),
+            // It joins emoji. After other characters it is made visible.
+            ZERO_WIDTH_JOINER if previous.is_some_and(|previous| !previous.is_ascii()) => {
+                Self::Replaced("".into())
+            }
+            _ if is_unseen(character) => Self::Replaced(format!("<U+{code:04X}>").into()),
+            _ => Self::Unchanged { character, width: character.width().unwrap_or(1) },
+        }
+    }
+
     /// Returns the width in cells.
     pub(super) fn width(&self) -> usize {
         match self {
-            Self::Itself(width) => *width,
-            Self::As(text) => text.width(),
+            Self::Unchanged { width, .. } => *width,
+            Self::Replaced(text) => text.width(),
         }
     }
-}
 
-/// Returns how `c` is displayed after the character `before`.
-///
-/// Characters that move the cursor, change colors or change the direction of writing are replaced,
-/// and invisible characters are made visible.
-#[inline]
-pub(super) fn shown(c: char, before: Option<char>) -> Shown {
-    if matches!(c, ' '..='~') { Shown::Itself(1) } else { shown_unless_plain(c, before) }
-}
-
-fn shown_unless_plain(c: char, before: Option<char>) -> Shown {
-    let symbol = |base: u32| {
-        char::from_u32(base + c as u32).map_or(Cow::Borrowed("?"), |c| Cow::Owned(c.into()))
-    };
-    match c {
-        '\t' => Shown::Itself(TAB),
-
-        // The symbols for control characters.
-        '\0'..='\u{1f}' => Shown::As(symbol(0x2400)),
-        '\u{7f}' => Shown::As(Cow::Borrowed("␡")),
-        // It joins emoji. After other characters it is made visible.
-        '\u{200d}' if before.is_some_and(|b| !b.is_ascii()) => Shown::As(Cow::Borrowed("")),
-        c if is_unseen(c) => Shown::As(Cow::Owned(format!("<U+{:04X}>", c as u32))),
-        _ => Shown::Itself(c.width().unwrap_or(1)),
+    #[inline]
+    pub(super) fn push_to(&self, out: &mut String) {
+        match self {
+            Self::Unchanged { character, .. } => out.push(*character),
+            Self::Replaced(text) => out.push_str(text),
+        }
     }
 }
 
@@ -61,15 +78,12 @@ pub(super) fn is_plain(text: &str) -> bool {
     text.bytes().all(|byte| matches!(byte, b' '..=b'~'))
 }
 
-/// Appends `text` with characters replaced as in [`shown`].
+/// Appends `text` with each character as a [`ShownChar`].
 pub(super) fn push(text: &str, out: &mut String) {
-    let mut before = None;
-    for c in text.chars() {
-        match shown(c, before) {
-            Shown::Itself(_) => out.push(c),
-            Shown::As(text) => out.push_str(&text),
-        }
-        before = Some(c);
+    let mut previous = None;
+    for character in text.chars() {
+        ShownChar::new(character, previous).push_to(out);
+        previous = Some(character);
     }
 }
 
@@ -80,17 +94,21 @@ pub(super) fn line(text: &str) -> String {
         return text.to_owned();
     }
 
+    let kept = match text.char_indices().nth(LONGEST_MESSAGE) {
+        Some((end, _)) => &text[..end],
+        None => text,
+    };
+
     let mut out = String::with_capacity(text.len().min(LONGEST_MESSAGE));
-    let end = text.char_indices().nth(LONGEST_MESSAGE).map_or(text.len(), |(at, _)| at);
-    let mut words = text[..end].split(['\n', '\t', '\r']).filter(|part| !part.is_empty());
-    if let Some(first) = words.next() {
-        push(first, &mut out);
+    let parts = kept.split(['\n', '\t', '\r']).filter(|part| !part.is_empty());
+    for (number, part) in parts.enumerate() {
+        if number > 0 {
+            out.push(' ');
+        }
+        push(part, &mut out);
     }
-    for word in words {
-        out.push(' ');
-        push(word, &mut out);
-    }
-    if end < text.len() {
+
+    if kept.len() < text.len() {
         out.push(ELLIPSIS);
     }
     out
@@ -100,11 +118,12 @@ pub(super) fn line(text: &str) -> String {
 /// and long words are not broken.
 pub(crate) fn wrapped(text: &str, width: usize) -> String {
     let line = line(text);
+
     let mut out = String::with_capacity(line.len() + 8);
     let mut column = 0;
     for word in words(&line) {
-        let cells = word.width();
-        if column > 0 && column + 1 + cells > width {
+        let word_width = word.width();
+        if column > 0 && column + 1 + word_width > width {
             out.push('\n');
             column = 0;
         } else if column > 0 {
@@ -112,19 +131,19 @@ pub(crate) fn wrapped(text: &str, width: usize) -> String {
             column += 1;
         }
         out.push_str(word);
-        column += cells;
+        column += word_width;
     }
     out
 }
 
 /// Splits `line` at spaces outside of backticks.
 fn words(line: &str) -> impl Iterator<Item = &str> {
-    let mut source = false;
-    line.split(move |c| {
-        source ^= c == '`';
-        c == ' ' && !source
-    })
-    .filter(|word| !word.is_empty())
+    let mut is_in_backticks = false;
+    let is_separator = move |character| {
+        is_in_backticks ^= character == '`';
+        character == ' ' && !is_in_backticks
+    };
+    line.split(is_separator).filter(|word| !word.is_empty())
 }
 
 #[cfg(test)]

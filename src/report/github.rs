@@ -1,10 +1,15 @@
 //! Workflow commands of GitHub Actions, one per diagnostic. GitHub shows them next to the lines.
+//!
+//! ```text
+//! ::error file=main.tf,line=2,col=3,endColumn=6,endLine=2,title=LINT::main.tf:2:3: [LINT] MESSAGE
+//! ```
 
 use super::omissions::{Notice, description};
-use super::{FileReport, Root, escape, logs};
+use super::{FileReport, Root, escape, headline, help_text, logs};
 use crate::diagnostic::Level;
+use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::OmissionKind;
-use crate::source::text::LineIndex;
+use crate::source::text::{LineIndex, Position};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
@@ -15,76 +20,76 @@ const MAX_OMISSIONS: usize = 20;
 pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
     let index = LineIndex::new(report.text);
     let path = root.path(report.path);
+    let file = escape_property(&path);
+
     for (level, diagnostic) in report.full_diagnostics() {
         let start = index.position(diagnostic.span.start);
         let end = index.position(diagnostic.span.end);
+        let title = escape_property(diagnostic.lint);
+        let message = escape_message(&message(diagnostic, &path, start));
+
         // Writing to a string cannot fail.
-        let _ = write!(out, "::{} file={},line={}", level.word(), property(&path), start.line);
+        let _ = write!(out, "::{} file={file},line={}", level.word(), start.line);
         // GitHub only accepts columns if the span is on one line.
         if start.line == end.line {
             let _ = write!(out, ",col={},endColumn={}", start.column, end.column);
         }
-        let _ = write!(out, ",endLine={},title={}", end.line, property(diagnostic.lint));
-
-        // The log only shows the message, so it includes the position.
-        let mut message = format!(
-            "{}:{}:{}: [{}] {}",
-            escape::line(&path),
-            start.line,
-            start.column,
-            diagnostic.lint,
-            escape::line(&super::headline(diagnostic).replace('\n', " ")),
-        );
-        if let Some(help) = super::advice(diagnostic) {
-            let _ = write!(message, "\nhelp: {}", escape::line(help));
-        }
-        let _ = writeln!(out, "::{}", data(&message));
+        let _ = writeln!(out, ",endLine={},title={title}::{message}", end.line);
     }
 }
 
-/// Returns the annotations for what was not checked. There is one for each kind, since GitHub only shows ten
-/// notices for a step.
+/// Returns the message for a diagnostic. The log only shows the message, so it repeats the path and the position.
+fn message(diagnostic: &FullDiagnostic, path: &str, Position { line, column }: Position) -> String {
+    let path = escape::line(path);
+    let headline = escape::line(&headline(diagnostic).replace('\n', " "));
+
+    let mut message = format!("{path}:{line}:{column}: [{}] {headline}", diagnostic.lint);
+    if let Some(help) = help_text(diagnostic) {
+        let _ = write!(message, "\nhelp: {}", escape::line(help));
+    }
+    message
+}
+
+/// Returns the annotations for what was not checked. There is one annotation for each kind, since GitHub only shows
+/// ten notices for a step.
 pub(super) fn end(notices: &[Notice<'_>], root: &Root) -> String {
     let mut by_kind: BTreeMap<OmissionKind, Vec<&Notice<'_>>> = BTreeMap::new();
     for notice in notices {
         by_kind.entry(notice.omission.kind).or_default().push(notice);
     }
 
-    let mut out = String::new();
-    for (kind, notices) in by_kind {
-        let count = notices.iter().map(|notice| notice.omission.count()).sum();
-        let title = format!("not checked: {}", kind.describe(count));
+    by_kind.into_iter().map(|(kind, notices)| annotation(kind, &notices, root)).collect()
+}
 
-        let mut lines = vec![title.clone()];
-        for Notice { path, omission, .. } in notices.iter().take(MAX_OMISSIONS) {
-            lines.push(escape::line(&format!(
-                "in `{}`: {}",
-                root.directory_or_file(path),
-                description(omission)
-            )));
-        }
-        if notices.len() > MAX_OMISSIONS {
-            lines.push(format!(
-                "and {} more; --format json lists all",
-                notices.len() - MAX_OMISSIONS
-            ));
-        }
+/// Returns the command that lists the `notices` of one kind.
+fn annotation(kind: OmissionKind, notices: &[&Notice<'_>], root: &Root) -> String {
+    let count = notices.iter().map(|notice| notice.omission.count()).sum();
+    let title = format!("not checked: {}", kind.describe(count));
 
-        let command = if notices[0].level == Level::Deny { "error" } else { "notice" };
-        let _ =
-            writeln!(out, "::{command} title={}::{}", property(&title), data(&lines.join("\n")));
+    let mut lines = vec![title.clone()];
+    let (listed, others) = notices.split_at(notices.len().min(MAX_OMISSIONS));
+    for Notice { path, omission, .. } in listed {
+        let line = format!("in `{}`: {}", root.directory_or_file(path), description(omission));
+        lines.push(escape::line(&line));
     }
-    out
+    if !others.is_empty() {
+        lines.push(format!("and {} more; --format json lists all", others.len()));
+    }
+
+    // The level depends only on the kind.
+    let command = if notices[0].level == Level::Deny { "error" } else { "notice" };
+    let message = escape_message(&lines.join("\n"));
+    format!("::{command} title={}::{message}\n", escape_property(&title))
 }
 
 /// Escapes `text` for the message of a command.
-fn data(text: &str) -> String {
+fn escape_message(text: &str) -> String {
     text.replace('%', "%25").replace('\r', "%0D").replace('\n', "%0A")
 }
 
 /// Escapes `text` for the value of a property.
-fn property(text: &str) -> String {
-    logs::for_terminal(&data(text)).replace(':', "%3A").replace(',', "%2C")
+fn escape_property(text: &str) -> String {
+    logs::for_terminal(&escape_message(text)).replace(':', "%3A").replace(',', "%2C")
 }
 
 #[cfg(test)]
@@ -93,7 +98,7 @@ mod tests {
 
     #[test]
     fn special_characters_of_commands_are_escaped() {
-        assert_eq!(data("50%, a:b\r\nc"), "50%25, a:b%0D%0Ac");
-        assert_eq!(property("50%, a:b\n"), "50%25%2C a%3Ab%0A");
+        assert_eq!(escape_message("50%, a:b\r\nc"), "50%25, a:b%0D%0Ac");
+        assert_eq!(escape_property("50%, a:b\n"), "50%25%2C a%3Ab%0A");
     }
 }

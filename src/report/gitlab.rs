@@ -1,7 +1,8 @@
 //! Code Quality reports for GitLab: a JSON array with one object per diagnostic.
 
-use super::fingerprint::Fingerprints;
-use super::{FileReport, Root};
+use super::fingerprint::Fingerprinter;
+use super::list::DiagnosticList;
+use super::{FileReport, Root, headline};
 use crate::lint::Level;
 use crate::source::text::LineIndex;
 use serde::Serialize;
@@ -9,53 +10,55 @@ use serde::Serialize;
 /// The start of the report.
 pub(super) const BEGIN: &str = "[";
 
-/// Returns the end of the report. `any` is whether there were diagnostics.
-pub(super) fn end(any: bool) -> String {
-    if any { "\n]\n" } else { "]\n" }.to_owned()
-}
-
-/// Appends the diagnostics of `report`. `first` is whether none were written before.
-pub(super) fn render(report: &FileReport<'_>, root: &Root, first: bool, out: &mut String) {
+/// Appends the diagnostics of `report`.
+pub(super) fn render(
+    report: &FileReport<'_>,
+    root: &Root,
+    list: &mut DiagnosticList,
+    out: &mut String,
+) {
     let index = LineIndex::new(report.text);
-    let mut fingerprints = Fingerprints::new((report.text, &report.hidden), &index);
+    let mut fingerprinter = Fingerprinter::new(&index, &report.hidden);
     let path = root.path(report.path);
-    for (at, (level, diagnostic)) in report.full_diagnostics().iter().enumerate() {
-        out.push_str(if first && at == 0 { "\n" } else { ",\n" });
-        let entry = Entry {
-            description: format!("{}: {}", diagnostic.lint, super::headline(diagnostic)),
-            check_name: diagnostic.lint,
-            fingerprint: fingerprints.next(&path, diagnostic),
-            severity: if *level == Level::Deny { "major" } else { "minor" },
-            location: Location {
-                path: &path,
-                lines: Lines {
-                    begin: index.position(diagnostic.span.start).line,
-                    end: index.position(diagnostic.span.end).line,
-                },
-            },
+
+    for (level, diagnostic) in report.full_diagnostics() {
+        let lines = GitlabLines {
+            begin: index.position(diagnostic.span.start).line,
+            end: index.position(diagnostic.span.end).line,
         };
-        // This cannot fail for strings and numbers.
-        out.push_str(&serde_json::to_string(&entry).unwrap_or_default());
+        let issue = GitlabIssue {
+            description: format!("{}: {}", diagnostic.lint, headline(diagnostic)),
+            check_name: diagnostic.lint,
+            fingerprint: fingerprinter.fingerprint(&path, diagnostic),
+            severity: if *level == Level::Deny { "major" } else { "minor" },
+            location: GitlabLocation { path: &path, lines },
+        };
+        list.push_json(&issue, out);
     }
 }
 
+/// Returns the end of the report.
+pub(super) fn end(list: DiagnosticList) -> String {
+    format!("{}\n", list.json_end())
+}
+
 #[derive(Serialize)]
-struct Entry<'a> {
+struct GitlabIssue<'a> {
     description: String,
     check_name: &'a str,
     fingerprint: String,
     severity: &'static str,
-    location: Location<'a>,
+    location: GitlabLocation<'a>,
 }
 
 #[derive(Serialize)]
-struct Location<'a> {
+struct GitlabLocation<'a> {
     path: &'a str,
-    lines: Lines,
+    lines: GitlabLines,
 }
 
 #[derive(Serialize)]
-struct Lines {
+struct GitlabLines {
     begin: u32,
     end: u32,
 }

@@ -1,13 +1,21 @@
 //! The JSON format: one object, with one diagnostic per line.
+//!
+//! ```text
+//! {"version": 1, "diagnostics": [
+//! {"lint":…,"group":…,"level":…},
+//! {"lint":…,"group":…,"level":…}
+//! ], "not_checked": [], "summary": {"errors": 0, "warnings": 2, "fixable": 2, "unsafely_fixable": 0}}
+//! ```
 
+use super::list::{DiagnosticList, to_json};
 use super::related::RelatedLines;
-use super::{Counts, FileReport};
+use super::{Counts, FileReport, group_of, safety_name};
 use crate::diagnostic::Related;
-use crate::diagnostic::edit::{Edit, Safety};
+use crate::diagnostic::edit::Edit;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::Omission;
 use crate::lint::Level;
-use crate::source::text::LineIndex;
+use crate::source::text::{LineIndex, Position};
 use crate::span::Span;
 use crate::text::on_one_line;
 use serde::Serialize;
@@ -17,36 +25,111 @@ use std::path::{Path, PathBuf};
 /// The start of the report.
 pub(super) const BEGIN: &str = "{\"version\": 1, \"diagnostics\": [";
 
-/// Returns the end of the report. `any` is whether there were diagnostics.
+/// Appends the diagnostics of `report`.
+pub(super) fn render(report: &FileReport<'_>, list: &mut DiagnosticList, out: &mut String) {
+    let file = JsonFile {
+        path: report.path,
+        index: LineIndex::new(report.text),
+        related_lines: RelatedLines::new(report),
+    };
+    for (level, diagnostic) in report.full_diagnostics() {
+        list.push_json(&file.diagnostic(*level, diagnostic), out);
+    }
+}
+
+/// Returns the end of the report. It only has the key `changed` if `changed_files` is given.
 pub(super) fn end(
+    list: DiagnosticList,
     counts: &Counts,
     omissions: &[(PathBuf, Omission)],
-    changed: Option<&[&Path]>,
-    any: bool,
+    changed_files: Option<&[&Path]>,
 ) -> String {
+    let list_end = list.json_end();
+    let not_checked = omissions_array(omissions);
+    let changed = match changed_files {
+        Some(paths) => {
+            let paths: Vec<_> = paths.iter().map(|path| path.to_string_lossy()).collect();
+            format!("\"changed\": {}, ", to_json(&paths))
+        }
+        None => String::new(),
+    };
+
     let Counts { errors, warnings, fixable, unsafely_fixable } = counts;
-    let before = if any { "\n" } else { "" };
-    let not_checked = super::omissions::json(omissions);
-    let changed = changed.map_or_else(String::new, |paths| {
-        let paths: serde_json::Value = paths.iter().map(|path| path.to_string_lossy()).collect();
-        format!("\"changed\": {paths}, ")
-    });
     format!(
-        "{before}], {changed}\"not_checked\": {not_checked}, \
+        "{list_end}, {changed}\"not_checked\": {not_checked}, \
          \"summary\": {{\"errors\": {errors}, \"warnings\": {warnings}, \
          \"fixable\": {fixable}, \"unsafely_fixable\": {unsafely_fixable}}}}}\n"
     )
 }
 
-/// Appends the diagnostics of `report`. `first` is whether none were written before.
-pub(super) fn render(report: &FileReport<'_>, first: bool, out: &mut String) {
-    let index = LineIndex::new(report.text);
-    let lines = RelatedLines::new(report);
-    for (at, (level, diagnostic)) in report.full_diagnostics().iter().enumerate() {
-        out.push_str(if first && at == 0 { "\n" } else { ",\n" });
-        let diagnostic = json_diagnostic(report.path, &index, &lines, *level, diagnostic);
-        // This cannot fail for strings and numbers.
-        out.push_str(&serde_json::to_string(&diagnostic).unwrap_or_default());
+/// Returns the omissions as an array, with one omission in each line.
+fn omissions_array(omissions: &[(PathBuf, Omission)]) -> String {
+    if omissions.is_empty() {
+        return "[]".to_owned();
+    }
+
+    let mut lines = Vec::with_capacity(omissions.len());
+    for (path, Omission { kind, reason, names }) in omissions {
+        lines.push(to_json(&JsonOmission {
+            kind: kind.name(),
+            path: path.to_string_lossy(),
+            reason: reason.to_string(),
+            names,
+        }));
+    }
+    format!("[\n{}\n]", lines.join(",\n"))
+}
+
+/// The file whose diagnostics are converted.
+struct JsonFile<'a> {
+    path: &'a str,
+    index: LineIndex<'a>,
+    related_lines: RelatedLines<'a>,
+}
+
+impl<'a> JsonFile<'a> {
+    fn diagnostic(&self, level: Level, diagnostic: &'a FullDiagnostic) -> JsonDiagnostic<'a> {
+        JsonDiagnostic {
+            lint: diagnostic.lint,
+            group: group_of(diagnostic.lint),
+            level: level.word(),
+            code: diagnostic.code,
+            message: &diagnostic.message,
+            path: self.path,
+            span: JsonSpan::new(diagnostic.span, &self.index),
+            related: diagnostic.related.iter().map(|related| self.related(related)).collect(),
+            environments: diagnostic.environments(),
+            help: diagnostic.help.as_deref(),
+            fix: self.fix(diagnostic),
+            no_fix: diagnostic.refusal().map(|refusal| on_one_line(refusal.to_string())),
+        }
+    }
+
+    fn related(&self, related: &'a Related) -> JsonRelated<'a> {
+        let (path, index) = match &related.file {
+            Some(file) => (file.path.to_string_lossy(), self.related_lines.index_of(file)),
+            None => (Cow::Borrowed(self.path), &self.index),
+        };
+        JsonRelated { message: &related.message, path, span: JsonSpan::new(related.span, index) }
+    }
+
+    /// Returns the fix of `diagnostic`, with its edits in this file and then in other files.
+    fn fix(&self, diagnostic: &'a FullDiagnostic) -> Option<JsonFix<'a>> {
+        let fix = diagnostic.fix.as_ref()?;
+
+        let mut edits: Vec<_> = fix
+            .edits
+            .iter()
+            .map(|edit| JsonEdit::new(edit, self.path.into(), &self.index))
+            .collect();
+        for file_edits in diagnostic.other_edits() {
+            let path = file_edits.file.path.to_string_lossy();
+            let index = self.related_lines.index_of(&file_edits.file);
+            edits.extend(
+                file_edits.edits.iter().map(|edit| JsonEdit::new(edit, path.clone(), index)),
+            );
+        }
+        Some(JsonFix { message: &fix.message, safety: safety_name(fix.safety), edits })
     }
 }
 
@@ -58,7 +141,7 @@ struct JsonDiagnostic<'a> {
     code: Option<&'a str>,
     message: &'a str,
     path: &'a str,
-    span: Place,
+    span: JsonSpan,
     related: Vec<JsonRelated<'a>>,
     environments: &'a [String],
     help: Option<&'a str>,
@@ -68,15 +151,26 @@ struct JsonDiagnostic<'a> {
 }
 
 #[derive(Serialize)]
-struct Place {
-    start: Point,
-    end: Point,
+struct JsonSpan {
+    start: JsonPosition,
+    end: JsonPosition,
+}
+
+impl JsonSpan {
+    fn new(span: Span, index: &LineIndex) -> Self {
+        let position = |offset| {
+            let Position { line, column } = index.position(offset);
+            JsonPosition { line, column, offset: index.file_offset(offset) }
+        };
+        Self { start: position(span.start), end: position(span.end) }
+    }
 }
 
 #[derive(Serialize)]
-struct Point {
+struct JsonPosition {
     line: u32,
     column: u32,
+    /// The offset in the bytes of the file.
     offset: u32,
 }
 
@@ -84,93 +178,40 @@ struct Point {
 struct JsonRelated<'a> {
     message: &'a str,
     path: Cow<'a, str>,
-    span: Place,
+    span: JsonSpan,
 }
 
 #[derive(Serialize)]
 struct JsonFix<'a> {
     message: &'a str,
     safety: &'static str,
-    edits: Vec<Change<'a>>,
+    edits: Vec<JsonEdit<'a>>,
 }
 
+/// The replacement of the bytes from `start` to `end` of a file.
 #[derive(Serialize)]
-struct Change<'a> {
+struct JsonEdit<'a> {
     path: Cow<'a, str>,
     start: u32,
     end: u32,
     text: &'a str,
 }
 
-fn json_diagnostic<'a>(
-    path: &'a str,
-    index: &LineIndex,
-    lines: &RelatedLines<'_>,
-    level: Level,
-    diagnostic: &'a FullDiagnostic,
-) -> JsonDiagnostic<'a> {
-    JsonDiagnostic {
-        lint: diagnostic.lint,
-        group: super::group_of(diagnostic.lint),
-        level: level.word(),
-        code: diagnostic.code,
-        message: &diagnostic.message,
-        path,
-        span: place(index, diagnostic.span),
-        related: diagnostic
-            .related
-            .iter()
-            .map(|related| json_related(path, index, lines, related))
-            .collect(),
-        help: diagnostic.help.as_deref(),
-        fix: json_fix(path, index, lines, diagnostic),
-        environments: diagnostic.environments(),
-        no_fix: diagnostic.refusal().map(|refusal| on_one_line(refusal.to_string())),
+impl<'a> JsonEdit<'a> {
+    fn new(edit: &'a Edit, path: Cow<'a, str>, index: &LineIndex) -> Self {
+        Self {
+            path,
+            start: index.file_offset(edit.span.start),
+            end: index.file_offset(edit.span.end),
+            text: &edit.text,
+        }
     }
 }
 
-fn place(index: &LineIndex, span: Span) -> Place {
-    let point = |offset| {
-        let at = index.position(offset);
-        Point { line: at.line, column: at.column, offset: index.file_offset(offset) }
-    };
-    Place { start: point(span.start), end: point(span.end) }
-}
-
-fn json_related<'a>(
-    path: &'a str,
-    index: &LineIndex,
-    lines: &RelatedLines<'_>,
-    related: &'a Related,
-) -> JsonRelated<'a> {
-    let (path, span) = match &related.file {
-        Some(file) => (file.path.to_string_lossy(), place(lines.of(file), related.span)),
-        None => (Cow::Borrowed(path), place(index, related.span)),
-    };
-    JsonRelated { message: &related.message, path, span }
-}
-
-fn json_fix<'a>(
-    path: &'a str,
-    index: &LineIndex,
-    lines: &RelatedLines<'_>,
-    diagnostic: &'a FullDiagnostic,
-) -> Option<JsonFix<'a>> {
-    let fix = diagnostic.fix.as_ref()?;
-    let safety = match fix.safety {
-        Safety::Safe => "safe",
-        Safety::Unsafe => "unsafe",
-    };
-
-    let mut edits: Vec<_> = fix.edits.iter().map(|edit| change(path.into(), index, edit)).collect();
-    for other in diagnostic.other_edits() {
-        let (path, index) = (other.file.path.to_string_lossy(), lines.of(&other.file));
-        edits.extend(other.edits.iter().map(|edit| change(path.clone(), index, edit)));
-    }
-    Some(JsonFix { message: &fix.message, safety, edits })
-}
-
-fn change<'a>(path: Cow<'a, str>, index: &LineIndex, edit: &'a Edit) -> Change<'a> {
-    let [start, end] = [edit.span.start, edit.span.end].map(|offset| index.file_offset(offset));
-    Change { path, start, end, text: &edit.text }
+#[derive(Serialize)]
+struct JsonOmission<'a> {
+    kind: &'static str,
+    path: Cow<'a, str>,
+    reason: String,
+    names: &'a [String],
 }

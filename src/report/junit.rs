@@ -3,13 +3,14 @@
 //! passed test, because some services reject reports without tests. What was not checked is a suite of
 //! skipped tests.
 
+use super::list::DiagnosticList;
 use super::omissions::{Notice, description};
 use super::xml::escaped;
-use super::{FileReport, Root};
+use super::{FileReport, Root, headline, help_text};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::lint::Level;
-use crate::messages::skipped_file::NAME as SKIPPED;
+use crate::messages::skipped_file;
 use crate::source::text::{LineIndex, Position};
 use foldhash::HashMap;
 use std::fmt::Write as _;
@@ -18,12 +19,91 @@ use std::fmt::Write as _;
 pub(super) const BEGIN: &str =
     "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"rf\">\n";
 
-/// Returns the end of the report. `any` is whether there were diagnostics.
-pub(super) fn end(any: bool, notices: &[Notice<'_>], root: &Root) -> String {
-    const PASSED: &str = "  <testsuite name=\"rf\" tests=\"1\" failures=\"0\" errors=\"0\">\n    \
-                          <testcase name=\"no findings\" classname=\"rf\"/>\n  </testsuite>\n";
+/// The suite of a run without diagnostics.
+const PASSED_SUITE: &str = r#"  <testsuite name="rf" tests="1" failures="0" errors="0">
+    <testcase name="no findings" classname="rf"/>
+  </testsuite>
+"#;
 
-    let mut out = String::from(if any { "" } else { PASSED });
+/// Appends the test suite for `report`.
+pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
+    let unescaped_path = root.path(report.path);
+    let path = escaped(&unescaped_path);
+
+    if let [(Level::Warn, diagnostic)] = report.full_diagnostics()
+        && diagnostic.lint == skipped_file::NAME
+    {
+        write_skipped_suite(&path, diagnostic, out);
+        return;
+    }
+
+    let count = report.full_diagnostics().len();
+    // Writing to a string cannot fail.
+    let _ = writeln!(
+        out,
+        r#"  <testsuite name="{path}" tests="{count}" failures="{count}" errors="0">"#
+    );
+
+    let index = LineIndex::new(report.text);
+    let mut names = TestNames::default();
+    for (level, diagnostic) in report.full_diagnostics() {
+        let position = index.position(diagnostic.span.start);
+        let Position { line, column } = position;
+        let name = names.unique(format!("{} ({path}:{line}:{column})", escaped(diagnostic.lint)));
+
+        let _ = writeln!(
+            out,
+            r#"    <testcase name="{name}" classname="{path}" file="{path}" line="{line}">"#
+        );
+        write_failure(&unescaped_path, position, *level, diagnostic, out);
+        out.push_str("    </testcase>\n");
+    }
+    out.push_str("  </testsuite>\n");
+}
+
+/// Appends the `failure` element of a diagnostic.
+fn write_failure(
+    unescaped_path: &str,
+    Position { line, column }: Position,
+    level: Level,
+    diagnostic: &FullDiagnostic,
+    out: &mut String,
+) {
+    let level = level.word();
+    let message = headline(diagnostic);
+
+    let mut body =
+        format!("{unescaped_path}:{line}:{column}: {level}[{}] {message}", diagnostic.lint);
+    if let Some(help) = help_text(diagnostic) {
+        let _ = write!(body, "\nhelp: {help}");
+    }
+
+    // Unlike an attribute, the text of an element can contain line breaks.
+    let body = escaped(&body).replace("&#10;", "\n");
+    let message = escaped(&message);
+    let _ = writeln!(out, r#"      <failure type="{level}" message="{message}">{body}</failure>"#);
+}
+
+/// Appends the suite of a file that was not checked. `path` is escaped.
+fn write_skipped_suite(path: &str, reason: &Diagnostic, out: &mut String) {
+    let lint = skipped_file::NAME;
+    let message = escaped(&reason.message);
+    let _ = writeln!(
+        out,
+        r#"  <testsuite name="{path}" tests="1" failures="0" errors="0" skipped="1">
+    <testcase name="{lint} ({path})" classname="{path}" file="{path}">
+      <skipped message="{message}"/>
+    </testcase>
+  </testsuite>"#
+    );
+}
+
+/// Returns the end of the report.
+pub(super) fn end(list: DiagnosticList, notices: &[Notice<'_>], root: &Root) -> String {
+    let mut out = String::new();
+    if list == DiagnosticList::Empty {
+        out.push_str(PASSED_SUITE);
+    }
     if !notices.is_empty() {
         write_omissions(notices, root, &mut out);
     }
@@ -37,98 +117,34 @@ fn write_omissions(notices: &[Notice<'_>], root: &Root, out: &mut String) {
     let skipped = tests - failures;
     let _ = writeln!(
         out,
-        "  <testsuite name=\"not checked\" tests=\"{tests}\" failures=\"{failures}\" errors=\"0\" \
-         skipped=\"{skipped}\">"
+        r#"  <testsuite name="not checked" tests="{tests}" failures="{failures}" errors="0" skipped="{skipped}">"#
     );
 
-    let mut names = HashMap::default();
+    let mut names = TestNames::default();
     for Notice { path, omission, level } in notices {
         let path = escaped(&root.directory_or_file(path));
-        let name = unique(format!("not checked: {} ({path})", omission.kind.name()), &mut names);
-        let element = if *level == Level::Deny { "failure type=\"error\"" } else { "skipped" };
+        let name = names.unique(format!("not checked: {} ({path})", omission.kind.name()));
+        let element = if *level == Level::Deny { r#"failure type="error""# } else { "skipped" };
+        let message = escaped(&description(omission));
         let _ = writeln!(
             out,
-            "    <testcase name=\"{name}\" classname=\"{path}\">\n      \
-             <{element} message=\"{}\"/>\n    </testcase>",
-            escaped(&description(omission)),
+            r#"    <testcase name="{name}" classname="{path}">
+      <{element} message="{message}"/>
+    </testcase>"#
         );
     }
     out.push_str("  </testsuite>\n");
 }
 
-/// Appends the test suite for `report`.
-pub(super) fn render(report: &FileReport<'_>, root: &Root, out: &mut String) {
-    let plain_path = root.path(report.path);
-    let path = escaped(&plain_path);
-    if let [(Level::Warn, diagnostic)] = report.full_diagnostics()
-        && diagnostic.lint == SKIPPED
-    {
-        return write_skipped_suite(&path, diagnostic, out);
+/// The number of tests with each name in a suite. GitLab only shows the first of several tests with one name.
+#[derive(Default)]
+struct TestNames(HashMap<String, usize>);
+
+impl TestNames {
+    /// Returns `name`, with a number such as `#2` if it was used before.
+    fn unique(&mut self, name: String) -> String {
+        let count = self.0.entry(name.clone()).or_default();
+        *count += 1;
+        if *count == 1 { name } else { format!("{name} #{count}") }
     }
-
-    // Writing to a string cannot fail.
-    let count = report.full_diagnostics().len();
-    let _ = writeln!(
-        out,
-        "  <testsuite name=\"{path}\" tests=\"{count}\" failures=\"{count}\" errors=\"0\">"
-    );
-
-    let index = LineIndex::new(report.text);
-    let mut names = HashMap::default();
-    for (level, diagnostic) in report.full_diagnostics() {
-        let position = index.position(diagnostic.span.start);
-        let Position { line, column } = position;
-        let name = format!("{} ({path}:{line}:{column})", escaped(diagnostic.lint));
-        let name = unique(name, &mut names);
-
-        let _ = writeln!(
-            out,
-            "    <testcase name=\"{name}\" classname=\"{path}\" file=\"{path}\" line=\"{line}\">"
-        );
-        write_failure(&plain_path, position, *level, diagnostic, out);
-        out.push_str("    </testcase>\n");
-    }
-    out.push_str("  </testsuite>\n");
-}
-
-/// Appends the suite of a file that was not checked. `path` is escaped.
-fn write_skipped_suite(path: &str, reason: &Diagnostic, out: &mut String) {
-    let _ = writeln!(
-        out,
-        "  <testsuite name=\"{path}\" tests=\"1\" failures=\"0\" errors=\"0\" skipped=\"1\">\n    \
-         <testcase name=\"{SKIPPED} ({path})\" classname=\"{path}\" file=\"{path}\">\n      \
-         <skipped message=\"{}\"/>\n    </testcase>\n  </testsuite>",
-        escaped(&reason.message),
-    );
-}
-
-/// Numbers a name that was used before, since GitLab only shows the first of several tests with one name.
-fn unique(name: String, uses: &mut HashMap<String, usize>) -> String {
-    let count = uses.entry(name.clone()).or_default();
-    *count += 1;
-    if *count == 1 { name } else { format!("{name} #{count}") }
-}
-
-/// Appends the `failure` element of a diagnostic. `path` is not escaped.
-fn write_failure(
-    path: &str,
-    Position { line, column }: Position,
-    level: Level,
-    diagnostic: &FullDiagnostic,
-    out: &mut String,
-) {
-    let level = level.word();
-    let message = super::headline(diagnostic);
-
-    let mut body = format!("{path}:{line}:{column}: {level}[{}] {message}", diagnostic.lint);
-    if let Some(help) = super::advice(diagnostic) {
-        let _ = write!(body, "\nhelp: {help}");
-    }
-
-    let _ = writeln!(
-        out,
-        "      <failure type=\"{level}\" message=\"{}\">{}</failure>",
-        escaped(&message),
-        escaped(&body).replace("&#10;", "\n"),
-    );
 }

@@ -22,15 +22,25 @@ pub(super) fn without_inline_commands(text: String) -> String {
 /// Replaces a character of each command in a text for people.
 pub(super) fn without_commands(text: String) -> String {
     let text = without_inline_commands(text);
-    // This is how an excerpt of another file begins, and no command is named `:`.
-    let is_command = |line: &str| starts_command(line) && !line.trim_start().starts_with("::: ");
     if !text.contains("::") || !text.lines().any(is_command) {
         return text;
     }
 
-    let harmless =
-        |line: &str| if is_command(line) { line.replacen(':', "∶", 1) } else { line.to_owned() };
-    text.split_inclusive('\n').map(harmless).collect()
+    let mut out = String::with_capacity(text.len());
+    for line in text.split_inclusive('\n') {
+        if is_command(line) {
+            // U+2236 looks like a colon.
+            out.push_str(&line.replacen(':', "∶", 1));
+        } else {
+            out.push_str(line);
+        }
+    }
+    out
+}
+
+/// Like [`starts_command`], but not for the `::: ` that starts an excerpt of another file. No command is named `:`.
+fn is_command(line: &str) -> bool {
+    starts_command(line) && !line.trim_start().starts_with("::: ")
 }
 
 /// Returns a text for people on one line, without control characters and commands.

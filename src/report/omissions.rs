@@ -6,7 +6,6 @@ use crate::diagnostic::omission::{
 };
 use crate::sort;
 use crate::text::{counted, on_one_line, quoted};
-use serde::Serialize;
 use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -37,7 +36,7 @@ pub(crate) struct Notice<'a> {
 }
 
 impl<'a> NotChecked<'a> {
-    /// Returns the omissions that make the run fail, and those that no diagnostic stands for.
+    /// Returns the omissions that make the run fail, and the omissions that no diagnostic stands for.
     pub(crate) fn notices(self) -> Vec<Notice<'a>> {
         let mut notices = Vec::new();
         for (path, omission) in self.all {
@@ -68,7 +67,7 @@ pub(crate) fn description(omission: &Omission) -> String {
     on_one_line(format!("{amount} ({}{more}): {reason}", quoted(listed)))
 }
 
-/// Returns the line for the summary, without a line break, unless everything was checked.
+/// Returns the line for the summary, without a line break, or `None` if everything was checked.
 pub(crate) fn summary(omissions: &[(PathBuf, Omission)]) -> Option<String> {
     let mut counts: BTreeMap<OmissionKind, usize> = BTreeMap::new();
     for (_, omission) in omissions {
@@ -79,9 +78,8 @@ pub(crate) fn summary(omissions: &[(PathBuf, Omission)]) -> Option<String> {
     }
 
     let parts: Vec<String> = counts.into_iter().map(|(kind, count)| kind.describe(count)).collect();
-    let line = format!("not checked: {} (--format json lists them)", parts.join(", "));
-    let all: Vec<_> = omissions.iter().map(|(_, omission)| omission).collect();
-    Some(line + &remedies(&all))
+    let remedies = remedies(omissions.iter().map(|(_, omission)| omission));
+    Some(format!("not checked: {} (--format json lists them){remedies}", parts.join(", ")))
 }
 
 /// Returns the summary for a terminal. Each kind has a line with its share, its largest causes and the remedies.
@@ -89,33 +87,44 @@ pub(crate) fn detailed_summary(
     omissions: &[(PathBuf, Omission)],
     totals: Totals,
 ) -> Option<String> {
+    if omissions.is_empty() {
+        return None;
+    }
+
     let mut by_kind: BTreeMap<OmissionKind, Vec<&Omission>> = BTreeMap::new();
     for (_, omission) in omissions {
         by_kind.entry(omission.kind).or_default().push(omission);
     }
 
     let mut lines = vec!["not checked (--format json lists all):".to_owned()];
-    for (kind, all) in &by_kind {
-        let count = all.iter().map(|omission| omission.count()).sum();
-        // An omission without names is about a Terragrunt unit, which the totals do not count.
-        let amount = match kind {
-            OmissionKind::Resources if totals.resources >= count => {
-                format!("{count} of {}", counted(totals.resources, "resource"))
-            }
-            OmissionKind::ModuleCall
-                if totals.calls >= count
-                    && all.iter().all(|omission| !omission.names.is_empty()) =>
-            {
-                format!("{count} of {}", kind.describe(totals.calls))
-            }
-            _ => kind.describe(count),
-        };
-        lines.push(on_one_line(format!("  {amount} ({}){}", largest_causes(all), remedies(all))));
+    for (kind, omissions) in by_kind {
+        let share = describe_share(kind, &omissions, totals);
+        let causes = largest_causes(&omissions);
+        let remedies = remedies(omissions.into_iter());
+        lines.push(on_one_line(format!("  {share} ({causes}){remedies}")));
     }
-    (!by_kind.is_empty()).then(|| lines.join("\n"))
+    Some(lines.join("\n"))
 }
 
-/// Lists the most frequent [short causes](OmissionReason::short_cause).
+/// Describes how much the `omissions` of one kind leave out, as in `3 of 40 resources`. The total is only named if it
+/// includes all of them.
+fn describe_share(kind: OmissionKind, omissions: &[&Omission], totals: Totals) -> String {
+    let count = omissions.iter().map(|omission| omission.count()).sum();
+
+    // An omission without names is about a Terragrunt unit, which the totals do not count.
+    let has_unit = || omissions.iter().any(|omission| omission.names.is_empty());
+    match kind {
+        OmissionKind::Resources if totals.resources >= count => {
+            format!("{count} of {}", counted(totals.resources, "resource"))
+        }
+        OmissionKind::ModuleCall if totals.calls >= count && !has_unit() => {
+            format!("{count} of {}", kind.describe(totals.calls))
+        }
+        _ => kind.describe(count),
+    }
+}
+
+/// Lists the most frequent [short causes](OmissionReason::short_cause), with their counts if there are several.
 fn largest_causes(omissions: &[&Omission]) -> String {
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
     for omission in omissions {
@@ -124,32 +133,35 @@ fn largest_causes(omissions: &[&Omission]) -> String {
 
     let mut causes = Vec::from_iter(counts);
     sort::by_key(&mut causes, |(_, count)| Reverse(*count));
-    if let [(only, _)] = &causes[..] {
-        return only.clone();
+    if let [(only_cause, _)] = &causes[..] {
+        return only_cause.clone();
     }
 
-    let largest = causes.iter().take(MAX_CAUSES).map(|(cause, count)| format!("{cause}: {count}"));
-    let ellipsis = (causes.len() > MAX_CAUSES).then(|| "…".to_owned());
-    largest.chain(ellipsis).collect::<Vec<_>>().join("; ")
+    let mut parts: Vec<String> =
+        causes.iter().take(MAX_CAUSES).map(|(cause, count)| format!("{cause}: {count}")).collect();
+    if causes.len() > MAX_CAUSES {
+        parts.push("…".to_owned());
+    }
+    parts.join("; ")
 }
 
-/// Returns what users can do about some omissions, each after a semicolon.
-fn remedies(omissions: &[&Omission]) -> String {
-    let remedies: BTreeSet<Remedy> = omissions.iter().copied().filter_map(Remedy::of).collect();
+/// Returns what users can do about `omissions`, with a semicolon before each remedy.
+fn remedies<'a>(omissions: impl Iterator<Item = &'a Omission>) -> String {
+    let remedies: BTreeSet<_> = omissions.filter_map(OmissionRemedy::for_omission).collect();
     remedies.into_iter().flat_map(|remedy| ["; ", remedy.sentence()]).collect()
 }
 
 /// A command that removes or explains an omission. Remedies are listed in this order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Remedy {
+enum OmissionRemedy {
     InstallModules,
     CheckOutSubmodules,
     ListProviders,
     ListEnvironments,
 }
 
-impl Remedy {
-    fn of(omission: &Omission) -> Option<Self> {
+impl OmissionRemedy {
+    fn for_omission(omission: &Omission) -> Option<Self> {
         if omission.kind == OmissionKind::Resources && !omission.names.is_empty() {
             return Some(Self::ListProviders);
         }
@@ -173,28 +185,4 @@ impl Remedy {
             Self::ListEnvironments => "`rf environments` says which values are used",
         }
     }
-}
-
-#[derive(Serialize)]
-struct Entry<'a> {
-    kind: &'static str,
-    path: Cow<'a, str>,
-    reason: String,
-    names: &'a [String],
-}
-
-/// Returns the omissions as a JSON array, with one in each line.
-pub(super) fn json(omissions: &[(PathBuf, Omission)]) -> String {
-    let line = |(path, Omission { kind, reason, names }): &(PathBuf, Omission)| {
-        let entry = Entry {
-            kind: kind.name(),
-            path: path.to_string_lossy(),
-            reason: reason.to_string(),
-            names,
-        };
-        // This cannot fail for strings.
-        serde_json::to_string(&entry).unwrap_or_default()
-    };
-    let lines: Vec<String> = omissions.iter().map(line).collect();
-    if lines.is_empty() { "[]".to_owned() } else { format!("[\n{}\n]", lines.join(",\n")) }
 }

@@ -6,46 +6,55 @@ use crate::lint::{Declaration, Group, Level};
 use crate::sort;
 use std::mem;
 
-/// A part of the output. They are printed in this order.
+/// Splits the reports of files by section, and sorts the parts. The order within a section stays.
+pub(crate) fn by_importance(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_>> {
+    let mut parts = Vec::with_capacity(reports.len());
+    for mut report in reports {
+        let mut remaining = mem::take(&mut report.diagnostics);
+        while let Some((level, first)) = remaining.first() {
+            let section = OutputSection::new(*level, first);
+            let diagnostics = remaining
+                .extract_if(.., |(level, diagnostic)| {
+                    OutputSection::new(*level, diagnostic) == section
+                })
+                .collect();
+            parts.push((section, report.with_diagnostics(diagnostics)));
+        }
+    }
+
+    sort::by_key(&mut parts, |(section, _)| *section);
+    parts.into_iter().map(|(_, part)| part).collect()
+}
+
+/// A part of the output. The sections are printed in this order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Section {
+enum OutputSection {
+    /// Warnings about code that works.
     Advice,
+    /// Warnings about code that is probably wrong.
     ProbableMistakes,
     /// Advice whose level is `deny`, and files that are not formatted.
     DeniedAdvice,
     Errors,
 }
 
-impl Section {
-    fn of(level: Level, diagnostic: &Diagnostic) -> Self {
-        let is_about_mistakes = |lint: &Declaration| {
-            (lint.finds_errors() || lint.group == Group::Suspicious)
-                && !lint.name.starts_with("unused-")
-        };
-        let is_mistake = Declaration::named(diagnostic.lint)
-            .map_or(diagnostic.lint != unformatted::NAME, is_about_mistakes);
-        match (level == Level::Deny, is_mistake) {
-            (false, false) => Self::Advice,
-            (false, true) => Self::ProbableMistakes,
-            (true, false) => Self::DeniedAdvice,
-            (true, true) => Self::Errors,
+impl OutputSection {
+    fn new(level: Level, diagnostic: &Diagnostic) -> Self {
+        let is_mistake = is_about_mistakes(diagnostic.lint);
+        match level {
+            Level::Deny if is_mistake => Self::Errors,
+            Level::Deny => Self::DeniedAdvice,
+            Level::Warn | Level::Allow if is_mistake => Self::ProbableMistakes,
+            Level::Warn | Level::Allow => Self::Advice,
         }
     }
 }
 
-/// Splits the reports of files by section, and sorts the parts. The order within a section stays.
-pub(crate) fn by_importance(reports: Vec<FileReport<'_>>) -> Vec<FileReport<'_>> {
-    let mut parts = Vec::with_capacity(reports.len());
-    for mut report in reports {
-        let mut left = mem::take(&mut report.diagnostics);
-        while let Some(section) = left.first().map(|(level, found)| Section::of(*level, found)) {
-            let diagnostics = left
-                .extract_if(.., |(level, found)| Section::of(*level, found) == section)
-                .collect();
-            parts.push((section, FileReport { diagnostics, ..report.clone() }));
-        }
-    }
-
-    sort::by_key(&mut parts, |(section, _)| *section);
-    parts.into_iter().map(|(_, part)| part).collect()
+/// Checks whether the diagnostics with this `name` point to wrong code, and are not only advice.
+fn is_about_mistakes(name: &str) -> bool {
+    let Some(lint) = Declaration::named(name) else {
+        // Custom lints and files that cannot be checked count as mistakes.
+        return name != unformatted::NAME;
+    };
+    (lint.finds_errors() || lint.group == Group::Suspicious) && !lint.name.starts_with("unused-")
 }

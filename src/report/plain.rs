@@ -1,7 +1,7 @@
 //! Messages that are not diagnostics of lints, such as errors in the configuration or files that
 //! cannot be written. They have the same format as diagnostics, but without the name of a lint.
 
-use super::snippet::{Origins, ShownFile, Spot, last_line_of};
+use super::snippet::{ShownFile, SnippetLabel, SnippetRenderer, last_line_of, severity};
 use super::{Style, escape, logs};
 use crate::lint::Level;
 use crate::source::text::LineIndex;
@@ -23,7 +23,7 @@ pub struct LabeledSpan<'a> {
 
 /// Returns the line `error: SENTENCE` or `warning: SENTENCE`, with a line break.
 pub fn message(level: Level, sentence: &str, style: Style) -> String {
-    render(level, sentence, None, &[], None, style)
+    message_with_secrets(level, sentence, None, &[], None, style)
 }
 
 /// Returns the message with the source at `place` and an optional `help`.
@@ -34,11 +34,11 @@ pub fn message_at(
     help: Option<&str>,
     style: Style,
 ) -> String {
-    render(level, sentence, Some(place), &[], help, style)
+    message_with_secrets(level, sentence, Some(place), &[], help, style)
 }
 
 /// Like [`message_at`], for a text in which the `hidden` spans are masked.
-pub(crate) fn render(
+pub(crate) fn message_with_secrets(
     level: Level,
     sentence: &str,
     place: Option<&LabeledSpan<'_>>,
@@ -46,25 +46,23 @@ pub(crate) fn render(
     help: Option<&str>,
     style: Style,
 ) -> String {
-    let severity = if level == Level::Deny { Severity::ERROR } else { Severity::WARNING };
-    let mut group = Group::with_title(severity.primary_title(escape::line(sentence)));
+    let mut group = Group::with_title(severity(level).primary_title(escape::line(sentence)));
 
-    let origins = if let Some(place) = place {
-        let file = ShownFile { path: place.path, index: &LineIndex::new(place.text), hidden };
-        let spots = [Spot { span: place.span, label: place.label }];
+    let mut renderer = SnippetRenderer::new(style, 1);
+    if let Some(place) = place {
+        let index = LineIndex::new(place.text);
+        let file = ShownFile { path: place.path, index: &index, hidden };
+        let labels = [SnippetLabel { span: place.span, text: place.label }];
 
-        let mut origins = Origins::new(style, last_line_of(&spots, file.index));
-        group = group.elements(origins.snippets(file, &spots, AnnotationKind::Primary));
-        origins
-    } else {
-        Origins::new(style, 1)
-    };
+        renderer = SnippetRenderer::new(style, last_line_of(&labels, &index));
+        group = group.elements(renderer.snippets(file, &labels, AnnotationKind::Primary));
+    }
     if let Some(help) = help {
-        let words = escape::wrapped(help, origins.prose_width());
-        group = group.element(Severity::HELP.message(words));
+        let help = escape::wrapped(help, renderer.prose_width());
+        group = group.element(Severity::HELP.message(help));
     }
 
     let mut out = String::new();
-    origins.render(&[group], &mut out);
+    renderer.render(&[group], &mut out);
     logs::without_commands(out)
 }

@@ -13,30 +13,33 @@ pub fn masked<'t>(text: &'t str, sensitive: &[Span]) -> Cow<'t, str> {
 
 /// Returns the `part` of `text`, with sensitive values replaced as in [`masked`].
 pub(super) fn masked_part<'t>(text: &'t str, hidden: &[Span], part: Range<usize>) -> Cow<'t, str> {
-    let inside = |span: &&Span| span.range().start < part.end && span.range().end > part.start;
-    let mut spans = hidden.iter().filter(inside).peekable();
+    let is_in_part = |span: &&Span| span.range().start < part.end && span.range().end > part.start;
+    let mut spans = hidden.iter().filter(is_in_part).peekable();
     if spans.peek().is_none() {
         return Cow::Borrowed(text.get(part).unwrap_or_default());
     }
 
     let mut out = String::with_capacity(part.len());
-    let mut done = part.start;
+    let mut written_end = part.start;
     for span in spans {
         let start = span.range().start.max(part.start);
         let end = span.range().end.min(part.end);
-        // Values can be nested or begin at the same position.
-        let Some(value) = text.get(start.max(done)..end).filter(|value| !value.is_empty()) else {
+
+        // Values can be nested or begin at the same position, so a part of this value may be hidden already.
+        let remaining = text.get(start.max(written_end)..end).unwrap_or_default();
+        if remaining.is_empty() {
             continue;
-        };
-        if start >= done {
-            out.push_str(text.get(done..start).unwrap_or_default());
+        }
+
+        if start >= written_end {
+            out.push_str(text.get(written_end..start).unwrap_or_default());
             out.push_str(HIDDEN);
         }
-        out.extend(std::iter::repeat_n('\n', value.matches('\n').count()));
-        done = end;
+        out.extend(remaining.matches('\n'));
+        written_end = end;
     }
 
-    out.push_str(text.get(done..part.end).unwrap_or_default());
+    out.push_str(text.get(written_end..part.end).unwrap_or_default());
     Cow::Owned(out)
 }
 
@@ -49,10 +52,7 @@ mod tests {
         let text = "a = \"secret\"\nb = <<E\nx\nE\nc = 1\n";
         let spans = [Span::new(4, 12), Span::new(5, 7), Span::new(17, 24)];
         let out = masked(text, &spans);
-        assert_eq!(
-            out,
-            format!("a = {HIDDEN}\nb = {HIDDEN}\n\n\nc = 1\n").replacen("\n\n\nc", "\n\n\nc", 1)
-        );
+        assert_eq!(out, format!("a = {HIDDEN}\nb = {HIDDEN}\n\n\nc = 1\n"));
         assert_eq!(out.lines().count(), text.lines().count());
     }
 }

@@ -2,28 +2,34 @@
 
 use super::FileReport;
 use crate::diagnostic::RelatedFile;
-use crate::diagnostic::full::FullDiagnostic;
 use crate::source::text::LineIndex;
 use foldhash::HashMap;
-use std::sync::Arc;
+use std::ptr;
 
-/// One index for each of these files, however many diagnostics refer to it.
+/// One index for each other file, however many diagnostics refer to it. A file is identified by its address.
 pub(super) struct RelatedLines<'a>(HashMap<*const RelatedFile, LineIndex<'a>>);
 
 impl<'a> RelatedLines<'a> {
+    /// Indexes the files that have a related place, or an edit of a fix, in `report`.
     pub(super) fn new(report: &'a FileReport<'_>) -> Self {
-        let mut indexes = HashMap::default();
-        let all = || report.full_diagnostics().iter().map(|(_, found)| found);
-        let related =
-            all().flat_map(|found| &found.related).filter_map(|related| related.file.as_ref());
-        let edited = all().flat_map(FullDiagnostic::other_edits).map(|other| &other.file);
-        for file in related.chain(edited) {
-            indexes.entry(Arc::as_ptr(file)).or_insert_with(|| LineIndex::new(&file.text));
+        let mut lines = Self(HashMap::default());
+        for (_, diagnostic) in report.full_diagnostics() {
+            for file in diagnostic.related.iter().filter_map(|related| related.file.as_deref()) {
+                lines.add(file);
+            }
+            for edits in diagnostic.other_edits() {
+                lines.add(&edits.file);
+            }
         }
-        Self(indexes)
+        lines
     }
 
-    pub(super) fn of(&self, file: &RelatedFile) -> &LineIndex<'a> {
-        &self.0[&std::ptr::from_ref(file)]
+    fn add(&mut self, file: &'a RelatedFile) {
+        self.0.entry(ptr::from_ref(file)).or_insert_with(|| LineIndex::new(&file.text));
+    }
+
+    /// Returns the index of a file that the report refers to.
+    pub(super) fn index_of(&self, file: &RelatedFile) -> &LineIndex<'a> {
+        &self.0[&ptr::from_ref(file)]
     }
 }

@@ -4,35 +4,37 @@
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use std::path::{Component, Path, PathBuf};
 
-/// The directory that paths of a run are relative to, and the one that paths for other tools are
+/// The directory that paths of a run are relative to, and the directory that paths for other tools are
 /// relative to.
 ///
 /// By default neither is known, and relative paths are not changed.
 #[derive(Clone, Default, Debug)]
 pub struct Root {
-    here: PathBuf,
+    /// The directory that the shown paths are relative to.
+    working_directory: PathBuf,
+    /// The directory that paths for other tools are relative to.
     base: PathBuf,
-    /// The roots of repositories, which replace `base` for the files in them.
+    /// The sorted roots of repositories, which replace `base` for the files in them.
     repositories: Vec<PathBuf>,
 }
 
 /// A path as a percent-encoded URI reference.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Uri {
+pub(super) struct EncodedUri {
     pub(super) text: String,
     /// Whether it is relative to the root.
-    pub(super) relative: bool,
+    pub(super) is_relative: bool,
 }
 
 impl Root {
     /// Creates a root for paths that are relative to `here`. Other tools expect paths relative to
     /// `root`. Both must be absolute. If `here` is not inside of `root`, `here` is used for both.
     pub fn new(here: PathBuf, root: PathBuf) -> Self {
-        let root = if here.starts_with(&root) { root } else { here.clone() };
-        Self { here, base: root, repositories: Vec::new() }
+        let base = if here.starts_with(&root) { root } else { here.clone() };
+        Self { working_directory: here, base, repositories: Vec::new() }
     }
 
-    /// Makes the paths in these directories relative to the innermost one.
+    /// Makes the paths in these directories relative to the innermost directory.
     pub(crate) fn with_repositories(mut self, mut repositories: Vec<PathBuf>) -> Self {
         repositories.sort();
         self.repositories = repositories;
@@ -41,7 +43,8 @@ impl Root {
 
     /// Returns `shown` relative to the root if it is inside of it. Other paths are only normalized.
     pub(super) fn path(&self, shown: &str) -> String {
-        joined(&self.relative(shown).unwrap_or_else(|| clean(Path::new(shown))))
+        let path = self.relative_to_root(shown).unwrap_or_else(|| normalize(Path::new(shown)));
+        join_with_slashes(&path)
     }
 
     /// Like [`Self::path`], with `.` for the root itself.
@@ -52,55 +55,72 @@ impl Root {
 
     /// Returns `shown` as a URI: relative to the root if it is inside of it, otherwise a `file` URI
     /// if its absolute path is known.
-    pub(super) fn uri(&self, shown: &str) -> Uri {
-        if let Some(path) = self.link_target(shown).or_else(|| self.relative(shown)) {
-            return Uri { text: encoded(&joined(&path)), relative: true };
+    pub(super) fn uri(&self, shown: &str) -> EncodedUri {
+        if let Some(path) = self.link_target(shown).or_else(|| self.relative_to_root(shown)) {
+            return EncodedUri {
+                text: percent_encode(&join_with_slashes(&path)),
+                is_relative: true,
+            };
         }
 
-        let path = clean(&self.here.join(shown));
-        let text = encoded(&joined(&path));
+        let path = normalize(&self.working_directory.join(shown));
+        let text = percent_encode(&join_with_slashes(&path));
         if !path.has_root() {
-            return Uri { text, relative: true };
+            return EncodedUri { text, is_relative: true };
         }
+
+        // A path on Windows starts with its drive.
         let slash = if text.starts_with('/') { "" } else { "/" };
-        Uri { text: format!("file://{slash}{text}"), relative: false }
+        EncodedUri { text: format!("file://{slash}{text}"), is_relative: false }
     }
 
     /// Returns the target of a symlink, relative to the root. GitHub cannot show a result in a link.
     fn link_target(&self, shown: &str) -> Option<PathBuf> {
-        let link =
-            Some(self.here.join(shown)).filter(|path| path.is_absolute() && path.is_symlink())?;
-        self.relative(link.canonicalize().ok()?.to_str()?)
+        let path = self.working_directory.join(shown);
+        if !path.is_absolute() || !path.is_symlink() {
+            return None;
+        }
+
+        let target = path.canonicalize().ok()?;
+        self.relative_to_root(target.to_str()?)
     }
 
-    fn relative(&self, shown: &str) -> Option<PathBuf> {
-        let path = clean(&self.here.join(shown));
-        // Every path is inside of an empty root.
+    /// Returns `shown` relative to its repository, or else to `base`. Returns `None` if it is outside of both.
+    fn relative_to_root(&self, shown: &str) -> Option<PathBuf> {
+        let path = normalize(&self.working_directory.join(shown));
         let repository = self.repositories.iter().rfind(|repository| path.starts_with(repository));
-        let root = repository.or(Some(&self.base)).filter(|root| !root.as_os_str().is_empty())?;
+        let root = repository.unwrap_or(&self.base);
+
+        // An empty root is not known, and every path would be inside of it.
+        if root.as_os_str().is_empty() {
+            return None;
+        }
         path.strip_prefix(root).ok().map(Path::to_owned)
     }
 }
 
 /// Returns `path` without `.` components, and without `..` where it can be resolved by name.
-fn clean(path: &Path) -> PathBuf {
+fn normalize(path: &Path) -> PathBuf {
     let mut out = PathBuf::new();
     for component in path.components() {
         match component {
             Component::CurDir => {}
             Component::ParentDir => match out.components().next_back() {
-                Some(Component::Normal(_)) => _ = out.pop(),
+                Some(Component::Normal(_)) => {
+                    out.pop();
+                }
+                // The parent of `/` is `/`.
                 Some(Component::RootDir | Component::Prefix(_)) => {}
                 _ => out.push(".."),
             },
-            other => out.push(other),
+            _ => out.push(component),
         }
     }
     out
 }
 
 /// Joins the components of `path` with `/`, on every system.
-fn joined(path: &Path) -> String {
+fn join_with_slashes(path: &Path) -> String {
     let mut out = String::new();
     for component in path.components() {
         if component == Component::RootDir {
@@ -116,7 +136,7 @@ fn joined(path: &Path) -> String {
 }
 
 /// Percent-encodes every byte of `path` except for `/` and the unreserved characters of RFC 3986.
-fn encoded(path: &str) -> String {
+fn percent_encode(path: &str) -> String {
     const ESCAPED: &AsciiSet =
         &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b'/');
     utf8_percent_encode(path, ESCAPED).to_string()
@@ -154,7 +174,7 @@ mod tests {
         assert_eq!(Root::default().path("./a/../b.hcl"), "b.hcl");
         assert_eq!(Root::default().path("../b.hcl"), "../b.hcl");
         let uri = Root::default().uri("b c.hcl");
-        assert_eq!((uri.text.as_str(), uri.relative), ("b%20c.hcl", true));
+        assert_eq!((uri.text.as_str(), uri.is_relative), ("b%20c.hcl", true));
         assert_eq!(Root::default().uri("/b").text, "file:///b");
     }
 
@@ -166,7 +186,7 @@ mod tests {
             ("/../etc/a.hcl", "file:///etc/a.hcl"),
         ] {
             assert_eq!(root().uri(shown).text, uri, "{shown}");
-            assert_eq!(root().uri(shown).relative, !uri.starts_with("file:"));
+            assert_eq!(root().uri(shown).is_relative, !uri.starts_with("file:"));
         }
     }
 }

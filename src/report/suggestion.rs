@@ -4,11 +4,14 @@
 //! changes invisible characters, or its lines are too long to be shown completely.
 
 use super::escape;
-use super::snippet::{ShownFile, lines_of};
+use super::excerpt::{ExcerptMark, SourceExcerpt, strip_line_break};
+use super::snippet::ShownFile;
 use crate::diagnostic::edit::{Edit, Fix, Safety};
 use crate::sort;
+use crate::source::text::BOM;
 use annotate_snippets::{Patch, Snippet};
 use std::ops::Range;
+use unicode_width::UnicodeWidthStr;
 
 /// Maximum number of edits.
 const MAX_EDITS: usize = 6;
@@ -32,86 +35,117 @@ pub(super) fn patch(
     width: usize,
 ) -> Option<Snippet<'static, Patch<'static>>> {
     let text = file.index.text();
-    let mut edits: Vec<(Range<usize>, String)> = fix
-        .edits
-        .iter()
-        .take(MAX_EDITS + 1)
-        .map(|edit| trimmed(edit, text))
-        .collect::<Option<_>>()?;
-    sort::by_key(&mut edits, |(range, _)| (range.start, range.end));
+
+    // One edit more than the limit is enough to show that there are too many.
+    let mut edits = Vec::new();
+    for edit in fix.edits.iter().take(MAX_EDITS + 1) {
+        edits.push(PatchEdit::new(edit, text)?);
+    }
+    sort::by_key(&mut edits, |edit| (edit.range.start, edit.range.end));
     if !suits_patch(&edits, text) {
         return None;
     }
 
-    let excerpt = lines_of(file, &edits, width);
-    let whole = edits.iter().zip(&excerpt.ranges).all(|((range, _), shown)| {
-        excerpt.source.get(shown.clone()) == Some(&shown_lines(&text[range.clone()]))
-    });
-    if !whole {
-        return None;
+    let marks: Vec<ExcerptMark> = edits.iter().map(PatchEdit::mark).collect();
+    let excerpt = SourceExcerpt::new(file.index, file.hidden, &marks, width);
+
+    let mut patches = Vec::with_capacity(edits.len());
+    for (edit, range) in edits.iter().zip(&excerpt.ranges) {
+        // The excerpt may have truncated the replaced text, or hidden a secret in it.
+        if excerpt.source.get(range.clone())? != escape_lines(edit.old) {
+            return None;
+        }
+        patches.push(Patch::new(range.clone(), escape_lines(edit.new)));
     }
 
-    let patches = excerpt.ranges.iter().zip(&edits);
-    Some(
-        Snippet::source(excerpt.source.clone())
-            .line_start(file.index.position(excerpt.start as u32).line as usize)
-            .patches(patches.map(|(range, (_, new))| Patch::new(range.clone(), shown_lines(new)))),
-    )
+    let first_line = excerpt.first_line(file.index);
+    Some(Snippet::source(excerpt.source).line_start(first_line).patches(patches))
+}
+
+/// An edit as a patch shows it.
+struct PatchEdit<'a> {
+    range: Range<usize>,
+    /// The text in `range`.
+    old: &'a str,
+    new: &'a str,
+}
+
+impl<'a> PatchEdit<'a> {
+    /// Leaves out the last line break if both texts end with one, or if `edit` removes whole lines. Returns `None` if
+    /// its span is not in `text`.
+    fn new(edit: &'a Edit, text: &'a str) -> Option<Self> {
+        let start = edit.span.start as usize;
+        let mut old = text.get(edit.span.range())?;
+        let mut new = edit.text.as_str();
+
+        if old.ends_with('\n') {
+            let removes_whole_lines = new.is_empty() && starts_line(text, start);
+            if new.ends_with('\n') || removes_whole_lines {
+                old = strip_line_break(old);
+                new = strip_line_break(new);
+            }
+        }
+        Some(Self { range: start..start + old.len(), old, new })
+    }
+
+    /// Returns the mark that leaves room for the new text in the first line of the edit.
+    fn mark(&self) -> ExcerptMark {
+        let first_line_width = |text: &str| text.lines().next().unwrap_or_default().width();
+        let growth = first_line_width(self.new).saturating_sub(first_line_width(self.old));
+        ExcerptMark { range: self.range.clone(), label_width: 0, growth }
+    }
 }
 
 /// Checks whether a patch shows the sorted `edits` of `text` correctly, and is short and informative.
-fn suits_patch(edits: &[(Range<usize>, String)], text: &str) -> bool {
-    let [(first, _), ..] = edits else { return false };
-    if edits.len() > MAX_EDITS || edits.windows(2).any(|pair| pair[0].0.end > pair[1].0.start) {
+fn suits_patch(edits: &[PatchEdit<'_>], text: &str) -> bool {
+    if edits.is_empty() || edits.len() > MAX_EDITS {
+        return false;
+    }
+    if edits.windows(2).any(|pair| pair[0].range.end > pair[1].range.start) {
         return false;
     }
 
-    let old = &text[first.start..edits[edits.len() - 1].0.end];
-    let written: usize = edits.iter().map(|(_, new)| new.len()).sum();
-    let lines = |text: &str| text.matches('\n').count();
-    let is_short = written <= MAX_BYTES
-        && lines(old) <= MAX_LINES
-        && edits.iter().map(|(_, new)| lines(new)).sum::<usize>() <= MAX_LINES;
+    let start = edits[0].range.start;
+    let old = &text[start..edits[edits.len() - 1].range.end];
+    let new_bytes: usize = edits.iter().map(|edit| edit.new.len()).sum();
+    let new_lines: usize = edits.iter().map(|edit| count_line_breaks(edit.new)).sum();
+    if new_bytes > MAX_BYTES || new_lines > MAX_LINES || count_line_breaks(old) > MAX_LINES {
+        return false;
+    }
 
-    let is_visible = |text: &str| text.chars().any(|c| !c.is_whitespace() && c != '\u{feff}');
-    let has_visible_change =
-        edits.iter().any(|(range, new)| is_visible(&text[range.clone()]) || is_visible(new));
+    if !edits.iter().any(|edit| is_visible(edit.old) || is_visible(edit.new)) {
+        return false;
+    }
 
-    let adds_lines = edits.iter().any(|(range, new)| range.is_empty() && new.contains('\n'));
-    // The renderer would not show the removed lines.
-    let moves_lines = adds_lines && edits.iter().any(|(_, new)| new.is_empty());
-    // The removed lines would add values to a log, and no information.
-    let is_whole_lines = first.start == 0 || text[..first.start].ends_with('\n');
-    let removes_lines = written == 0 && is_whole_lines && lines(old.trim()) > 0;
+    // If a fix moves lines, the renderer would not show the removed lines.
+    let inserts_lines = edits.iter().any(|edit| edit.old.is_empty() && edit.new.contains('\n'));
+    if inserts_lines && edits.iter().any(|edit| edit.new.is_empty()) {
+        return false;
+    }
 
-    is_short && has_visible_change && !moves_lines && !removes_lines
+    // Lines that are only removed would add values to a log, and no information.
+    let only_removes_lines =
+        new_bytes == 0 && starts_line(text, start) && old.trim().contains('\n');
+    !only_removes_lines
 }
 
-/// Returns the range that `edit` replaces and the new text, without a common line break at the end
-/// or, if whole lines are removed, without the last one. Returns `None` if the range is not in the
-/// text.
-fn trimmed(edit: &Edit, text: &str) -> Option<(Range<usize>, String)> {
-    let range = edit.span.range();
-    let old = text.get(range.clone())?;
-    let without_break = |text: &str| {
-        let text = text.strip_suffix('\n')?;
-        Some(text.strip_suffix('\r').unwrap_or(text).len())
-    };
-    let whole_lines =
-        edit.text.is_empty() && (range.start == 0 || text[..range.start].ends_with('\n'));
-    let both = without_break(old).zip(without_break(&edit.text));
-    Some(match (both, without_break(old)) {
-        (Some((old, new)), _) => (range.start..range.start + old, edit.text[..new].to_owned()),
-        (None, Some(old)) if whole_lines => (range.start..range.start + old, String::new()),
-        _ => (range, edit.text.clone()),
-    })
+fn starts_line(text: &str, offset: usize) -> bool {
+    offset == 0 || text[..offset].ends_with('\n')
 }
 
-/// Returns `text` with characters replaced as in [`escape::shown`], line by line.
-fn shown_lines(text: &str) -> String {
+fn count_line_breaks(text: &str) -> usize {
+    text.matches('\n').count()
+}
+
+fn is_visible(text: &str) -> bool {
+    text.chars().any(|c| !c.is_whitespace() && c != BOM)
+}
+
+/// Returns `text` with characters replaced as in [`escape::push`], line by line.
+fn escape_lines(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    for (at, line) in text.split('\n').enumerate() {
-        if at > 0 {
+    for (number, line) in text.split('\n').enumerate() {
+        if number > 0 {
             out.push('\n');
         }
         escape::push(line.strip_suffix('\r').unwrap_or(line), &mut out);

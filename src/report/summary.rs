@@ -23,12 +23,11 @@ impl Counts {
     /// Counts one diagnostic.
     pub(crate) fn of(level: Level, diagnostic: &FullDiagnostic) -> Self {
         let safety = diagnostic.fix.as_ref().map(|fix| fix.safety);
+        let is_fixable = safety == Some(Safety::Safe) || diagnostic.is_fixed_by_formatting();
         Self {
             errors: usize::from(level == Level::Deny),
             warnings: usize::from(level == Level::Warn),
-            fixable: usize::from(
-                safety == Some(Safety::Safe) || diagnostic.is_fixed_by_formatting(),
-            ),
+            fixable: usize::from(is_fixable),
             unsafely_fixable: usize::from(safety == Some(Safety::Unsafe)),
         }
     }
@@ -47,12 +46,14 @@ impl fmt::Display for Counts {
     /// Formats the summary line, such as `2 errors, 5 warnings, 3 fixable with --fix`. Numbers that
     /// are 0 are omitted; if all are, it is `no problems found`. There is no line break.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let kinds = [(self.errors, "error"), (self.warnings, "warning")];
-        let mut parts: Vec<String> = kinds
-            .into_iter()
-            .filter(|(count, _)| *count > 0)
-            .map(|(count, word)| format!("{count} {word}{}", if count == 1 { "" } else { "s" }))
-            .collect();
+        let mut parts = Vec::new();
+        for (count, noun) in [(self.errors, "error"), (self.warnings, "warning")] {
+            match count {
+                0 => {}
+                1 => parts.push(format!("1 {noun}")),
+                _ => parts.push(format!("{count} {noun}s")),
+            }
+        }
         if parts.is_empty() {
             return f.write_str("no problems found");
         }

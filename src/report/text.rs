@@ -2,125 +2,120 @@
 //! first diagnostic of a lint, how to read more about it.
 
 use super::related::RelatedLines;
-use super::snippet::{Origins, ShownFile, Spot, last_line_of};
+use super::snippet::{
+    HELP_PREFIX, LabeledSnippet, ShownFile, SnippetLabel, SnippetRenderer, last_line_of, severity,
+};
 use super::{FileReport, NotedLints, Style, escape, suggestion, unformatted};
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::{Diagnostic, Related, RelatedFile};
 use crate::lint::Level;
 use crate::source::text::LineIndex;
-use annotate_snippets::{Annotation, AnnotationKind, Group, Level as Severity, Snippet};
-use std::sync::Arc;
+use annotate_snippets::{AnnotationKind, Group, Level as Severity};
 
 /// Appends the diagnostics of `report`, each followed by an empty line.
 pub(super) fn render(
     report: &FileReport<'_>,
     style: Style,
-    seen: &mut NotedLints,
+    noted_lints: &mut NotedLints,
     out: &mut String,
 ) {
-    let renderer = FileRenderer {
-        file: ShownFile {
-            path: report.path,
-            index: &LineIndex::new(report.text),
-            hidden: &report.hidden,
-        },
+    let index = LineIndex::new(report.text);
+    let mut renderer = FileRenderer {
+        file: ShownFile { path: report.path, index: &index, hidden: &report.hidden },
         related_lines: RelatedLines::new(report),
         style,
+        noted_lints,
     };
 
     for (level, diagnostic) in report.full_diagnostics() {
-        let note = seen
-            .first(diagnostic.lint)
-            .then(|| format!("run `rf explain {}` for details", diagnostic.lint));
-        renderer.render(*level, diagnostic, note, out);
+        renderer.render(*level, diagnostic, out);
         out.push('\n');
     }
 }
 
-/// Renders the diagnostics of one file.
+/// The renderer for the diagnostics of one file.
 struct FileRenderer<'a> {
     file: ShownFile<'a>,
     related_lines: RelatedLines<'a>,
     style: Style,
+    noted_lints: &'a mut NotedLints,
 }
 
 impl FileRenderer<'_> {
-    fn render(
-        &self,
-        level: Level,
-        diagnostic: &FullDiagnostic,
-        note: Option<String>,
-        out: &mut String,
-    ) {
-        let (origins, snippets) = self.snippets(diagnostic);
-        let severity = if level == Level::Deny { Severity::ERROR } else { Severity::WARNING };
-        let title = severity.primary_title(title(diagnostic)).id(diagnostic.lint);
-        let mut group = Group::with_title(title).elements(snippets);
+    fn render(&mut self, level: Level, diagnostic: &FullDiagnostic, out: &mut String) {
+        let (renderer, snippets) = self.snippets(diagnostic);
+        let help =
+            |text: &str| Severity::HELP.message(escape::wrapped(text, renderer.prose_width()));
 
+        let title = severity(level).primary_title(title(diagnostic)).id(diagnostic.lint);
+        let mut group = Group::with_title(title).elements(snippets);
         for line in diagnostic.message.lines().skip(1) {
             group = group.element(Severity::NOTE.no_name().message(escape::line(line)));
         }
+
+        // If there is a preview, the help becomes its title.
         let preview = diagnostic.format_preview();
-        if let Some(help) = &diagnostic.help
+        if let Some(text) = &diagnostic.help
             && preview.is_none()
         {
-            let words = escape::wrapped(help, origins.prose_width());
-            group = group.element(Severity::HELP.message(words));
+            group = group.element(help(text));
         }
 
         // A fix that can be shown as a patch gets a group of its own, below the notes.
         let mut patch_group = None;
         if let Some(fix) = &diagnostic.fix {
-            let words = suggestion::title(fix);
-            if let Some(patch) = suggestion::patch(fix, self.file, origins.source_width()) {
-                let words =
-                    escape::wrapped(&words, self.style.width.saturating_sub("help: ".len()));
-                patch_group = Some(Severity::HELP.secondary_title(words).element(patch));
+            let title = suggestion::title(fix);
+            if let Some(patch) = suggestion::patch(fix, self.file, renderer.source_width()) {
+                let title =
+                    escape::wrapped(&title, self.style.width.saturating_sub(HELP_PREFIX.len()));
+                patch_group = Some(Severity::HELP.secondary_title(title).element(patch));
             } else {
-                let words = escape::wrapped(&words, origins.prose_width());
-                group = group.element(Severity::HELP.message(words));
+                group = group.element(help(&title));
             }
         }
 
-        if let Some(note) = note {
+        if self.noted_lints.insert(diagnostic.lint) {
+            let note = format!("run `rf explain {}` for details", diagnostic.lint);
             group = group.element(Severity::NOTE.message(note));
         }
-        let groups: Vec<Group<'_>> = std::iter::once(group).chain(patch_group).collect();
-        origins.render(&groups, out);
 
-        if let (Some(preview), Some(help)) = (preview, &diagnostic.help) {
-            origins.render(&[Group::with_title(Severity::HELP.secondary_title(help))], out);
+        match patch_group {
+            Some(patch_group) => renderer.render(&[group, patch_group], out),
+            None => renderer.render(&[group], out),
+        }
+
+        if let Some(preview) = preview
+            && let Some(text) = &diagnostic.help
+        {
+            renderer.render(&[Group::with_title(Severity::HELP.secondary_title(text))], out);
             unformatted::render_preview(preview, self.style, out);
         }
     }
 
-    /// Returns the source at a diagnostic, followed by that at its related places in other files.
-    fn snippets(
-        &self,
-        diagnostic: &Diagnostic,
-    ) -> (Origins, Vec<Snippet<'static, Annotation<'static>>>) {
-        let mut spots = vec![Spot { span: diagnostic.span, label: &diagnostic.label }];
-        let here = diagnostic.related.iter().filter(|related| related.file.is_none());
-        spots.extend(here.map(|related| Spot { span: related.span, label: &related.message }));
-        let elsewhere = by_file(&diagnostic.related);
+    /// Returns the source at a diagnostic and at its related places, with the renderer that knows their origins.
+    fn snippets(&self, diagnostic: &Diagnostic) -> (SnippetRenderer, Vec<LabeledSnippet>) {
+        let mut labels = vec![SnippetLabel { span: diagnostic.span, text: &diagnostic.label }];
+        let in_same_file = diagnostic.related.iter().filter(|related| related.file.is_none());
+        labels.extend(in_same_file.map(label_of));
+        let other_files = labels_in_other_files(&diagnostic.related);
 
         // The line numbers of all files have the same width.
-        let mut last_line = last_line_of(&spots, self.file.index);
-        for (related, spots) in &elsewhere {
-            last_line = last_line.max(last_line_of(spots, self.related_lines.of(related)));
+        let mut last_line = last_line_of(&labels, self.file.index);
+        for RelatedLabels { file, labels } in &other_files {
+            last_line = last_line.max(last_line_of(labels, self.related_lines.index_of(file)));
         }
-        let mut origins = Origins::new(self.style, last_line);
+        let mut renderer = SnippetRenderer::new(self.style, last_line);
 
-        let mut snippets = origins.snippets(self.file, &spots, AnnotationKind::Primary);
-        for (related, spots) in &elsewhere {
+        let mut snippets = renderer.snippets(self.file, &labels, AnnotationKind::Primary);
+        for RelatedLabels { file, labels } in &other_files {
             let file = ShownFile {
-                path: &related.path.to_string_lossy(),
-                index: self.related_lines.of(related),
-                hidden: related.hidden(),
+                path: &file.path.to_string_lossy(),
+                index: self.related_lines.index_of(file),
+                hidden: file.hidden(),
             };
-            snippets.extend(origins.snippets(file, spots, AnnotationKind::Context));
+            snippets.extend(renderer.snippets(file, labels, AnnotationKind::Context));
         }
-        (origins, snippets)
+        (renderer, snippets)
     }
 }
 
@@ -133,16 +128,25 @@ fn title(diagnostic: &Diagnostic) -> String {
     }
 }
 
-/// Groups places in other files by file, in the order of their first occurrence.
-fn by_file(related: &[Related]) -> Vec<(&RelatedFile, Vec<Spot<'_>>)> {
-    let mut files: Vec<(&RelatedFile, Vec<Spot<'_>>)> = Vec::new();
-    for related in related {
-        let Some(file) = related.file.as_ref().map(Arc::as_ref) else { continue };
-        let spot = Spot { span: related.span, label: &related.message };
-        match files.iter_mut().find(|(known, _)| std::ptr::eq(*known, file)) {
-            Some((_, spots)) => spots.push(spot),
-            None => files.push((file, vec![spot])),
+/// The related places of a diagnostic in one other file.
+struct RelatedLabels<'a> {
+    file: &'a RelatedFile,
+    labels: Vec<SnippetLabel<'a>>,
+}
+
+/// Groups the `places` in other files by file, in the order of their first occurrence.
+fn labels_in_other_files(places: &[Related]) -> Vec<RelatedLabels<'_>> {
+    let mut groups: Vec<RelatedLabels<'_>> = Vec::new();
+    for related in places {
+        let Some(file) = related.file.as_deref() else { continue };
+        match groups.iter_mut().find(|group| std::ptr::eq(group.file, file)) {
+            Some(group) => group.labels.push(label_of(related)),
+            None => groups.push(RelatedLabels { file, labels: vec![label_of(related)] }),
         }
     }
-    files
+    groups
+}
+
+fn label_of(related: &Related) -> SnippetLabel<'_> {
+    SnippetLabel { span: related.span, text: &related.message }
 }

@@ -12,6 +12,7 @@ use std::path::Path;
 /// Name for a file or directory that could not be checked.
 pub(super) const NAME: &str = "unchecked-file";
 
+/// The page that `rf explain` shows for [`NAME`].
 pub(super) const PAGE: &str = include_str!("unchecked.md");
 
 /// A file or directory that was not checked, with the cause.
@@ -38,8 +39,11 @@ impl Unchecked {
         Self { path: path.display().to_string(), level, diagnostic: skipped_file::skipped(cause) }
     }
 
+    /// Returns a report with the cause as its only diagnostic.
     pub(crate) fn report(&self) -> FileReport<'_> {
         let diagnostics = vec![(self.level, self.diagnostic.clone())];
-        FileReport { is_checked: false, ..FileReport::new(&self.path, "", diagnostics) }
+        let mut report = FileReport::new(&self.path, "", diagnostics);
+        report.is_checked = false;
+        report
     }
 }

@@ -1,8 +1,8 @@
 //! Files that are not formatted. `rf check` reports each like an error of a lint, but the level cannot be set.
 
+use super::snippet::MIN_SOURCE_WIDTH;
 use super::{Style, escape, logs, message};
-use crate::diagnostic::full::FormatPreview;
-use crate::diagnostic::full::FullDiagnostic;
+use crate::diagnostic::full::{FormatPreview, FullDiagnostic};
 use crate::diagnostic::{Diagnostic, Level};
 use crate::fmt::canonical::Rejection;
 use crate::span::Span;
@@ -10,33 +10,51 @@ use crate::text::counted;
 use std::fmt::Write as _;
 use unicode_width::UnicodeWidthChar;
 
+/// Name for a file that is not formatted.
 pub(crate) const NAME: &str = "unformatted-file";
 
+/// The page that `rf explain` shows for [`NAME`].
 pub(super) const PAGE: &str = include_str!("unformatted.md");
 
 /// Maximum number of names in a [`list`], so that the diagnostics above it stay within reach.
 const MAX_LISTED: usize = 50;
 
-/// Reports the first line of `text` that is not like that of the `formatted` text.
+/// Returns the diagnostic for a `text` that differs from the `formatted` text.
 pub(crate) fn changed(text: &str, formatted: &str) -> FullDiagnostic {
-    let lines = text.split_inclusive('\n');
-    let mut pairs = lines.clone().zip(formatted.split_inclusive('\n'));
-    let number = pairs.position(|(old, new)| old != new).unwrap_or(formatted.lines().count());
-    let start: usize = lines.take(number).map(str::len).sum();
-    let line = text[start..].lines().next().unwrap_or_default();
-    let span = Span::new(start + line.len() - line.trim_start().len(), start + line.len());
-
+    let span = first_changed_line(text, formatted);
     let diagnostic = Diagnostic::new(NAME, span, "the file is not formatted")
         .label("first difference")
         .help("run `rf check --fix` or `rf fmt`");
     FullDiagnostic::from(diagnostic).fixed_by_formatting()
 }
 
+/// Returns the span of the first line of `text` that formatting changes, without its indentation.
+fn first_changed_line(text: &str, formatted: &str) -> Span {
+    let start: usize = text
+        .split_inclusive('\n')
+        .zip(formatted.split_inclusive('\n'))
+        .take_while(|(old, new)| old == new)
+        .map(|(old, _)| old.len())
+        .sum();
+
+    let line = text[start..].lines().next().unwrap_or_default();
+    let indentation = line.len() - line.trim_start().len();
+    Span::new(start + indentation, start + line.len())
+}
+
+/// Returns the diagnostic for a file whose formatted text has not passed a check.
 pub(crate) fn rejected(reason: &Rejection) -> FullDiagnostic {
     Diagnostic::new(NAME, Span::default(), format!("cannot format the file: {reason}")).into()
 }
 
 /// Appends the lines before and after formatting, in the layout of the patch of a fix.
+///
+/// ```text
+///   |
+/// 2 - name="web"
+/// 2 + name = "web"
+///   |
+/// ```
 pub(super) fn render_preview(preview: &FormatPreview, style: Style, out: &mut String) {
     const RED: &str = "\x1b[91m";
     const GREEN: &str = "\x1b[92m";
@@ -45,7 +63,7 @@ pub(super) fn render_preview(preview: &FormatPreview, style: Style, out: &mut St
     let FormatPreview { first_line, removed, added } = preview;
     let last_line = first_line + removed.len().max(added.len()) - 1;
     let digits = last_line.to_string().len();
-    let width = style.width.saturating_sub(digits + " + ".len()).max(20);
+    let width = style.width.saturating_sub(digits + " + ".len()).max(MIN_SOURCE_WIDTH);
 
     // Writing to a string cannot fail.
     let _ = writeln!(out, "{:digits$} |", "");
@@ -53,9 +71,9 @@ pub(super) fn render_preview(preview: &FormatPreview, style: Style, out: &mut St
         for (number, line) in (*first_line..).zip(lines) {
             // Four spaces stand for a tab, as in the excerpt above the preview.
             let line = line.trim_end_matches(['\r', '\n']).replace('\t', "    ");
-            let text = cut_to_width(&escape::line(&line), width);
-            let row = format!("{sign} {text}");
+            let row = format!("{sign} {}", cut_to_width(&escape::line(&line), width));
             let row = row.trim_end();
+
             let _ = if style.color {
                 writeln!(out, "{number:digits$} {color}{row}{RESET}")
             } else {

@@ -2,29 +2,31 @@
 
 use serde::Serialize;
 
+/// A rule: the documentation and the default level of a lint.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Rule<'a> {
+pub(super) struct ReportingDescriptor<'a> {
     pub(super) id: &'static str,
-    pub(super) short_description: Text<&'a str>,
-    pub(super) full_description: Text<String>,
-    pub(super) help: Help<'a>,
-    pub(super) default_configuration: Configuration,
+    pub(super) short_description: SarifText<&'a str>,
+    pub(super) full_description: SarifText<String>,
+    pub(super) help: MultiformatMessage<'a>,
+    pub(super) default_configuration: ReportingConfiguration,
     pub(super) properties: RuleProperties,
 }
 
+/// An object with only a `text`, which is not escaped.
 #[derive(Serialize)]
-pub(super) struct Text<T> {
+pub(super) struct SarifText<T> {
     pub(super) text: T,
 }
 
 /// A text in which SARIF gives braces and links a meaning.
 #[derive(Serialize)]
-pub(super) struct Message {
+pub(super) struct SarifMessage {
     text: String,
 }
 
-impl Message {
+impl SarifMessage {
     /// Creates a message. Its braces are doubled, since `{0}` is a placeholder.
     pub(super) fn new(text: &str) -> Self {
         Self { text: text.replace('{', "{{").replace('}', "}}") }
@@ -38,13 +40,13 @@ impl Message {
 }
 
 #[derive(Serialize)]
-pub(super) struct Help<'a> {
+pub(super) struct MultiformatMessage<'a> {
     pub(super) text: &'a str,
     pub(super) markdown: &'a str,
 }
 
 #[derive(Serialize)]
-pub(super) struct Configuration {
+pub(super) struct ReportingConfiguration {
     pub(super) enabled: bool,
     pub(super) level: &'static str,
 }
@@ -54,6 +56,7 @@ pub(super) struct RuleProperties {
     pub(super) tags: Vec<&'static str>,
 }
 
+/// A diagnostic.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct SarifResult<'a> {
@@ -61,10 +64,10 @@ pub(super) struct SarifResult<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) rule_index: Option<usize>,
     pub(super) level: &'static str,
-    pub(super) message: Message,
-    pub(super) locations: [Location; 1],
+    pub(super) message: SarifMessage,
+    pub(super) locations: [SarifLocation; 1],
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(super) related_locations: Vec<Location>,
+    pub(super) related_locations: Vec<SarifLocation>,
     pub(super) partial_fingerprints: PartialFingerprints,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) fixes: Vec<SarifFix<'a>>,
@@ -72,12 +75,14 @@ pub(super) struct SarifResult<'a> {
     pub(super) properties: Option<ResultProperties<'a>>,
 }
 
+/// The values by which a service recognizes a result in later runs.
 #[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
 pub(super) struct PartialFingerprints {
     #[serde(rename = "rfLint/v1")]
-    pub(super) line: String,
-    #[serde(rename = "primaryLocationLineHash", skip_serializing_if = "Option::is_none")]
-    pub(super) github: Option<String>,
+    pub(super) rf_lint: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) primary_location_line_hash: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -85,14 +90,15 @@ pub(super) struct ResultProperties<'a> {
     pub(super) code: &'a str,
 }
 
+/// A place in a file. A related location has an `id`, to which a message can link.
 #[derive(Serialize)]
-pub(super) struct Location {
+#[serde(rename_all = "camelCase")]
+pub(super) struct SarifLocation {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) id: Option<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) message: Option<Message>,
-    #[serde(rename = "physicalLocation")]
-    pub(super) place: PhysicalLocation,
+    pub(super) message: Option<SarifMessage>,
+    pub(super) physical_location: PhysicalLocation,
 }
 
 #[derive(Serialize)]
@@ -100,9 +106,10 @@ pub(super) struct Location {
 pub(super) struct PhysicalLocation {
     pub(super) artifact_location: ArtifactLocation,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) region: Option<Region>,
+    pub(super) region: Option<SarifRegion>,
 }
 
+/// A file or a directory.
 #[derive(Serialize, Clone)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct ArtifactLocation {
@@ -113,16 +120,16 @@ pub(super) struct ArtifactLocation {
 
 /// A region of a file, with lines and columns, a range of bytes, or both.
 #[derive(Serialize)]
-pub(super) struct Region {
+pub(super) struct SarifRegion {
     #[serde(flatten)]
-    pub(super) lines: Option<Lines>,
+    pub(super) lines: Option<TextRegion>,
     #[serde(flatten)]
-    pub(super) bytes: Option<Bytes>,
+    pub(super) bytes: Option<BinaryRegion>,
 }
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Lines {
+pub(super) struct TextRegion {
     pub(super) start_line: u32,
     pub(super) start_column: u32,
     pub(super) end_line: u32,
@@ -131,7 +138,7 @@ pub(super) struct Lines {
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Bytes {
+pub(super) struct BinaryRegion {
     pub(super) byte_offset: u32,
     pub(super) byte_length: usize,
 }
@@ -139,8 +146,8 @@ pub(super) struct Bytes {
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct SarifFix<'a> {
-    pub(super) description: Message,
-    pub(super) artifact_changes: [Change<'a>; 1],
+    pub(super) description: SarifMessage,
+    pub(super) artifact_changes: [ArtifactChange<'a>; 1],
     pub(super) properties: FixProperties,
 }
 
@@ -149,34 +156,36 @@ pub(super) struct FixProperties {
     pub(super) safety: &'static str,
 }
 
+/// The edits of a fix in one file.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Change<'a> {
+pub(super) struct ArtifactChange<'a> {
     pub(super) artifact_location: ArtifactLocation,
-    pub(super) replacements: Vec<Replacement<'a>>,
+    pub(super) replacements: Vec<SarifReplacement<'a>>,
 }
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Replacement<'a> {
-    pub(super) deleted_region: Region,
+pub(super) struct SarifReplacement<'a> {
+    pub(super) deleted_region: SarifRegion,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(super) inserted_content: Option<Text<&'a str>>,
+    pub(super) inserted_content: Option<SarifText<&'a str>>,
 }
 
 /// The run of the program, with what it has not checked.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct Invocation {
+pub(super) struct SarifInvocation {
     pub(super) execution_successful: bool,
-    pub(super) tool_execution_notifications: Vec<Notification>,
+    pub(super) tool_execution_notifications: Vec<SarifNotification>,
 }
 
+/// Something that the run has not checked.
 #[derive(Serialize)]
-pub(super) struct Notification {
+pub(super) struct SarifNotification {
     pub(super) level: &'static str,
-    pub(super) message: Message,
-    pub(super) locations: [Location; 1],
+    pub(super) message: SarifMessage,
+    pub(super) locations: [SarifLocation; 1],
     pub(super) properties: NotificationProperties,
 }
 

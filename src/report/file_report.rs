@@ -1,0 +1,135 @@
+//! The diagnostics of one file, which are the input of all formats.
+
+use super::Counts;
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::lint::Level;
+use crate::messages::no_matching_variant;
+use crate::sort;
+use crate::span::{Span, merged};
+use std::cmp::Reverse;
+use std::sync::OnceLock;
+
+/// The diagnostics of one file.
+#[derive(Clone, Debug)]
+pub struct FileReport<'a> {
+    /// The path of the file, as it is shown.
+    pub path: &'a str,
+    /// The text that the spans refer to.
+    pub text: &'a str,
+    /// The diagnostics with their levels, in order. None has [`Level::Allow`].
+    pub(super) diagnostics: Vec<(Level, FullDiagnostic)>,
+    /// The result of [`Self::diagnostics`], which is only computed if it is needed.
+    public_diagnostics: OnceLock<Vec<(Level, Diagnostic)>>,
+    /// The spans of sensitive values, in order.
+    pub(super) hidden: Vec<Span>,
+    /// Whether the file was checked. If not, there is no text to show.
+    pub(super) is_checked: bool,
+}
+
+impl<'a> FileReport<'a> {
+    /// Creates a report of `diagnostics`, in any order. Diagnostics at [`Level::Allow`] are removed.
+    pub fn new(path: &'a str, text: &'a str, diagnostics: Vec<(Level, Diagnostic)>) -> Self {
+        let diagnostics =
+            diagnostics.into_iter().map(|(level, diagnostic)| (level, diagnostic.into())).collect();
+        Self::of(path, text, diagnostics)
+    }
+
+    /// Like [`Self::new`], for the diagnostics of the engine.
+    pub(crate) fn of(
+        path: &'a str,
+        text: &'a str,
+        mut diagnostics: Vec<(Level, FullDiagnostic)>,
+    ) -> Self {
+        diagnostics.retain(|(level, _)| *level != Level::Allow);
+        sort::by(&mut diagnostics, |(_, a), (_, b)| sort_key(a).cmp(&sort_key(b)));
+
+        Self {
+            path,
+            text,
+            diagnostics,
+            public_diagnostics: OnceLock::new(),
+            hidden: Vec::new(),
+            is_checked: true,
+        }
+    }
+
+    /// Sets the spans of sensitive values, which must be in order.
+    #[must_use]
+    pub fn hiding(self, hidden: &'a [Span]) -> Self {
+        Self { hidden: merged(hidden.to_vec()), ..self }
+    }
+
+    /// Returns a report about the same file with other `diagnostics`, which must be in order.
+    pub(super) fn with_diagnostics(&self, diagnostics: Vec<(Level, FullDiagnostic)>) -> Self {
+        Self {
+            diagnostics,
+            public_diagnostics: OnceLock::new(),
+            hidden: self.hidden.clone(),
+            ..*self
+        }
+    }
+
+    /// Returns the diagnostics with their levels, in order.
+    pub fn diagnostics(&self) -> &[(Level, Diagnostic)] {
+        self.public_diagnostics.get_or_init(|| {
+            self.diagnostics
+                .iter()
+                .map(|(level, diagnostic)| (*level, diagnostic.clone().into_public()))
+                .collect()
+        })
+    }
+
+    pub(crate) fn full_diagnostics(&self) -> &[(Level, FullDiagnostic)] {
+        &self.diagnostics
+    }
+
+    /// Counts the diagnostics.
+    pub fn counts(&self) -> Counts {
+        let mut counts = Counts::default();
+        for (level, diagnostic) in &self.diagnostics {
+            counts += Counts::of(*level, diagnostic);
+        }
+        counts
+    }
+}
+
+/// Orders diagnostics by their start, with the longest span first. The lint and the message make the order the same
+/// in every run.
+fn sort_key(diagnostic: &Diagnostic) -> impl Ord {
+    let Diagnostic { span, lint, message, .. } = diagnostic;
+
+    // The other diagnostics at its position explain why no variant matches, so this lint comes before them.
+    let may_be_explanation = *lint != no_matching_variant::NAME;
+    (span.start, may_be_explanation, Reverse(span.end), lint, message)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::diagnostic::edit::{Edit, Fix, Safety};
+
+    #[test]
+    fn diagnostics_are_sorted_and_allowed_ones_dropped() {
+        let diagnostic = |lint, start, end| Diagnostic::new(lint, Span::new(start, end), "x");
+        let fix = Fix {
+            message: "y".into(),
+            safety: Safety::Safe,
+            edits: vec![Edit::delete(Span::new(0, 1))],
+        };
+        let diagnostics = vec![
+            (Level::Warn, diagnostic("c", 2, 3)),
+            (Level::Allow, diagnostic("d", 0, 1).fix(fix.clone())),
+            (Level::Deny, diagnostic("b", 0, 1).fix(fix)),
+            (Level::Deny, diagnostic("a", 0, 1)),
+            (Level::Warn, diagnostic("e", 0, 4)),
+        ];
+
+        let report = FileReport::new("a.hcl", "abcd", diagnostics);
+        let names: Vec<_> =
+            report.diagnostics().iter().map(|(_, diagnostic)| diagnostic.lint).collect();
+        assert_eq!(names, ["e", "a", "b", "c"]);
+        let counts = report.counts();
+        assert_eq!((counts.errors, counts.warnings, counts.fixable), (2, 2, 1));
+    }
+}

@@ -1,0 +1,155 @@
+//! Writes a report in three stages: its start, each file, and its end. Each stage calls the module of the format.
+
+use super::list::DiagnosticList;
+use super::{
+    Counts, FileReport, Format, NotChecked, OutputFormat, Root, Style, checkstyle, concise, github,
+    gitlab, json, junit, logs, sarif, text,
+};
+use crate::diagnostic::omission::Omission;
+use crate::lint_files::custom::CustomLint;
+use crate::source::raw_bytes::Escapes;
+use std::borrow::Cow;
+use std::collections::HashSet;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// Writes the diagnostics of a run in one format, file by file.
+#[derive(Clone, Debug)]
+pub struct Reporter {
+    format: OutputFormat,
+    style: Style,
+    root: Root,
+    noted_lints: NotedLints,
+    list: DiagnosticList,
+}
+
+/// The lints for which a note was printed, so that it is printed only once per run.
+#[derive(Clone, Default, Debug)]
+pub struct NotedLints(HashSet<&'static str>);
+
+impl NotedLints {
+    /// Adds `lint`, and returns whether it is new.
+    pub(super) fn insert(&mut self, lint: &'static str) -> bool {
+        self.0.insert(lint)
+    }
+}
+
+impl Reporter {
+    /// Creates a reporter.
+    pub fn new(format: Format, style: Style) -> Self {
+        Self::of(format.into(), style)
+    }
+
+    /// Like [`Self::new`], with all formats.
+    pub(crate) fn of(format: OutputFormat, style: Style) -> Self {
+        Self {
+            format,
+            style,
+            root: Root::default(),
+            noted_lints: NotedLints::default(),
+            list: DiagnosticList::Empty,
+        }
+    }
+
+    /// Sets the root for the paths in formats of tools that expect them relative to a repository:
+    /// `sarif`, `github`, `gitlab`, `junit` and `checkstyle`.
+    #[must_use]
+    pub fn rooted(mut self, root: Root) -> Self {
+        self.root = root;
+        self
+    }
+
+    /// Returns the start of the report.
+    pub fn begin(&self) -> Cow<'static, str> {
+        self.begin_with(&[])
+    }
+
+    /// Like [`Reporter::begin`], for a run with custom lints.
+    pub(crate) fn begin_with(&self, custom: &[Arc<CustomLint>]) -> Cow<'static, str> {
+        match self.format {
+            OutputFormat::Text | OutputFormat::Concise | OutputFormat::Github => "".into(),
+            OutputFormat::Json => json::BEGIN.into(),
+            OutputFormat::Sarif => logs::json(sarif::begin(custom)).into(),
+            OutputFormat::Gitlab => gitlab::BEGIN.into(),
+            OutputFormat::Junit => junit::BEGIN.into(),
+            OutputFormat::Checkstyle => checkstyle::BEGIN.into(),
+        }
+    }
+
+    /// Returns the part of the report for one file. Must be called in the order in which files are
+    /// shown.
+    pub fn file(&mut self, report: &FileReport<'_>) -> String {
+        if report.diagnostics.is_empty() {
+            return String::new();
+        }
+
+        let Self { style, root, noted_lints, list, .. } = self;
+        let mut out = String::new();
+        match self.format {
+            OutputFormat::Text if report.is_checked => {
+                text::render(report, *style, noted_lints, &mut out);
+            }
+            OutputFormat::Text | OutputFormat::Concise => concise::render(report, *style, &mut out),
+            OutputFormat::Json => json::render(report, list, &mut out),
+            OutputFormat::Sarif => sarif::render(report, root, list, &mut out),
+            OutputFormat::Github => github::render(report, root, &mut out),
+            OutputFormat::Gitlab => gitlab::render(report, root, list, &mut out),
+            OutputFormat::Junit => junit::render(report, root, &mut out),
+            OutputFormat::Checkstyle => checkstyle::render(report, root, &mut out),
+        }
+        self.list = DiagnosticList::Started;
+
+        self.make_safe_for_logs(Escapes::of(report.text).display(out))
+    }
+
+    /// Returns a reporter that can write `report` in another thread. `self` continues as if it had written `report`.
+    pub(crate) fn fork(&mut self, report: &FileReport<'_>) -> Self {
+        let fork = self.clone();
+        for (_, diagnostic) in &report.diagnostics {
+            self.noted_lints.insert(diagnostic.lint);
+            self.list = DiagnosticList::Started;
+        }
+        fork
+    }
+
+    /// Returns the end of the report, with the total `counts` of all files.
+    pub fn end(&self, counts: &Counts) -> String {
+        self.end_with(counts, NotChecked::default())
+    }
+
+    /// Like [`Reporter::end`], with what was not checked.
+    pub(crate) fn end_with(&self, counts: &Counts, not_checked: NotChecked<'_>) -> String {
+        let root = &self.root;
+        let end = match self.format {
+            OutputFormat::Text | OutputFormat::Concise => return String::new(),
+            OutputFormat::Json => json::end(self.list, counts, not_checked.all, None),
+            OutputFormat::Sarif => sarif::end(self.list, &not_checked.notices(), root),
+            OutputFormat::Github => github::end(&not_checked.notices(), root),
+            OutputFormat::Gitlab => gitlab::end(self.list),
+            OutputFormat::Junit => junit::end(self.list, &not_checked.notices(), root),
+            OutputFormat::Checkstyle => checkstyle::END.to_owned(),
+        };
+        self.make_safe_for_logs(end)
+    }
+
+    /// Returns the end of a report in JSON that also lists the `changed` files.
+    pub(crate) fn end_with_changes(
+        &self,
+        counts: &Counts,
+        omissions: &[(PathBuf, Omission)],
+        changed: &[&Path],
+    ) -> String {
+        logs::json(json::end(self.list, counts, omissions, Some(changed)))
+    }
+
+    /// Escapes the parts of `text` that the log of a CI service would run as commands.
+    fn make_safe_for_logs(&self, text: String) -> String {
+        match self.format {
+            OutputFormat::Text | OutputFormat::Concise => logs::without_commands(text),
+            OutputFormat::Github => logs::without_inline_commands(text),
+            OutputFormat::Json | OutputFormat::Sarif | OutputFormat::Gitlab => logs::json(text),
+            // `xml::escaped` has done so already.
+            OutputFormat::Junit | OutputFormat::Checkstyle => text,
+        }
+    }
+}

@@ -1,0 +1,176 @@
+//! The results of a SARIF report, one for each diagnostic.
+
+use super::artifact_location;
+use super::objects::{
+    ArtifactChange, ArtifactLocation, BinaryRegion, FixProperties, PartialFingerprints,
+    PhysicalLocation, ResultProperties, SarifFix, SarifLocation, SarifMessage, SarifRegion,
+    SarifReplacement, SarifResult, SarifText, TextRegion,
+};
+use crate::diagnostic::Related;
+use crate::diagnostic::edit::{Edit, Fix};
+use crate::diagnostic::full::FullDiagnostic;
+use crate::lint::Level;
+use crate::lints;
+use crate::report::fingerprint::Fingerprinter;
+use crate::report::line_hash::LineHashes;
+use crate::report::list::DiagnosticList;
+use crate::report::related::RelatedLines;
+use crate::report::{FileReport, Root, headline, help_text, masked, safety_name};
+use crate::sort;
+use crate::source::text::{BOM, LineIndex, has_bom};
+use crate::span::Span;
+
+/// Appends the results of `report`.
+pub(in crate::report) fn render(
+    report: &FileReport<'_>,
+    root: &Root,
+    list: &mut DiagnosticList,
+    out: &mut String,
+) {
+    let index = LineIndex::new(report.text);
+    let mut fingerprinter = Fingerprinter::new(&index, &report.hidden);
+    let line_hashes = LineHashes::new(&masked(report.text, &report.hidden));
+    let builder = ResultBuilder {
+        file: SarifFile { index: &index, location: artifact_location(root, report.path) },
+        related_lines: RelatedLines::new(report),
+        root,
+    };
+
+    for (level, diagnostic) in report.full_diagnostics() {
+        // A file that was not checked has no text to hash.
+        let line = index.position(diagnostic.span.start).line;
+        let line_hash = if report.is_checked { line_hashes.get(line) } else { None };
+
+        let fingerprints = PartialFingerprints {
+            rf_lint: fingerprinter.fingerprint("", diagnostic),
+            primary_location_line_hash: line_hash,
+        };
+        list.push_json(&builder.result(*level, diagnostic, fingerprints), out);
+    }
+}
+
+/// The context for the results of one file.
+struct ResultBuilder<'a> {
+    file: SarifFile<'a>,
+    related_lines: RelatedLines<'a>,
+    root: &'a Root,
+}
+
+impl ResultBuilder<'_> {
+    fn result<'d>(
+        &self,
+        level: Level,
+        diagnostic: &'d FullDiagnostic,
+        partial_fingerprints: PartialFingerprints,
+    ) -> SarifResult<'d> {
+        let mut text = headline(diagnostic);
+        if let Some(help) = help_text(diagnostic) {
+            text = format!("{text}\nhelp: {help}");
+        }
+
+        let mut message = SarifMessage::new(&text);
+        let mut related_locations = Vec::new();
+        for (related, id) in diagnostic.related.iter().zip(1..) {
+            let label = if related.message.is_empty() { "related code" } else { &related.message };
+            message.add_link(label, id);
+            related_locations
+                .push(SarifLocation { id: Some(id), ..self.related_location(related) });
+        }
+
+        // A fix is left out if it also edits other files.
+        let fixes = match &diagnostic.fix {
+            Some(fix) if diagnostic.other_edits().is_empty() => vec![self.file.fix(fix)],
+            _ => Vec::new(),
+        };
+
+        SarifResult {
+            rule_id: diagnostic.lint,
+            rule_index: lints::CATALOGUE.iter().position(|lint| lint.name == diagnostic.lint),
+            level: level.word(),
+            message,
+            locations: [self.file.location_of(diagnostic.span, &diagnostic.label)],
+            related_locations,
+            partial_fingerprints,
+            fixes,
+            properties: diagnostic.code.map(|code| ResultProperties { code }),
+        }
+    }
+
+    fn related_location(&self, related: &Related) -> SarifLocation {
+        let Some(file) = &related.file else {
+            return self.file.location_of(related.span, &related.message);
+        };
+
+        let other_file = SarifFile {
+            index: self.related_lines.index_of(file),
+            location: artifact_location(self.root, &file.path.to_string_lossy()),
+        };
+        other_file.location_of(related.span, &related.message)
+    }
+}
+
+/// A file that results refer to.
+struct SarifFile<'a> {
+    index: &'a LineIndex<'a>,
+    location: ArtifactLocation,
+}
+
+impl SarifFile<'_> {
+    fn location_of(&self, span: Span, label: &str) -> SarifLocation {
+        SarifLocation {
+            id: None,
+            message: if label.is_empty() { None } else { Some(SarifMessage::new(label)) },
+            physical_location: PhysicalLocation {
+                artifact_location: self.location.clone(),
+                region: Some(SarifRegion { lines: Some(self.text_region(span)), bytes: None }),
+            },
+        }
+    }
+
+    fn fix<'f>(&self, fix: &'f Fix) -> SarifFix<'f> {
+        // Edits at the same position keep their order.
+        let mut edits: Vec<&Edit> = fix.edits.iter().collect();
+        sort::by_key(&mut edits, |edit| (edit.span.start, edit.span.end));
+
+        let change = ArtifactChange {
+            artifact_location: self.location.clone(),
+            replacements: edits.into_iter().map(|edit| self.replacement(edit)).collect(),
+        };
+        SarifFix {
+            description: SarifMessage::new(&fix.message),
+            artifact_changes: [change],
+            properties: FixProperties { safety: safety_name(fix.safety) },
+        }
+    }
+
+    fn replacement<'e>(&self, edit: &'e Edit) -> SarifReplacement<'e> {
+        let text = edit.text.as_str();
+        SarifReplacement {
+            deleted_region: self.deleted_region(edit.span),
+            inserted_content: if text.is_empty() { None } else { Some(SarifText { text }) },
+        }
+    }
+
+    /// Returns the region that an edit replaces: as bytes, which are exact, and as lines for tools that work on text.
+    fn deleted_region(&self, span: Span) -> SarifRegion {
+        let start = self.index.file_offset(span.start);
+        let end = self.index.file_offset(span.end);
+        let bytes = BinaryRegion { byte_offset: start, byte_length: (end - start) as usize };
+
+        // A byte order mark does not belong to the text, so only its bytes are given.
+        let starts_in_mark = has_bom(self.index.text()) && (span.start as usize) < BOM.len_utf8();
+        let lines = if starts_in_mark { None } else { Some(self.text_region(span)) };
+        SarifRegion { lines, bytes: Some(bytes) }
+    }
+
+    fn text_region(&self, span: Span) -> TextRegion {
+        let start = self.index.position(span.start);
+        let end = self.index.position(span.end);
+        TextRegion {
+            start_line: start.line,
+            start_column: start.column,
+            end_line: end.line,
+            end_column: end.column,
+        }
+    }
+}

@@ -1,10 +1,29 @@
-//! `undeclared-endpoint`: target of a link without `identity` or `endpoint`.
+//! `undeclared-endpoint`: a rule that is the target of a link, but has no `identity` or `endpoint` block.
+//!
+//! A link is a `context`, `relation` or `contribution` block. It needs both blocks to find its target.
+//!
+//! ```hcl
+//! rule "queue" { # has neither block
+//!   as = concept.queue
+//! }
+//!
+//! rule "worker" {
+//!   relation "reads" {
+//!     to = concept.queue
+//!
+//!     match {
+//!       by = target.id
+//!     }
+//!   }
+//! }
+//! ```
 
-use crate::diagnostic::edit::{Edit, Fix};
+mod fix;
+
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
 use crate::lint::declare_lint;
 use crate::rootform::passes::{RootContext, RootPass};
-use crate::rootform::root::{Emitted, Root, RuleIndex};
+use crate::rootform::root::{Emitted, LinkTarget, Root, RuleIndex};
 use crate::text::listed;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,100 +36,115 @@ declare_lint! {
     passes: [RootPass(check)],
 }
 
-/// Rule that is the target of an emission.
-struct Target<'a> {
-    rule: &'a RuleIndex,
-    /// First emission.
-    emitted: Emitted<'a>,
-    /// Attributes that emissions compare.
-    attributes: BTreeSet<&'a str>,
-    /// Whether another lint reports a missing block.
-    is_reported: bool,
-}
-
 fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
-    if !root.names_are_known()
-        || root.all_rules().all(|(_, rule)| rule.identity.is_some() && rule.has_endpoint)
-    {
+    // If a block or a reference is invalid, not all links and targets are known.
+    if !root.names_are_known() {
         return;
     }
-    let mut targets = BTreeMap::new();
-    for target in root.link_targets() {
-        let paths = target.links.iter().filter_map(|emitted| emitted.link.by.as_ref()).flatten();
-        let attributes: BTreeSet<&str> = paths.map(|path| &*path.name).collect();
-        // `undeclared-identity` reports attributes that no rule declares.
-        let is_undeclared = !attributes.is_empty()
-            && target.is_own
-            && target.rules.iter().all(|(_, rule)| rule.identity.is_none());
-        let is_reported =
-            is_undeclared || target.links.iter().any(|found| target.is_unreachable(found.link));
-        for (file, rule) in target.rules {
-            let known = targets.entry((file, rule.header)).or_insert_with(|| Target {
-                rule,
-                emitted: target.links[0],
-                attributes: BTreeSet::new(),
-                is_reported: false,
-            });
-            known.attributes.extend(&attributes);
-            known.is_reported |= is_reported;
-        }
+
+    // Fast path: the links only need to be resolved if some rule lacks a block.
+    if root.all_rules().all(|(_, rule)| has_both_blocks(rule)) {
+        return;
     }
-    for ((file, _), target) in targets.into_iter().filter(|(_, target)| !target.is_reported) {
-        out.extend(target.diagnostic(file, context.texts));
+
+    for linked in linked_rules(root) {
+        if linked.is_covered_by_other_lint || has_both_blocks(linked.rule) {
+            continue;
+        }
+        let Some(name) = &linked.rule.name else { continue };
+
+        let diagnostic = undeclared_endpoint(&name.name, &linked, context.texts);
+        out.push(FileDiagnostic { file: linked.file, diagnostic });
     }
 }
 
-impl Target<'_> {
-    fn diagnostic(&self, file: usize, texts: Texts<'_>) -> Option<FileDiagnostic> {
-        let rule = self.rule;
-        let missing = [("identity", rule.identity.is_none()), ("endpoint", !rule.has_endpoint)];
-        let missing = missing.into_iter().filter_map(|(name, is)| is.then_some(name));
-        let missing: Vec<&str> = missing.collect();
-        let name = &rule.name.as_ref()?.name;
-        if missing.is_empty() {
-            return None;
+/// A rule that is the target of at least one link.
+struct LinkedRule<'a> {
+    rule: &'a RuleIndex,
+    /// The index of the file that contains the rule.
+    file: usize,
+    /// The link that the diagnostic points to.
+    first_link: Emitted<'a>,
+    /// The attributes that the links to the rule compare: `id` for `by = target.id`.
+    compared_attributes: BTreeSet<&'a str>,
+    /// Whether another lint already reports a missing block, at one of the links.
+    is_covered_by_other_lint: bool,
+}
+
+/// Returns the rules that links lead to, in the order of the source.
+fn linked_rules(root: &Root) -> impl Iterator<Item = LinkedRule<'_>> {
+    // `to = rule.queue` and `to = concept.queue` are two targets that can lead to one rule, so they are merged.
+    let mut rules_by_position = BTreeMap::new();
+
+    for target in root.link_targets() {
+        let attributes = compared_attributes(&target);
+        let is_covered = is_covered_by_other_lint(&target, &attributes);
+
+        for &(file, rule) in &target.rules {
+            let linked =
+                rules_by_position.entry((file, rule.header)).or_insert_with(|| LinkedRule {
+                    rule,
+                    file,
+                    first_link: target.links[0],
+                    compared_attributes: BTreeSet::new(),
+                    is_covered_by_other_lint: false,
+                });
+            linked.compared_attributes.extend(&attributes);
+            linked.is_covered_by_other_lint |= is_covered;
         }
-        let any = listed(&missing, "or");
-        let blocks = listed(&missing, "and");
-        let message = format!("rule `{name}` is the target of a link, but has no {any}");
-        let emitted = &self.emitted;
-        let other = (emitted.file != file).then(|| texts(emitted.file));
-        let place = Location { file: other, span: emitted.link.header };
-        let diagnostic =
-            Diagnostic::new(NAME, rule.header, message).related_at(place, "link to this rule");
-        let diagnostic = match self.addition(&missing, &texts(file).text) {
-            Some(edit) => {
-                let attributes = listed(&Vec::from_iter(&self.attributes), "and");
-                diagnostic.fix(Fix::risky(format!("add {blocks} with {attributes}"), [edit]))
-            }
-            None => diagnostic.help(format!("add {blocks} with the attributes that identify it")),
-        };
-        Some(FileDiagnostic { file, diagnostic })
     }
 
-    /// Returns the edit that adds the `missing` blocks after `as`, with the attributes that emissions
-    /// compare. Returns `None` if there are none.
-    fn addition(&self, missing: &[&str], text: &str) -> Option<Edit> {
-        let span = self.rule.concept_span.filter(|_| !self.attributes.is_empty())?;
-        let attributes: Vec<_> = self.attributes.iter().map(|name| format!("\"{name}\"")).collect();
-        let attributes = attributes.join(", ");
-        let start = span.start as usize;
-        let end = span.end as usize;
-        if text[start..].starts_with('"') {
-            let block = |name| format!(", \"{name}\": {{ \"attributes\": [{attributes}] }}");
-            return Some(Edit::insert(end, missing.iter().map(block).collect::<String>()));
-        }
-        let line = end + text[end..].find('\n')?;
-        // A comment after the attribute stays on its line.
-        let rest = text[end..line].trim();
-        let ending = if text[..line].ends_with('\r') { "\r\n" } else { "\n" };
-        let block = |name| {
-            [&format!("  {name} {{"), &format!("    attributes = [{attributes}]"), "  }"]
-                .map(|line| format!("{line}{ending}"))
-                .concat()
-        };
-        let blocks: Vec<String> = missing.iter().map(block).collect();
-        (rest.is_empty() || rest.starts_with(['#', '/']))
-            .then(|| Edit::insert(line + 1, format!("{ending}{}", blocks.join(ending))))
+    rules_by_position.into_values()
+}
+
+/// Returns the attributes in the `by` of all links to a target.
+fn compared_attributes<'a>(target: &LinkTarget<'a>) -> BTreeSet<&'a str> {
+    let paths = target.links.iter().filter_map(|emitted| emitted.link.by.as_ref()).flatten();
+    paths.map(|path| &*path.name).collect()
+}
+
+/// Checks whether another lint reports a link to `target` because its rules lack a block.
+fn is_covered_by_other_lint(target: &LinkTarget<'_>, compared_attributes: &BTreeSet<&str>) -> bool {
+    // `undeclared-identity` reports `by = target.id` if no rule for the target has an `identity`.
+    if !compared_attributes.is_empty()
+        && target.is_own
+        && target.rules.iter().all(|(_, rule)| rule.identity.is_none())
+    {
+        return true;
     }
+
+    // `unreachable-emission` reports a link without `match` if no rule for the target has an `endpoint`.
+    target.links.iter().any(|emitted| target.is_unreachable(emitted.link))
+}
+
+fn has_both_blocks(rule: &RuleIndex) -> bool {
+    rule.identity.is_some() && rule.has_endpoint
+}
+
+/// Returns the types of the blocks that a rule lacks, in the order in which the fix adds them.
+fn missing_blocks(rule: &RuleIndex) -> Vec<&'static str> {
+    let mut block_types = Vec::new();
+    if rule.identity.is_none() {
+        block_types.push("identity");
+    }
+    if !rule.has_endpoint {
+        block_types.push("endpoint");
+    }
+    block_types
+}
+
+/// Creates the diagnostic for the rule `name`, which lacks one of the blocks or both.
+fn undeclared_endpoint(name: &str, linked: &LinkedRule<'_>, texts: Texts<'_>) -> Diagnostic {
+    let missing = missing_blocks(linked.rule);
+    let message =
+        format!("rule `{name}` is the target of a link, but has no {}", listed(&missing, "or"));
+    let help = format!("add {} with the attributes that identify it", listed(&missing, "and"));
+
+    let Emitted { file: link_file, link, .. } = linked.first_link;
+    let other_file = if link_file == linked.file { None } else { Some(texts(link_file)) };
+
+    Diagnostic::new(NAME, linked.rule.header, message)
+        .related_at(Location { file: other_file, span: link.header }, "link to this rule")
+        .help(help)
+        .fix_if_any(fix::add_blocks(linked, &missing, &texts(linked.file).text))
 }

@@ -1,4 +1,21 @@
 //! `overlapping-rules`: rules that match the same resources.
+//!
+//! ```hcl
+//! rule "bucket" { # also matches the resources of `public-bucket`
+//!   match {
+//!     type = "example_bucket"
+//!   }
+//! }
+//!
+//! rule "public-bucket" {
+//!   match {
+//!     type  = "example_bucket"
+//!     where = source.public == true
+//!   }
+//! }
+//! ```
+//!
+//! This file compares the rules of one dialect. [`peers`] compares them with the rules of other dialects.
 
 mod peers;
 
@@ -6,6 +23,7 @@ use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
 use crate::lint::declare_lint;
 use crate::messages::unknown_match_type::is_impossible;
 use crate::rootform::condition::{Cases, implies};
+use crate::rootform::expression::{Expr, ParsedExpr};
 use crate::rootform::passes::{RootContext, RootPass};
 use crate::rootform::root::{Root, RuleRef};
 use crate::sort;
@@ -22,112 +40,200 @@ declare_lint! {
     passes: [RootPass(check), RootPass(peers::check)],
 }
 
-/// Rootform's code.
+/// Rootform's diagnostic code for this problem.
 const CODE: &str = "RULE_MATCH_AMBIGUOUS";
 
 /// Maximum number of other rules that a diagnostic refers to.
-const SHOWN: usize = 4;
+const MAX_SHOWN: usize = 4;
 
 /// Maximum number of rules for one type whose conditions are compared in pairs.
 const MAX_COMPARED: usize = 200;
 
 fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
-    let texts = context.texts;
-    let mut all: Vec<RuleRef> = root.rules().collect();
-    let mut types = HashSet::with_capacity(all.len());
-    let repeated: HashSet<_> = all
-        .iter()
-        .map(|rule| &rule.matching.of_type)
-        .filter(|name| !types.insert(*name) && !is_impossible(name))
-        .collect();
-    all.retain(|rule| repeated.contains(&rule.matching.of_type));
-    sort::by_key(&mut all, |rule| (&rule.matching.of_type, &rule.matching.kind));
-    let groups = all.chunk_by(|a, b| {
-        a.matching.of_type == b.matching.of_type && a.matching.kind == b.matching.kind
+    let mut rules = rules_with_shared_type(root);
+    sort::by_key(&mut rules, |rule| (&rule.matching.of_type, &rule.matching.kind));
+
+    let groups = rules.chunk_by(|left, right| {
+        left.matching.of_type == right.matching.of_type && left.matching.kind == right.matching.kind
     });
-    for rules in groups.filter(|rules| rules.len() > 1) {
-        let conditions: Vec<_> = rules.iter().map(|rule| rule.matching.condition()).collect();
-        let conditions = conditions.iter().map(|condition| {
-            condition.as_ref().map(|condition| (&condition.expr, Cases::of(&condition.expr)))
-        });
-        let conditions: Vec<_> = conditions.collect();
-        let mut by_test: BTreeMap<Option<&str>, RuleRef> = BTreeMap::new();
-        for (at, rule) in rules.iter().enumerate() {
-            let first = *by_test.entry(rule.matching.test.as_deref()).or_insert(*rule);
-            // Rules with the same name are reported by `duplicate-definition`.
-            if first.name.name != rule.name.name {
-                out.push(same(&first, rule, texts));
-                continue;
-            }
-            if rules.len() > MAX_COMPARED && rule.matching.test.is_some() {
-                continue;
-            }
-            let mut included = Vec::new();
-            let mut partial = Vec::new();
-            for (n, other) in rules.iter().enumerate() {
-                if other.name.name == rule.name.name || other.matching.test == rule.matching.test {
-                    continue;
-                }
-                match (&conditions[n], &conditions[at]) {
-                    (Some(_), None) => included.push(other),
-                    // Of two equivalent conditions, the second is reported.
-                    (Some((a, _)), Some((b, _))) if implies(a, b) && (n < at || !implies(b, a)) => {
-                        included.push(other);
-                    }
-                    (Some((a, theirs)), Some((b, ours)))
-                        if n < at && ours.overlaps(theirs) && !implies(b, a) =>
-                    {
-                        partial.push(other);
-                    }
-                    _ => {}
-                }
-            }
-            out.extend(
-                including(rule, "the", &included, texts)
-                    .or_else(|| including(rule, "some", &partial, texts)),
-            );
-        }
+    for group in groups.filter(|group| group.len() > 1) {
+        check_group(group, context.texts, out);
     }
 }
 
-/// Returns the diagnostic for a rule with the same condition as another one.
-fn same(first: &RuleRef, rule: &RuleRef, texts: Texts) -> FileDiagnostic {
-    let name = &rule.name.name;
-    let other = &first.name.name;
-    let message = format!("rule `{name}` matches the same resources as `{other}`");
-    diagnostic(rule, message, &[first], texts)
+/// Returns the rules whose `type` is valid, and is also the `type` of another rule.
+fn rules_with_shared_type(root: &Root) -> Vec<RuleRef<'_>> {
+    let mut rules: Vec<RuleRef<'_>> = root.rules().collect();
+
+    let mut seen_types = HashSet::with_capacity(rules.len());
+    let mut shared_types = HashSet::new();
+    for rule in &rules {
+        let type_name = &rule.matching.of_type;
+        let is_first_use = seen_types.insert(type_name);
+        if !is_first_use && !is_impossible(type_name) {
+            shared_types.insert(type_name);
+        }
+    }
+
+    rules.retain(|rule| shared_types.contains(&rule.matching.of_type));
+    rules
 }
 
-/// Returns the diagnostic for a rule that matches resources of the `others`, if there are any.
-fn including(
-    rule: &RuleRef,
-    which: &str,
-    others: &[&RuleRef],
-    texts: Texts,
+/// Compares rules that have the same `kind` and `type`. Each rule gets at most one diagnostic.
+fn check_group(group: &[RuleRef<'_>], texts: Texts<'_>, out: &mut Vec<FileDiagnostic>) {
+    let conditions: Vec<_> = group.iter().map(|rule| rule.matching.condition()).collect();
+    let mut compared_rules = Vec::with_capacity(group.len());
+    for (position, rule) in group.iter().enumerate() {
+        let condition = conditions[position].as_ref().map(WhereCondition::new);
+        compared_rules.push(ComparedRule { rule, position, condition });
+    }
+
+    let mut first_with_condition = BTreeMap::new();
+    for compared in &compared_rules {
+        let rule = compared.rule;
+
+        // `duplicate-definition` reports rules with the same name.
+        let first = *first_with_condition.entry(rule.matching.test.as_deref()).or_insert(rule);
+        if first.name.name != rule.name.name {
+            out.push(same_resources(rule, first, texts));
+            continue;
+        }
+
+        // A rule without `where` is always checked, since that compares no conditions.
+        if group.len() > MAX_COMPARED && rule.matching.test.is_some() {
+            continue;
+        }
+        out.extend(check_overlaps(compared, &compared_rules, texts));
+    }
+}
+
+/// Returns a diagnostic if a rule matches resources of a rule in its `group` that has a different condition.
+fn check_overlaps(
+    compared: &ComparedRule<'_>,
+    group: &[ComparedRule<'_>],
+    texts: Texts<'_>,
 ) -> Option<FileDiagnostic> {
-    let first = others.first()?;
-    let more = match others.len() - 1 {
-        0 => String::new(),
-        more => format!(" and {}", counted(more, "other rule")),
-    };
-    let name = &rule.name.name;
-    let other = &first.name.name;
-    let message = format!("rule `{name}` also matches {which} resources of `{other}`{more}");
-    Some(diagnostic(rule, message, others, texts))
+    let rule = compared.rule;
+
+    let mut fully_matched = Vec::new();
+    let mut partly_matched = Vec::new();
+    for other in group {
+        // Pairs with the same name or the same condition get another diagnostic.
+        let has_same_name = other.rule.name.name == rule.name.name;
+        if has_same_name || other.rule.matching.test == rule.matching.test {
+            continue;
+        }
+
+        match compared.overlap_with(other) {
+            Some(RuleOverlap::Full) => fully_matched.push(other.rule),
+            Some(RuleOverlap::Partial) => partly_matched.push(other.rule),
+            None => {}
+        }
+    }
+
+    if !fully_matched.is_empty() {
+        Some(also_matches(rule, RuleOverlap::Full, &fully_matched, texts))
+    } else if !partly_matched.is_empty() {
+        Some(also_matches(rule, RuleOverlap::Partial, &partly_matched, texts))
+    } else {
+        None
+    }
 }
 
-fn diagnostic(
-    rule: &RuleRef,
+/// A rule in a group of rules with the same `kind` and `type`.
+struct ComparedRule<'a> {
+    rule: &'a RuleRef<'a>,
+    /// The position of the rule in its group.
+    position: usize,
+    /// `None` if the rule matches all resources of the type.
+    condition: Option<WhereCondition<'a>>,
+}
+
+/// The `where` condition of a rule, with the cases in which it is true.
+struct WhereCondition<'a> {
+    expr: &'a Expr<'a>,
+    cases: Cases<'a>,
+}
+
+impl<'a> WhereCondition<'a> {
+    fn new(parsed: &'a ParsedExpr<'a>) -> Self {
+        Self { expr: &parsed.expr, cases: Cases::of(&parsed.expr) }
+    }
+}
+
+/// The share of the resources of one rule that another rule matches too.
+#[derive(Clone, Copy)]
+enum RuleOverlap {
+    /// `source.size > 0` matches all resources of `source.size > 10`.
+    Full,
+    /// `source.size <= 10` matches some resources of `source.size >= 10`.
+    Partial,
+}
+
+impl ComparedRule<'_> {
+    /// Returns the overlap with `other`, if this rule is the one of the pair to report: the rule that matches more
+    /// resources, or else the later rule.
+    fn overlap_with(&self, other: &Self) -> Option<RuleOverlap> {
+        let theirs = other.condition.as_ref()?;
+        let Some(ours) = &self.condition else { return Some(RuleOverlap::Full) };
+
+        let is_later = self.position > other.position;
+        let other_matches_all = || implies(ours.expr, theirs.expr);
+
+        if implies(theirs.expr, ours.expr) && (is_later || !other_matches_all()) {
+            return Some(RuleOverlap::Full);
+        }
+        if is_later && ours.cases.overlaps(&theirs.cases) && !other_matches_all() {
+            return Some(RuleOverlap::Partial);
+        }
+        None
+    }
+}
+
+/// Creates the diagnostic for a rule with the same condition as the earlier rule `first`.
+fn same_resources(rule: &RuleRef<'_>, first: &RuleRef<'_>, texts: Texts<'_>) -> FileDiagnostic {
+    let message =
+        format!("rule `{}` matches the same resources as `{}`", rule.name.name, first.name.name);
+    ambiguous_match(rule, message, &[first], texts)
+}
+
+/// Creates the diagnostic for a rule that matches resources of the `others`, which must not be empty.
+fn also_matches(
+    rule: &RuleRef<'_>,
+    overlap: RuleOverlap,
+    others: &[&RuleRef<'_>],
+    texts: Texts<'_>,
+) -> FileDiagnostic {
+    let resources = match overlap {
+        RuleOverlap::Full => "the resources",
+        RuleOverlap::Partial => "some resources",
+    };
+    let and_more = match others.len() - 1 {
+        0 => String::new(),
+        count => format!(" and {}", counted(count, "other rule")),
+    };
+
+    let name = &rule.name.name;
+    let first_other = &others[0].name.name;
+    let message = format!("rule `{name}` also matches {resources} of `{first_other}`{and_more}");
+    ambiguous_match(rule, message, others, texts)
+}
+
+/// Creates a diagnostic at `rule` that points to the first few of the `others`.
+fn ambiguous_match(
+    rule: &RuleRef<'_>,
     message: String,
-    others: &[&RuleRef],
-    texts: Texts,
+    others: &[&RuleRef<'_>],
+    texts: Texts<'_>,
 ) -> FileDiagnostic {
     let mut diagnostic = Diagnostic::new(NAME, rule.header, message)
         .code(CODE)
         .help("change `where` so that only one rule matches each resource");
-    for other in others.iter().take(SHOWN) {
-        let file = (other.file != rule.file).then(|| texts(other.file));
-        diagnostic = diagnostic.related_at(Location { file, span: other.header }, "other rule");
+
+    for &&RuleRef { file, header, .. } in others.iter().take(MAX_SHOWN) {
+        let other_file = if file == rule.file { None } else { Some(texts(file)) };
+        let location = Location { file: other_file, span: header };
+        diagnostic = diagnostic.related_at(location, "other rule");
     }
     FileDiagnostic { file: rule.file, diagnostic }
 }

@@ -10,46 +10,66 @@ use crate::rootform::root::{Matched, Root, RuleRef};
 use foldhash::HashMap;
 
 pub(super) fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
-    (context.visit_peers)(&mut |peer| compare(root, peer, out));
+    (context.visit_peers)(&mut |peer| compare_with_peer(root, peer, out));
 }
 
-fn compare(root: &Root, peer: &Peer<'_>, out: &mut Vec<FileDiagnostic>) {
-    let Some(owner) = &peer.root.names.owner else { return };
-    let mut by_type: HashMap<_, Vec<RuleRef<'_>>> = HashMap::default();
-    for rule in peer.root.rules().filter(|rule| !is_impossible(&rule.matching.of_type)) {
-        by_type.entry((&rule.matching.kind, &rule.matching.of_type)).or_default().push(rule);
+/// Reports each rule of `root` that overlaps with a rule of another dialect.
+fn compare_with_peer(root: &Root, peer: &Peer<'_>, out: &mut Vec<FileDiagnostic>) {
+    let Some(peer_name) = &peer.root.names.owner else { return };
+
+    let mut peer_rules: HashMap<_, Vec<RuleRef<'_>>> = HashMap::default();
+    for rule in peer.root.rules() {
+        let Matched { kind, of_type, .. } = rule.matching;
+        if !is_impossible(of_type) {
+            peer_rules.entry((kind, of_type)).or_default().push(rule);
+        }
     }
+
     for rule in root.rules() {
         let Matched { kind, of_type, .. } = rule.matching;
-        let mut others = by_type.get(&(kind, of_type)).into_iter().flatten().take(MAX_COMPARED);
-        if let Some(other) = others.find(|other| overlap(rule.matching, other.matching))
-            && providers_of(of_type, root).any(|own| {
-                providers_of(of_type, peer.root).any(|theirs| own.address == theirs.address)
-            })
-        {
-            let name = &rule.name.name;
-            let other_name = format!("{owner}.rule.{}", other.name.name);
-            let message = format!("rule `{name}` also matches resources of `{other_name}`");
-            let diagnostic = Diagnostic::new(NAME, rule.header, message)
-                .code(CODE)
-                .related_in((peer.texts)(other.file), other.header, "other rule")
-                .help("change `where` or remove one rule, unless the dialects are never used together");
-            out.push(FileDiagnostic { file: rule.file, diagnostic });
+        let Some(rules_for_type) = peer_rules.get(&(kind, of_type)) else { continue };
+
+        let mut candidates = rules_for_type.iter().take(MAX_COMPARED);
+        let overlapping =
+            candidates.find(|candidate| can_both_match(rule.matching, candidate.matching));
+        let Some(peer_rule) = overlapping else { continue };
+        if !share_provider(of_type, root, peer.root) {
+            continue;
         }
+
+        let other_name = format!("{peer_name}.rule.{}", peer_rule.name.name);
+        let message = format!("rule `{}` also matches resources of `{other_name}`", rule.name.name);
+        let diagnostic = Diagnostic::new(NAME, rule.header, message)
+            .code(CODE)
+            .related_in((peer.texts)(peer_rule.file), peer_rule.header, "other rule")
+            .help("change `where` or remove one rule, unless the dialects are never used together");
+        out.push(FileDiagnostic { file: rule.file, diagnostic });
     }
 }
 
 /// Checks whether the conditions of two rules for one type can both be true.
-fn overlap(own: &Matched, other: &Matched) -> bool {
-    let (Some(first), Some(second)) = (own.condition(), other.condition()) else { return true };
-    own.test == other.test
-        || implies(&first.expr, &second.expr)
-        || implies(&second.expr, &first.expr)
-        || Cases::of(&first.expr).overlaps(&Cases::of(&second.expr))
+fn can_both_match(ours: &Matched, theirs: &Matched) -> bool {
+    // A rule without `where` matches all resources of the type.
+    let Some(our_condition) = ours.condition() else { return true };
+    let Some(their_condition) = theirs.condition() else { return true };
+
+    ours.test == theirs.test
+        || implies(&our_condition.expr, &their_condition.expr)
+        || implies(&their_condition.expr, &our_condition.expr)
+        || Cases::of(&our_condition.expr).overlaps(&Cases::of(&their_condition.expr))
 }
 
-/// Returns the providers of a dialect that a type may belong to.
-fn providers_of<'a>(of_type: &'a str, root: &'a Root) -> impl Iterator<Item = &'a ProviderBinding> {
-    let has_owner = root.bindings().iter().any(|binding| binding.owns(of_type));
-    root.bindings().iter().filter(move |binding| !has_owner || binding.owns(of_type))
+/// Checks whether a type may belong to the same provider in two dialects.
+fn share_provider(type_name: &str, root: &Root, peer: &Root) -> bool {
+    providers_of(type_name, root)
+        .any(|ours| providers_of(type_name, peer).any(|theirs| ours.address == theirs.address))
+}
+
+/// Returns the providers of a dialect that a type may belong to. If no provider owns the type, that is any of them.
+fn providers_of<'a>(
+    type_name: &'a str,
+    root: &'a Root,
+) -> impl Iterator<Item = &'a ProviderBinding> {
+    let has_owner = root.bindings().iter().any(|binding| binding.owns(type_name));
+    root.bindings().iter().filter(move |binding| !has_owner || binding.owns(type_name))
 }

@@ -1,4 +1,12 @@
 //! `near-limit`: a value that is close to a limit of Rootform or AWS.
+//!
+//! ```hcl
+//! concept "queue" {
+//!   description = "…" # 900 of at most 1,024 bytes
+//! }
+//! ```
+//!
+//! `limit-exceeded` reports the values of Rootform that are over their limit.
 
 use crate::analysis::LintOptions;
 use crate::config::{OptionDefault, OptionEntry};
@@ -43,7 +51,7 @@ declare_lint! {
 /// Checks the texts, expressions and lists in a Rootform file.
 fn check_source(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     let percent = percent_option(DECLARATION.options_in(source.options));
-    let mut checker = Checker { text: source.document.text(), percent, out };
+    let mut checker = LimitChecker { text: source.document.text(), percent, out };
 
     for definition in &source.file.definitions {
         if let Some(field) = &definition.description {
@@ -89,7 +97,7 @@ fn check_root(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnost
 fn check_presentation(file: &Presentation<'_>, out: &mut Vec<Diagnostic>) {
     let text = file.text;
     let percent = percent_option(DECLARATION.options_in(file.options));
-    let mut checker = Checker { text, percent, out };
+    let mut checker = LimitChecker { text, percent, out };
     checker.check_bytes(Span::at(0), "this file", text.len(), MAX_PRESENTATION);
 
     // `invalid-presentation` reports a file that is malformed or too large.
@@ -98,10 +106,14 @@ fn check_presentation(file: &Presentation<'_>, out: &mut Vec<Diagnostic>) {
         return;
     }
 
-    let sections = document.value.as_object().unwrap_or_default().iter();
-    for section in sections.filter(|section| section.name.value(text).ends_with("_labels")) {
-        let entries = section.value.as_object().unwrap_or_default().iter();
-        for label in entries.filter_map(|entry| entry.value.as_string()) {
+    // "concept_labels": { "queue": "Queue" }
+    for section in document.value.as_object().unwrap_or_default() {
+        if !section.name.value(text).ends_with("_labels") {
+            continue;
+        }
+
+        let entries = section.value.as_object().unwrap_or_default();
+        for label in entries.iter().filter_map(|entry| entry.value.as_string()) {
             checker.check_bytes(label.span, "this label", label.value(text).len(), MAX_LABEL);
         }
     }
@@ -129,22 +141,24 @@ fn is_near(count: usize, limit: usize, percent: usize) -> bool {
     count <= limit && count * 100 >= limit * percent
 }
 
-/// A checker for one file of a Rootform source root.
-struct Checker<'o> {
-    text: &'o str,
+/// A checker of the sizes in one file of a Rootform source root.
+struct LimitChecker<'a> {
+    /// The text of the file.
+    text: &'a str,
+    /// The percentage of a limit from which values are reported.
     percent: usize,
-    out: &'o mut Vec<Diagnostic>,
+    out: &'a mut Vec<Diagnostic>,
 }
 
-impl Checker<'_> {
-    fn check_bytes(&mut self, span: Span, what: &str, count: usize, limit: usize) {
-        self.check_count(span, what, count, limit, "bytes");
+impl LimitChecker<'_> {
+    fn check_bytes(&mut self, span: Span, subject: &str, count: usize, limit: usize) {
+        self.check_count(span, subject, count, limit, "bytes");
     }
 
-    /// Adds a diagnostic if the `count` of `what` at `span` is close to `limit`.
-    fn check_count(&mut self, span: Span, what: &str, count: usize, limit: usize, unit: &str) {
+    /// Adds a diagnostic if `count` is close to `limit`. `subject` describes the value at `span`, such as "this list".
+    fn check_count(&mut self, span: Span, subject: &str, count: usize, limit: usize, unit: &str) {
         if is_near(count, limit, self.percent) {
-            self.out.push(near_limit(span, what, count, limit, unit));
+            self.out.push(near_limit(span, subject, count, limit, unit));
         }
     }
 
@@ -157,9 +171,11 @@ impl Checker<'_> {
         if is_near(depth, MAX_DEPTH, self.percent) {
             let diagnostic =
                 near_limit(span, "this expression", depth, MAX_DEPTH, Measure::Depth.unit());
+
             // The fix adds parentheses to a long chain of `&&` or `||`, if that lowers the depth enough.
-            let is_low = |depth| depth <= MAX_DEPTH && !is_near(depth, MAX_DEPTH, self.percent);
-            let fix = regrouping(self.text, parsed, is_low);
+            let is_low_enough =
+                |depth| depth <= MAX_DEPTH && !is_near(depth, MAX_DEPTH, self.percent);
+            let fix = regrouping(self.text, parsed, is_low_enough);
             self.out.push(diagnostic.fix_if_any(fix));
         }
         self.check_count(span, "this expression", nodes, MAX_NODES, Measure::Nodes.unit());
@@ -167,8 +183,8 @@ impl Checker<'_> {
 
     /// Checks the predicates in the `match` blocks of a rule and of its members.
     fn check_predicates(&mut self, rule: &Rule) {
-        let of_members = members(rule).filter_map(|member| member.matching.as_ref());
-        for matching in rule.matching.iter().chain(of_members) {
+        let in_members = members(rule).filter_map(|member| member.matching.as_ref());
+        for matching in rule.matching.iter().chain(in_members) {
             if let Some(field) = &matching.predicate {
                 self.check_expression(&field.value.parsed, field.value.size);
             }
@@ -177,9 +193,9 @@ impl Checker<'_> {
 
     /// Checks the paths in `via` and `by`. Emissions are the `context`, `relation` and `contribution` blocks.
     fn check_paths(&mut self, rule: &Rule) {
-        let of_emissions = rule.emissions.iter().filter_map(|emission| emission.via.as_ref());
-        let of_members = members(rule).filter_map(|member| member.via.as_ref());
-        for via in of_emissions.chain(of_members) {
+        let in_emissions = rule.emissions.iter().filter_map(|emission| emission.via.as_ref());
+        let in_members = members(rule).filter_map(|member| member.via.as_ref());
+        for via in in_emissions.chain(in_members) {
             self.check_expression(&via.value.parsed, None);
         }
 
@@ -220,8 +236,8 @@ fn members<'r, 't>(rule: &'r Rule<'t>) -> impl Iterator<Item = &'r Member<'t>> {
 }
 
 /// Returns a diagnostic such as "this message has 1,000 of at most 1,024 bytes".
-fn near_limit(span: Span, what: &str, count: usize, limit: usize, unit: &str) -> Diagnostic {
-    let message = format!("{what} has {} of at most {} {unit}", grouped(count), grouped(limit));
+fn near_limit(span: Span, subject: &str, count: usize, limit: usize, unit: &str) -> Diagnostic {
+    let message = format!("{subject} has {} of at most {} {unit}", grouped(count), grouped(limit));
     Diagnostic::new(NAME, span, message)
 }
 
@@ -231,8 +247,8 @@ mod tests {
 
     #[test]
     fn values_are_reported_from_the_percentage_on() {
-        let near: Vec<_> = [51, 52, 64, 65].map(|n| is_near(n, 64, 80)).into();
-        assert_eq!(near, [false, true, true, false]);
+        let reported = [51, 52, 64, 65].map(|count| is_near(count, 64, 80));
+        assert_eq!(reported, [false, true, true, false]);
         assert!(is_near(1, 64, 1) && !is_near(0, 64, 1));
     }
 }

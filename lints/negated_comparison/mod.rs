@@ -1,4 +1,9 @@
 //! `negated-comparison`: a negated comparison that can use the opposite operator.
+//!
+//! ```hcl
+//! where = !(source.mode == "OFF")
+//! where = source.mode != "OFF" # fixed
+//! ```
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
@@ -6,7 +11,7 @@ use crate::lint::declare_lint;
 use crate::rootform::condition_syntax::{
     Parent, first_sign, parentheses, spans_lines, walk, without_parentheses,
 };
-use crate::rootform::expression::{Expr, Kind, Operator};
+use crate::rootform::expression::{Expr, Kind, Operator, ParsedExpr};
 use crate::rootform::passes::{Source, SourcePass};
 
 declare_lint! {
@@ -22,45 +27,51 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     let text = source.document.text();
     for condition in source.conditions() {
         walk(&condition.parsed.expr, Parent::None, &mut |expr, parent| {
-            out.extend(diagnostic(text, condition.parsed.json, expr, parent));
+            out.extend(check_negation(expr, parent, condition.parsed, text));
         });
     }
 }
 
-fn diagnostic(
-    text: &str,
-    json: bool,
+/// Returns a diagnostic if `expr`, a part of `condition`, is a negated comparison.
+fn check_negation(
     expr: &Expr<'_>,
     parent: Parent<'_, '_>,
+    condition: &ParsedExpr<'_>,
+    text: &str,
 ) -> Option<Diagnostic> {
     let Kind::Not(operand) = &expr.kind else { return None };
-    let (run, inner) = parentheses(operand);
+    let (pairs, inner) = parentheses(operand);
     let Kind::Binary(comparison) = &inner.kind else { return None };
-    let opposite = opposite(comparison.operator)?;
-    let bare = match parent {
-        // A double negation is reported by `double-negation`.
+    let opposite = opposite(comparison.operator)?.as_str();
+
+    let can_drop_parentheses = match parent {
+        // `double-negation` reports `!!(a == b)`.
         Parent::Not => return None,
         Parent::None | Parent::Parentheses(_) => true,
+        // A comparison binds more tightly than `&&` and `||`.
         Parent::Operator(outer) => outer.operator.is_logical(),
         Parent::Call => false,
     };
+
     let mut edits = vec![
         Edit::delete(first_sign(text, expr.span)),
-        Edit::replace(comparison.operator_span, opposite.as_str()),
+        Edit::replace(comparison.operator_span, opposite),
     ];
-    for span in run {
-        if bare && (json || !spans_lines(text, span)) {
-            edits.extend(without_parentheses(text, span));
+    if can_drop_parentheses {
+        for pair in pairs {
+            // In native syntax, an expression needs parentheses to continue on the next line.
+            if condition.json || !spans_lines(text, pair) {
+                edits.extend(without_parentheses(text, pair));
+            }
         }
     }
-    let operator = comparison.operator.as_str();
-    let opposite = opposite.as_str();
-    let message = format!("unnecessary negation of `{operator}`");
+
+    let message = format!("unnecessary negation of `{}`", comparison.operator.as_str());
     let fix = Fix::safe(format!("use `{opposite}` instead"), edits);
     Some(Diagnostic::new(NAME, expr.span, message).fix(fix))
 }
 
-/// Returns the operator with the opposite result. Both are unknown for the same operands.
+/// Returns the comparison with the opposite result. Both comparisons are unknown for the same operands.
 const fn opposite(operator: Operator) -> Option<Operator> {
     Some(match operator {
         Operator::Or | Operator::And => return None,

@@ -1,9 +1,14 @@
 //! `ordering-non-number`: an ordering comparison with a string or boolean.
+//!
+//! ```hcl
+//! where = source.count > "10"
+//! where = source.count > 10 # fixed
+//! ```
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
 use crate::lint::declare_lint;
-use crate::rootform::expression::Kind;
+use crate::rootform::expression::{Binary, Expr, Kind};
 use crate::rootform::passes::{ConditionKind, Source, SourcePass};
 
 declare_lint! {
@@ -16,37 +21,43 @@ declare_lint! {
 }
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
-    // The types in an assertion are checked when it is parsed.
-    let predicates = source.conditions().iter().filter(|c| c.kind == ConditionKind::Where);
-    for condition in predicates {
-        condition.comparisons(|expr, binary| {
-            if !binary.operator.is_ordering() {
+    for condition in source.conditions() {
+        // The types in an assertion are checked when it is parsed.
+        if condition.kind != ConditionKind::Where {
+            continue;
+        }
+
+        condition.comparisons(|expr, comparison| {
+            if !comparison.operator.is_ordering() {
                 return;
             }
-            let unordered = |kind: &Kind| match kind {
-                Kind::String(_) => Some(("a string", "write numbers without quotes")),
-                Kind::Bool(_) => Some(("a boolean", "use `==` or `!=`")),
-                _ => None,
-            };
-            let sides = [&binary.right, &binary.left];
-            let Some((side, (noun, help))) =
-                sides.into_iter().find_map(|side| Some((side, unordered(&side.kind)?)))
-            else {
-                return;
-            };
-            let operator = binary.operator.as_str();
-            let message = format!("expected a number for `{operator}`, found {noun}");
-            let number = match &side.kind {
-                Kind::String(text) => text.parse::<u32>().ok(),
-                _ => None,
-            };
-            let edits = number.map(|number| [Edit::replace(side.span, number.to_string())]);
-            out.push(
-                Diagnostic::new(NAME, side.span, message)
-                    .about(expr.span)
-                    .help(help)
-                    .fix_from_help(edits),
-            );
+
+            // If both operands are wrong, only the right operand is reported.
+            let diagnostic = check_operand(&comparison.right, comparison)
+                .or_else(|| check_operand(&comparison.left, comparison));
+            if let Some(diagnostic) = diagnostic {
+                out.push(diagnostic.about(expr.span));
+            }
         });
+    }
+}
+
+/// Returns a diagnostic if an operand of `comparison` is a string or boolean literal.
+fn check_operand(operand: &Expr<'_>, comparison: &Binary<'_>) -> Option<Diagnostic> {
+    let expected_number = |found: &str| {
+        let operator = comparison.operator.as_str();
+        let message = format!("expected a number for `{operator}`, found {found}");
+        Diagnostic::new(NAME, operand.span, message)
+    };
+
+    match &operand.kind {
+        Kind::String(text) => {
+            let number = text.parse::<u32>().ok();
+            let edits = number.map(|number| [Edit::replace(operand.span, number.to_string())]);
+            let diagnostic = expected_number("a string").help("write numbers without quotes");
+            Some(diagnostic.fix_from_help(edits))
+        }
+        Kind::Bool(_) => Some(expected_number("a boolean").help("use `==` or `!=`")),
+        _ => None,
     }
 }

@@ -1,5 +1,11 @@
-//! `own-owner-reference`: an unnecessary dialect name, as in `acme.concept.x` in the dialect
-//! `acme`.
+//! `own-owner-reference`: a reference that contains the name of its own dialect.
+//!
+//! In the dialect `acme`:
+//!
+//! ```hcl
+//! as = acme.concept.zone
+//! as = concept.zone # fixed
+//! ```
 
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
@@ -18,28 +24,39 @@ declare_lint! {
 }
 
 fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
-    let Some(own) = root.names.owner.as_deref() else { return };
-    for (file, summary) in root.files.iter().enumerate() {
-        let named = summary.references().filter(|key| key.owner() == Some(own));
-        out.extend(
-            named
-                .filter_map(|key| Some(FileDiagnostic { file, diagnostic: diagnostic(key, own)? })),
-        );
+    let Some(dialect) = root.names.owner.as_deref() else { return };
+
+    for (file, index) in root.files.iter().enumerate() {
+        for reference in index.references() {
+            if let Some(diagnostic) = check_reference(reference, dialect) {
+                out.push(FileDiagnostic { file, diagnostic });
+            }
+        }
     }
 }
 
-fn diagnostic(key: &Key, own: &str) -> Option<Diagnostic> {
-    let owner = key.owner.as_ref()?.span;
-    // References in the old order, with the kind first, are reported by `legacy-syntax`.
-    let between = key.kind_span.start.checked_sub(owner.end)?;
-    let short = format!("{}.{}", key.kind.word(), key.name.name);
-    let message = format!("unnecessary dialect name `{own}`");
-    let diagnostic = Diagnostic::new(NAME, owner, message);
-    // If there is more than a dot, it may be a comment.
-    Some(if between == 1 {
-        let prefix = Span { start: owner.start, end: key.kind_span.start };
-        diagnostic.fix(Fix::safe(format!("write `{short}`"), [Edit::delete(prefix)]))
-    } else {
-        diagnostic.help(format!("write `{short}`"))
-    })
+/// Returns a diagnostic if a reference starts with the name of the `dialect` that contains it.
+fn check_reference(reference: &Key, dialect: &str) -> Option<Diagnostic> {
+    let owner = reference.owner.as_ref()?;
+    if &*owner.name != dialect {
+        return None;
+    }
+
+    // `legacy-syntax` reports the old order, `concept.acme.zone`.
+    let kind_start = reference.kind_span.start;
+    if kind_start < owner.span.end {
+        return None;
+    }
+
+    let message = format!("unnecessary dialect name `{dialect}`");
+    let diagnostic = Diagnostic::new(NAME, owner.span, message);
+    let advice = format!("write `{}.{}`", reference.kind.word(), reference.name.name);
+
+    // If more than a dot follows the name, the fix could remove a comment.
+    if kind_start != owner.span.end + 1 {
+        return Some(diagnostic.help(advice));
+    }
+
+    let prefix = Span { start: owner.span.start, end: kind_start };
+    Some(diagnostic.fix(Fix::safe(advice, [Edit::delete(prefix)])))
 }

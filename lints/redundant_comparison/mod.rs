@@ -1,4 +1,9 @@
 //! `redundant-comparison`: a comparison that is implied by another one, or implies it.
+//!
+//! ```hcl
+//! where = source.count > 0 && source.count >= 2 # `source.count > 0` is redundant
+//! where = source.count > 0 || source.count >= 2 # `source.count >= 2` is redundant
+//! ```
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Safety;
@@ -20,21 +25,28 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     for condition in source.conditions() {
         for observation in &condition.observations {
             if let Observation::Implied { part, by, operator } = observation {
-                out.push(implied(source, part, by, *operator));
+                out.push(redundant_comparison(source, part, by, *operator));
             }
         }
     }
 }
 
-fn implied(source: &Source, part: &Part, by: &Term, operator: Operator) -> Diagnostic {
-    let quoted = source.quote(part.expr);
-    let other = source.said(by);
+/// Creates the diagnostic for an operand of `operator` that has no effect next to the `other` operand.
+fn redundant_comparison(
+    source: &Source,
+    redundant: &Part,
+    other: &Term,
+    operator: Operator,
+) -> Diagnostic {
+    let redundant_text = source.quote(redundant.expr);
+    let other_text = source.said(other);
     let message = if operator == Operator::Or {
-        format!("`{quoted}` is redundant, because it implies `{other}`")
+        format!("`{redundant_text}` is redundant, because it implies `{other_text}`")
     } else {
-        format!("`{quoted}` is redundant, because `{other}` implies it")
+        format!("`{redundant_text}` is redundant, because `{other_text}` implies it")
     };
-    let diagnostic =
-        Diagnostic::new(NAME, part.expr.span, message).related(by.expr.span, "other comparison");
-    source.without(diagnostic, part, "remove it".to_owned(), Safety::Safe)
+
+    let diagnostic = Diagnostic::new(NAME, redundant.expr.span, message)
+        .related(other.expr.span, "other comparison");
+    source.without(diagnostic, redundant, "remove it".to_owned(), Safety::Safe)
 }

@@ -1,8 +1,16 @@
 //! `redundant-default`: an attribute that is set to its default.
+//!
+//! ```hcl
+//! match {
+//!   kind = "resource" # the default
+//!   type = "acme_subnet"
+//! }
+//! ```
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
 use crate::lint::declare_lint;
+use crate::rootform::bodies::SourceBody;
 use crate::rootform::passes::{Source, SourcePass};
 use crate::rootform::typing::{Report, static_json, static_native};
 use crate::schema::removal::removal;
@@ -18,7 +26,7 @@ declare_lint! {
     passes: [SourcePass(check)],
 }
 
-/// Attributes with a default, and its value.
+/// The attributes that have a default, each with its default value.
 const DEFAULTS: [(&str, &str); 4] =
     [("kind", "resource"), ("scope", "provider"), ("external", "deny"), ("disclose", "none")];
 
@@ -26,14 +34,16 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     for body in source.bodies() {
         for (attribute, _) in body.attributes() {
             let name = &*attribute.name.text;
-            let Some((_, default)) = DEFAULTS.iter().find(|(named, _)| *named == name) else {
-                continue;
-            };
+            let Some(default) = default_of(name) else { continue };
+
             // If the attribute is set twice, the other value may be different.
-            let alone = body.attributes().filter(|(other, _)| other.name.text == name).count() == 1;
-            if !alone || value(source, attribute.value).as_deref() != Some(*default) {
+            if !is_set_once(name, body) {
                 continue;
             }
+            if constant_string(attribute.value, source).as_deref() != Some(default) {
+                continue;
+            }
+
             let message = format!("`{name} = \"{default}\"` is the default");
             let diagnostic = Diagnostic::new(NAME, attribute.span, message);
             out.push(match removal(source.document, attribute.span) {
@@ -44,13 +54,23 @@ fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     }
 }
 
-/// Returns the constant string of a value.
-fn value(source: &Source<'_, '_>, value: ValueRef<'_>) -> Option<String> {
+fn default_of(attribute: &str) -> Option<&'static str> {
+    DEFAULTS.iter().find(|(name, _)| *name == attribute).map(|(_, default)| *default)
+}
+
+fn is_set_once(name: &str, body: &SourceBody<'_>) -> bool {
+    body.attributes().filter(|(attribute, _)| attribute.name.text == name).count() == 1
+}
+
+/// Evaluates a value, if it is a constant string.
+fn constant_string(value: ValueRef<'_>, source: &Source<'_, '_>) -> Option<String> {
     let text = source.document.text();
-    let mut report = Report { text, diagnostics: &mut Vec::new() };
-    let found = match value {
-        ValueRef::Native(tokens) => static_native(text, tokens, format_args!(""), &mut report),
-        ValueRef::Json(value) => static_json(text, value, format_args!(""), &mut report),
+
+    // The errors in the value were reported when the file was decoded.
+    let mut discarded = Report { text, diagnostics: &mut Vec::new() };
+    let string = match value {
+        ValueRef::Native(tokens) => static_native(text, tokens, format_args!(""), &mut discarded),
+        ValueRef::Json(value) => static_json(text, value, format_args!(""), &mut discarded),
     };
-    Some(found?.value.into_owned())
+    Some(string?.value.into_owned())
 }

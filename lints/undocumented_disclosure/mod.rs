@@ -1,4 +1,12 @@
 //! `undocumented-disclosure`: `disclose` without a comment that explains it.
+//!
+//! ```hcl
+//! relation "reads" {
+//!   external = "allow" # The queue can be in another account.
+//!
+//!   disclose = "report"
+//! }
+//! ```
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
@@ -13,13 +21,15 @@ declare_lint! {
 }
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
-    let emissions = source.file.rules.iter().flat_map(|rule| &rule.emissions);
-    let disclose = emissions.filter_map(|emission| emission.disclose.as_ref());
-    for field in disclose.filter(|field| field.value.value != "none") {
-        if let Some(help) = without_comment(source, field.span) {
-            let value = &field.value.value;
-            let message = format!("`disclose = \"{value}\"` has no comment that explains it");
-            out.push(Diagnostic::new(NAME, field.span, message).help(help));
+    for emission in source.file.rules.iter().flat_map(|rule| &rule.emissions) {
+        let Some(disclose) = &emission.disclose else { continue };
+
+        let level = &disclose.value.value;
+        if level != "none"
+            && let Some(help) = without_comment(source, disclose.span)
+        {
+            let message = format!("`disclose = \"{level}\"` has no comment that explains it");
+            out.push(Diagnostic::new(NAME, disclose.span, message).help(help));
         }
     }
 }

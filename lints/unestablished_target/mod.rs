@@ -1,9 +1,19 @@
 //! `unestablished-target`: a link to a concept that no rule assigns.
+//!
+//! ```hcl
+//! concept "queue" {}
+//!
+//! rule "worker" {
+//!   contribution {
+//!     to = concept.queue # no rule has `as = concept.queue`
+//!   }
+//! }
+//! ```
 
 use crate::diagnostic::{Diagnostic, FileDiagnostic};
 use crate::lint::declare_lint;
 use crate::rootform::passes::{RootContext, RootPass};
-use crate::rootform::root::{Emitted, Root};
+use crate::rootform::root::{Emitted, Key, Root};
 use crate::rootform::typing::SymbolKind;
 use crate::suggest::similar_name;
 
@@ -20,32 +30,40 @@ fn check(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>)
     if !root.is_whole() {
         return;
     }
-    let defined: Vec<_> = root.definitions().filter(|d| d.kind == SymbolKind::Concept).collect();
-    for Emitted { file, to: key, .. } in root.emitted() {
-        let name = &*key.name.name;
-        if key.kind != SymbolKind::Concept
-            || !root.names.is_own(key.owner())
-            || root.may_establish(name)
-            || !defined.iter().any(|definition| *definition.name.name == *name)
-            || misspelled(root, name)
-        {
+
+    let concepts: Vec<_> =
+        root.definitions().filter(|definition| definition.kind == SymbolKind::Concept).collect();
+
+    for Emitted { file, to: target, .. } in root.emitted() {
+        let name = &*target.name.name;
+        if !is_own_concept(target, root) || root.may_establish(name) {
             continue;
         }
+
+        // `unknown-symbol` reports a concept that is not defined, and a typo such as `as = concept.qeue`.
+        let is_defined = concepts.iter().any(|concept| *concept.name.name == *name);
+        if !is_defined || has_misspelled_reference(name, root) {
+            continue;
+        }
+
         let message = format!("no rule assigns the concept `{name}`");
         let help = format!("add `as = concept.{name}` to a rule, or link to another concept");
-        out.push(FileDiagnostic {
-            file,
-            diagnostic: Diagnostic::new(NAME, key.span, message).help(help),
-        });
+        let diagnostic = Diagnostic::new(NAME, target.span, message).help(help);
+        out.push(FileDiagnostic { file, diagnostic });
     }
 }
 
-/// Checks whether a rule refers to an unknown concept whose name is similar to `name`.
-fn misspelled(root: &Root, name: &str) -> bool {
-    root.references().any(|key| {
-        key.kind == SymbolKind::Concept
-            && root.names.is_own(key.owner())
-            && !root.names.may_define(key.kind, &key.name.name)
-            && similar_name(&key.name.name, &[name]).is_some()
+/// Checks whether a reference is to a concept of the dialect that contains it.
+fn is_own_concept(reference: &Key, root: &Root) -> bool {
+    reference.kind == SymbolKind::Concept && root.names.is_own(reference.owner())
+}
+
+/// Checks whether a rule refers to an unknown concept whose name is similar to `concept`.
+fn has_misspelled_reference(concept: &str, root: &Root) -> bool {
+    root.references().any(|reference| {
+        let name = &reference.name.name;
+        is_own_concept(reference, root)
+            && !root.names.may_define(SymbolKind::Concept, name)
+            && similar_name(name, &[concept]).is_some()
     })
 }

@@ -1,4 +1,11 @@
 //! `unexplained-external`: `external = "allow"` without a comment that explains it.
+//!
+//! ```hcl
+//! relation "reads" {
+//!   to       = concept.queue
+//!   external = "allow"
+//! }
+//! ```
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
@@ -13,12 +20,13 @@ declare_lint! {
 }
 
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
-    let emissions = source.file.rules.iter().flat_map(|rule| &rule.emissions);
-    let external = emissions.filter_map(|emission| emission.external.as_ref());
-    for field in external.filter(|field| field.value.value == "allow") {
-        if let Some(help) = without_comment(source, field.span) {
+    for emission in source.file.rules.iter().flat_map(|rule| &rule.emissions) {
+        if let Some(external) = &emission.external
+            && external.value.value == "allow"
+            && let Some(help) = without_comment(source, external.span)
+        {
             let message = "`external = \"allow\"` has no comment that explains it";
-            out.push(Diagnostic::new(NAME, field.span, message).help(help));
+            out.push(Diagnostic::new(NAME, external.span, message).help(help));
         }
     }
 }

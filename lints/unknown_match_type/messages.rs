@@ -23,21 +23,18 @@ pub(crate) fn impossible(span: Span, name: &str) -> Diagnostic {
         }
         _ => "write only the type, as in the first label of a `resource` block".to_owned(),
     };
-    Diagnostic::new(NAME, span, format!("`{}` cannot be the name of a type", spelled(name)))
-        .help(help)
+
+    let message = format!("`{}` cannot be the name of a type", spelled(name));
+    Diagnostic::new(NAME, span, message).help(help)
 }
 
 /// Reports a type that is in none of the `schemas`.
 pub(crate) fn unknown(span: Span, noun: &str, name: &str, schemas: &[String]) -> Diagnostic {
-    Diagnostic::new(
-        NAME,
-        span,
-        format!("unknown {noun} `{}` ({})", spelled(name), schemas.join(", ")),
-    )
-    .label("never matches")
+    let message = format!("unknown {noun} `{}` ({})", spelled(name), schemas.join(", "));
+    Diagnostic::new(NAME, span, message).label("never matches")
 }
 
-/// Adds the help for a type that exists with the other kind.
+/// Adds the help for a type that only exists with the other `kind`. `is_data` says whether it is a data source.
 pub(crate) fn other_kind(diagnostic: Diagnostic, is_data: bool) -> Diagnostic {
     diagnostic.help(if is_data {
         "it is a data source: set `kind = \"data\"`"

@@ -1,5 +1,13 @@
-//! `unknown-match-type`: a type that never matches. The checks against schemas are in
-//! `crate::rootform::evidence`.
+//! `unknown-match-type`: a `type` that never matches.
+//!
+//! This pass reports the names that no type can have. `crate::rootform::evidence` checks all other names against the
+//! schemas of the providers.
+//!
+//! ```hcl
+//! match {
+//!   type = "data.aws_vpc" # fixed as `kind = "data"` and `type = "aws_vpc"`
+//! }
+//! ```
 
 pub(crate) mod messages;
 
@@ -26,28 +34,47 @@ declare_lint! {
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     for rule in &source.file.rules {
         let members = rule.composition.iter().flat_map(|composition| &composition.members);
-        for matching in rule.matching.iter().chain(members.flat_map(|member| &member.matching)) {
-            if let Some(name) = matching.of_type.as_ref().map(|field| &field.value)
-                && is_impossible(&name.value)
-                && type_kind(matching.kind.as_ref().map(|field| &*field.value.value)).is_some()
-            {
-                let edits = as_data_source(source, matching, name);
-                out.push(impossible(name.inner(), &name.value).fix_from_help(edits));
-            }
+        let member_matches = members.filter_map(|member| member.matching.as_ref());
+
+        for matching in rule.matching.iter().chain(member_matches) {
+            out.extend(check_match(matching, source));
         }
     }
 }
 
-/// Returns the edits that replace the prefix `data.` of the type `name` by a `kind`.
-fn as_data_source(
-    source: &Source<'_, '_>,
-    matching: &Match<'_>,
-    name: &Static<'_>,
-) -> Option<Vec<Edit>> {
-    let rest = name.value.strip_prefix("data.").filter(|rest| !is_impossible(rest))?;
-    let mut edits = vec![Edit::replace(name.inner(), rest)];
-    if matching.kind.as_ref().is_none_or(|kind| kind.value.value != "data") {
-        edits.push(with_kind(source.document, name.span, Kind::Data)?);
+/// Returns a diagnostic if no type can have the name in a `match` block.
+fn check_match(matching: &Match<'_>, source: &Source<'_, '_>) -> Option<Diagnostic> {
+    let type_name = &matching.of_type.as_ref()?.value;
+    if !is_impossible(&type_name.value) {
+        return None;
     }
-    (name.written == Written::Quoted).then_some(edits)
+
+    // `unreachable-match-kind` reports a `kind` other than `resource` and `data`.
+    let kind = type_kind(matching.kind.as_ref().map(|kind| &*kind.value.value))?;
+
+    let edits = move_prefix_to_kind(type_name, kind, source);
+    Some(impossible(type_name.inner(), &type_name.value).fix_from_help(edits))
+}
+
+/// Returns the edits that replace the prefix `data.` of a type with `kind = "data"`. `kind` is the current kind.
+fn move_prefix_to_kind(
+    type_name: &Static<'_>,
+    kind: Kind,
+    source: &Source<'_, '_>,
+) -> Option<Vec<Edit>> {
+    // The edit replaces the text between the quotes.
+    if type_name.written != Written::Quoted {
+        return None;
+    }
+
+    let without_prefix = type_name.value.strip_prefix("data.")?;
+    if is_impossible(without_prefix) {
+        return None;
+    }
+
+    let mut edits = vec![Edit::replace(type_name.inner(), without_prefix)];
+    if kind != Kind::Data {
+        edits.push(with_kind(source.document, type_name.span, Kind::Data)?);
+    }
+    Some(edits)
 }

@@ -1,9 +1,24 @@
-//! `unreachable-emission`: emission that never finds its target.
+//! `unreachable-emission`: a link that never finds its target.
+//!
+//! A link finds its target by its own `match` block, or by the `endpoint` block of the target. This link has neither:
+//!
+//! ```hcl
+//! rule "queue" {
+//!   as = concept.queue
+//! }
+//!
+//! rule "worker" {
+//!   relation "reads" {
+//!     to  = concept.queue
+//!     via = source.queue_url
+//!   }
+//! }
+//! ```
 
-use crate::diagnostic::{Diagnostic, FileDiagnostic, Location};
+use crate::diagnostic::{Diagnostic, FileDiagnostic, Location, Texts};
 use crate::lint::declare_lint;
 use crate::rootform::passes::{RootContext, RootPass};
-use crate::rootform::root::{Emitted, Root};
+use crate::rootform::root::{Emitted, LinkTarget, Root};
 use crate::rootform::typing::SymbolKind;
 
 declare_lint! {
@@ -18,33 +33,49 @@ declare_lint! {
 const MAX_SHOWN: usize = 3;
 
 fn check(root: &Root, context: &RootContext<'_>, out: &mut Vec<FileDiagnostic>) {
-    let can_fail = |Emitted { link, to, .. }| link.by.is_none() && root.names.is_own(to.owner());
     // A rule that could not be parsed may have an `endpoint`.
-    if !root.names_are_known()
-        || root.all_rules().all(|(_, rule)| rule.has_endpoint)
-        || !root.emitted().any(can_fail)
-    {
+    if !root.names_are_known() {
         return;
     }
-    let targets = root.link_targets();
-    let links =
-        targets.iter().flat_map(|target| target.links.iter().map(move |link| (target, link)));
-    for (target, emitted) in links.filter(|(target, found)| target.is_unreachable(found.link)) {
-        let Emitted { file, link, to, .. } = *emitted;
-        let name = &to.name.name;
-        let message = match to.kind {
-            SymbolKind::Rule => format!("unreachable target: rule `{name}` has no `endpoint`"),
-            _ => format!("unreachable target: no rule for concept `{name}` has an `endpoint`"),
-        };
-        let mut diagnostic = Diagnostic::new(NAME, link.header, message)
-            .help("add an `endpoint` block to the rule, or a `match` block here");
-        for (other, rule) in target.rules.iter().take(MAX_SHOWN) {
-            let place = Location {
-                file: (*other != file).then(|| (context.texts)(*other)),
-                span: rule.header,
-            };
-            diagnostic = diagnostic.related_at(place, "rule without `endpoint`");
-        }
-        out.push(FileDiagnostic { file, diagnostic });
+
+    // Fast path: the links only need to be resolved if some rule lacks an `endpoint`, and some link needs it.
+    if root.all_rules().all(|(_, rule)| rule.has_endpoint) {
+        return;
     }
+    let needs_endpoint =
+        |Emitted { link, to, .. }| link.by.is_none() && root.names.is_own(to.owner());
+    if !root.emitted().any(needs_endpoint) {
+        return;
+    }
+
+    for target in root.link_targets() {
+        for emitted in &target.links {
+            if target.is_unreachable(emitted.link) {
+                let diagnostic = unreachable_target(emitted, &target, context.texts);
+                out.push(FileDiagnostic { file: emitted.file, diagnostic });
+            }
+        }
+    }
+}
+
+/// Creates the diagnostic for a link, which points to the first few rules for its `target`.
+fn unreachable_target(
+    emitted: &Emitted<'_>,
+    target: &LinkTarget<'_>,
+    texts: Texts<'_>,
+) -> Diagnostic {
+    let name = &emitted.to.name.name;
+    let message = match emitted.to.kind {
+        SymbolKind::Rule => format!("unreachable target: rule `{name}` has no `endpoint`"),
+        _ => format!("unreachable target: no rule for concept `{name}` has an `endpoint`"),
+    };
+    let mut diagnostic = Diagnostic::new(NAME, emitted.link.header, message)
+        .help("add an `endpoint` block to the rule, or a `match` block here");
+
+    for &(rule_file, rule) in target.rules.iter().take(MAX_SHOWN) {
+        let other_file = if rule_file == emitted.file { None } else { Some(texts(rule_file)) };
+        let location = Location { file: other_file, span: rule.header };
+        diagnostic = diagnostic.related_at(location, "rule without `endpoint`");
+    }
+    diagnostic
 }

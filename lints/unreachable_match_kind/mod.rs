@@ -1,4 +1,11 @@
 //! `unreachable-match-kind`: a `match` for a kind of block that never has instances.
+//!
+//! ```hcl
+//! match {
+//!   kind = "module"
+//!   type = "example_network"
+//! }
+//! ```
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
@@ -17,19 +24,21 @@ declare_lint! {
 fn check(source: &Source<'_, '_>, out: &mut Vec<Diagnostic>) {
     for rule in &source.file.rules {
         let members = rule.composition.iter().flat_map(|composition| &composition.members);
-        let matches = members.map(|member| &member.matching);
-        for matching in std::iter::once(&rule.matching).chain(matches).flatten() {
-            out.extend(unreachable(matching));
+        let member_matches = members.filter_map(|member| member.matching.as_ref());
+
+        for matching in rule.matching.iter().chain(member_matches) {
+            out.extend(check_match(matching));
         }
     }
 }
 
-fn unreachable(matching: &Match) -> Option<Diagnostic> {
+/// Returns a diagnostic if a `match` block has a `kind` other than `resource` and `data`.
+fn check_match(matching: &Match<'_>) -> Option<Diagnostic> {
     let kind = &matching.kind.as_ref()?.value;
-    if REACHABLE_KINDS.contains(&&*kind.value) {
+    if REACHABLE_KINDS.contains(&kind.value.as_ref()) {
         return None;
     }
+
     let message = format!("`match` never finds blocks of the kind `{}`", kind.value);
-    let help = "use `resource` or `data`";
-    Some(Diagnostic::new(NAME, kind.span, message).help(help))
+    Some(Diagnostic::new(NAME, kind.span, message).help("use `resource` or `data`"))
 }

@@ -1,11 +1,17 @@
 //! `mixed-line-endings`: both `\n` and `\r\n` as line endings in one file.
+//!
+//! ```text
+//! name = "web"\n
+//! port = 80\r\n
+//! ```
 
 use crate::analysis::TextPass;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::lint::declare_lint;
+use crate::source::text::LineEnding;
 use crate::span::Span;
-use memchr::memchr;
+use memchr::{memchr, memchr_iter};
 
 declare_lint! {
     name: "mixed-line-endings",
@@ -22,53 +28,64 @@ declare_lint! {
 /// value: they are neither counted nor changed. A `\r` without a `\n` after it is not a line
 /// ending.
 pub fn check(text: &str, protected: &[Span], out: &mut Vec<Diagnostic>) {
+    // Fast path: without any `\r`, all line endings are `\n`.
     if memchr(b'\r', text.as_bytes()).is_none() {
         return;
     }
-    let mut first = None;
-    let mut same = 0_usize;
+
+    let mut endings = line_ending_spans(text).filter(|&ending| !starts_in(ending, protected));
+    let Some(kept_style) = endings.next().map(style_of) else { return };
+
+    let mut kept_count = 1_usize;
     let mut different = Vec::new();
-    for span in breaks(text, protected) {
-        if is_lf(span) == is_lf(*first.get_or_insert(span)) {
-            same += 1;
+    for ending in endings {
+        if style_of(ending) == kept_style {
+            kept_count += 1;
         } else {
-            different.push(span);
+            different.push(ending);
         }
     }
-    let (Some(first), Some(place)) = (first, different.first().copied()) else { return };
-    let (kept, kept_name, changed_name) =
-        if is_lf(first) { ("\n", "LF", "CRLF") } else { ("\r\n", "CRLF", "LF") };
+    let Some(&first_different) = different.first() else { return };
+
+    let kept_name = name_of(kept_style);
+    let changed_name = name_of(style_of(first_different));
+    let changed_count = different.len();
     let message =
-        format!("mixed line endings: {same} {kept_name} and {} {changed_name}", different.len());
-    let edits: Vec<Edit> = different.into_iter().map(|span| Edit::replace(span, kept)).collect();
+        format!("mixed line endings: {kept_count} {kept_name} and {changed_count} {changed_name}");
+
+    let edits: Vec<Edit> =
+        different.into_iter().map(|ending| Edit::replace(ending, kept_style.as_str())).collect();
     out.push(
-        Diagnostic::new(NAME, place, message)
+        Diagnostic::new(NAME, first_different, message)
             .label(format!("first {changed_name}"))
             .fix(Fix::safe(format!("use {kept_name} for all lines"), edits)),
     );
 }
 
-/// Checks whether a line ending is `\n`.
-fn is_lf(span: Span) -> bool {
-    span.len() == 1
+/// Returns the spans of the line endings in `text`. A span includes every `\r` directly before the `\n`: if one were
+/// left, a fix to `\n` would produce `\r\n` again.
+fn line_ending_spans(text: &str) -> impl Iterator<Item = Span> {
+    memchr_iter(b'\n', text.as_bytes()).map(|line_feed| {
+        let start = text[..line_feed].trim_end_matches('\r').len();
+        Span::new(start, line_feed + 1)
+    })
 }
 
-/// Returns the line endings of `text` that do not start in a protected span. Each one includes all
-/// `\r` directly before the `\n`: if some were left, a fix to `\n` would produce `\r\n` again.
-fn breaks<'a>(text: &'a str, protected: &'a [Span]) -> impl Iterator<Item = Span> + 'a {
-    let bytes = text.as_bytes();
-    let mut rest = protected;
-    bytes.iter().enumerate().filter(|(_, byte)| **byte == b'\n').filter_map(move |(at, _)| {
-        let returns = bytes[..at].iter().rev().take_while(|byte| **byte == b'\r').count();
-        let start = at - returns;
-        while let [span, others @ ..] = rest
-            && span.range().end <= start
-        {
-            rest = others;
-        }
-        let inside = rest.first().is_some_and(|span| span.range().contains(&start));
-        (!inside).then(|| Span::new(start, at + 1))
-    })
+/// Checks whether a line ending starts in one of the sorted `spans`.
+fn starts_in(ending: Span, spans: &[Span]) -> bool {
+    let next = spans.partition_point(|span| span.end <= ending.start);
+    spans.get(next).is_some_and(|span| span.start <= ending.start)
+}
+
+fn style_of(ending: Span) -> LineEnding {
+    if ending.len() == 1 { LineEnding::Lf } else { LineEnding::CrLf }
+}
+
+fn name_of(style: LineEnding) -> &'static str {
+    match style {
+        LineEnding::Lf => "LF",
+        LineEnding::CrLf => "CRLF",
+    }
 }
 
 #[cfg(test)]
@@ -76,7 +93,7 @@ mod tests {
     use super::*;
     use crate::diagnostic::edit::apply;
 
-    fn found(text: &str, protected: &[Span]) -> Option<Diagnostic> {
+    fn diagnose(text: &str, protected: &[Span]) -> Option<Diagnostic> {
         let mut out = Vec::new();
         check(text, protected, &mut out);
         assert!(out.len() <= 1);
@@ -84,18 +101,21 @@ mod tests {
     }
 
     fn fixed(text: &str, protected: &[Span]) -> String {
-        let fix = found(text, protected).unwrap().fix.unwrap();
+        let fix = diagnose(text, protected).unwrap().fix.unwrap();
         let fixed = apply(text, &fix.edits).unwrap();
-        assert_eq!(found(&fixed, protected_after(text, &fixed, protected)), None);
+        assert_eq!(diagnose(&fixed, protected_after(text, &fixed, protected)), None);
         fixed
     }
 
     /// Returns the protected spans if they are still valid, that is, if no text before them has
     /// changed.
     fn protected_after<'a>(text: &str, fixed: &str, protected: &'a [Span]) -> &'a [Span] {
-        let kept =
-            protected.iter().all(|s| text.get(..s.range().end) == fixed.get(..s.range().end));
-        if kept { protected } else { &[] }
+        let is_unchanged_up_to = |end: usize| text.get(..end) == fixed.get(..end);
+        if protected.iter().all(|span| is_unchanged_up_to(span.range().end)) {
+            protected
+        } else {
+            &[]
+        }
     }
 
     #[test]
@@ -108,7 +128,7 @@ mod tests {
 
     #[test]
     fn message_contains_counts_and_position() {
-        let diagnostic = found("a\nb\r\nc\r\nd\n", &[]).unwrap();
+        let diagnostic = diagnose("a\nb\r\nc\r\nd\n", &[]).unwrap();
         assert_eq!(diagnostic.span, Span::new(3, 5));
         assert_eq!(diagnostic.message, "mixed line endings: 2 LF and 2 CRLF");
     }
@@ -116,7 +136,7 @@ mod tests {
     #[test]
     fn uniform_line_endings_are_not_reported() {
         for text in ["", "a", "a\n", "a\r\nb\r\n", "a\rb\n", "a\r\r\nb\r\n"] {
-            assert_eq!(found(text, &[]), None, "{text:?}");
+            assert_eq!(diagnose(text, &[]), None, "{text:?}");
         }
     }
 
@@ -127,8 +147,8 @@ mod tests {
         let value = Span::new(10, 15);
         assert_eq!(fixed(text, &[value]), "a\nb = <<E\nx\r\ny\nE\nc\n");
         // The only different line endings are in a protected span.
-        assert_eq!(found("a = <<E\r\nx\ny\nE\r\n", &[Span::new(9, 13)]), None);
+        assert_eq!(diagnose("a = <<E\r\nx\ny\nE\r\n", &[Span::new(9, 13)]), None);
         // The first line ending outside protected spans determines the style.
-        assert_eq!(found("<\n>\r\n\r\n", &[Span::new(0, 3)]), None);
+        assert_eq!(diagnose("<\n>\r\n\r\n", &[Span::new(0, 3)]), None);
     }
 }

@@ -1,4 +1,9 @@
 //! `slash-comment`: a comment that starts with `//` instead of `#`.
+//!
+//! ```hcl
+//! // The public port.
+//! port = 80
+//! ```
 
 use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;
@@ -29,11 +34,12 @@ fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>)
 
 /// Reports each `/* … */` comment that has several lines.
 fn check_block_comments(text: &str, tokens: &[Token], out: &mut Vec<Diagnostic>) {
-    let comments = tokens.iter().filter(|token| token.kind == TokenKind::BlockComment);
-    for token in comments.filter(|token| token.text(text).contains('\n')) {
-        let span = Span { end: token.span.start + 2, ..token.span };
-        let diagnostic = Diagnostic::new(NAME, span, "comment starts with `/*`");
-        out.push(diagnostic.help("start each line with `#`"));
+    for token in tokens {
+        if token.kind == TokenKind::BlockComment && token.text(text).contains('\n') {
+            let opening = Span { start: token.span.start, end: token.span.start + 2 };
+            let diagnostic = Diagnostic::new(NAME, opening, "comment starts with `/*`");
+            out.push(diagnostic.help("start each line with `#`"));
+        }
     }
 }
 
@@ -41,16 +47,16 @@ fn check_block_comments(text: &str, tokens: &[Token], out: &mut Vec<Diagnostic>)
 fn check_line_comments(text: &str, tokens: &[Token], out: &mut Vec<Diagnostic>) {
     for token in tokens.iter().filter(|token| token.kind == TokenKind::LineComment) {
         let comment = token.text(text);
-        let slashes = comment.len() - comment.trim_start_matches('/').len();
-        if slashes < 2 {
+        let slash_count = comment.len() - comment.trim_start_matches('/').len();
+        if slash_count < 2 {
             continue;
         }
 
         let start = token.span.start as usize;
-        let span = Span::new(start, start + slashes);
+        let span = Span::new(start, start + slash_count);
         // `//` becomes one `#`, and so does each further slash of a separator such as `//////`.
-        let signs = "#".repeat(slashes - 1);
-        let fix = Fix::safe("use `#` instead", [Edit::replace(span, signs)]);
+        let hashes = "#".repeat(slash_count - 1);
+        let fix = Fix::safe("use `#` instead", [Edit::replace(span, hashes)]);
         out.push(Diagnostic::new(NAME, span, "comment starts with `//`").fix(fix));
     }
 }

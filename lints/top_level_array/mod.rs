@@ -1,4 +1,8 @@
 //! `top-level-array`: Terraform JSON file that is an array.
+//!
+//! ```json
+//! [{ "terraform": { "required_version": ">= 1.9" } }]
+//! ```
 
 use crate::analysis::DocumentPass;
 use crate::diagnostic::Diagnostic;

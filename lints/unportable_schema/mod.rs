@@ -1,7 +1,18 @@
 //! `unportable-schema`: a part of a schema that hcl-schema rejects, or reads in another way.
 //!
+//! ```hcl
+//! attribute "name" {
+//!   type = (string) # extra parentheses
+//!
+//!   validation {
+//!     condition = length(self) > 2 # a function
+//!   }
+//! }
+//! ```
+//!
 //! Source: `pkg/hclschema` in the repository `avestura/hcl-schema`, at commit `9b9102d`.
 
+mod attributes;
 mod patterns;
 
 use crate::analysis::DocumentPass;
@@ -10,10 +21,7 @@ use crate::languages::{Language, Semantics};
 use crate::lint::declare_lint;
 use crate::span::Span;
 use crate::syntax::document::{Document, Items, Node};
-use crate::syntax::lexer::lex;
-use crate::syntax::parse::calls_any;
-use crate::syntax::token::{Token, TokenKind};
-use crate::types::{Type, infer_constant};
+use attributes::difference_in;
 
 declare_lint! {
     name: "unportable-schema",
@@ -35,144 +43,71 @@ const BLOCKS: [(&str, usize); 8] = [
     ("variant", 1),
 ];
 
-const SIBLING_LISTS: [&str; 4] =
-    ["at_least_one_of", "conflicts_with", "exactly_one_of", "required_with"];
-
 fn check(document: Document<'_>, language: &Language, out: &mut Vec<Diagnostic>) {
     if language.semantics != Semantics::Schema {
         return;
     }
 
     let top_level = document.top_level();
-    let start = top_level.iter().next().map_or(Span::at(0), Node::name_span);
-    for name in ["__schema", "__id"].into_iter().filter(|name| top_level.find(name).is_none()) {
-        out.push(
-            Diagnostic::new(NAME, start, format!("hcl-schema requires `{name}`"))
-                .help("add it at the start of the file"),
-        );
-    }
+    check_required_attributes(top_level, out);
 
-    let mut report = |span: Span, difference: &str| {
-        out.push(Diagnostic::new(NAME, span, format!("hcl-schema {difference}")));
-    };
-    let mut pending = vec![(top_level, false)];
-    while let Some((items, is_in_variant)) = pending.pop() {
-        check_alternatives(items, is_in_variant, &mut report);
+    let mut pending = vec![PendingBody { items: top_level, is_in_variant: false }];
+    while let Some(body) = pending.pop() {
+        check_one_of_blocks(&body, out);
+
         for (block_type, label_count) in BLOCKS {
-            for block in items.blocks(block_type, label_count) {
+            let is_in_variant =
+                block_type == "variant" || (body.is_in_variant && block_type == "body");
+
+            for block in body.items.blocks(block_type, label_count) {
                 for attribute in block.items().iter() {
-                    if let Some(difference) = difference_in(block_type, block, attribute, items) {
-                        report(attribute.extent(), difference);
+                    if let Some(difference) =
+                        difference_in(attribute, block, block_type, body.items)
+                    {
+                        out.push(unportable(attribute.extent(), difference));
                     }
                 }
-                pending.push((
-                    block.items(),
-                    block_type == "variant" || (is_in_variant && block_type == "body"),
-                ));
+                pending.push(PendingBody { items: block.items(), is_in_variant });
             }
         }
     }
 }
 
-fn check_alternatives(body: Items<'_>, is_in_variant: bool, report: &mut impl FnMut(Span, &str)) {
-    for (index, one_of) in body.blocks("one_of", 0).enumerate() {
-        if is_in_variant {
-            report(one_of.header(), "ignores a `one_of` in a variant");
-        } else if index > 0 {
-            report(one_of.header(), "joins the variants of all `one_of` blocks in a body");
-        } else if one_of.items().blocks("variant", 1).count() == 1 {
-            report(one_of.header(), "requires two variants");
+/// A body whose blocks have not been checked yet.
+struct PendingBody<'t> {
+    items: Items<'t>,
+    /// Whether the items are those of a `variant` block, or of its `body` block.
+    is_in_variant: bool,
+}
+
+/// Reports a missing `__schema` or `__id` at the first item of the file.
+fn check_required_attributes(top_level: Items<'_>, out: &mut Vec<Diagnostic>) {
+    let start = top_level.iter().next().map_or(Span::at(0), Node::name_span);
+
+    for name in ["__schema", "__id"] {
+        if top_level.find(name).is_none() {
+            let diagnostic = unportable(start, &format!("requires `{name}`"));
+            out.push(diagnostic.help("add it at the start of the file"));
         }
     }
 }
 
-/// Returns what hcl-schema does differently with an `attribute` of a `block`, which is among some `siblings`.
-fn difference_in(
-    block_type: &str,
-    block: Node<'_>,
-    attribute: Node<'_>,
-    siblings: Items<'_>,
-) -> Option<&'static str> {
-    let value = || infer_constant(attribute).of;
-    let written = attribute.text(attribute.value_span());
-
-    let (applies, difference) = match (block_type, &*attribute.name()) {
-        ("variant", "description") => (true, "has no `description` for a variant"),
-        ("validation", "condition") if attribute.is_json() && !written.contains("${") => {
-            (true, "reads a condition without `${…}` as text")
-        }
-        ("validation", "condition") => (has_call(attribute), "has no functions in conditions"),
-        ("attribute", "type") => {
-            (has_extra_punctuation(attribute), "rejects quotes and extra parentheses in a type")
-        }
-        ("block_header", "id") if block.items().find("body").is_none() => {
-            (true, "gives an empty body to the `id` of a block without `body`")
-        }
-        ("block_header", "id") => (
-            value().is_constant() && value().as_str().is_none(),
-            "requires a name or a string as `id`",
-        ),
-        ("block_header", "ref") => (written.contains("${"), "rejects `${…}` in `ref`"),
-        ("block_header", "label_names") => (
-            reorders_labels(block, &value()),
-            "matches `label` blocks by their order, and not by their names",
-        ),
-        ("attribute", name) if SIBLING_LISTS.contains(&name) => {
-            let is_block = |name: &str| {
-                siblings
-                    .blocks("block_header", 1)
-                    .any(|other| other.label().is_some_and(|label| label.text == name))
-            };
-            (
-                value().parts().filter_map(Type::as_str).any(is_block),
-                "only counts attributes here, and no blocks",
-            )
-        }
-        (_, "deprecated") => (
-            value().as_bool() == Some(false) || value().as_str() == Some(""),
-            "takes `false` as deprecated, and `\"\"` as not deprecated",
-        ),
-        (_, "pattern") => (
-            value().as_str().is_some_and(patterns::is_rejected_by_go),
-            "cannot compile this pattern",
-        ),
-        ("import", "source") => (
-            value()
-                .as_str()
-                .is_some_and(|url| url.starts_with("http://") || url.starts_with("file://")),
-            "only imports paths and `https` URLs",
-        ),
-        _ => return None,
-    };
-    applies.then_some(difference)
+fn check_one_of_blocks(body: &PendingBody<'_>, out: &mut Vec<Diagnostic>) {
+    for (position, one_of) in body.items.blocks("one_of", 0).enumerate() {
+        let difference = if body.is_in_variant {
+            "ignores a `one_of` in a variant"
+        } else if position > 0 {
+            "joins the variants of all `one_of` blocks in a body"
+        } else if one_of.items().blocks("variant", 1).count() == 1 {
+            "requires two variants"
+        } else {
+            continue;
+        };
+        out.push(unportable(one_of.header(), difference));
+    }
 }
 
-fn has_call(attribute: Node<'_>) -> bool {
-    let tree = attribute.value().and_then(|value| attribute.document().template_tree(value));
-    tree.is_some_and(|tree| calls_any(tree.expression(), &|_| true))
-}
-
-/// Checks whether a `type` has quotes, or parentheses that are not those of a call.
-fn has_extra_punctuation(attribute: Node<'_>) -> bool {
-    let written = attribute.text(attribute.value_span());
-    let code = if attribute.is_json() { written.trim_matches('"') } else { written };
-
-    let is_grouping = |pair: &[Token]| {
-        pair[0].kind != TokenKind::Identifier && pair[1].kind == TokenKind::OpenParen
-    };
-    code.starts_with('(')
-        || code.contains("${")
-        || lex(code)
-            .windows(2)
-            .any(|pair| is_grouping(pair) || pair[1].kind == TokenKind::OpenQuote)
-}
-
-/// Checks whether `names` are those of the `label` blocks in a block, in another order.
-fn reorders_labels(block: Node<'_>, names: &Type) -> bool {
-    let labels: Vec<_> =
-        block.items().blocks("label", 1).filter_map(Node::label).map(|label| label.text).collect();
-    let names: Vec<_> = names.parts().filter_map(Type::as_str).collect();
-    !names.is_empty()
-        && names != labels
-        && names.iter().all(|name| labels.iter().any(|label| label == name))
+/// Creates a diagnostic. `difference` completes a sentence about hcl-schema.
+fn unportable(span: Span, difference: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("hcl-schema {difference}"))
 }

@@ -1,4 +1,16 @@
 //! `remote-workspace`: `terraform.workspace` with the `remote` backend in Terraform 1.0.
+//!
+//! ```hcl
+//! terraform {
+//!   required_version = ">= 1.0"
+//!
+//!   backend "remote" {}
+//! }
+//!
+//! locals {
+//!   stage = terraform.workspace # always `default` in a remote run
+//! }
+//! ```
 
 use crate::db::ParsedFile;
 use crate::diagnostic::Diagnostic;
@@ -6,11 +18,11 @@ use crate::id::FileId;
 use crate::languages::FileType;
 use crate::lint::declare_lint;
 use crate::span::Span;
-use crate::syntax::comments::without_comments;
+use crate::syntax::lexer::lex;
 use crate::syntax::selections::Selections;
+use crate::syntax::token::TokenKind;
 use crate::terraform::model::{Module, ModuleFile};
 use crate::terraform::pass::{ModuleContext, ModulePass};
-use crate::text::find_word;
 use crate::version::Version;
 
 declare_lint! {
@@ -27,44 +39,54 @@ const LAST_PATCH_OF_1_0: u64 = 11;
 fn check(context: &ModuleContext<'_>) {
     let module = context.module;
     let is_remote =
-        module.configuration().any(|(index, file)| has_remote_backend(context, index, file));
+        module.configuration().any(|(file_id, file)| has_remote_backend(context, file_id, file));
     if !is_remote || !allows_1_0(module) {
         return;
     }
 
-    for (index, file) in module.configuration() {
+    for (file_id, file) in module.configuration() {
+        // The file is read again, because the public view of a module has no syntax.
         let file_type = FileType { is_json: file.is_json(), ..FileType::TERRAFORM };
-        let parsed = ParsedFile::new(context.text(index), file_type);
+        let parsed = ParsedFile::new(context.text(file_id), file_type);
         let Some(document) = parsed.document() else { continue };
 
+        // `terraform.workspace` or `terraform["workspace"]`
         for selection in Selections::with_name(document, "workspace").found {
             if let Some(root) = selection.root_named("terraform")
                 && let Some(name) = selection.step(0)
                 && name.text == "workspace"
             {
-                report(context, index, root.span.to(name.span));
+                context.report(file_id, always_default(root.span.to(name.span)));
             }
         }
     }
 }
 
-fn has_remote_backend(context: &ModuleContext<'_>, index: FileId, file: &ModuleFile) -> bool {
-    let Some(header) = file.backend else { return false };
-    let header = without_comments(&context.text(index)[header.range()]);
-    find_word(&header, "remote").is_some()
+/// Checks whether a file has `backend "remote"`. In JSON, the header of that block is only its label.
+fn has_remote_backend(context: &ModuleContext<'_>, file_id: FileId, file: &ModuleFile) -> bool {
+    let Some(header_span) = file.backend else { return false };
+
+    let text = context.text(file_id);
+    let header = &text[header_span.range()];
+    lex(header).iter().any(|token| {
+        matches!(token.kind, TokenKind::QuotedText | TokenKind::Identifier)
+            && token.text(header) == "remote"
+    })
 }
 
 /// Checks whether a module has a `required_version` that allows any release of Terraform 1.0.
 fn allows_1_0(module: &Module) -> bool {
     let allowed = module.requirements.required_version();
+    if allowed.clauses.is_empty() {
+        return false;
+    }
 
     let mut releases =
         (0..=LAST_PATCH_OF_1_0).map(|patch| Version { major: 1, patch, ..Version::default() });
-    !allowed.clauses.is_empty() && releases.any(|release| allowed.allows(&release))
+    releases.any(|release| allowed.allows(&release))
 }
 
-fn report(context: &ModuleContext<'_>, file: FileId, span: Span) {
+fn always_default(span: Span) -> Diagnostic {
     let message = "`terraform.workspace` is always `default` in remote runs of Terraform 1.0";
-    let help = "require Terraform 1.1 or later, or use a variable";
-    context.report(file, Diagnostic::new(NAME, span, message).help(help));
+    Diagnostic::new(NAME, span, message).help("require Terraform 1.1 or later, or use a variable")
 }

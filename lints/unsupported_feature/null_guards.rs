@@ -1,6 +1,12 @@
-//! Tests such as `x == null || length(x) > 0`, which do not protect the other operand in older releases.
+//! Tests for `null` that do not protect the other operand in older releases, which evaluate both operands.
+//!
+//! ```hcl
+//! condition = var.zones == null || length(var.zones) > 0 # `length` fails for `null`
+//! condition = var.zones == null ? true : length(var.zones) > 0 # works in all releases
+//! ```
 
 use super::NAME;
+use super::releases::report_with_cause;
 use crate::diagnostic::Diagnostic;
 use crate::id::{DeclarationId, FileId};
 use crate::span::Span;
@@ -23,56 +29,204 @@ pub(super) fn check(context: &ModuleContext<'_>, file: FileId, document: Documen
     let Some(release) = SHORT_CIRCUIT.of(tool) else { return };
 
     let budget = Rc::new(StepBudget::for_size(document.text().len()));
-    let mut found = Found::default();
-    document.visit_trees(
-        |source| source.contains("null"),
-        |tree| {
-            let mut guards = Guards {
-                context,
-                file,
-                tree,
-                budget: &budget,
-                found: &mut found,
-                in_chains: HashSet::default(),
-            };
-            visit_parts(tree.expression(), &mut |part, reach| guards.visit(part, reach));
-        },
-    );
+    let mut tests = NullTests::default();
 
-    // Another test in the same block, such as one in its `count`, may already rule out `null`.
-    for (tested, diagnostic) in found.failures {
-        if !found.other_tests.iter().any(|other| other.may_be(&tested)) {
-            let diagnostic =
-                diagnostic.label(format!("before {tool} {release}, both operands are evaluated"));
-            super::report(diagnostic, SHORT_CIRCUIT, file, context);
+    // Fast path: a value without the word `null` has no such test, and need not be parsed.
+    let may_have_test = |source: &str| source.contains("null");
+    document.visit_trees(may_have_test, |tree| {
+        let mut collector = NullTestCollector {
+            context,
+            file,
+            tree,
+            budget: &budget,
+            tests: &mut tests,
+            visited_in_chains: HashSet::default(),
+        };
+        visit_parts(tree.expression(), &mut |part, reach| collector.visit(part, reach));
+    });
+
+    for IneffectiveTest { tested, diagnostic } in tests.ineffective {
+        // Another test in the same block, such as one in its `count`, may already rule out `null`.
+        if tests.outside_of_chains.iter().any(|other| other.may_be_same_as(&tested)) {
+            continue;
         }
+
+        let label = format!("before {tool} {release}, both operands are evaluated");
+        report_with_cause(diagnostic.label(label), SHORT_CIRCUIT, file, context);
     }
 }
 
 /// The tests for `null` in one file.
 #[derive(Default)]
-struct Found {
-    /// The operands that fail in spite of a test beside them.
-    failures: Vec<(Tested, Diagnostic)>,
-    /// The tests that are not operands of `&&` or `||`.
-    other_tests: Vec<Tested>,
+struct NullTests {
+    ineffective: Vec<IneffectiveTest>,
+    /// The values in the tests that are not operands of `&&` or `||`.
+    outside_of_chains: Vec<TestedValue>,
 }
 
-/// A value that is compared with `null`.
-struct Tested {
-    /// The id of the declaration around the test.
-    user: Option<DeclarationId>,
+/// A test in a chain of `&&` or `||`, next to an operand that fails in spite of the test.
+struct IneffectiveTest {
+    tested: TestedValue,
+    /// The diagnostic at the failing operand.
+    diagnostic: Diagnostic,
+}
+
+/// A reference that is compared with `null`, such as `var.rule.port`.
+struct TestedValue {
+    /// The declaration that contains the test.
+    declaration: Option<DeclarationId>,
+    /// The last name in the reference, such as `port`.
     last_name: String,
-    /// The whole reference, if it starts at a variable.
+    /// The whole reference, if it starts with `var`.
     input: Option<String>,
 }
 
-impl Tested {
-    /// In one block, `rule.port` and `each.value.port` can be the same value. `var.a.port` and `var.b.port` are not.
-    fn may_be(&self, other: &Self) -> bool {
-        let are_other_inputs =
-            self.input.as_ref().zip(other.input.as_ref()).is_some_and(|(a, b)| a != b);
-        self.user == other.user && self.last_name == other.last_name && !are_other_inputs
+impl TestedValue {
+    /// Checks whether two tests may be about the same value. In one block, `rule.port` and `each.value.port` can be the
+    /// same value, but `var.a.port` and `var.b.port` cannot.
+    fn may_be_same_as(&self, other: &Self) -> bool {
+        if let Some(input) = &self.input
+            && let Some(other_input) = &other.input
+            && input != other_input
+        {
+            return false;
+        }
+        self.declaration == other.declaration && self.last_name == other.last_name
+    }
+}
+
+/// A visitor that adds the tests in one value to the tests of its file.
+struct NullTestCollector<'a> {
+    context: &'a ModuleContext<'a>,
+    file: FileId,
+    tree: &'a ValueTree<'a>,
+    budget: &'a Rc<StepBudget>,
+    tests: &'a mut NullTests,
+    /// The spans of the operations that were already checked as a part of a chain.
+    visited_in_chains: HashSet<Span>,
+}
+
+impl NullTestCollector<'_> {
+    fn visit(&mut self, part: &Expression, reach: Reach<'_>) {
+        let Some(operation) = part.as_binary_op() else { return };
+        if reach.is_caught || self.visited_in_chains.contains(&self.tree.span_of(part)) {
+            return;
+        }
+
+        let operator = *operation.operator;
+        if matches!(operator, BinaryOperator::And | BinaryOperator::Or) {
+            let mut operands = Vec::new();
+            self.collect_operands(part, operator, &mut operands);
+            if let Some(test) = self.find_ineffective_test(&operands, operator) {
+                self.tests.ineffective.push(test);
+            }
+        } else if let Some((reference, _)) = null_test(part)
+            && let Some(names) = plain_names(reference)
+            && let Some(tested) = self.tested_value(reference, &names)
+        {
+            self.tests.outside_of_chains.push(tested);
+        }
+    }
+
+    /// Collects `a`, `b` and `c` for `a || b || c`, if `operator` is `||`.
+    fn collect_operands<'e>(
+        &mut self,
+        expression: &'e Expression,
+        operator: BinaryOperator,
+        operands: &mut Vec<&'e Expression>,
+    ) {
+        let part = unwrapped(expression);
+
+        if let Some(operation) = part.as_binary_op()
+            && *operation.operator == operator
+        {
+            self.visited_in_chains.insert(self.tree.span_of(part));
+            self.collect_operands(&operation.lhs_expr, operator, operands);
+            self.collect_operands(&operation.rhs_expr, operator, operands);
+            return;
+        }
+
+        if null_test(part).is_some() {
+            self.visited_in_chains.insert(self.tree.span_of(part));
+        }
+        operands.push(part);
+    }
+
+    /// Returns the first test in a chain whose `null` makes one of the operands fail.
+    fn find_ineffective_test(
+        &self,
+        operands: &[&Expression],
+        operator: BinaryOperator,
+    ) -> Option<IneffectiveTest> {
+        // Only `x == null` decides the result of `||`, and only `x != null` the result of `&&`.
+        let (deciding_comparison, result_for_null) = match operator {
+            BinaryOperator::Or => (BinaryOperator::Eq, "true"),
+            _ => (BinaryOperator::NotEq, "false"),
+        };
+
+        for (reference, comparison) in operands.iter().filter_map(|operand| null_test(operand)) {
+            if comparison != deciding_comparison || self.budget.is_exhausted() {
+                continue;
+            }
+            let Some(names) = plain_names(reference) else { continue };
+            let Some(tested) = self.tested_value(reference, &names) else { continue };
+
+            let failing = operands.iter().find(|operand| self.fails_for_null(operand, &names));
+            let Some(&failing) = failing else { continue };
+            if self.is_never_null(reference, &tested.last_name) {
+                continue;
+            }
+
+            let path = names.join(".");
+            let message = format!("this fails if `{path}` is `null`");
+            let diagnostic = Diagnostic::new(NAME, self.tree.span_of(failing), message)
+                .help(format!("write `{path} == null ? {result_for_null} : …`"));
+            return Some(IneffectiveTest { tested, diagnostic });
+        }
+        None
+    }
+
+    /// Describes the `reference` in a test, which consists of these `names`.
+    fn tested_value(&self, reference: &Expression, names: &[&str]) -> Option<TestedValue> {
+        let last_name = (*names.last()?).to_owned();
+        let declaration = self.context.declaration_at(self.file, self.tree.span_of(reference));
+        let input = if names[0] == "var" { Some(names.join(".")) } else { None };
+
+        Some(TestedValue {
+            declaration: declaration.map(|declaration| declaration.id),
+            last_name,
+            input,
+        })
+    }
+
+    /// Checks whether an operand certainly fails, or is `null`, if the reference with these `names` is `null`.
+    fn fails_for_null(&self, operand: &Expression, names: &[&str]) -> bool {
+        let mut scope = NullScope { names, budget: self.budget };
+        let inferred = infer(&mut scope, operand, self.tree.source(), &|span| span);
+
+        // An unknown function, for example, fails whatever the value is, and is reported elsewhere.
+        let is_failure = |problem: &Problem| {
+            problem.certainty == Certainty::Always && !problem.is_reported_in_try
+        };
+        inferred.of.is_null() || inferred.problems.iter().any(is_failure)
+    }
+
+    /// Checks whether the types show that a reference is never `null`.
+    fn is_never_null(&self, reference: &Expression, last_name: &str) -> bool {
+        let span = self.tree.span_of(reference);
+        if self.context.type_at(self.file, span).is_never_null() {
+            return true;
+        }
+
+        // The default in `port = optional(number, 80)` also replaces a `null` that is given.
+        let Some(declaration) = self.context.declaration_at(self.file, span) else { return false };
+        let interface = self.context.interface();
+        interface
+            .variables_at(declaration, self.file, declaration.span)
+            .into_iter()
+            .chain([declaration])
+            .filter_map(|variable| interface.variable_type(variable.symbol.name()))
+            .any(|declared| has_default_for(declared, last_name))
     }
 }
 
@@ -97,119 +251,6 @@ impl Scope for NullScope<'_> {
 
     fn functions(&self) -> Option<&'static Functions> {
         Some(&OLDER_FUNCTIONS)
-    }
-}
-
-/// Visitor that checks the chains of `&&` and of `||` in one value.
-struct Guards<'a> {
-    context: &'a ModuleContext<'a>,
-    file: FileId,
-    tree: &'a ValueTree<'a>,
-    budget: &'a Rc<StepBudget>,
-    found: &'a mut Found,
-    /// The spans of the parts of the chains so far.
-    in_chains: HashSet<Span>,
-}
-
-impl Guards<'_> {
-    fn identify(&self, tested: &Expression) -> Option<Tested> {
-        let user = self.context.declaration_at(self.file, self.tree.span_of(tested));
-        let names = plain_names(tested)?;
-        let (last_name, input) =
-            ((*names.last()?).to_owned(), (names[0] == "var").then(|| names.join(".")));
-        Some(Tested { user: user.map(|user| user.id), last_name, input })
-    }
-
-    /// Checks whether the types show that a value is never `null`.
-    fn is_never_null(&self, tested: &Expression, last_name: &str) -> bool {
-        let span = self.tree.span_of(tested);
-        if self.context.type_at(self.file, span).is_never_null() {
-            return true;
-        }
-
-        // The default of an optional attribute also replaces a `null` that is given.
-        let Some(user) = self.context.declaration_at(self.file, span) else { return false };
-        let interface = self.context.interface();
-        let variables =
-            interface.variables_at(user, self.file, user.span).into_iter().chain([user]);
-        variables
-            .filter_map(|variable| interface.variable_type(variable.symbol.name()))
-            .any(|declared| has_default_for(declared, last_name))
-    }
-
-    /// Reports the first operand that fails for a `null` that another operand tests for.
-    fn check_chain(&mut self, operands: &[&Expression], operator: BinaryOperator) {
-        // Only `x == null` decides the result of `||`, and only `x != null` that of `&&`.
-        let deciding =
-            if operator == BinaryOperator::Or { BinaryOperator::Eq } else { BinaryOperator::NotEq };
-        for (tested, comparison) in operands.iter().filter_map(|operand| null_test(operand)) {
-            let (Some(names), Some(identity)) = (plain_names(tested), self.identify(tested)) else {
-                continue;
-            };
-            if comparison != deciding || self.budget.is_exhausted() {
-                continue;
-            }
-
-            let Some(failing) =
-                operands.iter().find(|operand| self.fails_for_null(operand, &names))
-            else {
-                continue;
-            };
-            if self.is_never_null(tested, &identity.last_name) {
-                continue;
-            }
-
-            let reference = names.join(".");
-            let message = format!("this fails if `{reference}` is `null`");
-            let diagnostic =
-                Diagnostic::new(NAME, self.tree.span_of(*failing), message).help(match operator {
-                    BinaryOperator::Or => format!("write `{reference} == null ? true : …`"),
-                    _ => format!("write `{reference} == null ? false : …`"),
-                });
-            return self.found.failures.push((identity, diagnostic));
-        }
-    }
-
-    fn fails_for_null(&self, operand: &Expression, names: &[&str]) -> bool {
-        let mut scope = NullScope { names, budget: self.budget };
-        let inferred = infer(&mut scope, operand, self.tree.source(), &|span| span);
-
-        // An unknown function, for example, fails whatever the value is, and is reported elsewhere.
-        let is_failure = |problem: &Problem| {
-            problem.certainty == Certainty::Always && !problem.is_reported_in_try
-        };
-        inferred.of.is_null() || inferred.problems.iter().any(is_failure)
-    }
-
-    fn visit(&mut self, part: &Expression, reach: Reach<'_>) {
-        let Some(operation) = part.as_binary_op() else { return };
-        if reach.is_caught || self.in_chains.contains(&self.tree.span_of(part)) {
-            return;
-        }
-
-        if let operator @ (BinaryOperator::And | BinaryOperator::Or) = *operation.operator {
-            let operands = self.operands(part, operator);
-            self.check_chain(&operands, operator);
-        } else if let Some(tested) = null_test(part).and_then(|(tested, _)| self.identify(tested)) {
-            self.found.other_tests.push(tested);
-        }
-    }
-
-    /// Returns `a`, `b` and `c` for `a || b || c`, if `operator` is `||`.
-    fn operands<'e>(
-        &mut self,
-        expression: &'e Expression,
-        operator: BinaryOperator,
-    ) -> Vec<&'e Expression> {
-        let part = unwrapped(expression);
-        let link = part.as_binary_op().filter(|operation| *operation.operator == operator);
-        if link.is_some() || null_test(part).is_some() {
-            self.in_chains.insert(self.tree.span_of(part));
-        }
-        link.map_or(vec![part], |link| {
-            [self.operands(&link.lhs_expr, operator), self.operands(&link.rhs_expr, operator)]
-                .concat()
-        })
     }
 }
 

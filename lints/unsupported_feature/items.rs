@@ -1,0 +1,72 @@
+//! The blocks and arguments in the table of features, which names them by a path.
+//!
+//! ```hcl
+//! resource "aws_vpc" "main" {
+//!   lifecycle {
+//!     enabled = var.has_vpc # resource.lifecycle.enabled
+//!   }
+//! }
+//! ```
+
+use super::releases::report_if_unavailable;
+use crate::syntax::document::Node;
+use crate::terraform::grammar::non_constant;
+use crate::terraform::model::{ModuleFile, Role};
+use crate::terraform::pass::ModuleContext;
+use crate::terraform::tool::features::{Kind, Row};
+
+/// Reports the blocks or arguments at a `path` from a `row` of the table.
+pub(super) fn check(row: &Row, path: &'static str, context: &ModuleContext<'_>) {
+    let names: Vec<&str> = path.split('.').collect();
+    let Some((&outermost, inner_names)) = names.split_first() else { return };
+
+    for block in outermost_blocks(row.kind, outermost, context) {
+        let Some(item) = find_nested(block, inner_names) else { continue };
+        if row.kind == Kind::Computed && !is_computed(item) {
+            continue;
+        }
+
+        let feature = describe(row.kind, outermost, inner_names.last().copied());
+        let span = if inner_names.is_empty() { block.header() } else { item.name_span() };
+        report_if_unavailable(row.since, &feature, block.file, span, context);
+    }
+}
+
+/// Returns the blocks at which a path starts. For a backend, `name` is its label, and otherwise a type of block.
+fn outermost_blocks<'a>(
+    kind: Kind,
+    name: &'static str,
+    context: &'a ModuleContext<'_>,
+) -> Vec<Node<'a>> {
+    let sources = context.sources();
+    match kind {
+        Kind::Test => sources.blocks(name, |file| file.role == Role::Test && !file.is_json()),
+        Kind::Backend => sources
+            .blocks("terraform", |file| file.is_primary() && file.backend.is_some())
+            .into_iter()
+            .flat_map(|settings| settings.items().blocks("backend", 1))
+            .filter(|backend| backend.label().is_some_and(|label| label.text == name))
+            .collect(),
+        _ => sources.blocks(name, ModuleFile::is_primary),
+    }
+}
+
+/// Follows `names` into the nested items of a block. Without names, the result is the block itself.
+fn find_nested<'a>(block: Node<'a>, names: &[&str]) -> Option<Node<'a>> {
+    names.iter().try_fold(block, |outer, name| outer.items().find(name))
+}
+
+fn is_computed(item: Node<'_>) -> bool {
+    item.value().is_some_and(|value| non_constant(item.document(), &item.name(), value).is_some())
+}
+
+/// Describes a feature for the message, by the first name of its path and by the last name, if there are several.
+fn describe(kind: Kind, outermost: &str, innermost: Option<&str>) -> String {
+    match (kind, innermost) {
+        (Kind::Computed, Some(name)) => format!("a computed `{name}` in `{outermost}`"),
+        (Kind::Backend, Some(name)) => format!("`{name}` in the backend `{outermost}`"),
+        (Kind::Backend, None) => format!("the backend `{outermost}`"),
+        (_, Some(name)) => format!("`{name}` in `{outermost}`"),
+        (_, None) => format!("a block `{outermost}`"),
+    }
+}

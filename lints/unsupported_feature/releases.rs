@@ -1,0 +1,106 @@
+//! Compares the first release of a feature with the releases that can run a module, and reports the difference.
+
+use super::NAME;
+use crate::config::terraform::Tool;
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::id::FileId;
+use crate::span::Span;
+use crate::terraform::model::ModuleFile;
+use crate::terraform::pass::ModuleContext;
+use crate::terraform::tool::features::{self, Since};
+
+/// Reports a `feature`, such as "the backend `oci`", unless a release that has it is allowed.
+pub(super) fn report_if_unavailable(
+    since: Since,
+    feature: &str,
+    file: FileId,
+    span: Span,
+    context: &ModuleContext<'_>,
+) {
+    if is_unavailable(since, context) {
+        report_with_cause(unsupported(since, feature, span, context), since, file, context);
+    }
+}
+
+/// Checks whether no release that can run the module has a feature.
+pub(super) fn is_unavailable(since: Since, context: &ModuleContext<'_>) -> bool {
+    let toolchain = context.toolchain();
+    let Some(selected) = toolchain.selected() else {
+        let assumed = if since.suggests_opentofu { Tool::OpenTofu } else { Tool::Terraform };
+        return since.of(assumed).is_some_and(|release| toolchain.is_before(release));
+    };
+
+    if let Some(release) = since.of(selected.tool) {
+        return toolchain.is_before(release);
+    }
+
+    // Only the other tool has the feature, unless it came in a release that is newer than the table.
+    features::NEWEST.of(selected.tool).is_some_and(|newest| !toolchain.is_at_least(newest.next()))
+}
+
+/// Creates the diagnostic for a `feature` that needs a newer release, or the other tool.
+pub(super) fn unsupported(
+    since: Since,
+    feature: &str,
+    span: Span,
+    context: &ModuleContext<'_>,
+) -> Diagnostic {
+    let toolchain = context.toolchain();
+    let tool = toolchain.tool();
+    let (other_tool, version_file) = match tool {
+        Tool::Terraform => (Tool::OpenTofu, ".terraform-version"),
+        Tool::OpenTofu => (Tool::Terraform, ".opentofu-version"),
+    };
+
+    let Some(release) = since.of(tool) else {
+        let help = format!(
+            "if {other_tool} runs the module, set `tool` in `[terraform]` of `rf-lint.toml`"
+        );
+        return Diagnostic::new(NAME, span, format!("{feature} needs {other_tool}")).help(help);
+    };
+
+    let help = match toolchain.configured_version(&context.module.directory) {
+        Some(_) => format!("upgrade to {release}, and raise `version` in the configuration"),
+        None => format!("allow {release} in `required_version` and in `{version_file}`"),
+    };
+    Diagnostic::new(NAME, span, format!("{feature} needs {tool} {release}")).help(help)
+}
+
+/// Reports a diagnostic together with the setting that rules out the feature, unless the tool does not read the file.
+pub(super) fn report_with_cause(
+    diagnostic: impl Into<FullDiagnostic>,
+    since: Since,
+    file_id: FileId,
+    context: &ModuleContext<'_>,
+) {
+    let toolchain = context.toolchain();
+    let tool = toolchain.tool();
+    let file = &context.module.files[file_id];
+    if !is_read_by(tool, file) {
+        return;
+    }
+
+    let (cause, label) = if let Some(release) = since.of(tool) {
+        (toolchain.limit(release), format!("this rules out {release}"))
+    } else {
+        let selection = toolchain.selected().map(|pin| pin.location.clone());
+        (selection, format!("this selects {tool}"))
+    };
+
+    let mut diagnostic = diagnostic.into();
+    if let Some(mut cause) = cause {
+        // A location only names its file if that is not the file of the diagnostic.
+        cause.file.take_if(|cause_file| cause_file.path == context.files().shown(&file.path));
+        diagnostic.text_mut().add_related(cause, &label);
+    }
+    context.report(file_id, diagnostic);
+}
+
+fn is_read_by(tool: Tool, file: &ModuleFile) -> bool {
+    match tool {
+        // `main.tofu`, `main.tofu.json` and `main.tofutest.hcl`
+        Tool::Terraform => !file.name().contains(".tofu"),
+        Tool::OpenTofu => !file.is_replaced,
+    }
+}

@@ -1,10 +1,14 @@
-//! The fix that gives a variable the type of its default, or the one to which all uses convert it.
+//! The fix that gives a variable the type of its default, or the type to which all uses convert it.
+//!
+//! A type converts the inputs, so the fix is only offered if the uses and the known inputs show that no plan changes.
 
-use super::uses::{Primitive, SimpleType, Uses, Verdict};
+use super::usage::{PrimitiveType, SimpleType};
+use super::uses::{UsageIndex, UsageVerdict};
 use crate::diagnostic::edit::Fix;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::{OrRefusal, Refusal, TypeRefusal, refuse_if};
 use crate::schema::insertion::{Position, insert_into};
+use crate::syntax::document::Node;
 use crate::terraform::evaluation::{KnownInputs, known_inputs};
 use crate::terraform::model::{Declaration, Role};
 use crate::terraform::pass::ModuleContext;
@@ -17,72 +21,96 @@ use std::cell::OnceCell;
 /// The first release with types that are not quoted.
 const TYPE_EXPRESSIONS: Release = Release::new(0, 12);
 
-pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagnostic]) {
-    let module = context.module;
-    let typing = context.typing();
-    let is_known =
-        !module.may_be_overridden() && typing.is_complete() && !typing.has_invalid_reference();
-    let uses = if is_known { Uses::of(context) } else { None };
-    let proof =
-        uses.map(|uses| Proof { context, uses, inputs: OnceCell::new(), setters: OnceCell::new() });
+pub(super) fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic]) {
+    let chooser = TypeChooser::new(context);
 
-    context.fix_each(found, &|file, span| {
-        let proof = proof.as_ref().ok_or(TypeRefusal::UnreadableUses)?;
+    context.fix_each(diagnostics, &|file, span| {
+        let chooser = chooser.as_ref().ok_or(TypeRefusal::UnreadableUses)?;
         let variable = context.declaration_at(file, span).ok_or(Refusal::UnreadableCode)?;
-        refuse_if(
-            !variable.overrides.is_empty() || !variable.alternatives.is_empty(),
-            TypeRefusal::SeveralDefinitions,
-        )?;
-        refuse_if(module.may_hide(&[variable.symbol.name()]), Refusal::UnreadableCode)?;
-
-        let line = format!("type = {}", proof.type_of(variable)?.constraint());
-        refuse_if(context.toolchain().is_before(TYPE_EXPRESSIONS), TypeRefusal::OldTerraform)?;
-
-        let block = context.sources().nodes(variable).next().ok_or(Refusal::UnreadableCode)?;
-        let next = block
-            .attribute("default")
-            .or_else(|| block.items().iter().find(|item| !item.is("description")));
-        let position = next.map_or(Position::Last, |next| Position::Above(next.extent().start));
-        Ok((file, Fix::risky(format!("add `{line}`"), insert_into(block, &line, position)?)))
+        Ok((file, add_type(variable, chooser, context)?))
     });
 }
 
-/// The facts that show that a type changes no plan. Those in cells need a search of the repository.
-struct Proof<'a> {
+/// Returns the fix that adds a line such as `type = string` to a variable.
+fn add_type(
+    variable: &Declaration,
+    chooser: &TypeChooser<'_>,
+    context: &ModuleContext<'_>,
+) -> OrRefusal<Fix> {
+    let is_defined_once = variable.overrides.is_empty() && variable.alternatives.is_empty();
+    refuse_if(!is_defined_once, TypeRefusal::SeveralDefinitions)?;
+    refuse_if(context.module.may_hide(&[variable.symbol.name()]), Refusal::UnreadableCode)?;
+
+    let line = format!("type = {}", chooser.type_for(variable)?.constraint());
+    refuse_if(context.toolchain().is_before(TYPE_EXPRESSIONS), TypeRefusal::OldTerraform)?;
+
+    let block = context.sources().nodes(variable).next().ok_or(Refusal::UnreadableCode)?;
+    let edits = insert_into(block, &line, position_of_type(block))?;
+    Ok(Fix::risky(format!("add `{line}`"), edits))
+}
+
+/// Returns where `type` belongs in a `variable` block: above `default`, or else above all items but `description`.
+fn position_of_type(block: Node<'_>) -> Position {
+    let next_item = block
+        .attribute("default")
+        .or_else(|| block.items().iter().find(|item| !item.is("description")));
+
+    match next_item {
+        Some(item) => Position::Above(item.extent().start),
+        None => Position::Last,
+    }
+}
+
+/// The facts about a module from which the types of its variables are chosen.
+struct TypeChooser<'a> {
     context: &'a ModuleContext<'a>,
-    uses: Uses,
+    uses: UsageIndex,
+    /// The inputs in all scenarios. They are computed on demand, since that searches the repository.
     inputs: OnceCell<Option<KnownInputs>>,
+    /// Everything else that may set a variable. Computing it searches the repository too.
     setters: OnceCell<VariableSetters<'a>>,
 }
 
-impl<'a> Proof<'a> {
-    fn type_of(&self, variable: &Declaration) -> OrRefusal<SimpleType> {
-        let default = self.context.typing().default_of(variable).filter(|value| !value.is_null());
-        let Some((default, primitive)) = default.zip(default.and_then(Primitive::of)) else {
-            return self.type_from_uses(variable, default);
+impl<'a> TypeChooser<'a> {
+    /// Returns `None` if the module may have uses of variables that are not known.
+    fn new(context: &'a ModuleContext<'a>) -> Option<Self> {
+        let typing = context.typing();
+        if context.module.may_be_overridden()
+            || !typing.is_complete()
+            || typing.has_invalid_reference()
+        {
+            return None;
+        }
+
+        let uses = UsageIndex::of(context)?;
+        Some(Self { context, uses, inputs: OnceCell::new(), setters: OnceCell::new() })
+    }
+
+    /// Returns a type for a variable that changes no plan.
+    fn type_for(&self, variable: &Declaration) -> OrRefusal<SimpleType> {
+        let default = self.context.typing().default_of(variable);
+        let Some(default) = default.filter(|value| !value.is_null()) else {
+            return self.type_from_uses(variable, None);
+        };
+        let Some(primitive) = PrimitiveType::of(default) else {
+            return self.type_from_uses(variable, Some(default));
         };
 
-        // A type that contradicts the default would only puzzle its readers.
-        let own = SimpleType { collection: None, primitive };
-        let is_converted_anyway = self.uses.common_type(variable.id) == Some(own);
+        // No other type is considered, since a type that contradicts the default would only puzzle its readers.
+        let type_of_default = SimpleType::primitive(primitive);
+        let is_converted_anyway = self.uses.common_type(variable.id) == Some(type_of_default);
 
         // With `type = number`, `-var release=1.30` becomes `1.3`, which `"v${var.release}"` shows.
-        if primitive != Primitive::String && !is_converted_anyway {
-            return Err(self
-                .why_no_common_type(variable, TypeRefusal::UsesDisagreeWithDefault)
-                .into());
+        if primitive != PrimitiveType::String && !is_converted_anyway {
+            let refusal = self.why_no_common_type(variable, TypeRefusal::UsesDisagreeWithDefault);
+            return Err(refusal.into());
         }
 
         match self.check_type_of_default(variable, default, primitive) {
-            Ok(()) => Ok(own),
+            Ok(()) => Ok(type_of_default),
             Err(_) if is_converted_anyway => self.type_from_uses(variable, Some(default)),
-            Err(reason) => Err(reason),
+            Err(refusal) => Err(refusal),
         }
-    }
-
-    /// Returns `disagreement`, unless the variable has no uses that could disagree.
-    fn why_no_common_type(&self, variable: &Declaration, disagreement: TypeRefusal) -> TypeRefusal {
-        if self.uses.is_used(variable.id) { disagreement } else { TypeRefusal::NoUse }
     }
 
     /// Returns the type to which all uses convert the value anyway.
@@ -91,35 +119,23 @@ impl<'a> Proof<'a> {
         variable: &Declaration,
         default: Option<&Type>,
     ) -> OrRefusal<SimpleType> {
-        let common = self.uses.common_type(variable.id);
-        let common =
-            common.ok_or_else(|| self.why_no_common_type(variable, TypeRefusal::UsesDisagree))?;
+        let name = variable.symbol.name();
+        let Some(common) = self.uses.common_type(variable.id) else {
+            return Err(self.why_no_common_type(variable, TypeRefusal::UsesDisagree).into());
+        };
 
-        let module = self.context.module;
-        let files = module.files.iter().zip(&self.context.references().files);
-        let tests = files.filter(|(file, _)| file.role == Role::Test);
-        let is_tested = tests
-            .flat_map(|(_, found)| &found.references)
-            .any(|used| used.symbol == variable.symbol);
-        refuse_if(
-            is_tested || self.setters().is_in_unread_text(variable.symbol.name()),
-            TypeRefusal::UsedInUnreadCode,
-        )?;
+        let has_other_uses =
+            self.is_used_in_tests(variable) || self.setters().is_in_unread_text(name);
+        refuse_if(has_other_uses, TypeRefusal::UsedInUnreadCode)?;
 
         // A use that is turned off does not reject an input, but a type does.
-        let shown = self.examples(variable);
-        let mut values = self.inputs()?.of(variable).iter().chain(default).chain(&shown);
-        let may_be_rejected = |value: &Type| {
-            (value.is_unknown() && !value.is_null())
-                || convert(value, &common.constraint()).is_err()
-        };
-        refuse_if(values.any(may_be_rejected), TypeRefusal::InputOfOtherType)?;
+        let examples = self.example_values(variable);
+        let mut values = self.inputs()?.of(variable).iter().chain(default).chain(&examples);
+        refuse_if(values.any(|value| may_reject(common, value)), TypeRefusal::InputOfOtherType)?;
 
         // Without a type, text from the command line is not parsed.
-        refuse_if(
-            common.collection.is_some() && self.setters().may_set_as_text(variable.symbol.name()),
-            TypeRefusal::InputOfOtherType,
-        )?;
+        let may_parse_text = common.collection.is_some() && self.setters().may_set_as_text(name);
+        refuse_if(may_parse_text, TypeRefusal::InputOfOtherType)?;
         Ok(common)
     }
 
@@ -128,14 +144,14 @@ impl<'a> Proof<'a> {
         &self,
         variable: &Declaration,
         default: &Type,
-        primitive: Primitive,
+        primitive: PrimitiveType,
     ) -> OrRefusal<()> {
+        let name = variable.symbol.name();
         let verdict = self.uses.verdict(variable.id, primitive);
-        refuse_if(verdict == Verdict::Against, TypeRefusal::UseNeedsOtherType)?;
+        refuse_if(verdict == UsageVerdict::Against, TypeRefusal::UseNeedsOtherType)?;
 
         let inputs = self.inputs()?;
         let setters = self.setters();
-        let name = variable.symbol.name();
         let values = inputs.of(variable);
         let has_unknown_input = if values.is_empty() {
             setters.may_set_in_code(name)
@@ -144,20 +160,34 @@ impl<'a> Proof<'a> {
         };
         refuse_if(has_unknown_input, TypeRefusal::InputOfOtherType)?;
 
-        // A type also changes `null`, which then converts the other arguments of `coalesce`. And text from a
-        // script or from Terragrunt only stays a string without one.
-        let differs = |value: &Type| value.is_null() || Primitive::of(value) != Some(primitive);
-        refuse_if(
-            values.iter().chain(&self.examples(variable)).any(differs),
-            TypeRefusal::InputOfOtherType,
-        )?;
-        refuse_if(
-            primitive != Primitive::String && setters.may_set_as_text(name),
-            TypeRefusal::InputOfOtherType,
-        )?;
+        // A type also changes `null`, which then converts the other arguments of `coalesce`.
+        let is_changed =
+            |value: &Type| value.is_null() || PrimitiveType::of(value) != Some(primitive);
+        let examples = self.example_values(variable);
+        refuse_if(values.iter().chain(&examples).any(is_changed), TypeRefusal::InputOfOtherType)?;
 
-        let is_empty = values.iter().chain([default]).all(|value| value.as_str() == Some(""));
-        refuse_if(is_empty && verdict != Verdict::For, TypeRefusal::OnlyEmptyStrings)
+        // Text from a script or from Terragrunt only stays a string if the variable has no other type.
+        let may_convert_text = primitive != PrimitiveType::String && setters.may_set_as_text(name);
+        refuse_if(may_convert_text, TypeRefusal::InputOfOtherType)?;
+
+        // An empty string can mean "not set" for any type.
+        let is_always_empty =
+            values.iter().chain([default]).all(|value| value.as_str() == Some(""));
+        refuse_if(is_always_empty && verdict != UsageVerdict::For, TypeRefusal::OnlyEmptyStrings)
+    }
+
+    /// Returns `disagreement`, unless the variable has no uses that could disagree.
+    fn why_no_common_type(&self, variable: &Declaration, disagreement: TypeRefusal) -> TypeRefusal {
+        if self.uses.is_used(variable.id) { disagreement } else { TypeRefusal::NoUse }
+    }
+
+    /// Checks whether a test refers to a variable. The usages in tests are not collected.
+    fn is_used_in_tests(&self, variable: &Declaration) -> bool {
+        let files = self.context.module.files.iter().zip(&self.context.references().files);
+        files
+            .filter(|(file, _)| file.role == Role::Test)
+            .flat_map(|(_, file_references)| &file_references.references)
+            .any(|reference| reference.symbol == variable.symbol)
     }
 
     fn inputs(&self) -> OrRefusal<&KnownInputs> {
@@ -172,8 +202,15 @@ impl<'a> Proof<'a> {
         })
     }
 
-    fn examples(&self, variable: &Declaration) -> Vec<Type> {
+    /// Returns the values that the examples of the module give to a variable.
+    fn example_values(&self, variable: &Declaration) -> Vec<Type> {
         let examples = self.context.files().get::<Examples>(&self.context.module.directory);
         examples.types_of(variable.symbol.name()).collect()
     }
+}
+
+/// Checks whether a variable with the `declared` type may reject a value.
+fn may_reject(declared: SimpleType, value: &Type) -> bool {
+    let may_be_anything = value.is_unknown() && !value.is_null();
+    may_be_anything || convert(value, &declared.constraint()).is_err()
 }

@@ -1,6 +1,14 @@
 //! `untyped-variable`: a Terraform variable without a type.
+//!
+//! ```hcl
+//! variable "zone" {
+//!   default = "north" # the fix adds `type = string` above this line
+//! }
+//! ```
 
+mod collector;
 mod fix;
+mod usage;
 mod uses;
 
 use crate::diagnostic::Diagnostic;

@@ -1,0 +1,351 @@
+//! Finds out how a module uses its local values, and its variables without a type.
+
+use super::usage::{PrimitiveType, ValueUsage};
+use crate::id::{DeclarationId, FileId};
+use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::parse::{step_name, unwrapped};
+use crate::syntax::reach::{catches_failures, visit_for_template_expr};
+use crate::terraform::model::{Declaration, FileReferences, Module, Reference, SymbolKind};
+use crate::terraform::pass::ModuleContext;
+use crate::terraform::typing::FUNCTIONS;
+use crate::types::{Collection, Property, Type};
+use foldhash::HashMap;
+use hcl_edit::expr::{
+    BinaryOp, BinaryOperator, Conditional, Expression, ForExpr, FuncCall, ObjectKey, Traversal,
+    TraversalOperator, UnaryOp, UnaryOperator,
+};
+use hcl_edit::template::{ForTemplateExpr, IfTemplateExpr, Interpolation};
+use hcl_edit::visit::{Visit, visit_expr};
+
+/// The direct usages of each variable and local value.
+pub(super) type UsagesByDeclaration = HashMap<DeclarationId, Vec<ValueUsage>>;
+
+const AS_BOOL: ValueUsage = ValueUsage::Needs(PrimitiveType::Bool);
+const AS_NUMBER: ValueUsage = ValueUsage::Needs(PrimitiveType::Number);
+
+/// Returns the usages in the configuration of a module, or `None` if a use may be in code that has no tree.
+pub(super) fn collect_usages(context: &ModuleContext<'_>) -> Option<UsagesByDeclaration> {
+    let mut usages = HashMap::default();
+    for (file, _) in context.module.configuration() {
+        for attribute in attributes_with_uses(file, context)? {
+            if attribute.is_json() {
+                return None;
+            }
+            let tree = attribute.tree()?;
+
+            let mut collector = UsageCollector {
+                context,
+                file,
+                tree: &tree,
+                usage: usage_of_attribute(attribute, context),
+                is_caught: false,
+                usages: &mut usages,
+            };
+            collector.visit_expr(tree.expression());
+        }
+    }
+    Some(usages)
+}
+
+/// Returns the attributes in a file that may use a local value, or a variable without a type. Returns `None` if the
+/// attribute of such a use cannot be found.
+fn attributes_with_uses<'a>(file: FileId, context: &ModuleContext<'a>) -> Option<Vec<Node<'a>>> {
+    let FileReferences { references, unread, .. } = &*context.references().files[file];
+    let reference_spans = references
+        .iter()
+        .filter(|reference| is_followed(reference, context.module))
+        .map(|reference| &reference.span);
+
+    let mut attributes = Vec::new();
+    for &span in reference_spans.chain(unread) {
+        attributes.push(context.sources().attribute_at(file, span)?);
+    }
+
+    attributes.dedup_by_key(|attribute| attribute.name_span());
+    attributes.retain(|item| item.has_name_in_code("var") || item.has_name_in_code("local"));
+    Some(attributes)
+}
+
+/// Checks whether a reference is to a local value, or to a variable without a type.
+fn is_followed(reference: &Reference, module: &Module) -> bool {
+    match reference.symbol.kind {
+        SymbolKind::Local => true,
+        SymbolKind::Variable => module
+            .symbol(&reference.symbol.address)
+            .and_then(|declaration| declaration.variable())
+            .is_some_and(|variable| !variable.has_type),
+        _ => false,
+    }
+}
+
+/// Returns the usage of the whole value of an attribute.
+fn usage_of_attribute(attribute: Node<'_>, context: &ModuleContext<'_>) -> ValueUsage {
+    if let Some(argument) = context.schema_of_argument(attribute) {
+        return ValueUsage::converted_to(&argument.constraint());
+    }
+
+    let owner = context.declaration_at(attribute.file, attribute.name_span());
+    if let Some(local) = owner.filter(|owner| owner.symbol.kind == SymbolKind::Local) {
+        return ValueUsage::Local(local.first);
+    }
+    if owner.is_some_and(|owner| is_count_of(owner, attribute, context)) {
+        return AS_NUMBER;
+    }
+
+    // Neither `each` nor the uses in a called module are followed, so they may encode the value.
+    if attribute.is("for_each") {
+        return ValueUsage::Encoded;
+    }
+    if let Some(called) = owner.and_then(|owner| context.interface().called(owner)) {
+        return match called.variable_type(&attribute.name()) {
+            Some(target) if !target.is_open() => ValueUsage::converted_to(target),
+            _ => ValueUsage::Encoded,
+        };
+    }
+
+    if is_checked_condition(attribute) { AS_BOOL } else { ValueUsage::Any }
+}
+
+/// Checks whether an attribute is the `count` of a declaration. A provider without a schema can have any argument with
+/// that name in a nested block.
+fn is_count_of(owner: &Declaration, attribute: Node<'_>, context: &ModuleContext<'_>) -> bool {
+    attribute.is("count")
+        && context
+            .argument(owner, "count")
+            .is_some_and(|count| count.name_span() == attribute.name_span())
+}
+
+/// Checks whether an attribute is the `condition` of a validation or a similar block, which has an `error_message`. A
+/// provider without a schema can have any argument with that name.
+fn is_checked_condition(attribute: Node<'_>) -> bool {
+    if !attribute.is("condition") {
+        return false;
+    }
+
+    let top_level = attribute.document().top_level();
+    top_level
+        .attribute_around(attribute.value_span())
+        .is_some_and(|(_, siblings)| siblings.find("error_message").is_some())
+}
+
+/// A visitor that records the usages of the variables and local values in one value.
+struct UsageCollector<'a> {
+    context: &'a ModuleContext<'a>,
+    file: FileId,
+    tree: &'a ValueTree<'a>,
+    /// The usage of the expression that is visited next.
+    usage: ValueUsage,
+    /// Whether `try` or `can` catches a failure, so that a value need not be convertible.
+    is_caught: bool,
+    usages: &'a mut UsagesByDeclaration,
+}
+
+impl UsageCollector<'_> {
+    /// Visits an expression that has this usage.
+    fn visit_as(&mut self, expression: &Expression, usage: ValueUsage) {
+        let outer = std::mem::replace(&mut self.usage, usage);
+        self.visit_expr(expression);
+        self.usage = outer;
+    }
+
+    /// Visits the parts of a collection or a template, which have this usage.
+    fn visit_parts_as(&mut self, expression: &Expression, usage: ValueUsage) {
+        let outer = std::mem::replace(&mut self.usage, usage);
+        visit_expr(self, expression);
+        self.usage = outer;
+    }
+
+    /// Visits one branch of a conditional. Terraform converts both branches to one type, which is a usage too.
+    fn visit_branch(&mut self, branch: &Expression, other_branch: &Expression) {
+        let unification = self.usage_by_unification(&self.type_of(other_branch));
+        if let Expression::Traversal(reference) = unwrapped(branch) {
+            self.record(reference, unification);
+        }
+        self.visit_expr(branch);
+    }
+
+    /// Returns what a conditional does with one branch, if the other branch has the type `other`.
+    fn usage_by_unification(&self, other: &Type) -> ValueUsage {
+        if other.is_null() {
+            return ValueUsage::NullTest;
+        }
+
+        match ValueUsage::converted_to(other) {
+            // In `count = var.on ? var.size : 0`, the result is converted back to a number.
+            usage @ ValueUsage::Needs(_) if usage == self.usage => usage,
+            // A string converts this branch, but does not show that this branch is ever taken.
+            ValueUsage::Needs(PrimitiveType::String) => ValueUsage::ComparedWithWord,
+            ValueUsage::Needs(primitive) => ValueUsage::ComparedWith(primitive),
+            ValueUsage::CollectionOf(..) => ValueUsage::Collection,
+            usage => usage,
+        }
+    }
+
+    /// Returns the usage of the `argument` at a `position` of a call.
+    fn usage_of_argument(
+        &self,
+        call: &FuncCall,
+        position: usize,
+        argument: &Expression,
+    ) -> ValueUsage {
+        let name = call.name.name.as_str();
+
+        // No signature applies to `provider::aws::f(…)`, or to the arguments in `f(list...)`.
+        let is_plain = !call.name.is_namespaced() && !call.args.expand_final();
+        if is_plain
+            && let Some(signature) = FUNCTIONS.get(name)
+            && let Some(parameter) = signature.parameter(position)
+            && !parameter.of.is_open()
+        {
+            return ValueUsage::converted_to(&parameter.of);
+        }
+
+        let is_converted_to_map =
+            matches!(self.usage, ValueUsage::CollectionOf(Collection::Map, _));
+        match name {
+            "format" => ValueUsage::Formatted,
+            "tostring" => ValueUsage::Text,
+            "can" => ValueUsage::Any,
+
+            // contains(["dev", "prod"], var.a)
+            "contains" if position == 1 => match call.args.get(0) {
+                Some(list) => ValueUsage::compared_with(&self.type_of(list).element()),
+                None => ValueUsage::Encoded,
+            },
+
+            // These arguments, or their elements, are passed on to the result.
+            "lookup" if position == 2 => self.usage,
+            "merge" if is_plain && is_converted_to_map => self.usage,
+            "merge" | "concat" if !unwrapped(argument).is_traversal() => self.usage,
+            _ if is_plain && FUNCTIONS.is(name, Property::Passing) => self.usage,
+
+            _ => ValueUsage::Encoded,
+        }
+    }
+
+    /// Records a usage of the variable or the local value that a traversal starts with, if there is one.
+    fn record(&mut self, traversal: &Traversal, usage: ValueUsage) {
+        let Some(declaration) = referenced_value(traversal, self.context.module) else { return };
+
+        let usages = self.usages.entry(declaration.id).or_default();
+        usages.push(usage);
+        if self.is_caught {
+            usages.push(ValueUsage::Any);
+        }
+
+        // `var.a.name` or `var.a[0]`
+        if traversal.operators.len() > 1 {
+            usages.push(ValueUsage::Collection);
+        }
+    }
+
+    fn type_of(&self, expression: &Expression) -> Type {
+        self.context.type_at(self.file, self.tree.span_of(expression))
+    }
+}
+
+impl Visit for UsageCollector<'_> {
+    fn visit_expr(&mut self, node: &Expression) {
+        let expression = unwrapped(node);
+        match expression {
+            Expression::Array(_) | Expression::Object(_) => {
+                self.visit_parts_as(expression, self.usage.of_parts());
+            }
+            Expression::StringTemplate(_) | Expression::HeredocTemplate(_) => {
+                self.visit_parts_as(expression, ValueUsage::Encoded);
+            }
+            _ => visit_expr(self, expression),
+        }
+    }
+
+    fn visit_conditional(&mut self, node: &Conditional) {
+        self.visit_as(&node.cond_expr, AS_BOOL);
+        self.visit_branch(&node.true_expr, &node.false_expr);
+        self.visit_branch(&node.false_expr, &node.true_expr);
+    }
+
+    fn visit_for_expr(&mut self, node: &ForExpr) {
+        // The elements of the collection are not followed, so they may be encoded.
+        self.visit_as(&node.intro.collection_expr, ValueUsage::Encoded);
+        if let Some(key) = &node.key_expr {
+            self.visit_as(key, ValueUsage::Text);
+        }
+        self.visit_as(&node.value_expr, self.usage.of_parts());
+        if let Some(filter) = &node.cond {
+            self.visit_as(&filter.expr, AS_BOOL);
+        }
+    }
+
+    fn visit_traversal(&mut self, node: &Traversal) {
+        self.record(node, self.usage);
+        self.visit_as(&node.expr, ValueUsage::Encoded);
+        for step in &node.operators {
+            if let TraversalOperator::Index(key) = step.value() {
+                self.visit_as(key, ValueUsage::Key);
+            }
+        }
+    }
+
+    fn visit_unary_op(&mut self, node: &UnaryOp) {
+        let usage = match *node.operator {
+            UnaryOperator::Not => AS_BOOL,
+            UnaryOperator::Neg => AS_NUMBER,
+        };
+        self.visit_as(&node.expr, usage);
+    }
+
+    fn visit_binary_op(&mut self, node: &BinaryOp) {
+        let BinaryOp { lhs_expr: left, rhs_expr: right, .. } = node;
+        for (operand, other_operand) in [(left, right), (right, left)] {
+            let usage = match *node.operator {
+                BinaryOperator::Eq | BinaryOperator::NotEq => {
+                    ValueUsage::compared_with(&self.type_of(other_operand))
+                }
+                BinaryOperator::And | BinaryOperator::Or => AS_BOOL,
+                _ => AS_NUMBER,
+            };
+            self.visit_as(operand, usage);
+        }
+    }
+
+    fn visit_func_call(&mut self, node: &FuncCall) {
+        let was_caught = self.is_caught;
+        self.is_caught |= catches_failures(node);
+
+        for (position, argument) in node.args.iter().enumerate() {
+            self.visit_as(argument, self.usage_of_argument(node, position, argument));
+        }
+        self.is_caught = was_caught;
+    }
+
+    fn visit_object_key(&mut self, node: &ObjectKey) {
+        if let ObjectKey::Expression(key) = node {
+            self.visit_as(key, ValueUsage::Text);
+        }
+    }
+
+    fn visit_interpolation(&mut self, node: &Interpolation) {
+        self.visit_as(&node.expr, ValueUsage::Text);
+    }
+
+    fn visit_if_template_expr(&mut self, node: &IfTemplateExpr) {
+        self.visit_as(&node.cond_expr, AS_BOOL);
+        self.visit_template(&node.template);
+    }
+
+    fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
+        // The default method leaves out the collection.
+        visit_for_template_expr(self, node);
+    }
+}
+
+/// Returns the variable or the local value that a traversal such as `var.a[0]` starts with.
+fn referenced_value<'m>(traversal: &Traversal, module: &'m Module) -> Option<&'m Declaration> {
+    let kind = match traversal.expr.as_variable()?.as_str() {
+        "var" => SymbolKind::Variable,
+        "local" => SymbolKind::Local,
+        _ => return None,
+    };
+    let name = step_name(traversal.operators.first()?)?;
+    module.named(kind, &[name])
+}

@@ -1,4 +1,15 @@
 //! Decides which comments are removed with a definition. A comment stays if it may be about anything else.
+//!
+//! If `zone` is unused, the second comment is removed with it. The banner stays, since its section has another item.
+//!
+//! ```hcl
+//! # ----- Network -----
+//! # The zone of the server.
+//! variable "zone" {}
+//!
+//! # The region of the server.
+//! variable "region" {}
+//! ```
 
 use crate::span::Span;
 use crate::syntax::comments::{looks_like_code, with_comments};
@@ -7,7 +18,7 @@ use crate::syntax::token::{Token, TokenKind};
 use std::ops::Range;
 
 /// Words which show that the first comments of a file are about the whole file, in lower case.
-const ABOUT_FILE: [&str; 7] =
+const FILE_HEADER_WORDS: [&str; 7] =
     ["allow-file", "copyright", "ignore-file", "licence", "license", "schema(", "spdx"];
 
 /// Parts of the comments that tell a tool to ignore the next item. Such a comment must be removed with its
@@ -22,47 +33,142 @@ pub(super) fn with_own_comments(
     span: Span,
     name: &str,
 ) -> Range<usize> {
-    let commented = with_comments(tokens, span);
-    let definition_start = tokens.partition_point(|token| token.span.start < span.start);
-    let comments_start = tokens[commented.start].span.start;
-    let comments_above = text[comments_start as usize..span.start as usize].to_lowercase();
+    let definition = CommentedDefinition::new(text, tokens, span, name);
+    definition.first_removed_token()..definition.with_comments.end
+}
 
-    let is_at_top = tokens[..commented.start].iter().all(|token| is_trivia(token.kind));
-    if is_at_top && ABOUT_FILE.iter().any(|word| comments_above.contains(word)) {
-        return definition_start..commented.end;
-    }
+/// A definition with the comments directly above it and on its last line.
+struct CommentedDefinition<'a> {
+    /// The text of the file.
+    text: &'a str,
+    /// The tokens of the file.
+    tokens: &'a [Token],
+    name: &'a str,
+    /// The index of the first token of the definition itself.
+    start: usize,
+    /// The indices of the tokens of the definition and its comments.
+    with_comments: Range<usize>,
+    /// The text of the comments above the definition, in lower case.
+    comments_above: String,
+    /// Whether it is the first item of the file.
+    is_first_item: bool,
+}
 
-    // The comments above stay if they are the heading of a group of items, or of the file.
-    let mentions_name =
-        name.to_lowercase().split(['_', '-']).all(|word| comments_above.contains(word));
-    let is_heading = match next_item(tokens, commented.end) {
-        Some(NextItem::Adjacent) => !is_sentence_about(name, &comments_above),
-        // The first comment of a file often describes the whole file.
-        _ if is_at_top => !mentions_name,
-        // Blocks of the same type, such as `variable`, form a group even with blank lines between them.
-        Some(NextItem::AfterBlankLine(keyword)) => {
-            keyword.text(text) == tokens[definition_start].text(text) && !mentions_name
+impl<'a> CommentedDefinition<'a> {
+    fn new(text: &'a str, tokens: &'a [Token], span: Span, name: &'a str) -> Self {
+        let with_comments = with_comments(tokens, span);
+        let comments_start = tokens[with_comments.start].span.start;
+
+        Self {
+            text,
+            tokens,
+            name,
+            start: tokens.partition_point(|token| token.span.start < span.start),
+            comments_above: text[comments_start as usize..span.start as usize].to_lowercase(),
+            is_first_item: tokens[..with_comments.start].iter().all(|token| is_trivia(token.kind)),
+            with_comments,
         }
-        None => false,
-    };
-
-    let is_ruled = comments_above.lines().any(is_ruler);
-    if let Some(start) =
-        heading_of_only_item(text, tokens, commented.clone(), definition_start, is_ruled)
-    {
-        return start..commented.end;
     }
 
-    // Only the comments below the last one that has to stay are removed.
-    let mut indices_above = commented.start..definition_start;
-    let Some(last_kept) = indices_above.rfind(|index| must_stay(tokens[*index], text, is_heading))
-    else {
-        return commented;
-    };
+    /// Returns the index of the first token that is removed with the definition.
+    fn first_removed_token(&self) -> usize {
+        // # Copyright 2024 Acme
+        if self.is_first_item && is_about_file(&self.comments_above) {
+            return self.start;
+        }
+        if let Some(banner_start) = self.banner_of_own_section() {
+            return banner_start;
+        }
 
-    // The line break after a block comment stays with it.
-    let line_break = usize::from(tokens[last_kept + 1].kind == TokenKind::Newline);
-    last_kept + 1 + line_break..commented.end
+        // Only the comments below the last comment that has to stay are removed.
+        let Some(last_kept) = self.last_kept_comment() else { return self.with_comments.start };
+
+        // The line break after a block comment stays with it.
+        let next = last_kept + 1;
+        if self.tokens[next].kind == TokenKind::Newline { next + 1 } else { next }
+    }
+
+    /// Returns the index of the last comment above the definition that has to stay.
+    fn last_kept_comment(&self) -> Option<usize> {
+        let is_heading = self.comments_are_heading();
+
+        (self.with_comments.start..self.start).rfind(|&index| {
+            let token = self.tokens[index];
+            if !token.kind.is_comment() {
+                return false;
+            }
+
+            let comment = token.text(self.text);
+            (is_heading && !is_directive(comment)) || is_ruler(comment) || looks_like_code(comment)
+        })
+    }
+
+    /// Checks whether the comments above the definition are the heading of a group of items, or of the file.
+    fn comments_are_heading(&self) -> bool {
+        match next_item(self.tokens, self.with_comments.end) {
+            Some(NextItem::Adjacent) => !is_sentence_about(self.name, &self.comments_above),
+            // The first comment of a file often describes the whole file.
+            _ if self.is_first_item => !self.comments_mention_name(),
+            // Blocks of the same type, such as `variable`, form a group even with blank lines between them.
+            Some(NextItem::AfterBlankLine(keyword)) => {
+                keyword.text(self.text) == self.tokens[self.start].text(self.text)
+                    && !self.comments_mention_name()
+            }
+            None => false,
+        }
+    }
+
+    /// Checks whether the comments above contain all words of the name, as `# Zone of the server` for `server_zone`.
+    fn comments_mention_name(&self) -> bool {
+        self.name.to_lowercase().split(['_', '-']).all(|word| self.comments_above.contains(word))
+    }
+
+    /// Returns the index of the first token of a banner, if the definition is the only item in its section. A banner
+    /// is a heading with a [ruler](is_ruler).
+    fn banner_of_own_section(&self) -> Option<usize> {
+        let Self { text, tokens, .. } = *self;
+        let is_ruler_comment =
+            |token: &Token| token.kind.is_comment() && is_ruler(token.text(text));
+
+        // The section has to end with the definition: at another banner, or at the end of the body.
+        let after = &tokens[self.with_comments.end..];
+        if let Some(next) = after.iter().find(|token| token.kind != TokenKind::Newline)
+            && !is_ruler_comment(next)
+            && next.kind != TokenKind::CloseBrace
+        {
+            return None;
+        }
+
+        // The banner can be a paragraph of its own above the definition and its comments.
+        let banner_start = if self.comments_above.lines().any(is_ruler) {
+            self.with_comments.start
+        } else {
+            start_of_comments_before(tokens, self.with_comments.start)?
+        };
+
+        // A comment at the end of a line belongs to the previous item.
+        if banner_start > 0 && !tokens[banner_start - 1].kind.ends_line() {
+            return None;
+        }
+
+        let banner = &tokens[banner_start..self.start];
+        let is_about_more = |token: &Token| {
+            let comment = token.text(text).to_lowercase();
+            looks_like_code(&comment) || is_about_file(&comment)
+        };
+        if !banner.iter().any(is_ruler_comment) || banner.iter().any(is_about_more) {
+            return None;
+        }
+        Some(banner_start)
+    }
+}
+
+/// Skips the blank lines before the token at `index`, and returns the index of the first comment directly above them.
+fn start_of_comments_before(tokens: &[Token], index: usize) -> Option<usize> {
+    let end = tokens[..index].iter().rposition(|token| token.kind != TokenKind::Newline)? + 1;
+    let comment_count =
+        tokens[..end].iter().rev().take_while(|token| token.kind.is_comment()).count();
+    Some(end - comment_count)
 }
 
 /// Checks whether comments say something about `name`. A heading such as `# Network` can be that name too.
@@ -71,56 +177,31 @@ fn is_sentence_about(name: &str, comments: &str) -> bool {
         .split(|c: char| !c.is_alphanumeric() && c != '_' && c != '-')
         .filter(|word| !word.is_empty());
     let is_name = |word: &str| word.eq_ignore_ascii_case(name);
+
+    // A name such as `server_zone` is not an ordinary word.
     if name.contains(['_', '-']) {
         return words.any(is_name);
     }
-    comments.contains(&format!("`{name}`"))
-        || (words.next().is_some_and(is_name) && words.count() > 2)
-}
 
-/// Returns the first token of the heading of a section, if the item at `commented` is all that the section has.
-/// Such a heading is set off by a ruler. `is_ruled` says whether that is in the item's own comments.
-fn heading_of_only_item(
-    text: &str,
-    tokens: &[Token],
-    commented: Range<usize>,
-    definition_start: usize,
-    is_ruled: bool,
-) -> Option<usize> {
-    let has_ruler = |token: &Token| token.kind.is_comment() && is_ruler(token.text(text));
-
-    // The section has to end with the item: at another heading, or at the end of the body.
-    let next = tokens[commented.end..].iter().find(|token| token.kind != TokenKind::Newline);
-    if next.is_some_and(|next| !has_ruler(next) && next.kind != TokenKind::CloseBrace) {
-        return None;
+    // # Selects the `zone`.
+    if comments.contains(&format!("`{name}`")) {
+        return true;
     }
 
-    // The heading can be a paragraph of its own above the item.
-    let mut start = commented.start;
-    if !is_ruled {
-        start = tokens[..start].iter().rposition(|token| token.kind != TokenKind::Newline)? + 1;
-        start -= tokens[..start].iter().rev().take_while(|token| token.kind.is_comment()).count();
-    }
-
-    let heading = &tokens[start..definition_start];
-    let starts_line = start == 0 || tokens[start - 1].kind.ends_line();
-    let is_about_more = |token: &Token| {
-        let comment = token.text(text).to_lowercase();
-        looks_like_code(&comment) || ABOUT_FILE.iter().any(|word| comment.contains(word))
-    };
-    (starts_line && heading.iter().any(has_ruler) && !heading.iter().any(is_about_more))
-        .then_some(start)
+    // # Zone of the server.
+    words.next().is_some_and(is_name) && words.count() > 2
 }
 
-/// Checks whether a token above a removed definition is a comment that has to stay.
-fn must_stay(token: Token, text: &str, is_in_heading: bool) -> bool {
-    let comment = token.text(text);
-    let is_directive = DIRECTIVES.iter().any(|part| comment.contains(part));
-    token.kind.is_comment()
-        && ((is_in_heading && !is_directive) || is_ruler(comment) || looks_like_code(comment))
+/// Checks whether comments in lower case are about the whole file.
+fn is_about_file(comments: &str) -> bool {
+    FILE_HEADER_WORDS.iter().any(|word| comments.contains(word))
 }
 
-/// An item that follows another one, and has no comment of its own.
+fn is_directive(comment: &str) -> bool {
+    DIRECTIVES.iter().any(|part| comment.contains(part))
+}
+
+/// An item that follows the definition, and has no comment of its own.
 enum NextItem {
     /// An item on the next line.
     Adjacent,

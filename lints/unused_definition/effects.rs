@@ -266,7 +266,8 @@ impl FailureSearch<'_> {
 
 /// Checks whether a call of `format` has a literal format whose only verb is `%s`, and one value for each.
 fn only_formats_strings(call: &FuncCall) -> bool {
-    let Some(format) = call.args.get(0).and_then(|it| unwrapped(it).as_str()) else { return false };
+    let Some(first_argument) = call.args.get(0) else { return false };
+    let Some(format) = unwrapped(first_argument).as_str() else { return false };
 
     let value_count = call.args.len() - 1;
     format.matches("%s").count() == value_count && !format.replace("%s", "").contains('%')

@@ -1,4 +1,9 @@
 //! `unused-definition`: a definition that is not used in its source root or module.
+//!
+//! ```hcl
+//! variable "zone" {} # Terraform: there is no `var.zone`
+//! concept "queue" {} # Rootform: there is no `concept.queue`
+//! ```
 
 mod comments;
 mod effects;
@@ -34,23 +39,30 @@ fn check_rootform(root: &Root, _context: &RootContext<'_>, out: &mut Vec<FileDia
         return;
     }
 
-    // A name that the label of an emission introduces also counts as used.
-    let own_references = root.references().filter(|key| root.names.may_be_own(key.owner()));
-    let used: HashSet<_> =
-        own_references.map(|key| (key.kind, &*key.name.name)).chain(root.introduced()).collect();
-    let unknown: Vec<_> =
-        used.iter().copied().filter(|(kind, name)| !root.names.may_define(*kind, name)).collect();
+    let own_references = root
+        .references()
+        .filter(|reference| root.names.may_be_own(reference.owner()))
+        .map(|reference| (reference.kind, &*reference.name.name));
+    // The label of a link, as in `relation "reads"`, uses that name too.
+    let used_symbols: HashSet<_> = own_references.chain(root.introduced()).collect();
+    let unknown_symbols: Vec<_> = used_symbols
+        .iter()
+        .copied()
+        .filter(|(kind, name)| !root.names.may_define(*kind, name))
+        .collect();
 
     for definition in root.definitions() {
         let kind = definition.kind;
         let name = &*definition.name.name;
+        if used_symbols.contains(&(kind, name)) {
+            continue;
+        }
 
-        // An unknown name that is similar to this one is probably a misspelling, which is reported
-        // instead.
+        // An unknown symbol with a similar name is probably a misspelling, which is reported instead.
         let is_misspelling = |&(unknown_kind, unknown_name): &(SymbolKind, &str)| {
             unknown_kind == kind && similar_name(unknown_name, &[name]).is_some()
         };
-        if used.contains(&(kind, name)) || unknown.iter().any(is_misspelling) {
+        if unknown_symbols.iter().any(is_misspelling) {
             continue;
         }
 

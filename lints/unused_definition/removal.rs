@@ -5,7 +5,9 @@ use super::effects::{data_source_has_effect, may_fail};
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::refusal::{OrRefusal, Refusal, RemovalRefusal, refuse_if};
+use crate::id::FileId;
 use crate::schema::removal::removal_with_comments;
+use crate::span::Span;
 use crate::syntax::document::{Document, Node};
 use crate::syntax::literal::is_trivia;
 use crate::syntax::token::{Token, TokenKind};
@@ -15,64 +17,113 @@ use crate::terraform::purpose::Examples;
 use crate::terraform::scripts::{Scripts, script_that_copies};
 use crate::terraform::variable_setters::VariableSetters;
 use foldhash::HashMap;
-use std::cell::LazyCell;
+use std::cell::OnceCell;
+use std::sync::Arc;
 
 /// Adds a fix to each diagnostic whose definition has no effect, and is not used from outside of the module.
-pub(super) fn add_fixes(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagnostic]) {
-    let module = context.module;
-    let sources = context.sources();
-    let files = context.files();
+pub(super) fn add_fixes(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic]) {
+    let remover = DefinitionRemover::new(context);
+    context.fix_each(diagnostics, &|file, header| Ok((file, remover.fix_at(file, header)?)));
+}
 
-    let has_invalid_reference = LazyCell::new(|| context.typing().has_invalid_reference());
-    let setters = LazyCell::new(|| VariableSetters::of(&module.directory, files));
-    let publication = LazyCell::new(|| context.refuse_if_published());
-    let scripts = LazyCell::new(|| Scripts::around(&module.directory, files));
-    let by_header: HashMap<_, _> = module
-        .declarations
-        .iter()
-        .filter(|declaration| is_defined_once(declaration))
-        .map(|declaration| ((declaration.file, declaration.header), declaration))
-        .collect();
+/// The facts about a module that decide whether its unused definitions can be removed. The facts in cells are
+/// expensive, and are only computed when a fix needs them.
+struct DefinitionRemover<'a> {
+    context: &'a ModuleContext<'a>,
+    /// The symbols that are defined once, by the file and the span of their header.
+    by_header: HashMap<(FileId, Span), &'a Declaration>,
+    has_invalid_reference: OnceCell<bool>,
+    scripts: OnceCell<Arc<Scripts>>,
+    setters: OnceCell<VariableSetters<'a>>,
+    /// A refusal if other repositories may call the module.
+    publication_check: OnceCell<OrRefusal<()>>,
+}
 
-    let check_variable = |name: &str, block: Node<'_>| -> OrRefusal<()> {
+impl<'a> DefinitionRemover<'a> {
+    fn new(context: &'a ModuleContext<'a>) -> Self {
+        let declarations = context.module.declarations.iter();
+        let by_header = declarations
+            .filter(|declaration| is_defined_once(declaration))
+            .map(|declaration| ((declaration.file, declaration.header), declaration))
+            .collect();
+
+        Self {
+            context,
+            by_header,
+            has_invalid_reference: OnceCell::new(),
+            scripts: OnceCell::new(),
+            setters: OnceCell::new(),
+            publication_check: OnceCell::new(),
+        }
+    }
+
+    /// Returns the fix that removes the definition with this `header`.
+    fn fix_at(&self, file: FileId, header: Span) -> OrRefusal<Fix> {
+        let context = self.context;
+        self.check_references_are_known()?;
+
+        let declaration =
+            self.by_header.get(&(file, header)).ok_or(RemovalRefusal::NotSingleDefinition)?;
+        let node = context.sources().nodes(declaration).next().ok_or(Refusal::UnreadableCode)?;
+        self.check_scripts(declaration)?;
+
+        let symbol = &declaration.symbol;
+        match symbol.kind {
+            SymbolKind::Local => refuse_if(may_fail(node, context), RemovalRefusal::ValueCanFail)?,
+            SymbolKind::Data => {
+                let has_effect = data_source_has_effect(declaration, node, context);
+                refuse_if(has_effect, RemovalRefusal::DataSourceHasEffect)?;
+            }
+            SymbolKind::Variable => self.check_variable(symbol.name(), node)?,
+            _ => return Err(RemovalRefusal::NeededByState.into()),
+        }
+
+        let edit = removal(node, symbol.name()).ok_or(RemovalRefusal::CannotBeCutOut)?;
+        Ok(Fix::risky(format!("remove the {}", symbol.kind.noun()), [edit]))
+    }
+
+    /// Refuses if a file that cannot be read, or an invalid reference, may be the use that seems to be missing.
+    fn check_references_are_known(&self) -> OrRefusal<()> {
+        refuse_if(!self.context.module.gaps.is_empty(), Refusal::UnreadableCode)?;
+
+        let has_invalid_reference = self
+            .has_invalid_reference
+            .get_or_init(|| self.context.typing().has_invalid_reference());
+        refuse_if(*has_invalid_reference, RemovalRefusal::InvalidReference)
+    }
+
+    /// Refuses if a script mentions a definition, or copies its file to a place where it may be used.
+    fn check_scripts(&self, declaration: &Declaration) -> OrRefusal<()> {
+        let module = self.context.module;
+        let files = self.context.files();
+        let address = &declaration.symbol.address;
+
+        let scripts = self.scripts.get_or_init(|| Scripts::around(&module.directory, files));
+        refuse_if(scripts.mentions(address), RemovalRefusal::MentionedInScript)?;
+
+        if let Some(script) =
+            script_that_copies(address, &module.files[declaration.file].path, files)
+        {
+            let script = files.shown(&script).display().to_string();
+            return Err(RemovalRefusal::CopiedByScript { script }.into());
+        }
+        Ok(())
+    }
+
+    /// Refuses if the `block` of a variable validates an input, or if anything may set the variable.
+    fn check_variable(&self, name: &str, block: Node<'_>) -> OrRefusal<()> {
+        let directory = &self.context.module.directory;
+        let files = self.context.files();
         refuse_if(block.items().find("validation").is_some(), RemovalRefusal::HasValidation)?;
+
+        let setters = self.setters.get_or_init(|| VariableSetters::of(directory, files));
         if let Some(setter) = setters.setter_of(name) {
             return Err(RemovalRefusal::MayBeSet(setter).into());
         }
-        refuse_if(
-            files.get::<Examples>(&module.directory).set(name),
-            RemovalRefusal::SetInExample,
-        )?;
-        publication.clone()
-    };
+        refuse_if(files.get::<Examples>(directory).set(name), RemovalRefusal::SetInExample)?;
 
-    context.fix_each(found, &|file, span| {
-        refuse_if(!module.gaps.is_empty(), Refusal::UnreadableCode)?;
-        refuse_if(*has_invalid_reference, RemovalRefusal::InvalidReference)?;
-        let declaration =
-            by_header.get(&(file, span)).ok_or(RemovalRefusal::NotSingleDefinition)?;
-        let node = sources.nodes(declaration).next().ok_or(Refusal::UnreadableCode)?;
-        let symbol = &declaration.symbol;
-
-        refuse_if(scripts.mentions(&symbol.address), RemovalRefusal::MentionedInScript)?;
-        if let Some(script) = script_that_copies(&symbol.address, &module.files[file].path, files) {
-            let script = files.shown(&script).display();
-            return Err(RemovalRefusal::CopiedByScript { script: script.to_string() }.into());
-        }
-
-        match symbol.kind {
-            SymbolKind::Local => refuse_if(may_fail(node, context), RemovalRefusal::ValueCanFail),
-            SymbolKind::Data => refuse_if(
-                data_source_has_effect(declaration, node, context),
-                RemovalRefusal::DataSourceHasEffect,
-            ),
-            SymbolKind::Variable => check_variable(symbol.name(), node),
-            _ => Err(RemovalRefusal::NeededByState.into()),
-        }?;
-
-        let edit = removal(node, symbol.name()).ok_or(RemovalRefusal::CannotBeCutOut)?;
-        Ok((file, Fix::risky(format!("remove the {}", symbol.kind.noun()), [edit])))
-    });
+        self.publication_check.get_or_init(|| self.context.refuse_if_published()).clone()
+    }
 }
 
 /// Checks whether a single block or attribute defines a symbol, so that one edit removes all of it.
@@ -85,19 +136,20 @@ fn is_defined_once(declaration: &Declaration) -> bool {
 /// Returns the edit that removes the definition of `name` with its comments.
 fn removal(definition: Node<'_>, name: &str) -> Option<Edit> {
     let Document::Native { text, tokens, .. } = definition.document() else { return None };
-    let own = with_own_comments(text, tokens, definition.extent(), name);
+    let removed = with_own_comments(text, tokens, definition.extent(), name);
 
-    let is_code = |token: &&Token| token.kind != TokenKind::Newline;
-    let before = tokens[..own.start].iter().rfind(is_code);
-    let after = tokens[own.end..].iter().find(is_code);
+    let is_not_newline = |token: &&Token| token.kind != TokenKind::Newline;
+    let before = tokens[..removed.start].iter().rfind(is_not_newline);
+    let after = tokens[removed.end..].iter().find(is_not_newline);
     let is_only_item = before.is_some_and(|token| token.kind == TokenKind::OpenBrace)
         && after.is_some_and(|token| token.kind == TokenKind::CloseBrace);
     if !is_only_item {
-        return Some(removal_with_comments(text, tokens, own));
+        return Some(removal_with_comments(text, tokens, removed));
     }
 
     // A `locals` block is removed with its last value. Its keyword is the token before the `{`.
-    let keyword = tokens[..own.start].iter().filter(|token| !is_trivia(token.kind)).nth_back(1)?;
+    let keyword =
+        tokens[..removed.start].iter().filter(|token| !is_trivia(token.kind)).nth_back(1)?;
     if keyword.text(text) != "locals" {
         return None;
     }

@@ -18,12 +18,16 @@ pub(super) fn check(context: &ModuleContext<'_>) {
     if module.files.iter().any(|file| file.is_broken()) {
         return;
     }
-    let Some(unread) = unread_words(context) else { return };
-    let Some(used) = used_symbols(module, context.references()) else { return };
+
+    let Some(unread_words) = unread_words(context) else { return };
+    let Some(used_symbols) = used_symbols(module, context.references()) else { return };
 
     for (file, definition) in module.definitions() {
         let symbol = &definition.symbol;
-        if !needs_reference(definition) || used.contains(symbol) || unread.contains(symbol.name()) {
+        if !needs_reference(definition)
+            || used_symbols.contains(symbol)
+            || unread_words.contains(symbol.name())
+        {
             continue;
         }
 
@@ -48,12 +52,12 @@ pub(super) fn check(context: &ModuleContext<'_>) {
 /// Returns the symbols that the module refers to, or probably means to. Returns `None` if there are too
 /// many undefined references to search for the intended symbols.
 fn used_symbols<'m>(module: &'m Module, references: &'m References) -> Option<HashSet<&'m Symbol>> {
-    let mut used = HashSet::with_capacity(module.declarations.len());
-    used.extend(references.all().map(|(_, reference)| &reference.symbol));
+    let mut symbols = HashSet::with_capacity(module.declarations.len());
+    symbols.extend(references.all().map(|(_, reference)| &reference.symbol));
 
     // Fast path: there are far fewer symbols than references, and usually all are defined.
-    if used.iter().all(|symbol: &&Symbol| module.symbol(&symbol.address).is_some()) {
-        return Some(used);
+    if symbols.iter().all(|symbol: &&Symbol| module.symbol(&symbol.address).is_some()) {
+        return Some(symbols);
     }
 
     // A misspelled reference is reported instead of the definition.
@@ -62,9 +66,9 @@ fn used_symbols<'m>(module: &'m Module, references: &'m References) -> Option<Ha
         if !budget.spend() {
             return None;
         }
-        used.extend(module.intended(&reference.symbol));
+        symbols.extend(module.intended(&reference.symbol));
     }
-    Some(used)
+    Some(symbols)
 }
 
 /// Checks whether a definition has no effect if nothing refers to it.
@@ -77,7 +81,7 @@ fn needs_reference(definition: &Definition) -> bool {
                 && resource.check_block.is_none()
         }
         // Only a `provider` block with an alias, such as `aws.west`, needs a reference. Resources use the
-        // one without an alias implicitly.
+        // block without an alias implicitly.
         Details::Provider(provider) => {
             !provider.is_passed && definition.symbol.type_name().is_some()
         }

@@ -1,6 +1,13 @@
 //! `wrong-identifier`: the name of a resource where its ID or ARN is needed, or the ID of another type.
+//!
+//! ```hcl
+//! policy_arn = aws_iam_policy.reader.name # needs the `arn`
+//! vpc_id     = aws_subnet.private.id      # needs an `aws_vpc`
+//! subnet_id  = "private"                  # needs an ID that starts with `subnet-`
+//! ```
 
 mod changed;
+mod identifiers;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
@@ -15,9 +22,8 @@ use crate::terraform::nested_blocks::attributes_in;
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::terraform::purpose::is_placeholder;
 use crate::types::{Type, known_parts};
-use foldhash::HashMap;
 use hcl_edit::expr::{Expression, TraversalOperator};
-use std::sync::LazyLock;
+use identifiers::AwsIdentifier;
 
 declare_lint! {
     name: "wrong-identifier",
@@ -28,131 +34,74 @@ declare_lint! {
     passes: [ModulePass(check)],
 }
 
-/// An attribute that identifies a resource, such as the `id` of an `aws_vpc`, and the arguments that need it.
-struct Identifier {
-    resource_type: &'static str,
-    attribute: &'static str,
-    /// For an ID of EC2, the text before the hexadecimal digits, such as `vpc-`.
-    prefix: Option<&'static str>,
-    arguments: &'static [&'static str],
-}
-
-const fn id(
-    resource_type: &'static str,
-    prefix: &'static str,
-    arguments: &'static [&'static str],
-) -> Identifier {
-    Identifier { resource_type, attribute: "id", prefix: Some(prefix), arguments }
-}
-
-// Source of the prefixes: https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/resource-ids.html
-static IDENTIFIERS: [Identifier; 7] = [
-    id("aws_vpc", "vpc-", &["vpc_id", "peer_vpc_id"]),
-    id("aws_subnet", "subnet-", &["subnet_id", "subnet_ids"]),
-    id(
-        "aws_security_group",
-        "sg-",
-        &[
-            "security_group_id",
-            "security_group_ids",
-            "source_security_group_id",
-            "vpc_security_group_ids",
-        ],
-    ),
-    id("aws_route_table", "rtb-", &["route_table_id", "route_table_ids"]),
-    id("aws_nat_gateway", "nat-", &["nat_gateway_id"]),
-    id("aws_network_acl", "acl-", &["network_acl_id"]),
-    Identifier {
-        resource_type: "aws_cloudwatch_log_group",
-        attribute: "name",
-        prefix: None,
-        arguments: &["log_group_name"],
-    },
-];
-
-/// The identifier that each argument takes, by the name of the argument.
-static BY_ARGUMENT: LazyLock<HashMap<&str, &Identifier>> = LazyLock::new(|| {
-    let mut identifiers = HashMap::default();
-    for identifier in &IDENTIFIERS {
-        identifiers.extend(identifier.arguments.iter().map(|name| (*name, identifier)));
-    }
-    identifiers
-});
-
 fn check(context: &ModuleContext<'_>) {
     changed::check(context);
 
-    for declaration in context.module.declarations.iter().filter(|found| found.resource().is_some())
-    {
-        let type_name = declaration.symbol.type_name().unwrap_or_default();
-        if type_name.starts_with("google_") && type_name.contains("_iam_") {
-            check_members(declaration, context);
-        }
-        if !type_name.starts_with("aws_") {
+    for declaration in &context.module.declarations {
+        if declaration.resource().is_none() {
             continue;
         }
 
-        for argument in attributes_in(context.sources().items(declaration)) {
-            check_argument(argument, context);
+        let type_name = declaration.symbol.type_name().unwrap_or_default();
+        if type_name.starts_with("google_") && type_name.contains("_iam_") {
+            check_google_members(declaration, context);
+        } else if type_name.starts_with("aws_") {
+            for argument in attributes_in(context.sources().items(declaration)) {
+                check_aws_argument(argument, context);
+            }
         }
     }
 }
 
-/// Reports the `email` of a service account as a member in Google Cloud, since it lacks `serviceAccount:`.
+/// Reports `member = google_service_account.app.email`, since the `email` lacks the prefix `serviceAccount:`.
 ///
 /// Source: <https://cloud.google.com/iam/docs/principal-identifiers>.
-fn check_members(resource: &Declaration, context: &ModuleContext<'_>) {
+fn check_google_members(resource: &Declaration, context: &ModuleContext<'_>) {
     for name in ["member", "members"] {
         let Some(argument) = context.argument(resource, name) else { continue };
-        check_references(argument, context, |found| {
-            let is_email =
-                found.resource_type == "google_service_account" && found.attribute == "email";
-            is_email.then(|| wrong_attribute(found, "member", name))
+
+        visit_references(argument, context, |reference| {
+            if reference.resource_type == "google_service_account" && reference.attribute == "email"
+            {
+                context.report(argument.file, wrong_attribute(reference, "member", name));
+            }
         });
     }
 }
 
-fn check_argument(argument: Node<'_>, context: &ModuleContext<'_>) {
+fn check_aws_argument(argument: Node<'_>, context: &ModuleContext<'_>) {
     let name = argument.name();
-    if let Some(expected) = BY_ARGUMENT.get(&*name) {
-        if context.schema_of_argument(argument).is_some() {
-            check_values(argument, expected, context);
-            check_references(argument, context, |found| check_identifier(found, expected, &name));
-        }
+    let Some(expected) = AwsIdentifier::for_argument(&name) else {
+        check_arn_argument(argument, &name, context);
+        return;
+    };
+    if context.schema_of_argument(argument).is_none() {
         return;
     }
 
-    // An argument that is not in the table is only reported if it needs an ARN and gets a `name`. Searching
-    // the text first saves looking up the schema.
-    if argument.text(argument.value_span()).contains("name")
-        && context.schema_of_argument(argument).is_some_and(needs_arn)
-    {
-        check_references(argument, context, |found| {
-            (found.attribute == "name").then(|| wrong_attribute(found, "arn", &name))
-        });
-    }
-}
-
-/// Applies `check` to the reference that is the value of an argument, or to each one in its list, and reports
-/// the results.
-fn check_references(
-    argument: Node<'_>,
-    context: &ModuleContext<'_>,
-    check: impl Fn(&IdentifierReference<'_>) -> Option<Diagnostic>,
-) {
-    let Some(tree) = argument.tree().filter(|_| !argument.is_json()) else { return };
-    let values: Vec<&Expression> = match unwrapped(tree.expression()) {
-        Expression::Array(elements) => elements.iter().collect(),
-        single => vec![single],
-    };
-
-    for value in values {
-        if let Some(reference) = IdentifierReference::parse(unwrapped(value), &tree, context)
-            && let Some(diagnostic) = check(&reference)
-        {
+    check_values(argument, expected, context);
+    visit_references(argument, context, |reference| {
+        if let Some(diagnostic) = check_reference(reference, expected, &name) {
             context.report(argument.file, diagnostic);
         }
+    });
+}
+
+/// Reports the `name` of a resource in an argument for which the schema demands an ARN.
+fn check_arn_argument(argument: Node<'_>, name: &str, context: &ModuleContext<'_>) {
+    // Fast path: searching the text first saves looking up the schema.
+    if !argument.text(argument.value_span()).contains("name") {
+        return;
     }
+    if !context.schema_of_argument(argument).is_some_and(needs_arn) {
+        return;
+    }
+
+    visit_references(argument, context, |reference| {
+        if reference.attribute == "name" {
+            context.report(argument.file, wrong_attribute(reference, "arn", name));
+        }
+    });
 }
 
 fn needs_arn(member: &Member) -> bool {
@@ -160,46 +109,72 @@ fn needs_arn(member: &Member) -> bool {
 }
 
 /// Reports a known value that is a name such as `"private"`, or the ID of a different resource type.
-fn check_values(argument: Node<'_>, expected: &Identifier, context: &ModuleContext<'_>) {
-    let Some(prefix) = expected.prefix else { return };
+fn check_values(argument: Node<'_>, expected: &AwsIdentifier, context: &ModuleContext<'_>) {
+    // Only an ID of EC2 has a known form.
+    if expected.prefix.is_none() {
+        return;
+    }
     let name = argument.name();
 
-    let check = |string: &Type| {
-        if let Some(found) = string.as_str().and_then(identifier_of) {
-            let is_other = found.resource_type != expected.resource_type;
-            return is_other.then(|| wrong_type(&name, expected, found.resource_type));
-        }
-        is_name(string, prefix).then(|| format!("`{name}` needs an ID that starts with `{prefix}`"))
-    };
     for value in context.values_of(argument) {
-        if let Some(message) = value.parts().chain([&*value]).find_map(check) {
+        // The value is a list of IDs, or a single ID.
+        let mut strings = value.parts().chain([&*value]);
+        if let Some(message) = strings.find_map(|string| describe_wrong_id(string, expected, &name))
+        {
             context.report_value(&value, Diagnostic::new(NAME, value.span, message));
         }
     }
 }
 
-/// Checks whether a string certainly has no ID with this prefix, and is not meant to be replaced. An ID can come
-/// after an account, as in `123456789012/sg-0a1b2c3d`.
-fn is_name(string: &Type, prefix: &str) -> bool {
-    match (string.as_str(), string.text()) {
-        (Some(text), _) => !text.is_empty() && !text.contains(prefix) && !is_placeholder(text),
-        (None, Some(text)) => {
-            // Whatever is unknown, an ID ends with its prefix and hexadecimal digits.
-            let end = known_parts(text).next_back().unwrap_or_default();
-            let before_digits = end.trim_end_matches(|digit: char| digit.is_ascii_hexdigit());
-            !prefix.ends_with(before_digits) && !before_digits.contains(prefix)
+/// Returns the message for a string in an `argument`, if the string is not the `expected` kind of ID.
+fn describe_wrong_id(string: &Type, expected: &AwsIdentifier, argument: &str) -> Option<String> {
+    let prefix = expected.prefix?;
+
+    match string.as_str().and_then(AwsIdentifier::for_id) {
+        Some(actual) if actual.resource_type != expected.resource_type => {
+            Some(wrong_type(argument, expected, actual.resource_type))
         }
-        (None, None) => false,
+        None if lacks_id(string, prefix) => {
+            Some(format!("`{argument}` needs an ID that starts with `{prefix}`"))
+        }
+        _ => None,
     }
 }
 
-/// Returns the kind of an ID of EC2, which has 8 or 17 digits after its prefix.
-fn identifier_of(text: &str) -> Option<&'static Identifier> {
-    let (prefix, digits) = text.split_at(text.find('-')? + 1);
-    if !matches!(digits.len(), 8 | 17) || !digits.bytes().all(|digit| digit.is_ascii_hexdigit()) {
-        return None;
+/// Checks whether a string certainly has no ID with this prefix, and is not meant to be replaced. An ID can come
+/// after an account, as in `123456789012/sg-0a1b2c3d`.
+fn lacks_id(string: &Type, prefix: &str) -> bool {
+    if let Some(text) = string.as_str() {
+        return !text.is_empty() && !text.contains(prefix) && !is_placeholder(text);
     }
-    IDENTIFIERS.iter().find(|identifier| identifier.prefix == Some(prefix))
+
+    // In `"${var.stage}-private"`, only the end is known. But an ID ends with its prefix and hexadecimal digits.
+    let Some(partly_known) = string.text() else { return false };
+    let end = known_parts(partly_known).next_back().unwrap_or_default();
+    let before_digits = end.trim_end_matches(|digit: char| digit.is_ascii_hexdigit());
+    !prefix.ends_with(before_digits) && !before_digits.contains(prefix)
+}
+
+/// Visits the reference that is the value of an argument, or each reference in its list.
+fn visit_references(
+    argument: Node<'_>,
+    context: &ModuleContext<'_>,
+    visit: impl Fn(&IdentifierReference<'_>),
+) {
+    if argument.is_json() {
+        return;
+    }
+    let Some(tree) = argument.tree() else { return };
+
+    let values: Vec<&Expression> = match unwrapped(tree.expression()) {
+        Expression::Array(elements) => elements.iter().collect(),
+        single => vec![single],
+    };
+    for value in values {
+        if let Some(reference) = IdentifierReference::parse(unwrapped(value), &tree, context) {
+            visit(&reference);
+        }
+    }
 }
 
 /// A reference to an attribute that identifies a resource or a data source, such as `aws_vpc.main.arn`.
@@ -230,10 +205,9 @@ impl<'e> IdentifierReference<'e> {
             "email" => resource_type.starts_with("google_"),
             _ => false,
         };
-        if !is_identifier {
+        if !is_identifier || context.module.named(kind, &[resource_type, label]).is_none() {
             return None;
         }
-        context.module.named(kind, &[resource_type, label])?;
 
         // `reference_names` skips indexes, so the last step can be one, as in `aws_vpc.main.id[0]`.
         let traversal = expression.as_traversal()?;
@@ -256,9 +230,9 @@ impl<'e> IdentifierReference<'e> {
 }
 
 /// Checks a reference in an `argument` that needs the `expected` identifier.
-fn check_identifier(
+fn check_reference(
     reference: &IdentifierReference<'_>,
-    expected: &Identifier,
+    expected: &AwsIdentifier,
     argument: &str,
 ) -> Option<Diagnostic> {
     if reference.resource_type == expected.resource_type {
@@ -270,7 +244,7 @@ fn check_identifier(
     }
 
     // A type that is not in the table, such as `aws_default_vpc`, can have the right ID.
-    if !IDENTIFIERS.iter().any(|identifier| identifier.resource_type == reference.resource_type) {
+    if !AwsIdentifier::exists_for_type(reference.resource_type) {
         return None;
     }
 
@@ -278,16 +252,19 @@ fn check_identifier(
     Some(Diagnostic::new(NAME, reference.address_span, message))
 }
 
+/// Creates the diagnostic for a reference to the right resource, in an `argument` that needs another attribute of it.
 fn wrong_attribute(
     reference: &IdentifierReference<'_>,
     needed: &str,
     argument: &str,
 ) -> Diagnostic {
-    let IdentifierReference { attribute: found, attribute_span: span, .. } = *reference;
-    let message = format!("`{argument}` needs the `{needed}` of the resource, found its `{found}`");
+    let IdentifierReference { attribute, attribute_span: span, .. } = *reference;
+    let message =
+        format!("`{argument}` needs the `{needed}` of the resource, found its `{attribute}`");
     Diagnostic::new(NAME, span, message).fix(Fix::rename(span, needed))
 }
 
-fn wrong_type(argument: &str, expected: &Identifier, found: &str) -> String {
-    format!("`{argument}` needs an `{}`, found an `{found}`", expected.resource_type)
+/// Returns the message for an `argument` that gets the identifier of a resource of the `actual_type`.
+fn wrong_type(argument: &str, expected: &AwsIdentifier, actual_type: &str) -> String {
+    format!("`{argument}` needs an `{}`, found an `{actual_type}`", expected.resource_type)
 }

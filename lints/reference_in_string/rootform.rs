@@ -1,4 +1,8 @@
 //! `${…}` in a static string of a Rootform source in JSON, where it is plain text.
+//!
+//! ```json
+//! { "concept": { "queue": { "description": "A ${kind} queue." } } }
+//! ```
 
 use super::NAME;
 use crate::diagnostic::Diagnostic;

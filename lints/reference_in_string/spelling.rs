@@ -1,0 +1,77 @@
+//! Finds the references of Terraform that the text of a string spells.
+
+use crate::terraform::model::{Declaration, Module, SymbolKind};
+
+/// Returns the declaration that a text such as `aws_vpc.main.id` would refer to if it were not in quotes.
+pub(super) fn spelled_symbol<'m>(module: &'m Module, text: &str) -> Option<&'m Declaration> {
+    // The root is the part before the first dot, such as `var`.
+    let root_length =
+        text.bytes().position(|byte| !matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'))?;
+    let (root, rest) = text.split_at(root_length);
+    let rest = rest.strip_prefix('.')?;
+
+    let (kind, path) = match root {
+        "var" => (SymbolKind::Variable, rest),
+        "local" => (SymbolKind::Local, rest),
+        "module" => (SymbolKind::Module, rest),
+        "data" => (SymbolKind::Data, rest),
+        // The type of a resource, such as `aws_vpc`, is a part of its address.
+        _ if root.contains('_') => (SymbolKind::Resource, text),
+        _ => return None,
+    };
+
+    let names = path.split('.').map(name_of_step).collect::<Option<Vec<&str>>>()?;
+    let address = match kind {
+        SymbolKind::Variable | SymbolKind::Local | SymbolKind::Module => names.get(..1)?,
+        // Resources and data sources have a type and a name.
+        _ => names.get(..2)?,
+    };
+
+    // The address of a resource or a module call without an attribute is often meant as its name.
+    let needs_attribute = !matches!(kind, SymbolKind::Variable | SymbolKind::Local);
+    if needs_attribute && names.len() == address.len() {
+        return None;
+    }
+    module.named(kind, address)
+}
+
+/// Returns the name in `name`, `name[0]` or `name[*]`.
+fn name_of_step(step: &str) -> Option<&str> {
+    let name = match step.strip_suffix(']').and_then(|step| step.split_once('[')) {
+        Some((name, index)) if index == "*" || index.parse::<usize>().is_ok() => name,
+        _ => step,
+    };
+    if hcl_edit::Ident::try_new(name).is_ok() { Some(name) } else { None }
+}
+
+/// A text in single braces without a `$` or `%` before them, such as `{var.zone}`.
+pub(super) struct BracedName<'a> {
+    /// The offset of the `{` in the searched source.
+    pub(super) offset: usize,
+    /// The text between the braces.
+    pub(super) name: &'a str,
+}
+
+/// Returns the texts in braces that only have the characters of a reference.
+pub(super) fn names_in_braces(source: &str) -> impl Iterator<Item = BracedName<'_>> {
+    memchr::memchr_iter(b'{', source.as_bytes()).filter_map(|offset| braced_name_at(source, offset))
+}
+
+fn braced_name_at(source: &str, offset: usize) -> Option<BracedName<'_>> {
+    let rest = &source[offset + 1..];
+    if !rest.starts_with(char::is_alphabetic) {
+        return None;
+    }
+
+    // `${a}` and `%{if a}` are evaluated, and `{{a}}` is for another template language.
+    if source[..offset].ends_with(['$', '%', '{']) {
+        return None;
+    }
+
+    let length = rest.find(|c: char| !c.is_alphanumeric() && !"._-[]*".contains(c))?;
+    let (name, after_name) = rest.split_at(length);
+    if !after_name.starts_with('}') {
+        return None;
+    }
+    Some(BracedName { offset, name })
+}

@@ -1,5 +1,15 @@
 //! `missing-instance`: an instance such as `x[0]` that may not exist.
 //!
+//! ```hcl
+//! resource "terraform_data" "pager" {
+//!   count = var.has_pager ? 1 : 0
+//! }
+//!
+//! output "pager" {
+//!   value = terraform_data.pager[0].id # lacks the condition `var.has_pager`
+//! }
+//! ```
+//!
 //! This pass compares the condition in the `count` of `x` with the conditions around each use of `x[0]`.
 //! Instances that do not exist in a scenario are reported by the engine, with the function in `messages.rs`.
 
@@ -14,7 +24,7 @@ use crate::terraform::guards::Guard;
 use crate::terraform::model::{Declaration, Repetition};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::types::Marks;
-use uses::{Use, uses_in};
+use uses::{InstanceUse, uses_in};
 
 declare_lint! {
     name: "missing-instance",
@@ -33,13 +43,18 @@ fn check(context: &ModuleContext<'_>) {
 
     let has_count = |declaration: &Declaration| declaration.repetition == Some(Repetition::Count);
     for user in &module.declarations {
-        if !module.is_reliable(user) || !context.interface().referenced_by(user).any(has_count) {
+        if !module.is_reliable(user) {
             continue;
         }
 
-        for found in uses_in(user, context) {
-            if let Some(diagnostic) = check_use(&found, user, context) {
-                context.report(found.file, diagnostic);
+        // Fast path: most declarations refer to nothing with a `count`.
+        if !context.interface().referenced_by(user).any(has_count) {
+            continue;
+        }
+
+        for instance_use in uses_in(user, context) {
+            if let Some(diagnostic) = check_use(&instance_use, user, context) {
+                context.report(instance_use.file, diagnostic);
             }
         }
     }
@@ -47,60 +62,73 @@ fn check(context: &ModuleContext<'_>) {
 
 /// Returns a diagnostic if the declaration `user` can evaluate a use while its instance does not exist.
 fn check_use(
-    found: &Use<'_>,
+    instance_use: &InstanceUse<'_>,
     user: &Declaration,
     context: &ModuleContext<'_>,
 ) -> Option<Diagnostic> {
-    let count = context.sources().items(found.used).into_iter().find(|item| item.is("count"))?;
-    let value = context.value_of(count);
-    let Some(instance_count) = value.as_number().and_then(Number::as_index) else {
-        return check_conditions(found, user, count, context);
+    let InstanceUse { target, index, span, .. } = *instance_use;
+
+    let count = context.sources().items(target).into_iter().find(|item| item.is("count"))?;
+    let count_value = context.value_of(count);
+    let Some(instance_count) = count_value.as_number().and_then(Number::as_index) else {
+        return check_conditions(instance_use, user, count, context);
     };
+    if index < instance_count as u64 {
+        return None;
+    }
 
     // With a constant `count`, a larger index certainly fails, unless the use is conditional or Terraform
     // only learns the `count` when it has all inputs.
-    let is_certain = found.guard.is_empty() && !value.marks().has(Marks::DEFERRED);
-    if found.index < instance_count as u64 || !is_certain {
+    if !instance_use.guard.is_empty() || count_value.marks().has(Marks::DEFERRED) {
         return None;
     }
-    let address = &found.used.symbol.address;
-    Some(messages::beyond_count(found.span, address, found.index, instance_count))
+    Some(messages::beyond_count(span, &target.symbol.address, index, instance_count))
 }
 
-/// Returns a diagnostic if the conditions around a use do not imply the one in the `count` of the used block.
+/// Returns a diagnostic if the conditions around a use do not imply the condition in the `count` of its target.
 fn check_conditions(
-    found: &Use<'_>,
+    instance_use: &InstanceUse<'_>,
     user: &Declaration,
     count: Node<'_>,
     context: &ModuleContext<'_>,
 ) -> Option<Diagnostic> {
-    let Use { used, index, file, span, .. } = *found;
-    let address = &used.symbol.address;
-
-    // A condition only tells whether the first instance exists, so other indexes are skipped. So is a use
-    // that is already reported for a scenario.
+    let InstanceUse { target, index, file, span, ref guard } = *instance_use;
+    let address = &target.symbol.address;
     let scenarios = context.scenarios();
-    if index > 0 || scenarios.has_mistake_at(file, span) {
+
+    // A condition only tells whether the first instance exists.
+    if index > 0 {
         return None;
     }
 
-    let needed =
-        Some(Guard::of_count(count, context.guards())).filter(|guard| !guard.is_partial)?;
+    // The engine has already reported this use for a scenario.
+    if scenarios.has_mistake_at(file, span) {
+        return None;
+    }
+
+    // Only a `count` with a form such as `condition ? 1 : 0` can be compared.
+    let needed = Guard::of_count(count, context.guards());
+    if needed.is_partial {
+        return None;
+    }
+
+    // value = var.has_pager ? null : terraform_data.pager[0].id
     let count_location = context.location(count.file, count.value_span(), file);
-    if needed.excludes(&found.guard) {
-        let diagnostic =
-            Diagnostic::new(NAME, span, format!("`{address}` never has an instance here"))
-                .related_at(count_location, "its number of instances")
-                .help(format!("only use it if `{needed}`"));
+    if needed.excludes(guard) {
+        let message = format!("`{address}` never has an instance here");
+        let diagnostic = Diagnostic::new(NAME, span, message)
+            .related_at(count_location, "its number of instances")
+            .help(format!("only use it if `{needed}`"));
         return Some(diagnostic.warning());
     }
-    if scenarios.has_instance_when_needed(used, user) {
+
+    if scenarios.has_instance_when_needed(target, user) {
         return None;
     }
 
-    // With `count = condition ? 1 : 0`, the use needs the same condition. This is only a warning, since the
-    // condition may be true for all real inputs.
-    let missing = needed.without(&found.guard)?;
+    // The use needs the condition of the `count` too. This is only a warning, since the condition may be true for
+    // all real inputs.
+    let missing = needed.without(guard)?;
     let diagnostic = Diagnostic::new(NAME, span, format!("`{address}` may have no instance here"))
         .related_at(count_location, "its number of instances")
         .help(format!("only use it if `{missing}`, or write `one({address}[*].…)`"));

@@ -11,9 +11,9 @@ use crate::terraform::pass::ModuleContext;
 use hcl_edit::expr::{Traversal, TraversalOperator};
 
 /// A reference to one instance by a constant index, such as `aws_vpc.main[0]`.
-pub(super) struct Use<'a> {
-    /// A resource or a module call with `count`.
-    pub(super) used: &'a Declaration,
+pub(super) struct InstanceUse<'a> {
+    /// The resource or the module call with `count` that it refers to.
+    pub(super) target: &'a Declaration,
     pub(super) index: u64,
     pub(super) file: FileId,
     /// The span of the address with the index.
@@ -23,61 +23,80 @@ pub(super) struct Use<'a> {
 }
 
 /// Returns the uses in a declaration, except for those whose conditions cannot be compared.
-pub(super) fn uses_in<'a>(user: &Declaration, context: &'a ModuleContext<'a>) -> Vec<Use<'a>> {
-    let mut found = Vec::new();
-    for (attribute, guard) in context.guards().attributes(user, may_have_index) {
-        let Some(tree) = attribute.tree().filter(|_| !guard.is_partial) else { continue };
+pub(super) fn uses_in<'a>(
+    user: &Declaration,
+    context: &'a ModuleContext<'a>,
+) -> Vec<InstanceUse<'a>> {
+    let mut instance_uses = Vec::new();
+    for (attribute, attribute_guard) in context.guards().attributes(user, may_have_index) {
+        if attribute_guard.is_partial {
+            continue;
+        }
+        let Some(tree) = attribute.tree() else { continue };
         let source = Source { file: attribute.file, tree: &tree };
+
         visit_parts(tree.expression(), &mut |part, reach| {
-            let traversal = part.as_traversal().filter(|_| !reach.is_caught && !reach.is_in_loop);
-            let indexed = traversal.and_then(|traversal| use_in(traversal, source, context.module));
-            found.extend(indexed.map(|indexed| Use {
-                guard: guard.at(source, reach, context.guards()),
-                ..indexed
-            }));
+            let Some(traversal) = part.as_traversal() else { return };
+
+            // `try` and `can` catch the failure, and no condition says whether a loop runs.
+            if reach.is_caught || reach.is_in_loop {
+                return;
+            }
+
+            if let Some(mut instance_use) = unguarded_use(traversal, source, context.module) {
+                instance_use.guard = attribute_guard.at(source, reach, context.guards());
+                instance_uses.push(instance_use);
+            }
         });
     }
-    found
+    instance_uses
 }
 
-/// Checks, without parsing an item, whether it may have a constant index: a number after `[` or `.`.
+/// Checks whether an item may have a constant index: a number after `[` or `.`. This only avoids parsing the item.
 fn may_have_index(item: Node<'_>) -> bool {
     let text = item.text(item.extent());
-    memchr::memchr2_iter(b'[', b'.', text.as_bytes()).any(|at| {
-        let after = text[at + 1..].trim_start_matches([' ', '\t', '\r', '\n', '(']);
+    memchr::memchr2_iter(b'[', b'.', text.as_bytes()).any(|offset| {
+        let after = text[offset + 1..].trim_start_matches([' ', '\t', '\r', '\n', '(']);
         // `/` and `#` start a comment, which a number could follow.
         after.starts_with(|next: char| next.is_ascii_digit() || next == '/' || next == '#')
     })
 }
 
-/// Returns the use in a traversal, if it selects an instance of a block with `count` by a constant index.
-fn use_in<'a>(traversal: &Traversal, source: Source<'_>, module: &'a Module) -> Option<Use<'a>> {
+/// Returns a traversal as a use with an empty guard, if it selects an instance of a block with `count` by a constant
+/// index.
+fn unguarded_use<'a>(
+    traversal: &Traversal,
+    source: Source<'_>,
+    module: &'a Module,
+) -> Option<InstanceUse<'a>> {
     let name = |step: usize| match traversal.operators.get(step)?.value() {
         TraversalOperator::GetAttr(name) => Some(name.as_str()),
         _ => None,
     };
 
-    // `address_steps` is the number of names between the root and the index.
-    let (used, address_steps) = match traversal.expr.as_variable()?.as_str() {
-        "module" => (module.named(SymbolKind::Module, &[name(0)?]), 1),
-        "data" => (module.named(SymbolKind::Data, &[name(0)?, name(1)?]), 2),
-        "ephemeral" => (module.named(SymbolKind::Ephemeral, &[name(0)?, name(1)?]), 2),
-        type_name => (module.named(SymbolKind::Resource, &[type_name, name(0)?]), 1),
+    // `address_steps` is the number of names between the root and the index: two in `data.aws_vpc.main[0]`.
+    let (target, address_steps) = match traversal.expr.as_variable()?.as_str() {
+        "module" => (module.named(SymbolKind::Module, &[name(0)?])?, 1),
+        "data" => (module.named(SymbolKind::Data, &[name(0)?, name(1)?])?, 2),
+        "ephemeral" => (module.named(SymbolKind::Ephemeral, &[name(0)?, name(1)?])?, 2),
+        type_name => (module.named(SymbolKind::Resource, &[type_name, name(0)?])?, 1),
     };
+    if target.repetition != Some(Repetition::Count) {
+        return None;
+    }
 
-    let step = traversal.operators.get(address_steps)?;
-    let index = match step.value() {
+    // If the address is defined several times, a different definition may apply.
+    if !target.alternatives.is_empty() {
+        return None;
+    }
+
+    let index_step = traversal.operators.get(address_steps)?;
+    let index = match index_step.value() {
         TraversalOperator::Index(index) => unwrapped(index).as_number()?.as_u64()?,
         TraversalOperator::LegacyIndex(index) => *index.value(),
         _ => return None,
     };
 
-    let used = used?;
-    // If the address is defined several times, a different definition may apply.
-    if used.repetition != Some(Repetition::Count) || !used.alternatives.is_empty() {
-        return None;
-    }
-
-    let span = source.span_of(&traversal.expr).to(source.span_of(step));
-    Some(Use { used, index, file: source.file, span, guard: Guard::default() })
+    let span = source.span_of(&traversal.expr).to(source.span_of(index_step));
+    Some(InstanceUse { target, index, file: source.file, span, guard: Guard::default() })
 }

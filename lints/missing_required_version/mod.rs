@@ -1,4 +1,10 @@
 //! `missing-required-version`: a Terraform root module that any version of Terraform can apply.
+//!
+//! ```hcl
+//! terraform {
+//!   backend "s3" {} # only a root module has a backend
+//! }
+//! ```
 
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
@@ -30,54 +36,97 @@ fn check(context: &ModuleContext<'_>) {
         return;
     }
 
-    let tflint_places = places_of_tflint(module);
-    let checks_all = context.options.text("modules") == "all";
-    let place = if checks_all { tflint_places.first().copied() } else { first_root_block(module) };
-    let Some((file, span)) = place else { return };
-
-    // A module with a `provider` block can still be a called module. It then needs no constraint if its
-    // callers have one.
-    if !checks_all && context.is_passed_on_all_chains(&has_constraint) {
-        return;
-    }
+    let tflint_locations = locations_in_tflint(module);
+    let (noun, location) = if context.options.text("modules") == "all" {
+        ("module", tflint_locations.first().copied())
+    } else {
+        ("root module", location_in_unconstrained_root(context))
+    };
+    let Some((file, span)) = location else { return };
 
     // A `tflint-ignore` comment is where `tflint` reports the problem, which can differ from `span`.
     let texts = |file| context.related(file);
     let mut comments = TflintComments::new(&texts);
-    if tflint_places.iter().any(|(file, span)| comments.suppress(NAME, *file, *span)) {
-        return;
+    for (file, span) in tflint_locations {
+        if comments.suppress(NAME, file, span) {
+            return;
+        }
     }
 
-    let noun = if checks_all { "module" } else { "root module" };
     let diagnostic = Diagnostic::new(NAME, span, format!("{noun} without `required_version`"))
         .help("add `required_version = \">= …\"` to the `terraform` block");
     context.report(file, diagnostic);
-    context.fix_with(|context, found| context.fix_each(found, &|_, _| add_constraint(context)));
+    context.fix_with(|context, diagnostics| {
+        context.fix_each(diagnostics, &|_file, _span| add_constraint(context));
+    });
 }
 
-/// Requires the release that the repository selects for the module.
+fn has_constraint(module: &Module) -> bool {
+    module.files.iter().any(|file| !file.required_versions.is_empty())
+}
+
+/// Returns where to report the module, if it looks like a root module and no caller constrains the version for it.
+fn location_in_unconstrained_root(context: &ModuleContext<'_>) -> Option<(FileId, Span)> {
+    let location = first_root_block(context.module)?;
+
+    // A module with a `provider` block can still be a called module. It then needs no constraint if its
+    // callers have one.
+    if context.is_passed_on_all_chains(&has_constraint) {
+        return None;
+    }
+    Some(location)
+}
+
+/// Returns the file and the header of the first block that only a root module should have: a backend, or
+/// the configuration of a provider.
+fn first_root_block(module: &Module) -> Option<(FileId, Span)> {
+    for (file_id, file) in module.configuration() {
+        if let Some(backend) = file.backend {
+            return Some((file_id, backend));
+        }
+
+        for definition in &file.definitions {
+            if definition.provider().is_some_and(|provider| !provider.is_passed) {
+                return Some((file_id, definition.header));
+            }
+        }
+    }
+    None
+}
+
+/// Returns where `tflint` may report the module: at a `terraform` block, or else at the start of the main file.
+fn locations_in_tflint(module: &Module) -> Vec<(FileId, Span)> {
+    let mut locations = Vec::new();
+    for (file_id, file) in FileId::enumerate(&module.files) {
+        locations.extend(file.settings.iter().map(|&header| (file_id, header)));
+    }
+    if !locations.is_empty() {
+        return locations;
+    }
+
+    let file_named = |stem| module.configuration().find(|(_, file)| &*file.stem == stem);
+    let main_file = file_named("terraform")
+        .or_else(|| file_named("main"))
+        .or_else(|| module.configuration().next());
+    if let Some((file_id, _)) = main_file {
+        locations.push((file_id, Span::at(0)));
+    }
+    locations
+}
+
+/// Returns the fix that adds a line such as `required_version = ">= 1.9"`, and the file that it edits.
 fn add_constraint(context: &ModuleContext<'_>) -> OrRefusal<(FileId, Fix)> {
     let module = context.module;
     let files = context.files();
-    let toolchain = context.toolchain();
-    let pins = files.get::<Pins>(&module.directory);
-    let has_version = pins.configured.iter().chain(&pins.in_files).any(|pin| pin.version.is_some());
-    refuse_if(!has_version, VersionRefusal::NoSelectedRelease)?;
+    let release = selected_release(context)?;
 
-    let version =
-        toolchain.selected().and_then(|selected| pins.of(selected.tool)?.version.as_ref());
-    let release = version.map(Release::of).filter(|release| toolchain.is_at_least(*release));
-    let release = release.ok_or(VersionRefusal::OtherToolOrRelease)?;
-
+    // The constraint would break a script that runs an older release.
     let scripts = Scripts::around(&module.directory, files);
-    if let Some((older, script)) = scripts.releases.iter().find(|(other, _)| *other < release) {
-        let script = files.shown(script).display();
-        return Err(VersionRefusal::OlderReleaseInScript {
-            script: script.to_string(),
-            release: *older,
-        }
-        .into());
+    if let Some((older, script)) = scripts.releases.iter().find(|(used, _)| *used < release) {
+        let script = files.shown(script).display().to_string();
+        return Err(VersionRefusal::OlderReleaseInScript { script, release: *older }.into());
     }
+
     if !module.has_backend() {
         context.refuse_if_published()?;
     }
@@ -87,42 +136,20 @@ fn add_constraint(context: &ModuleContext<'_>) -> OrRefusal<(FileId, Fix)> {
     Ok((file, Fix::risky(format!("add `{line}`"), edits)))
 }
 
-fn has_constraint(module: &Module) -> bool {
-    module.files.iter().any(|file| !file.required_versions.is_empty())
-}
+/// Returns the release that `rf-lint.toml`, or a file such as `.terraform-version`, selects for the module.
+fn selected_release(context: &ModuleContext<'_>) -> OrRefusal<Release> {
+    let toolchain = context.toolchain();
+    let pins = context.files().get::<Pins>(&context.module.directory);
 
-/// Returns where `tflint` reports the module: at a `terraform` block, or else at the start of the main file.
-fn places_of_tflint(module: &Module) -> Vec<(FileId, Span)> {
-    let mut places = Vec::new();
-    for (index, file) in FileId::enumerate(&module.files) {
-        places.extend(file.settings.iter().map(|span| (index, *span)));
-    }
-    if !places.is_empty() {
-        return places;
-    }
+    let has_version = pins.configured.iter().chain(&pins.in_files).any(|pin| pin.version.is_some());
+    refuse_if(!has_version, VersionRefusal::NoSelectedRelease)?;
 
-    let named = |stem| module.configuration().find(|(_, file)| &*file.stem == stem);
-    let main =
-        named("terraform").or_else(|| named("main")).or_else(|| module.configuration().next());
-    if let Some((index, _)) = main {
-        places.push((index, Span::at(0)));
+    if let Some(selected) = toolchain.selected()
+        && let Some(pin) = pins.of(selected.tool)
+        && let Some(release) = pin.version.as_ref().map(Release::of)
+        && toolchain.is_at_least(release)
+    {
+        return Ok(release);
     }
-    places
-}
-
-/// Returns the file and the header of the first block that only a root module should have: a backend, or
-/// the configuration of a provider.
-fn first_root_block(module: &Module) -> Option<(FileId, Span)> {
-    for (index, file) in module.configuration() {
-        if let Some(backend) = file.backend {
-            return Some((index, backend));
-        }
-
-        for definition in &file.definitions {
-            if definition.provider().is_some_and(|provider| !provider.is_passed) {
-                return Some((index, definition.header));
-            }
-        }
-    }
-    None
+    Err(VersionRefusal::OtherToolOrRelease.into())
 }

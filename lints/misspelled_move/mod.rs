@@ -1,4 +1,13 @@
 //! `misspelled-move`: a `moved` block whose `to` does not exist, but is close to an address that does.
+//!
+//! ```hcl
+//! resource "terraform_data" "database" {}
+//!
+//! moved {
+//!   from = terraform_data.db
+//!   to   = terraform_data.databse
+//! }
+//! ```
 
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
@@ -25,26 +34,81 @@ fn check(context: &ModuleContext<'_>) {
         return;
     }
 
-    let mut search = Search {
+    let mut finder = TypoFinder {
         module: context.module,
-        continued: continued_addresses(context.sources()),
+        from_addresses: from_addresses(context.sources()),
         budget: Budget::default(),
         files: context.files(),
     };
-    for block in context.sources().blocks("moved", ModuleFile::is_primary) {
-        let Some(attribute) = block.attribute("to") else { continue };
-        let Some(to) = address_in(attribute) else { continue };
 
-        if let Some((missing, intended)) = search.find_typo(&to) {
-            let diagnostic = Diagnostic::new(
-                NAME,
-                attribute.value_span(),
-                format!("`{missing}` is not defined"),
-            )
+    for block in context.sources().blocks("moved", ModuleFile::is_primary) {
+        let Some(to) = block.attribute("to") else { continue };
+        let Some(address) = address_in(to) else { continue };
+        let Some(AddressTypo { undefined, intended }) = finder.find_typo(&address) else {
+            continue;
+        };
+
+        let message = format!("`{undefined}` is not defined");
+        let diagnostic = Diagnostic::new(NAME, to.value_span(), message)
             .label("the object is destroyed, and not moved")
             .help(did_you_mean(&intended));
-            context.report(block.file, diagnostic);
+        context.report(block.file, diagnostic);
+    }
+}
+
+/// A part of an address that is not defined, and the defined address that was probably meant.
+struct AddressTypo {
+    undefined: String,
+    intended: String,
+}
+
+/// The search for typos in the `to` addresses of one module.
+struct TypoFinder<'a> {
+    module: &'a Module,
+    /// The result of [`from_addresses`] for `module`.
+    from_addresses: HashSet<String>,
+    budget: Budget,
+    files: Files<'a>,
+}
+
+impl TypoFinder<'_> {
+    /// Follows an address such as `module.db.aws_db_instance.main` into the called modules. Returns the first object in
+    /// it that is not defined, if that is a typo.
+    fn find_typo(&mut self, to: &Address) -> Option<AddressTypo> {
+        let mut called: Option<Arc<Module>> = None;
+
+        for object in to.objects() {
+            let module = called.as_deref().unwrap_or(self.module);
+            let symbol = to.symbol_of(object);
+            if let Some(declaration) = module.symbol(&symbol) {
+                called = Some(module.called(declaration, self.files)?);
+                continue;
+            }
+
+            // A file that cannot be read may define the object.
+            let name = symbol.rsplit('.').next()?;
+            if module.may_hide(&[name]) {
+                return None;
+            }
+
+            // Another block in this module moves the object on, or removes it.
+            if self.from_addresses.contains(&path_to(to, object)) {
+                return None;
+            }
+
+            if !self.budget.spend() {
+                return None;
+            }
+
+            // Such a block can also be in the called module.
+            if from_addresses(&Sources::new(module, self.files)).contains(&symbol) {
+                return None;
+            }
+
+            let intended = similar_address(&symbol, object, module)?;
+            return Some(AddressTypo { undefined: symbol, intended });
         }
+        None
     }
 }
 
@@ -52,15 +116,17 @@ fn address_in(attribute: Node<'_>) -> Option<Address> {
     Address::of(attribute.document().text(), attribute.value()?)
 }
 
-/// Returns the addresses at which the `moved` and `removed` blocks of a module start, and those of the calls in
-/// them. They have no instance keys.
-fn continued_addresses(sources: &Sources<'_>) -> HashSet<String> {
-    let blocks =
-        ["moved", "removed"].map(|block_type| sources.blocks(block_type, ModuleFile::is_primary));
-
+/// Returns the `from` addresses of the `moved` and `removed` blocks in a module, without instance keys.
+///
+/// The calls in an address count too: `module.a[0].aws_vpc.b` gives `module.a` and `module.a.aws_vpc.b`.
+fn from_addresses(sources: &Sources<'_>) -> HashSet<String> {
     let mut addresses = HashSet::default();
-    for from in blocks.iter().flatten().filter_map(|block| address_in(block.attribute("from")?)) {
-        addresses.extend(from.objects().map(|object| path_to(&from, object)));
+    for block_type in ["moved", "removed"] {
+        for block in sources.blocks(block_type, ModuleFile::is_primary) {
+            if let Some(from) = block.attribute("from").and_then(address_in) {
+                addresses.extend(from.objects().map(|object| path_to(&from, object)));
+            }
+        }
     }
     addresses
 }
@@ -71,50 +137,21 @@ fn path_to(address: &Address, last: Object) -> String {
     objects.map(|object| address.symbol_of(object)).collect::<Vec<_>>().join(".")
 }
 
-struct Search<'a> {
-    module: &'a Module,
-    /// See [`continued_addresses`].
-    continued: HashSet<String>,
-    budget: Budget,
-    files: Files<'a>,
-}
-
-impl Search<'_> {
-    /// Follows an address into called modules. Returns the first object in it that is not defined, and the one that
-    /// was probably meant.
-    fn find_typo(&mut self, to: &Address) -> Option<(String, String)> {
-        let mut called: Option<Arc<Module>> = None;
-        for object in to.objects() {
-            let module = called.as_deref().unwrap_or(self.module);
-            let symbol = to.symbol_of(object);
-            if let Some(declaration) = module.symbol(&symbol) {
-                called = Some(module.called(declaration, self.files)?);
-                continue;
-            }
-
-            // Another block can move the object on, also in the called module.
-            if module.may_hide(&[symbol.rsplit('.').next()?])
-                || self.continued.contains(&path_to(to, object))
-                || !self.budget.spend()
-                || continued_addresses(&Sources::new(module, self.files)).contains(&symbol)
-            {
-                return None;
-            }
-            return Some((symbol.clone(), similar_address(&symbol, object, module)?));
-        }
-        None
-    }
-}
-
 /// Returns the defined address that differs from `symbol` by a typo in its name.
 fn similar_address(symbol: &str, object: Object, module: &Module) -> Option<String> {
     let (prefix, name) = symbol.rsplit_once('.')?;
-    let defined =
-        module.symbols(object.kind).filter_map(|found| found.symbol.address.rsplit_once('.'));
-    let names: Vec<&str> =
-        defined.filter(|(other, _)| *other == prefix).map(|(_, name)| name).collect();
+
+    let defined_names: Vec<&str> = module
+        .symbols(object.kind)
+        .filter_map(|declaration| declaration.symbol.address.rsplit_once('.'))
+        .filter(|(defined_prefix, _)| *defined_prefix == prefix)
+        .map(|(_, defined_name)| defined_name)
+        .collect();
+    let intended = similar_name(name, &defined_names)?;
 
     // `zone_a` was probably removed on purpose after its move, although `zone_b` remains.
-    let intended = similar_name(name, &names).filter(|intended| !are_siblings(name, intended))?;
+    if are_siblings(name, intended) {
+        return None;
+    }
     Some(format!("{prefix}.{intended}"))
 }

@@ -1,11 +1,15 @@
 //! `naming-convention`: a name in a Terraform module that does not follow the convention.
+//!
+//! ```hcl
+//! resource "example_server" "WebServer" {} # not in snake_case
+//! ```
 
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
 use crate::id::{FileId, Id};
 use crate::lint::declare_lint;
 use crate::span::Span;
-use crate::terraform::model::SymbolKind;
+use crate::terraform::model::{Definition, Place, SymbolKind};
 use crate::terraform::pass::{ModuleContext, ModulePass};
 use regex::Regex;
 
@@ -34,34 +38,16 @@ declare_lint! {
 }
 
 fn check(context: &ModuleContext<'_>) {
-    let convention = Convention::from_options(context);
+    let convention = NamingConvention::from_options(context);
 
-    for (index, file) in FileId::enumerate(&context.module.files) {
-        for definition in &file.definitions {
-            let symbol = &definition.symbol;
-            let noun = symbol.kind.noun();
-            let block_type = match symbol.kind {
-                SymbolKind::Provider => continue,
-                SymbolKind::Data => "data",
-                SymbolKind::Local => "locals",
-                _ => noun,
-            };
+    for (file_id, file) in FileId::enumerate(&context.module.files) {
+        let definitions =
+            file.definitions.iter().filter_map(|definition| DefinedName::of_definition(definition));
+        let checks = file.checks.iter().map(DefinedName::of_check_block);
 
-            let name = DefinedName { block_type, noun, text: symbol.name(), span: definition.name };
+        for name in definitions.chain(checks) {
             if let Some(diagnostic) = convention.check(&name) {
-                context.report(index, diagnostic);
-            }
-        }
-
-        for label in &file.checks {
-            let name = DefinedName {
-                block_type: "check",
-                noun: "check",
-                text: &label.name,
-                span: label.span,
-            };
-            if let Some(diagnostic) = convention.check(&name) {
-                context.report(index, diagnostic);
+                context.report(file_id, diagnostic);
             }
         }
     }
@@ -75,18 +61,51 @@ struct DefinedName<'a> {
     noun: &'a str,
     text: &'a str,
     span: Span,
+    /// Whether Terraform replaces objects if the name changes without a `moved` block.
+    needs_moved_block: bool,
 }
 
-/// The options of the lint. For each name, the first of these that is set applies.
-struct Convention<'a> {
+impl<'a> DefinedName<'a> {
+    /// Returns `None` for a `provider` block, since the provider decides its name.
+    fn of_definition(definition: &'a Definition) -> Option<Self> {
+        let kind = definition.symbol.kind;
+        let block_type = match kind {
+            SymbolKind::Provider => return None,
+            SymbolKind::Data => "data",
+            SymbolKind::Local => "locals",
+            _ => kind.noun(),
+        };
+
+        Some(Self {
+            block_type,
+            noun: kind.noun(),
+            text: definition.symbol.name(),
+            span: definition.name,
+            needs_moved_block: matches!(kind, SymbolKind::Resource | SymbolKind::Module),
+        })
+    }
+
+    fn of_check_block(label: &'a Place) -> Self {
+        Self {
+            block_type: "check",
+            noun: "check",
+            text: &label.name,
+            span: label.span,
+            needs_moved_block: false,
+        }
+    }
+}
+
+/// The options of the lint. For each name, the first of these fields that is set applies.
+struct NamingConvention {
     /// The options such as `data-pattern`, each with its block type.
     block_patterns: Vec<(&'static str, Regex)>,
     pattern: Option<Regex>,
-    format: &'a str,
+    format: NameFormat,
 }
 
-impl<'a> Convention<'a> {
-    fn from_options(context: &'a ModuleContext<'_>) -> Self {
+impl NamingConvention {
+    fn from_options(context: &ModuleContext<'_>) -> Self {
         let options = &context.options;
 
         let mut block_patterns = Vec::new();
@@ -98,62 +117,97 @@ impl<'a> Convention<'a> {
             }
         }
 
-        Self { block_patterns, pattern: options.pattern("pattern"), format: options.text("format") }
-    }
-
-    fn pattern_for(&self, block_type: &str) -> Option<&Regex> {
-        match self.block_patterns.iter().find(|(other, _)| *other == block_type) {
-            Some((_, pattern)) => Some(pattern),
-            None => self.pattern.as_ref(),
+        Self {
+            block_patterns,
+            pattern: options.pattern("pattern"),
+            format: NameFormat::from_option(options.text("format")),
         }
     }
 
+    /// Returns a diagnostic if a name does not follow the convention.
     fn check(&self, name: &DefinedName<'_>) -> Option<Diagnostic> {
         let problem = match self.pattern_for(name.block_type) {
             Some(pattern) if !pattern.is_match(name.text) => format!("does not match `{pattern}`"),
-            None if !follows(name.text, self.format) => format!("is not in {}", self.format),
+            None if !self.format.accepts(name.text) => {
+                format!("is not in {}", self.format.as_str())
+            }
             _ => return None,
         };
 
         let message = format!("the name of {} `{}` {problem}", name.noun, name.text);
-        let help = match name.block_type {
-            "resource" | "module" => {
-                "rename it, and add a `moved` block so that nothing is replaced"
-            }
-            _ => "rename it",
+        let help = if name.needs_moved_block {
+            "rename it, and add a `moved` block so that nothing is replaced"
+        } else {
+            "rename it"
         };
         Some(Diagnostic::new(NAME, name.span, message).help(help))
     }
+
+    fn pattern_for(&self, block_type: &str) -> Option<&Regex> {
+        match self.block_patterns.iter().find(|(pattern_type, _)| *pattern_type == block_type) {
+            Some((_, pattern)) => Some(pattern),
+            None => self.pattern.as_ref(),
+        }
+    }
 }
 
-/// Checks whether `name` consists of words as in `format`. It can start with an underscore, which
-/// often marks a local value as internal.
-fn follows(name: &str, format: &str) -> bool {
-    let separator = if format == "kebab-case" { '-' } else { '_' };
-    let is_letter =
-        |c: char| c.is_alphanumeric() && (format == "mixed_snake_case" || !c.is_uppercase());
+/// The value of the option `format`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum NameFormat {
+    /// `web_server`
+    Snake,
+    /// `Web_Server`
+    MixedSnake,
+    /// `web-server`
+    Kebab,
+}
 
-    let name = name.strip_prefix('_').unwrap_or(name);
-    name.split(separator).all(|word| !word.is_empty() && word.chars().all(is_letter))
+impl NameFormat {
+    const ALL: [Self; 3] = [Self::Snake, Self::MixedSnake, Self::Kebab];
+
+    fn from_option(value: &str) -> Self {
+        Self::ALL.into_iter().find(|format| format.as_str() == value).unwrap_or(Self::Snake)
+    }
+
+    const fn as_str(self) -> &'static str {
+        match self {
+            Self::Snake => "snake_case",
+            Self::MixedSnake => "mixed_snake_case",
+            Self::Kebab => "kebab-case",
+        }
+    }
+
+    /// Checks whether a name has this format. It can start with an underscore, which often marks a local value as
+    /// internal.
+    fn accepts(self, name: &str) -> bool {
+        let separator = if self == Self::Kebab { '-' } else { '_' };
+        let allows_uppercase = self == Self::MixedSnake;
+        let is_allowed = |c: char| c.is_alphanumeric() && (allows_uppercase || !c.is_uppercase());
+
+        let name = name.strip_prefix('_').unwrap_or(name);
+        name.split(separator).all(|word| !word.is_empty() && word.chars().all(is_allowed))
+    }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use super::NameFormat::{self, Kebab, MixedSnake, Snake};
 
     #[test]
     fn names_consist_of_words() {
-        for (name, formats) in [
-            ("main", "snake_case mixed_snake_case kebab-case"),
-            ("web_server2", "snake_case mixed_snake_case"),
-            ("Web_Server", "mixed_snake_case"),
-            ("web-server", "kebab-case"),
-            ("_web_server", "snake_case mixed_snake_case"),
-            ("web__server", ""),
-        ] {
-            for format in ["snake_case", "mixed_snake_case", "kebab-case"] {
-                let expected = formats.split(' ').any(|known| known == format);
-                assert_eq!(follows(name, format), expected, "{name}: {format}");
+        let cases: [(&str, &[NameFormat]); _] = [
+            ("main", &[Snake, MixedSnake, Kebab]),
+            ("web_server2", &[Snake, MixedSnake]),
+            ("Web_Server", &[MixedSnake]),
+            ("web-server", &[Kebab]),
+            ("_web_server", &[Snake, MixedSnake]),
+            ("web__server", &[]),
+        ];
+
+        for (name, accepting_formats) in cases {
+            for format in NameFormat::ALL {
+                let expected = accepting_formats.contains(&format);
+                assert_eq!(format.accepts(name), expected, "{name}: {format:?}");
             }
         }
     }

@@ -1,4 +1,9 @@
 //! `nonstandard-layout`: module that is not split into `main.tf`, `variables.tf` and `outputs.tf`.
+//!
+//! ```hcl
+//! # main.tf
+//! variable "port" {} # belongs in `variables.tf`
+//! ```
 
 use crate::diagnostic::Diagnostic;
 use crate::id::FileId;
@@ -31,17 +36,16 @@ fn check_missing_files(context: &ModuleContext<'_>) {
     if !module.is_complete {
         return;
     }
-    let Some((first, _)) = module.configuration().find(|(index, _)| !is_json(context, *index))
-    else {
-        return;
-    };
+
+    let mut file_ids = module.configuration().map(|(file_id, _)| file_id);
+    let Some(first_file) = file_ids.find(|&file_id| !is_json(context, file_id)) else { return };
 
     let require_file = |stem: &str| {
         if module.configuration().all(|(_, file)| &*file.stem != stem) {
             let message = format!("this module has no `{stem}.tf`");
             let diagnostic = Diagnostic::new(NAME, Span::at(0), message)
                 .help("create the file; it can be empty");
-            context.report(first, diagnostic);
+            context.report(first_file, diagnostic);
         }
     };
 
@@ -54,6 +58,7 @@ fn check_missing_files(context: &ModuleContext<'_>) {
     }
 }
 
+/// Reports each variable and output that is not in its dedicated file.
 fn check_misplaced_definitions(context: &ModuleContext<'_>) {
     let module = context.module;
     for (kind, stem) in DEDICATED_FILES {

@@ -1,7 +1,17 @@
 //! `null-default`: a `default = null` that reaches a place where `null` fails.
 //!
-//! The module is evaluated with its defaults. Of the failures, only those at certain [`places`] are reported. At
-//! others, such as an interpolation, the author usually uses `null` to say that the variable must be set.
+//! ```hcl
+//! variable "aliases" {
+//!   default = null
+//! }
+//!
+//! output "hosts" {
+//!   value = [for alias in var.aliases : "${alias}.example.com"] # `for` fails
+//! }
+//! ```
+//!
+//! The module is evaluated with its defaults. Only the failures at certain [`places`] are reported. Elsewhere, such as
+//! in an interpolation, the author usually uses `null` to say that the variable must be set.
 
 mod places;
 
@@ -25,39 +35,41 @@ declare_lint! {
 
 fn check(context: &ModuleContext<'_>) {
     let typing = context.typing();
-    let mut variables = context.module.symbols(SymbolKind::Variable);
-    if context.module.may_be_overridden()
-        || !variables.any(|variable| typing.is_null_by_default(variable))
-    {
+    if context.module.may_be_overridden() {
         return;
     }
 
-    let (rejections, failures): (Vec<_>, Vec<_>) =
+    // Fast path: without such a default, the module need not be evaluated.
+    let mut variables = context.module.symbols(SymbolKind::Variable);
+    if !variables.any(|variable| typing.is_null_by_default(variable)) {
+        return;
+    }
+
+    let (false_conditions, failures): (Vec<_>, Vec<_>) =
         failures_with_defaults(typing, context.sources(), context.files())
             .into_iter()
             .partition(|failure| failure.diagnostic.lint == failed_validation::NAME);
 
-    // A condition that is false for the default tells the user to set the variable.
-    let rejected: Vec<DeclarationId> = rejections
+    // A validation or a precondition that is false for the default tells the user to set the variable.
+    let required_variables: Vec<DeclarationId> = false_conditions
         .iter()
-        .flat_map(|found| null_variables(found, context))
+        .flat_map(|condition| null_variables(condition, context))
         .map(|variable| variable.id)
         .collect();
 
-    let mut by_variable: BTreeMap<DeclarationId, Vec<UnitDiagnostic>> = BTreeMap::new();
+    let mut diagnostics_by_variable: BTreeMap<DeclarationId, Vec<UnitDiagnostic>> = BTreeMap::new();
     for failure in &failures {
         // With several variables, as in `coalesce(var.name, var.id)`, one of them is meant to be set.
         if let [variable] = null_variables(failure, context)[..]
-            && !rejected.contains(&variable.id)
+            && !required_variables.contains(&variable.id)
+            && let Some(diagnostic) = diagnose(failure, variable, context)
         {
-            by_variable
-                .entry(variable.id)
-                .or_default()
-                .extend(diagnose(failure, variable, context));
+            diagnostics_by_variable.entry(variable.id).or_default().push(diagnostic);
         }
     }
-    for mistakes in by_variable.into_values() {
-        context.report_together(mistakes);
+
+    for diagnostics in diagnostics_by_variable.into_values() {
+        context.report_together(diagnostics);
     }
 }
 
@@ -66,7 +78,8 @@ fn null_variables<'a>(
     failure: &UnitDiagnostic,
     context: &ModuleContext<'a>,
 ) -> Vec<&'a Declaration> {
-    let (file, span) = (failure.file, failure.diagnostic.span);
+    let file = failure.file;
+    let span = failure.diagnostic.span;
     let Some(user) = context.declaration_at(file, span) else { return Vec::new() };
 
     let mut variables = context.interface().variables_at(user, file, span);
@@ -80,7 +93,9 @@ fn diagnose(
     variable: &Declaration,
     context: &ModuleContext<'_>,
 ) -> Option<UnitDiagnostic> {
-    let (file, span) = (failure.file, failure.diagnostic.span);
+    let file = failure.file;
+    let span = failure.diagnostic.span;
+
     let document = context.sources().valid_document(file)?;
     let place = places::describe(document, &failure.diagnostic)?;
     let default = context.argument(variable, "default")?;

@@ -1,4 +1,13 @@
 //! The places at which a `null` by default is reported.
+//!
+//! ```hcl
+//! count = var.a
+//! value = [for x in var.a : x]
+//! value = var.a ? 1 : 0
+//! value = var.a + 1
+//! value = length(var.a)
+//! value = coalesce(var.a, "")
+//! ```
 
 use crate::diagnostic::Diagnostic;
 use crate::messages::wrong_type;
@@ -11,7 +20,7 @@ use hcl_edit::expr::{BinaryOp, Conditional, Expression, ForCond, ForIntro, FuncC
 use hcl_edit::template::{ForTemplateExpr, IfTemplateExpr};
 use hcl_edit::visit::{self, Visit};
 
-/// Returns what has failed, such as "`for`", if it is one of these places.
+/// Describes the place of a failure for the message, as in "`for`". Returns `None` for all other places.
 pub(super) fn describe(document: Document<'_>, failure: &Diagnostic) -> Option<String> {
     let span = failure.span;
     let attribute = document.attribute_at(span)?;
@@ -21,28 +30,31 @@ pub(super) fn describe(document: Document<'_>, failure: &Diagnostic) -> Option<S
 
     let tree = document.template_tree(attribute.value()?)?;
     let is_type_error = failure.lint == wrong_type::NAME;
-    let mut search = Search { tree: &tree, span, is_type_error, found: None };
-    search.visit_expr(tree.expression());
-    search.found
+    let mut finder = PlaceFinder { tree: &tree, span, is_type_error, description: None };
+    finder.visit_expr(tree.expression());
+    finder.description
 }
 
-/// Visitor that finds the place of the expression at `span`.
-struct Search<'a> {
+/// A visitor that finds the operator, function or keyword that uses the failing expression.
+struct PlaceFinder<'a> {
     tree: &'a ValueTree<'a>,
+    /// The span of the failing expression.
     span: Span,
     /// Whether the value as a whole is rejected. `format` and `join` fail differently, when they interpolate `null`.
     is_type_error: bool,
-    found: Option<String>,
+    /// The result of the search.
+    description: Option<String>,
 }
 
-impl Search<'_> {
-    fn consider(&mut self, expression: &Expression, place: &str) {
+impl PlaceFinder<'_> {
+    /// Records the `description` of the place of `expression`, if that is the failing expression.
+    fn consider(&mut self, expression: &Expression, description: &str) {
         if self.tree.span_of(expression) == self.span {
-            self.found = Some(place.to_owned());
+            self.description = Some(description.to_owned());
         }
     }
 
-    /// Checks whether the argument at `index` is a collection, or the start of a `coalesce` without a fallback.
+    /// Checks whether the argument at `index` has to be a collection, or is in a `coalesce` without a fallback.
     fn is_reported_argument(&self, call: &FuncCall, index: usize) -> bool {
         let name = call.name.name.as_str();
         if name == "coalesce" {
@@ -56,7 +68,7 @@ impl Search<'_> {
     }
 }
 
-impl Visit for Search<'_> {
+impl Visit for PlaceFinder<'_> {
     fn visit_for_intro(&mut self, node: &ForIntro) {
         self.consider(&node.collection_expr, "`for`");
         visit::visit_for_intro(self, node);
@@ -88,9 +100,9 @@ impl Visit for Search<'_> {
     }
 
     fn visit_binary_op(&mut self, node: &BinaryOp) {
-        let place = format!("`{}`", node.operator.value().as_str());
-        self.consider(&node.lhs_expr, &place);
-        self.consider(&node.rhs_expr, &place);
+        let operator = format!("`{}`", node.operator.value().as_str());
+        self.consider(&node.lhs_expr, &operator);
+        self.consider(&node.rhs_expr, &operator);
         visit::visit_binary_op(self, node);
     }
 

@@ -1,4 +1,12 @@
 //! `redundant-ignore-changes`: a read-only attribute in `ignore_changes`.
+//!
+//! ```hcl
+//! resource "terraform_data" "release" {
+//!   lifecycle {
+//!     ignore_changes = [output] # only the provider sets `output`
+//!   }
+//! }
+//! ```
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;

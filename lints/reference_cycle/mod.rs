@@ -1,5 +1,13 @@
-//! `reference-cycle`: a value that depends on itself. The engine reports most cycles, with the functions in
-//! `messages.rs`.
+//! `reference-cycle`: a value that depends on itself.
+//!
+//! ```hcl
+//! locals {
+//!   name   = "${local.prefix}-web"
+//!   prefix = lower(local.name)
+//! }
+//! ```
+//!
+//! The engine reports most cycles, with the functions in `messages.rs`. The pass only adds the cycles of [`providers`].
 
 pub(crate) mod messages;
 mod providers;

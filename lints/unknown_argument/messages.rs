@@ -5,7 +5,7 @@ use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::spelled;
 
-/// Reports a value without a variable, which the tool ignores.
+/// Reports a value for a variable that is not defined. This is a warning, since the tool ignores the value.
 pub(crate) fn ignored(span: Span, name: &str, suggestion: Option<&str>) -> Diagnostic {
     let diagnostic =
         Diagnostic::new(NAME, span, format!("unknown variable `{}`", spelled(name))).warning();

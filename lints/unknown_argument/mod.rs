@@ -1,4 +1,11 @@
 //! `unknown-argument`: a value for a variable that a Terraform module does not have.
+//!
+//! ```hcl
+//! module "network" {
+//!   source = "./network"
+//!   regoin = "north" # the variable is `region`
+//! }
+//! ```
 
 pub(crate) mod messages;
 
@@ -50,32 +57,37 @@ fn check_calls(context: &ModuleContext<'_>, budget: &mut Budget) {
 /// Checks the values in `*.tfvars` files against the variables of their module.
 fn check_value_files(context: &ModuleContext<'_>, budget: &mut Budget) {
     let module = context.module;
-    for (index, file) in FileId::enumerate(&module.files) {
+    for (file_id, file) in FileId::enumerate(&module.files) {
         if file.values.is_empty() || module.purpose_of(file) == Purpose::BackendSettings {
             continue;
         }
 
-        let other = context.module_of_values(file);
-
-        // A directory with only variables shares them with modules that can have further ones.
-        let is_whole =
-            |other: &&Module| other.declarations.iter().any(|found| found.variable().is_none());
-        let module = other.as_deref().filter(is_whole).unwrap_or(module);
+        // A directory with only variables shares them with modules that can have further variables.
+        let other_module = context.module_of_values(file);
+        let receiver = match other_module.as_deref() {
+            Some(other_module) if !has_only_variables(other_module) => other_module,
+            _ => module,
+        };
 
         // A shared file may set variables that only some of its modules have.
-        let users = context.modules_that_load(file);
+        let loading_modules = context.modules_that_load(file);
         for value in &file.values {
-            if users.iter().any(|user| may_have_variable(user, &value.name.name)) {
+            let name = &value.name.name;
+            if loading_modules.iter().any(|loading| may_have_variable(loading, name)) {
                 continue;
             }
 
-            let message = || format!("unknown variable `{}`", value.name.name);
-            if let Some(diagnostic) = check_argument(module, &value.name, message, budget) {
+            let message = || format!("unknown variable `{name}`");
+            if let Some(diagnostic) = check_argument(receiver, &value.name, message, budget) {
                 // Terraform only warns about an unknown variable in a `*.tfvars` file.
-                context.report(index, diagnostic.warning());
+                context.report(file_id, diagnostic.warning());
             }
         }
     }
+}
+
+fn has_only_variables(module: &Module) -> bool {
+    module.declarations.iter().all(|declaration| declaration.variable().is_some())
 }
 
 fn may_have_variable(module: &Module, name: &str) -> bool {
@@ -93,22 +105,22 @@ fn check_argument(
     check_interface_name(module, SymbolKind::Variable, argument, budget, &describe)
 }
 
-/// Confirms each suggestion for an argument whose value fits the suggested variable.
-fn confirm_suggestions(context: &ModuleContext<'_>, found: &mut [&mut UnitDiagnostic]) {
-    for UnitDiagnostic { file, diagnostic } in found.iter_mut().map(|found| &mut **found) {
-        if let Some(fix) = &diagnostic.fix
-            && let suggestion = fix.edits[0].text.clone()
-            && let Some(call) = context.declaration_at(*file, diagnostic.span)
-            && let Some(target) = context
-                .interface()
-                .called(call)
-                .and_then(|called| called.variable_type(&suggestion))
-            && let Some(argument) = context
-                .sources()
-                .items(call)
-                .into_iter()
-                .find(|item| item.name_span() == diagnostic.span)
-            && is_known_to_fit(&context.value_of(argument), target)
+/// Confirms each suggestion for an argument of a call whose value fits the suggested variable.
+///
+/// That settles whether `subnet_id = ["a", "b"]` is a typo of `subnet_ids`.
+fn confirm_suggestions(context: &ModuleContext<'_>, diagnostics: &mut [&mut UnitDiagnostic]) {
+    for unit_diagnostic in diagnostics {
+        let UnitDiagnostic { file, diagnostic } = &mut **unit_diagnostic;
+        let Some(fix) = &diagnostic.fix else { continue };
+        let suggestion = fix.edits[0].text.clone();
+
+        let Some(call) = context.declaration_at(*file, diagnostic.span) else { continue };
+        let Some(called) = context.interface().called(call) else { continue };
+        let Some(suggested_type) = called.variable_type(&suggestion) else { continue };
+
+        let mut arguments = context.sources().items(call).into_iter();
+        if let Some(argument) = arguments.find(|item| item.name_span() == diagnostic.span)
+            && is_known_to_fit(&context.value_of(argument), suggested_type)
             && context.why_not_rewritable(*file).is_none()
         {
             diagnostic.text_mut().confirm_suggestion(&argument.name(), &suggestion);

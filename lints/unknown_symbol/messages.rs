@@ -4,8 +4,8 @@ pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Fix;
 use crate::span::{Name, Span};
-use crate::suggest::similar_name;
-use crate::text::listed;
+use crate::suggest::{did_you_mean, similar_name};
+use crate::text::{listed, spelled};
 
 /// Reference in a dialect to an undefined symbol.
 pub(crate) struct Unknown<'a> {
@@ -20,43 +20,42 @@ pub(crate) struct Unknown<'a> {
 }
 
 impl Unknown<'_> {
-    /// Reports a symbol that the dialect does not define. `known` are the symbols that it defines.
+    /// Reports a symbol that the dialect does not define. `defined` are the symbols that it defines.
     /// `built_in` replaces the reference with the built-in symbol of this name, if there is one.
-    pub(crate) fn in_dialect(&self, known: &[&str], built_in: Option<Fix>) -> Diagnostic {
+    pub(crate) fn in_dialect(&self, defined: &[&str], built_in: Option<Fix>) -> Diagnostic {
         let kind = self.kind;
         let name = &self.name.text;
         let diagnostic =
             Diagnostic::new(NAME, self.span, format!("unknown {kind} `{name}`")).code(self.code);
-        match (similar_name(name, known), built_in) {
+
+        match (similar_name(name, defined), built_in) {
             (Some(suggestion), _) => diagnostic.suggest(self.name.span, suggestion),
             (None, Some(fix)) => diagnostic.fix(fix),
             (None, None) => diagnostic.help(format!("define it with `{kind} \"{name}\" {{ … }}`")),
         }
     }
 
-    /// Reports an unknown symbol of the built-in dialect `rf`. `known` are the symbols that it
+    /// Reports an unknown symbol of the built-in dialect `rf`. `defined` are the symbols that it
     /// defines.
-    pub(crate) fn built_in(&self, known: &[&str]) -> Diagnostic {
+    pub(crate) fn built_in(&self, defined: &[&str]) -> Diagnostic {
         let kind = self.kind;
         let name = &self.name.text;
         let message = format!("unknown built-in {kind} `{name}`");
         let diagnostic = Diagnostic::new(NAME, self.span, message).code(self.code);
-        match similar_name(name, known) {
+
+        match similar_name(name, defined) {
             Some(suggestion) => diagnostic.suggest(self.name.span, suggestion),
-            None => diagnostic.help(format!("use {}", listed(known, "or"))),
+            None => diagnostic.help(format!("use {}", listed(defined, "or"))),
         }
     }
 }
 
 /// Reports the first use of a variable in a Terraform directory that does not look like a module.
 pub(crate) fn fragment(span: Span) -> Diagnostic {
-    Diagnostic::new(
-        NAME,
-        span,
-        "names are not checked: this directory uses variables but defines none",
-    )
-    .help("if it is a whole module, define the variables or add a `terraform` block")
-    .warning()
+    let message = "names are not checked: this directory uses variables but defines none";
+    Diagnostic::new(NAME, span, message)
+        .help("if it is a whole module, define the variables or add a `terraform` block")
+        .warning()
 }
 
 /// Completes the diagnostic of a probable typo. It has no fix, since an unknown part of the module may
@@ -64,7 +63,7 @@ pub(crate) fn fragment(span: Span) -> Diagnostic {
 pub(crate) fn probable_typo(diagnostic: Diagnostic, suggestion: &str) -> Diagnostic {
     diagnostic
         .label("not defined in the files that could be read")
-        .help(crate::suggest::did_you_mean(suggestion))
+        .help(did_you_mean(suggestion))
         .warning()
 }
 
@@ -102,11 +101,10 @@ pub(crate) fn unknown(
     suggestion: Option<&str>,
     can_replace: bool,
 ) -> Diagnostic {
-    let diagnostic =
-        Diagnostic::new(NAME, span, format!("unknown {noun} `{}`", crate::text::spelled(name)));
+    let diagnostic = Diagnostic::new(NAME, span, format!("unknown {noun} `{}`", spelled(name)));
     match suggestion {
         Some(suggestion) if can_replace => diagnostic.suggest(span, suggestion),
-        Some(suggestion) => diagnostic.help(crate::suggest::did_you_mean(suggestion)),
+        Some(suggestion) => diagnostic.help(did_you_mean(suggestion)),
         None => diagnostic,
     }
 }

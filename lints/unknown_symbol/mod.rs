@@ -1,5 +1,14 @@
-//! `unknown-symbol`: a reference to something that is not defined. In languages other than Terraform,
-//! the engine reports it with the functions in `messages.rs`.
+//! `unknown-symbol`: a reference to something that is not defined.
+//!
+//! ```hcl
+//! variable "region" {}
+//!
+//! output "region" {
+//!   value = var.regoin
+//! }
+//! ```
+//!
+//! In languages other than Terraform, the engine reports it with the functions in `messages.rs`.
 
 pub(crate) mod messages;
 pub(super) mod terraform;

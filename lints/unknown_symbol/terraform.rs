@@ -5,9 +5,7 @@ use crate::diagnostic::{Diagnostic, Severity};
 use crate::id::{FileId, Id};
 use crate::messages::unknown_symbol::probable_typo;
 use crate::suggest::{Budget, did_you_mean, similar_name};
-use crate::terraform::model::{
-    Absence, Module, Place, Reference, Role, Symbol, SymbolKind as Kind, Usage,
-};
+use crate::terraform::model::{Absence, Module, Place, Reference, Role, Symbol, SymbolKind, Usage};
 use crate::terraform::pass::ModuleContext;
 use foldhash::HashMap;
 
@@ -36,34 +34,40 @@ fn check_undefined_references(context: &ModuleContext<'_>, budget: &mut Budget) 
         let symbol = &reference.symbol;
         let evidence = evidence_by_symbol
             .entry(symbol)
-            .or_insert_with(|| evidence_of_mistake(module, symbol, budget));
+            .or_insert_with(|| MistakeEvidence::gather(module, symbol, budget));
 
-        let diagnostic = match *evidence {
-            (Absence::Certain, _) => unknown_with_suggestion(module, reference, budget),
-            (Absence::Probable, None) => unknown(reference)
+        let diagnostic = if evidence.absence == Absence::Certain {
+            unknown_with_suggestion(module, reference, budget)
+        } else if let Some(intended) = evidence.intended {
+            probable_typo(unknown(reference), &intended.address)
+        } else if evidence.absence == Absence::Probable {
+            unknown(reference)
                 .label("not defined, unless an ignored file is generated here")
                 .help(how_to_define(symbol))
-                .warning(),
+                .warning()
+        } else {
             // A part that cannot be read may define the symbol, so only a typo is reported.
-            (_, Some(suggestion)) => probable_typo(unknown(reference), &suggestion.address),
-            (_, None) => continue,
+            continue;
         };
         report(context, file, diagnostic);
     }
 }
 
-/// Returns how certain it is that the module lacks `symbol`. If that is in doubt, also returns the defined
-/// symbol of which `symbol` may be a typo.
-fn evidence_of_mistake<'m>(
-    module: &'m Module,
-    symbol: &Symbol,
-    budget: &mut Budget,
-) -> (Absence, Option<&'m Symbol>) {
-    let absence = module.absence(symbol.name());
-    if matches!(absence, Absence::Probable | Absence::Possible) && budget.spend() {
-        (absence, module.typo_correction(symbol))
-    } else {
-        (absence, None)
+/// The evidence that a reference without a definition is a mistake.
+struct MistakeEvidence<'m> {
+    /// How certain it is that the module lacks the symbol.
+    absence: Absence,
+    /// The defined symbol of which the name may be a typo. It is only searched for if the absence is in doubt.
+    intended: Option<&'m Symbol>,
+}
+
+impl<'m> MistakeEvidence<'m> {
+    fn gather(module: &'m Module, symbol: &Symbol, budget: &mut Budget) -> Self {
+        let absence = module.absence(symbol.name());
+        let is_in_doubt = matches!(absence, Absence::Probable | Absence::Possible);
+        let intended =
+            if is_in_doubt && budget.spend() { module.typo_correction(symbol) } else { None };
+        Self { absence, intended }
     }
 }
 
@@ -71,12 +75,18 @@ fn evidence_of_mistake<'m>(
 fn check_scoped_data_sources(context: &ModuleContext<'_>) {
     for (file, reference) in context.references().all() {
         // An address, as in a `moved` block, does not read the data source.
-        if reference.symbol.kind == Kind::Data
-            && reference.usage != Usage::Address
-            && let Some(known) = context.module.symbol(&reference.symbol.address)
-            && let Some(block) = known.resource().and_then(|data| data.check_block)
-            && (known.file != file || !block.covers(reference.span))
-        {
+        if reference.symbol.kind != SymbolKind::Data || reference.usage == Usage::Address {
+            continue;
+        }
+
+        let Some(data_source) = context.module.symbol(&reference.symbol.address) else { continue };
+        let Some(check_block) = data_source.resource().and_then(|details| details.check_block)
+        else {
+            continue;
+        };
+
+        let is_in_block = data_source.file == file && check_block.covers(reference.span);
+        if !is_in_block {
             report(context, file, out_of_scope(reference));
         }
     }
@@ -86,19 +96,22 @@ fn check_scoped_data_sources(context: &ModuleContext<'_>) {
 fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut Budget) {
     let module = context.module;
     for required in context.references().required_outputs(module) {
-        let Some(call) = module.named(Kind::Module, &[required.call]) else { continue };
+        let Some(call) = module.named(SymbolKind::Module, &[required.call]) else { continue };
+
         // Inference reports the outputs that an installed module does not have.
         let is_local = call.source().is_some_and(|source| source.local_path().is_some());
+        if !is_local {
+            continue;
+        }
+        let Some(called) = context.called(call) else { continue };
 
         let output = required.output;
         let describe = || {
             let message = format!("module `{}` has no output `{}`", required.call, output.name);
             Diagnostic::new(NAME, output.span, message)
         };
-        if is_local
-            && let Some(called) = context.called(call)
-            && let Some(diagnostic) =
-                check_interface_name(&called, Kind::Output, output, budget, &describe)
+        if let Some(diagnostic) =
+            check_interface_name(&called, SymbolKind::Output, output, budget, &describe)
         {
             // In `depends_on`, Terraform accepts an output that does not exist.
             let severity = Severity::warning_if(required.is_dependency);
@@ -107,29 +120,39 @@ fn check_outputs_of_calls(context: &ModuleContext<'_>, budget: &mut Budget) {
     }
 }
 
-/// Reports the targets of overrides and plans in tests that do not exist. Terraform only warns of them.
+/// Reports the undefined targets of overrides and plans in tests, such as the `target` of an `override_resource`.
+/// Terraform only warns about them.
 fn check_test_targets(context: &ModuleContext<'_>, budget: &mut Budget) {
     let module = context.module;
-    for (file, in_file) in FileId::enumerate(&context.references().files) {
-        let has_run_block = || {
-            let document = context.sources().valid_document(file);
-            document.is_some_and(|document| document.top_level().find("run").is_some())
-        };
-        let runs_other_modules = !in_file.runs.is_empty();
-        // The targets can be in a different module if the test runs one, or if the file only has mocks.
-        if module.files[file].role != Role::Test || runs_other_modules || !has_run_block() {
+    for (file, file_references) in FileId::enumerate(&context.references().files) {
+        if module.files[file].role != Role::Test {
             continue;
         }
 
-        for reference in in_file.references.iter().filter(|found| found.usage == Usage::Address) {
+        // The targets can be in a different module if the test runs one, or if the file only has mocks.
+        let runs_other_modules = !file_references.runs.is_empty();
+        if runs_other_modules || !has_run_block(file, context) {
+            continue;
+        }
+
+        for reference in &file_references.references {
             let symbol = &reference.symbol;
-            if module.symbol(&symbol.address).is_none() && module.lacks(symbol.name()).is_some() {
+            if reference.usage == Usage::Address
+                && module.symbol(&symbol.address).is_none()
+                && module.lacks(symbol.name()).is_some()
+            {
                 context.report(file, unknown_with_suggestion(module, reference, budget).warning());
             }
         }
     }
 }
 
+fn has_run_block(file: FileId, context: &ModuleContext<'_>) -> bool {
+    let document = context.sources().valid_document(file);
+    document.is_some_and(|document| document.top_level().find("run").is_some())
+}
+
+/// Creates the diagnostic for an undefined reference, without a help.
 fn unknown(Reference { symbol, span, .. }: &Reference) -> Diagnostic {
     Diagnostic::new(NAME, *span, format!("unknown {} `{}`", symbol.kind.noun(), symbol.full_name()))
 }
@@ -162,13 +185,14 @@ fn unknown_with_suggestion(
 
 /// Returns a similar address whose first part differs, such as `var.region` for `vars.region`.
 fn similar_address(module: &Module, symbol: &Symbol) -> Option<String> {
-    let known: Vec<_> = module.symbols(symbol.kind).map(|known| known.symbol.full_name()).collect();
-    if let Some(suggestion) = similar_name(symbol.full_name(), &known) {
+    let defined_names: Vec<_> =
+        module.symbols(symbol.kind).map(|declaration| declaration.symbol.full_name()).collect();
+    if let Some(suggestion) = similar_name(symbol.full_name(), &defined_names) {
         return Some(suggestion.to_owned());
     }
 
     // A misspelled prefix such as `vars` is read as the type of a resource.
-    if symbol.kind != Kind::Resource {
+    if symbol.kind != SymbolKind::Resource {
         return None;
     }
     let prefixes = ["var", "local", "module", "data", "each", "self", "path"];
@@ -180,17 +204,17 @@ fn similar_address(module: &Module, symbol: &Symbol) -> Option<String> {
 fn how_to_define(symbol: &Symbol) -> String {
     let name = symbol.name();
     match (symbol.kind, symbol.type_name()) {
-        (Kind::Local, _) => format!("define `{name}` in a `locals` block"),
-        (Kind::Variable, _) => format!("define it with `variable \"{name}\" {{ … }}`"),
-        (Kind::Module, _) => format!("define it with `module \"{name}\" {{ … }}`"),
+        (SymbolKind::Local, _) => format!("define `{name}` in a `locals` block"),
+        (SymbolKind::Variable, _) => format!("define it with `variable \"{name}\" {{ … }}`"),
+        (SymbolKind::Module, _) => format!("define it with `module \"{name}\" {{ … }}`"),
         // `rule.value` is probably meant as the iterator of a `dynamic` block.
-        (Kind::Resource, _) if matches!(name, "key" | "value") => {
+        (SymbolKind::Resource, _) if matches!(name, "key" | "value") => {
             "use `each`, or the label or `iterator` of a `dynamic` block around it".to_owned()
         }
         (kind, type_name) => {
             let block_type = match kind {
-                Kind::Data => "data",
-                Kind::Ephemeral => "ephemeral",
+                SymbolKind::Data => "data",
+                SymbolKind::Ephemeral => "ephemeral",
                 _ => "resource",
             };
             let type_name = type_name.unwrap_or_default();
@@ -206,11 +230,11 @@ fn out_of_scope(reference: &Reference) -> Diagnostic {
         .help("define the data source outside of the `check` block")
 }
 
-/// Returns a diagnostic if `module` has no variable or output, as `kind` says, with the name at `place`.
+/// Returns a diagnostic if `module` does not define the name at `place`, which is that of a variable or an output.
 /// `describe` creates the diagnostic without a help.
 pub(crate) fn check_interface_name(
     module: &Module,
-    kind: Kind,
+    kind: SymbolKind,
     place: &Place,
     budget: &mut Budget,
     describe: &dyn Fn() -> Diagnostic,
@@ -220,7 +244,8 @@ pub(crate) fn check_interface_name(
         return None;
     }
 
-    match module.absence(name) {
+    let absence = module.absence(name);
+    match absence {
         Absence::Certain | Absence::Probable => {}
         // A part that cannot be read may define the name, so only a typo is reported.
         Absence::Possible if budget.spend() => {
@@ -230,10 +255,10 @@ pub(crate) fn check_interface_name(
         Absence::Possible | Absence::Unlikely => return None,
     }
 
-    let known = module.symbols(kind).map(|known| known.symbol.name());
-    let diagnostic = match budget.similar_name(name, known) {
+    let defined_names = module.symbols(kind).map(|declaration| declaration.symbol.name());
+    let diagnostic = match budget.similar_name(name, defined_names) {
         Some(suggestion) => describe().suggest(place.span, suggestion),
         None => describe().help(format!("define `{} \"{name}\"` in the module", kind.noun())),
     };
-    Some(diagnostic.doubted_if(module.absence(name) == Absence::Probable))
+    Some(diagnostic.doubted_if(absence == Absence::Probable))
 }

@@ -1,4 +1,14 @@
 //! `unpinned-module`: a Terraform module that can change between two runs.
+//!
+//! ```hcl
+//! module "network" {
+//!   source = "example/network/aws" # no `version`
+//! }
+//!
+//! module "server" {
+//!   source = "git::https://example.com/server.git?ref=main" # a branch
+//! }
+//! ```
 
 use crate::config::OptionEntry;
 use crate::diagnostic::Diagnostic;
@@ -30,31 +40,76 @@ declare_lint! {
 pub(super) const BRANCHES: [&str; 3] = ["develop", "main", "master"];
 
 fn check(context: &ModuleContext<'_>) {
-    let versions = context.options.text("versions");
-    let revisions = context.options.text("revisions");
+    let versions = VersionPolicy::from_option(context.options.text("versions"));
+    let revisions = RevisionPolicy::from_option(context.options.text("revisions"));
     let branches = context.options.pattern("branches");
+
     let texts = |file| context.related(file);
     let mut comments = TflintComments::new(&texts);
 
     for block in context.module.call_blocks() {
-        if versions == "exact"
-            && let Some(inexact) = block.version().and_then(inexact_version)
+        if versions == VersionPolicy::Exact
+            && let Some(diagnostic) = block.version().and_then(inexact_version)
         {
-            context.report(block.file, inexact);
+            context.report(block.file, diagnostic);
         }
 
         let Some(source) = block.source() else { continue };
-        let found = match source.kind {
-            SourceKind::Repository if revisions != "any" => {
+        let diagnostic = match source.kind {
+            SourceKind::Repository if revisions != RevisionPolicy::Any => {
                 unfixed_revision(source, revisions, branches.as_ref())
             }
-            SourceKind::Registry if versions != "any" && block.call.version.is_none() => {
+            SourceKind::Registry
+                if versions != VersionPolicy::Any && block.call.version.is_none() =>
+            {
                 missing_version(block.merged, source, &mut comments)
             }
             _ => None,
         };
-        if let Some(diagnostic) = found {
+        if let Some(diagnostic) = diagnostic {
             context.report(block.file, diagnostic);
+        }
+    }
+}
+
+/// The option `versions`: what a module from a registry needs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum VersionPolicy {
+    /// Any constraint, such as `version = "~> 1.2"`.
+    Constrained,
+    /// One version, such as `version = "1.2.0"`.
+    Exact,
+    /// Nothing.
+    Any,
+}
+
+impl VersionPolicy {
+    fn from_option(value: &str) -> Self {
+        match value {
+            "exact" => Self::Exact,
+            "any" => Self::Any,
+            _ => Self::Constrained,
+        }
+    }
+}
+
+/// The option `revisions`: what a module from a repository needs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum RevisionPolicy {
+    /// A `ref` that is not known to be a branch.
+    Fixed,
+    /// A version, such as `ref=v1.2.0`.
+    Semver,
+    /// Nothing.
+    Any,
+}
+
+impl RevisionPolicy {
+    fn from_option(value: &str) -> Self {
+        match value {
+            "semver" => Self::Semver,
+            "any" => Self::Any,
+            _ => Self::Fixed,
         }
     }
 }
@@ -65,9 +120,12 @@ fn missing_version(
     source: &ModuleSource,
     comments: &mut TflintComments<'_>,
 ) -> Option<Diagnostic> {
-    let has_version = merged.call().is_some_and(|call| call.version.is_some());
+    if merged.call().is_some_and(|call| call.version.is_some()) {
+        return None;
+    }
+
     // `tflint` reports the header of the block, so that is where its comments are.
-    if has_version || comments.suppress(NAME, merged.file, merged.header) {
+    if comments.suppress(NAME, merged.file, merged.header) {
         return None;
     }
 
@@ -75,29 +133,33 @@ fn missing_version(
     Some(Diagnostic::new(NAME, source.span, message).help("add a `version`"))
 }
 
-/// Reports a module from a repository whose revision can change. `revisions` and `branches` are the
-/// options with these names.
+/// Reports a module from a repository whose revision can change. `branches` is the option that replaces [`BRANCHES`].
 fn unfixed_revision(
     source: &ModuleSource,
-    revisions: &str,
+    policy: RevisionPolicy,
     branches: Option<&Regex>,
 ) -> Option<Diagnostic> {
-    let is_branch = |name| match branches {
-        Some(branches) => branches.is_match(name),
-        None => BRANCHES.contains(&name) || (name == "default" && source.is_mercurial()),
+    let Some(revision) = source.revision() else {
+        let message = "this module has no fixed revision";
+        return Some(Diagnostic::new(NAME, source.span, message).help("add `?ref=` with a tag"));
     };
 
-    let (message, help) = match source.revision() {
-        None => ("this module has no fixed revision".to_owned(), "add `?ref=` with a tag"),
-        Some(name) if is_branch(name) => {
-            (format!("this module follows the branch `{name}`"), "use a tag or a commit as `ref`")
-        }
-        Some(name) if revisions == "semver" && !is_version(name) => {
-            (format!("revision `{name}` is not a version"), "use a tag such as `v1.2.0`")
-        }
-        Some(_) => return None,
+    let is_branch = match branches {
+        Some(branches) => branches.is_match(revision),
+        None => BRANCHES.contains(&revision) || (revision == "default" && source.is_mercurial()),
     };
-    Some(Diagnostic::new(NAME, source.span, message).help(help))
+    if is_branch {
+        let message = format!("this module follows the branch `{revision}`");
+        let help = "use a tag or a commit as `ref`";
+        return Some(Diagnostic::new(NAME, source.span, message).help(help));
+    }
+
+    if policy == RevisionPolicy::Semver && !is_version(revision) {
+        let message = format!("revision `{revision}` is not a version");
+        let help = "use a tag such as `v1.2.0`";
+        return Some(Diagnostic::new(NAME, source.span, message).help(help));
+    }
+    None
 }
 
 /// Reports a constraint that is not a single version with three numbers.
@@ -108,10 +170,8 @@ fn inexact_version(version: &VersionText) -> Option<Diagnostic> {
     }
 
     let message = format!("expected an exact version, found `{}`", version.text.as_ref()?);
-    Some(
-        Diagnostic::new(NAME, version.span, message)
-            .help("write one version with three numbers, such as `1.2.0`"),
-    )
+    let help = "write one version with three numbers, such as `1.2.0`";
+    Some(Diagnostic::new(NAME, version.span, message).help(help))
 }
 
 /// Checks whether a revision is a version, and not a commit that begins with a digit.

@@ -1,6 +1,15 @@
 //! The fix that takes the source and the version of a provider from the lock file.
+//!
+//! ```hcl
+//! required_providers {
+//!   aws = {
+//!     source  = "hashicorp/aws"
+//!     version = "~> 5.31" # the lock file has 5.31.0
+//!   }
+//! }
+//! ```
 
-use crate::diagnostic::edit::Fix;
+use crate::diagnostic::edit::{Edit, Fix};
 use crate::diagnostic::refusal::{OrRefusal, Refusal, VersionRefusal, refuse_if};
 use crate::id::FileId;
 use crate::providers::{is_built_in, main_address};
@@ -11,7 +20,7 @@ use crate::terraform::pass::ModuleContext;
 use crate::terraform::providers::{Lock, Locks};
 use crate::version::Release;
 
-/// Returns the fix for the provider that is declared or used at a span.
+/// Returns the fix for the provider that is declared or used at a span, and the file that it edits.
 pub(super) fn pin(
     context: &ModuleContext<'_>,
     file: FileId,
@@ -19,59 +28,78 @@ pub(super) fn pin(
 ) -> OrRefusal<(FileId, Fix)> {
     let module = context.module;
     let name = provider_at(&module.files[file], span).ok_or(Refusal::UnreadableCode)?;
+
     let locks = context.files().get::<Locks>(&module.directory);
     refuse_if(locks.is_broken, VersionRefusal::BrokenLockFile)?;
     let lock = lock_of(name, &locks, context).ok_or(VersionRefusal::NotLocked)?;
     refuse_if(!lock.version.prerelease.is_empty(), VersionRefusal::LockedPreRelease)?;
 
     // A lock file only applies to runs in its own directory.
-    refuse_if(module.is_deployed || !context.callers().is_empty(), VersionRefusal::OtherLockFile)?;
-    refuse_if(
-        module.may_be_overridden() || module.may_hide(&["required_providers"]),
-        Refusal::UnreadableCode,
-    )?;
+    let runs_elsewhere = module.is_deployed || !context.callers().is_empty();
+    refuse_if(runs_elsewhere, VersionRefusal::OtherLockFile)?;
+
+    let may_have_unread_entry =
+        module.may_be_overridden() || module.may_hide(&["required_providers"]);
+    refuse_if(may_have_unread_entry, Refusal::UnreadableCode)?;
     context.refuse_if_published()?;
 
-    let version = format!("version = \"~> {}\"", Release::of(&lock.version));
-    let entry =
-        block_around(&format!("{name} ="), &format!("source  = \"{}\"\n{version}", lock.address));
-
-    let settings = context.sources().blocks("terraform", |file| file.role.is_configuration());
-    let lists: Vec<_> =
-        settings.iter().flat_map(|block| block.items().blocks("required_providers", 0)).collect();
-    let (file, edits) = match lists[..] {
-        [] => context.add_setting(&block_around("required_providers", &entry), Position::Last)?,
-        [list] => match list.attribute(name) {
-            Some(written) => (list.file, insert_into(written, &version, Position::Last)?),
-            None => (list.file, insert_into(list, &entry, Position::Last)?),
-        },
-        _ => return Err(VersionRefusal::SeveralRequiredProviders.into()),
-    };
-    Ok((file, Fix::risky(format!("add `{version}`, as in the lock file"), edits)))
+    let version_line = format!("version = \"~> {}\"", Release::of(&lock.version));
+    let (edited_file, edits) = add_requirement(name, &lock.address, &version_line, context)?;
+    Ok((edited_file, Fix::risky(format!("add `{version_line}`, as in the lock file"), edits)))
 }
 
+/// Returns the local name of the provider whose entry in `required_providers`, or whose use, is at `span`.
 fn provider_at(file: &ModuleFile, span: Span) -> Option<&str> {
-    let entry = file.required_providers.iter().find(|entry| entry.name.span == span);
-    let of_use = || file.definitions.iter().find(|found| found.header == span)?.provider_name();
-    entry.map(|entry| &*entry.name.name).or_else(of_use)
+    if let Some(entry) = file.required_providers.iter().find(|entry| entry.name.span == span) {
+        return Some(&entry.name.name);
+    }
+    file.definitions.iter().find(|definition| definition.header == span)?.provider_name()
 }
 
-/// Returns the lock for the address of a provider. One that is not declared, and that HashiCorp is not known to have,
-/// can also have the only lock with its name.
+/// Returns the entry of the lock file for the provider with a local name, if exactly one entry fits.
 fn lock_of<'l>(name: &str, locks: &'l Locks, context: &ModuleContext<'_>) -> Option<&'l Lock> {
     let requirements = &context.module.requirements;
     let address = requirements.address(name);
-
-    let mut fitting: Vec<_> =
+    let mut candidates: Vec<&Lock> =
         locks.providers.iter().filter(|lock| lock.address == address).collect();
+
+    // If a provider is not declared, and HashiCorp is not known to have it, any namespace fits: `cloudflare` may be
+    // locked as `cloudflare/cloudflare`.
     let is_of_hashicorp = is_built_in(&address) && main_address(&address) == address;
-    if fitting.is_empty() && !requirements.declared.contains_key(name) && !is_of_hashicorp {
-        fitting.extend(
-            locks.providers.iter().filter(|lock| lock.address.rsplit('/').next() == Some(name)),
-        );
+    if candidates.is_empty() && !requirements.declared.contains_key(name) && !is_of_hashicorp {
+        let has_same_name = |lock: &&Lock| lock.address.rsplit('/').next() == Some(name);
+        candidates.extend(locks.providers.iter().filter(has_same_name));
     }
 
     // Terraform and OpenTofu can each have locked a version.
-    fitting.dedup();
-    if let [only] = fitting[..] { Some(only) } else { None }
+    candidates.dedup();
+    if let [only] = candidates[..] { Some(only) } else { None }
+}
+
+/// Returns the edits that add `version_line` to the entry of a provider, and their file. They also create the entry
+/// and the `required_providers` block if these are missing.
+fn add_requirement(
+    name: &str,
+    address: &str,
+    version_line: &str,
+    context: &ModuleContext<'_>,
+) -> OrRefusal<(FileId, Vec<Edit>)> {
+    let new_entry =
+        block_around(&format!("{name} ="), &format!("source  = \"{address}\"\n{version_line}"));
+
+    let settings = context.sources().blocks("terraform", |file| file.role.is_configuration());
+    let requirement_blocks: Vec<_> =
+        settings.iter().flat_map(|block| block.items().blocks("required_providers", 0)).collect();
+
+    match requirement_blocks[..] {
+        [] => context.add_setting(&block_around("required_providers", &new_entry), Position::Last),
+        [block] => {
+            let edits = match block.attribute(name) {
+                Some(entry) => insert_into(entry, version_line, Position::Last)?,
+                None => insert_into(block, &new_entry, Position::Last)?,
+            };
+            Ok((block.file, edits))
+        }
+        _ => Err(VersionRefusal::SeveralRequiredProviders.into()),
+    }
 }

@@ -1,4 +1,14 @@
 //! `unpinned-provider`: a Terraform provider in use without a version constraint.
+//!
+//! ```hcl
+//! terraform {
+//!   required_providers {
+//!     random = { source = "hashicorp/random" } # no `version`
+//!   }
+//! }
+//!
+//! resource "aws_instance" "web" {} # no entry for `aws`
+//! ```
 
 mod fix;
 pub(super) mod uses;
@@ -13,7 +23,7 @@ use crate::terraform::pass::{ModuleContext, ModulePass};
 use crate::text::file_contains;
 use foldhash::HashSet;
 use std::cell::LazyCell;
-use uses::provider_uses;
+use uses::{ProviderUse, provider_uses};
 
 declare_lint! {
     name: "unpinned-provider",
@@ -27,8 +37,8 @@ declare_lint! {
 }
 
 fn check(context: &ModuleContext<'_>) {
-    context.fix_with(|context, found| {
-        context.fix_each(found, &|file, span| fix::pin(context, file, span));
+    context.fix_with(|context, diagnostics| {
+        context.fix_each(diagnostics, &|file, span| fix::pin(context, file, span));
     });
 
     let module = context.module;
@@ -39,43 +49,52 @@ fn check(context: &ModuleContext<'_>) {
 
     // Each provider is reported once: at its entry in `required_providers`, or else at its first use.
     let mut handled = pinned_providers(module);
-    for (index, file) in module.configuration() {
-        for provider in &file.required_providers {
-            let name = &*provider.name.name;
-            if handled.insert(name) && !is_pinned_by_callers(context, name) {
-                context.report(index, unpinned(name, provider.name.span).help("add a `version`"));
+
+    for (file_id, file) in module.configuration() {
+        for entry in &file.required_providers {
+            let name = &*entry.name.name;
+            let is_first_entry = handled.insert(name);
+            if is_first_entry && !is_pinned_by_callers(context, name) {
+                context.report(file_id, unpinned(name, entry.name.span).help("add a `version`"));
             }
         }
     }
 
     let ignored = LazyCell::new(|| ignored_for_tflint(context));
-    for (file, definition) in configuration_definitions(module) {
+    for (file_id, definition) in configuration_definitions(module) {
         let Some(name) = definition.provider_name() else { continue };
-        if handled.insert(name) && !ignored.contains(name) && !is_pinned_by_callers(context, name) {
-            let help = match other_source_in_caller(context, name) {
-                Some(source) => format!(
-                    "add `{name}` with `source = \"{source}\"` to `required_providers`; a module does not inherit that from its caller"
-                ),
-                None => format!("add `{name}` with a `version` to `required_providers`"),
-            };
-            context.report(file, unpinned(name, definition.header).help(help));
+
+        let is_first_use = handled.insert(name);
+        if is_first_use && !ignored.contains(name) && !is_pinned_by_callers(context, name) {
+            let help = help_for_missing_entry(context, name);
+            context.report(file_id, unpinned(name, definition.header).help(help));
         }
     }
 }
 
-/// Returns the address that a caller gives to the local name of a provider, if it is not the default one.
+/// Returns the help for a provider that is not in `required_providers`.
+fn help_for_missing_entry(context: &ModuleContext<'_>, name: &str) -> String {
+    match other_source_in_caller(context, name) {
+        Some(source) => format!(
+            "add `{name}` with `source = \"{source}\"` to `required_providers`; a module does not inherit that from its caller"
+        ),
+        None => format!("add `{name}` with a `version` to `required_providers`"),
+    }
+}
+
+/// Returns the address that a caller gives to the local name of a provider, if this module has another address for it.
 pub(super) fn other_source_in_caller(context: &ModuleContext<'_>, name: &str) -> Option<String> {
-    let own = context.module.requirements.address(name);
+    let address_here = context.module.requirements.address(name);
     let mut addresses =
         context.callers().into_iter().map(|caller| caller.requirements.address(name));
-    addresses.find(|address| !address.is_empty() && *address != own)
+    addresses.find(|address| !address.is_empty() && *address != address_here)
 }
 
 fn unpinned(name: &str, span: Span) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("no version constraint for provider `{name}`"))
 }
 
-/// Returns the definitions outside of tests and files of values, each with the index of its file.
+/// Returns the definitions outside of tests and variable files, each with its file.
 fn configuration_definitions(module: &Module) -> impl Iterator<Item = (FileId, &Definition)> {
     module.definitions().filter(|(file, _)| module.files[*file].role.is_configuration())
 }
@@ -102,32 +121,37 @@ fn pinned_providers(module: &Module) -> HashSet<&str> {
     pinned
 }
 
-/// Checks whether the provider `name` is constrained on each way from a root module to this one. Returns `false` with
-/// the option `modules = "all"`, which requires a constraint in every module.
+/// Checks whether the provider `name` is constrained on each chain of calls from a root module to this module.
+/// Returns `false` with the option `modules = "all"`, which requires a constraint in every module.
 fn is_pinned_by_callers(context: &ModuleContext<'_>, name: &str) -> bool {
     if context.options.text("modules") == "all" {
         return false;
     }
 
     let address = context.module.requirements.address(name);
-    let pins = |caller: &Module| {
+    let has_constraint = |caller: &Module| {
         caller.requirements.demands.iter().any(|demand| demand.address == address)
     };
-    context.is_passed_on_all_chains(&pins)
+    context.is_passed_on_all_chains(&has_constraint)
 }
 
 /// Returns the providers that have a `tflint-ignore` comment at any of their uses. Any use counts, because
 /// `tflint` can report a different use of a provider than this lint does.
 fn ignored_for_tflint(context: &ModuleContext<'_>) -> HashSet<Box<str>> {
-    let has_comments = |file| file_contains(&context.text(file), "tflint-ignore");
-    if !context.module.file_ids().any(has_comments) {
+    // Fast path: few modules have such a comment, and finding all uses can parse files again.
+    let may_have_comment = |file| file_contains(&context.text(file), "tflint-ignore");
+    if !context.module.file_ids().any(may_have_comment) {
         return HashSet::default();
     }
 
     let texts = |file| context.related(file);
     let mut comments = TflintComments::new(&texts);
-    let ignored = provider_uses(context)
-        .into_iter()
-        .filter(|used| comments.suppress(NAME, used.file, used.span));
-    ignored.map(|used| used.provider).collect()
+
+    let mut ignored = HashSet::default();
+    for ProviderUse { provider, file, span } in provider_uses(context) {
+        if comments.suppress(NAME, file, span) {
+            ignored.insert(provider);
+        }
+    }
+    ignored
 }

@@ -12,6 +12,7 @@ use foldhash::HashSet;
 
 /// A place that uses or configures a provider.
 pub(super) struct ProviderUse {
+    /// The local name of the provider, such as `aws`.
     pub(super) provider: Box<str>,
     pub(super) file: FileId,
     pub(super) span: Span,
@@ -19,14 +20,14 @@ pub(super) struct ProviderUse {
 
 /// Returns the names of the providers that the module uses or configures.
 pub(crate) fn used_providers(context: &ModuleContext<'_>) -> HashSet<Box<str>> {
-    provider_uses(context).into_iter().map(|used| used.provider).collect()
+    provider_uses(context).into_iter().map(|provider_use| provider_use.provider).collect()
 }
 
 /// Returns all places in the module that use or configure a provider.
 pub(super) fn provider_uses(context: &ModuleContext<'_>) -> Vec<ProviderUse> {
-    let mut found = Vec::new();
+    let mut uses = Vec::new();
     let mut add = |provider: &str, file, span| {
-        found.push(ProviderUse { provider: provider.into(), file, span });
+        uses.push(ProviderUse { provider: provider.into(), file, span });
     };
 
     // Resources, data sources and `provider` blocks.
@@ -45,6 +46,7 @@ pub(super) fn provider_uses(context: &ModuleContext<'_>) -> Vec<ProviderUse> {
 
     // Calls such as `provider::aws::arn_parse(…)`.
     for file in context.module.file_ids() {
+        // Fast path: a file without these parts has no such call.
         let text = context.text(file);
         if !file_contains(&text, "::") || !file_contains(&text, "provider") {
             continue;
@@ -54,9 +56,10 @@ pub(super) fn provider_uses(context: &ModuleContext<'_>) -> Vec<ProviderUse> {
         let file_type =
             FileType { is_json: context.module.files[file].is_json(), ..FileType::TERRAFORM };
         let parsed = ParsedFile::new(text, file_type);
-        for call in parsed.document().into_iter().flat_map(provider_calls) {
+        let Some(document) = parsed.document() else { continue };
+        for call in provider_calls(document) {
             add(&call.provider.text, file, call.namespace);
         }
     }
-    found
+    uses
 }

@@ -1,4 +1,10 @@
 //! `unstable-argument`: an argument of a resource that has a different value in every plan.
+//!
+//! ```hcl
+//! resource "aws_sqs_queue" "jobs" {
+//!   tags = { Created = timestamp() }
+//! }
+//! ```
 
 use crate::diagnostic::Diagnostic;
 use crate::lint::declare_lint;
@@ -23,7 +29,8 @@ declare_lint! {
 }
 
 /// Functions with a different result in each call, each with the resource type that keeps the result stable.
-const FUNCTIONS: [(&str, &str); 2] = [("timestamp", "time_static"), ("uuid", "random_uuid")];
+const UNSTABLE_FUNCTIONS: [(&str, &str); 2] =
+    [("timestamp", "time_static"), ("uuid", "random_uuid")];
 
 /// Functions whose arguments may only be used for some inputs, as in `coalesce(var.id, uuid())`.
 const FALLBACK_FUNCTIONS: [&str; 3] = ["coalesce", "lookup", "try"];
@@ -38,21 +45,17 @@ const EXEMPT_TYPES: [&str; 5] = [
 ];
 
 /// Words in the name of an argument or key which say that the change is intended.
-const INTENT: [&str; 3] = ["force", "redeploy", "trigger"];
+const INTENT_WORDS: [&str; 3] = ["force", "redeploy", "trigger"];
 
 /// Items that exist to cause changes, or that are not stored.
 const EXEMPT_ITEMS: [&str; 6] =
     ["connection", "keepers", "lifecycle", "provisioner", "triggers", "triggers_replace"];
 
 fn check(context: &ModuleContext<'_>) {
-    let has_call = |document: Document<'_>| {
-        let mut is_found = false;
-        document.visit_trees_with(&FUNCTIONS.map(|(name, _)| name), |_| is_found = true);
-        is_found
-    };
+    // Fast path: most modules call none of these functions.
     let mut documents =
         context.module.file_ids().filter_map(|file| context.sources().valid_document(file));
-    if !documents.any(has_call) {
+    if !documents.any(may_call_unstable_function) {
         return;
     }
 
@@ -65,6 +68,13 @@ fn check(context: &ModuleContext<'_>) {
     }
 }
 
+fn may_call_unstable_function(document: Document<'_>) -> bool {
+    let mut has_call = false;
+    document.visit_trees_with(&UNSTABLE_FUNCTIONS.map(|(name, _)| name), |_| has_call = true);
+    has_call
+}
+
+/// Checks the arguments of a resource, including those in its nested blocks.
 fn check_resource(context: &ModuleContext<'_>, resource: &Declaration) {
     let items = context.sources().items(resource);
     let ignore_changes = context.lifecycle(resource, "ignore_changes");
@@ -87,42 +97,42 @@ fn is_exempt(item: Node<'_>, ignore_changes: Option<Node<'_>>) -> bool {
     EXEMPT_ITEMS.contains(&&*name) || ignore_changes.is_some_and(|list| may_cover(list, &name))
 }
 
-/// Reports the calls of [`FUNCTIONS`] in the value of an argument.
+/// Reports the calls of [`UNSTABLE_FUNCTIONS`] in the value of an argument.
 fn check_argument(context: &ModuleContext<'_>, argument: Node<'_>) {
-    let may_call = FUNCTIONS.iter().any(|(name, _)| argument.has_name_in_code(name));
+    let may_call = UNSTABLE_FUNCTIONS.iter().any(|(name, _)| argument.has_name_in_code(name));
     if !may_call || argument.is_json() || shows_intent(&argument.name()) {
         return;
     }
 
     if let Some(tree) = argument.tree() {
-        CallFinder { context, argument, tree: &tree }.visit_expr(tree.expression());
+        UnstableCallFinder { context, argument, tree: &tree }.visit_expr(tree.expression());
     }
 }
 
-/// Checks whether the name of an argument or a key has a word of [`INTENT`], as `redeploy_at` does.
+/// Checks whether the name of an argument or a key has a word of [`INTENT_WORDS`], as `redeploy_at` does.
 fn shows_intent(name: &str) -> bool {
     let name = name.to_lowercase();
-    INTENT.iter().any(|intent| name.contains(intent))
+    INTENT_WORDS.iter().any(|intent| name.contains(intent))
 }
 
 /// A visitor of the parts of a value that are used for all inputs, and whose change is not intended.
-struct CallFinder<'a> {
+struct UnstableCallFinder<'a> {
     context: &'a ModuleContext<'a>,
     argument: Node<'a>,
     tree: &'a ValueTree<'a>,
 }
 
-impl Visit for CallFinder<'_> {
+impl Visit for UnstableCallFinder<'_> {
     fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
+        // The default method leaves out the collection.
         visit_for_template_expr(self, node);
     }
 
     fn visit_expr(&mut self, node: &Expression) {
         match node {
-            // A branch may only be a fallback.
+            // A branch may only be a fallback, as in `var.id != null ? var.id : uuid()`.
             Expression::Conditional(conditional) => self.visit_expr(&conditional.cond_expr),
-            Expression::FuncCall(call) if FALLBACK_FUNCTIONS.contains(&call.name.name.as_str()) => {
-            }
+            Expression::FuncCall(call) if is_fallback(call) => {}
             Expression::FuncCall(call) if call.args.is_empty() => {
                 self.check_call(call, self.tree.span_of(node));
             }
@@ -137,10 +147,14 @@ impl Visit for CallFinder<'_> {
     }
 }
 
-impl CallFinder<'_> {
+impl UnstableCallFinder<'_> {
+    /// Reports a call without arguments if its function is unstable.
     fn check_call(&self, call: &FuncCall, span: Span) {
-        let is_called = |name: &str| name == call.name.name.as_str() && !call.name.is_namespaced();
-        let Some((function, replacement)) = FUNCTIONS.iter().find(|(name, _)| is_called(name))
+        if call.name.is_namespaced() {
+            return;
+        }
+        let function = call.name.name.as_str();
+        let Some((_, replacement)) = UNSTABLE_FUNCTIONS.iter().find(|(name, _)| *name == function)
         else {
             return;
         };
@@ -149,4 +163,8 @@ impl CallFinder<'_> {
         let help = format!("use a `{replacement}` resource, or `ignore_changes`");
         self.context.report(self.argument.file, Diagnostic::new(NAME, span, message).help(help));
     }
+}
+
+fn is_fallback(call: &FuncCall) -> bool {
+    FALLBACK_FUNCTIONS.contains(&call.name.name.as_str())
 }

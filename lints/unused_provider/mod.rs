@@ -1,4 +1,12 @@
 //! `unused-provider`: required provider that the module does not use.
+//!
+//! ```hcl
+//! terraform {
+//!   required_providers {
+//!     random = { source = "hashicorp/random" } # there is no `random_…` resource
+//!   }
+//! }
+//! ```
 
 use super::unpinned_provider::uses::used_providers;
 use crate::diagnostic::Diagnostic;

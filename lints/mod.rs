@@ -159,6 +159,8 @@ pub mod wrong_type;
 
 use crate::lint::{Declaration, Lint};
 
+/// Defines the lists of all lints. For a lint with `+ messages`, it also exports the `messages.rs` of the lint as
+/// `crate::messages::NAME`.
 macro_rules! catalogue {
     ($($name:ident $(+ $messages:ident)?)*) => {
         pub(crate) mod messages {

@@ -9,7 +9,7 @@ use crate::messages::legacy_syntax;
 const TFLINT_PREFIX: &str = "terraform_";
 
 /// The renamed lints, as `(former name, current name)`.
-const NAMES: [(&str, &str); 4] = [
+const RENAMED_LINTS: [(&str, &str); 4] = [
     ("kind-first-reference", legacy_syntax::NAME),
     ("legacy-concept-kind", legacy_syntax::NAME),
     ("legacy-requires", legacy_syntax::NAME),
@@ -17,24 +17,35 @@ const NAMES: [(&str, &str); 4] = [
 ];
 
 /// Returns the name of the lint that a former name or a rule of `tflint` stands for, or else `name` itself.
-/// A rule with two lints stands for the first one.
+/// A rule with two lints stands for the first lint.
 pub(crate) fn current(name: &str) -> &str {
-    if name.starts_with(TFLINT_PREFIX) {
-        return rules().find(|(rule, _)| *rule == name).map_or(name, |(_, lint)| lint.name);
-    }
-    NAMES.iter().find(|(former, _)| *former == name).map_or(name, |(_, current)| current)
+    let current_name = if name.starts_with(TFLINT_PREFIX) {
+        lints_of_rule(name).next()
+    } else {
+        RENAMED_LINTS.iter().find(|(former, _)| *former == name).map(|(_, current)| *current)
+    };
+    current_name.unwrap_or(name)
 }
 
 /// Checks whether `name` is a current or former name of `lint`, or a rule of `tflint` that includes it.
 pub(crate) fn refers_to(name: &str, lint: &Declaration) -> bool {
-    current(name) == lint.name
-        || (name.starts_with(TFLINT_PREFIX)
-            && rules().any(|(rule, target)| *rule == name && target.name == lint.name))
+    if current(name) == lint.name {
+        return true;
+    }
+    name.starts_with(TFLINT_PREFIX) && lints_of_rule(name).any(|included| included == lint.name)
 }
 
 /// Returns the former names of lints and the names of the rules of `tflint`, each once.
 pub(crate) fn former() -> impl Iterator<Item = &'static str> {
+    let former_names = RENAMED_LINTS.iter().map(|(former, _)| *former);
+
     // A rule with two lints has two entries, of which only the first is kept.
-    let distinct = rules().filter(|(rule, lint)| current(rule) == lint.name);
-    NAMES.iter().map(|(former, _)| *former).chain(distinct.map(|(rule, _)| *rule))
+    let rule_names =
+        rules().filter(|(rule, lint)| current(rule) == lint.name).map(|(rule, _)| *rule);
+    former_names.chain(rule_names)
+}
+
+/// Returns the names of the lints that a rule of `tflint` includes.
+fn lints_of_rule(name: &str) -> impl Iterator<Item = &'static str> {
+    rules().filter(move |(rule, _)| *rule == name).map(|(_, lint)| lint.name)
 }

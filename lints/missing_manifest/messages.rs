@@ -20,6 +20,7 @@ pub(crate) fn unread(span: Span, block_type: &str) -> Diagnostic {
         .help("run `rf migrate`, or change the extension to `.rf.hcl`")
 }
 
+/// Returns Rootform's diagnostic code for a missing `dialect` or `policy_pack` block.
 fn code(block_type: &str) -> &'static str {
     if block_type == "dialect" { "DIALECT_MISSING" } else { "PACK_MISSING" }
 }

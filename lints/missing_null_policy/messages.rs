@@ -5,16 +5,17 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::{Edit, Fix};
 use crate::span::Span;
 
-/// Reports a block without `on_null`, `on_empty` or both, which are the `names`. `addition` adds the
-/// attributes, if possible.
+/// Reports a link without `on_null`, `on_empty` or both. `names` are the missing attributes, and `addition` is the edit
+/// that adds them, if there is one.
 pub(crate) fn missing(span: Span, names: &[&str], addition: Option<Edit>) -> Diagnostic {
-    let (missing, values, code) = match names {
+    let (attributes, values, code) = match names {
         ["on_null"] => ("`on_null`", "a null", "EMISSION_ON_NULL_REQUIRED"),
         ["on_empty"] => ("`on_empty`", "an empty", "EMISSION_ON_EMPTY_REQUIRED"),
         _ => ("`on_null` and `on_empty`", "a null or an empty", "EMISSION_ON_NULL_REQUIRED"),
     };
-    let message = format!("missing {missing}: say what {values} `via` value means");
+    let message = format!("missing {attributes}: say what {values} `via` value means");
     let diagnostic = Diagnostic::new(NAME, span, message).code(code);
+
     let addition_title = match names {
         [name] => format!("add `{name} = \"indeterminate\"`"),
         _ => "add both with the value `\"indeterminate\"`".to_owned(),

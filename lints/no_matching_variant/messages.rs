@@ -31,6 +31,10 @@ pub(crate) fn several(span: Span, body: Option<&str>, variants: &[&str]) -> Diag
         .help("change the schema so that only one variant can match")
 }
 
+/// Describes a body in a message. `body` is the type of its block, or `None` for the top level of a file.
 fn subject(body: Option<&str>) -> String {
-    body.map_or("the file".to_owned(), |block_type| format!("`{block_type}`"))
+    match body {
+        Some(block_type) => format!("`{block_type}`"),
+        None => "the file".to_owned(),
+    }
 }

@@ -13,13 +13,14 @@ pub(crate) fn out_of_bounds(
     unit: Option<&str>,
     found: Option<&str>,
 ) -> Diagnostic {
-    let found = found.map(|found| format!(", found {found}")).unwrap_or_default();
-    let message = match unit {
-        None => format!("`{name}` must be {limit}{found}"),
-        Some(unit) => {
-            let plural = if limit.ends_with(" 1") { "" } else { "s" };
-            format!("`{name}` must have {limit} {unit}{plural}{found}")
-        }
+    let requirement = match unit {
+        None => format!("be {limit}"),
+        Some(unit) if limit.ends_with(" 1") => format!("have {limit} {unit}"),
+        Some(unit) => format!("have {limit} {unit}s"),
+    };
+    let message = match found {
+        Some(found) => format!("`{name}` must {requirement}, found {found}"),
+        None => format!("`{name}` must {requirement}"),
     };
     Diagnostic::new(NAME, span, message)
 }

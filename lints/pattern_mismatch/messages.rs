@@ -7,6 +7,9 @@ use crate::span::Span;
 /// Reports a string of the attribute `name` that does not match the pattern. `found` is `None` if
 /// the value is sensitive.
 pub(crate) fn mismatch(span: Span, name: &str, pattern: &str, found: Option<&str>) -> Diagnostic {
-    let found = found.map(|found| format!(", found `{found}`")).unwrap_or_default();
-    Diagnostic::new(NAME, span, format!("`{name}` must match `{pattern}`{found}"))
+    let message = match found {
+        Some(found) => format!("`{name}` must match `{pattern}`, found `{found}`"),
+        None => format!("`{name}` must match `{pattern}`"),
+    };
+    Diagnostic::new(NAME, span, message)
 }

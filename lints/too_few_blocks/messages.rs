@@ -5,13 +5,13 @@ use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::{counted, in_body};
 
-/// Reports a body at `span` with too few blocks of a type: `found` instead of at least `min`.
+/// Reports a body at `span` with too few blocks of a type: `count` instead of at least `min`.
 /// `example` shows how to write one.
 pub(crate) fn too_few(
     span: Span,
     block_type: &str,
     body: Option<&str>,
-    (found, min): (usize, usize),
+    (count, min): (usize, usize),
     example: &str,
 ) -> Diagnostic {
     let body = in_body(body);
@@ -19,7 +19,7 @@ pub(crate) fn too_few(
         format!("missing required block `{block_type}` {body}")
     } else {
         let min = counted(min, &format!("`{block_type}` block"));
-        format!("expected at least {min} {body}, found {found}")
+        format!("expected at least {min} {body}, found {count}")
     };
     Diagnostic::new(NAME, span, message).help(format!("add `{example}`"))
 }

@@ -6,17 +6,17 @@ use crate::diagnostic::edit::{Edit, Fix};
 use crate::span::Span;
 use crate::text::{counted, in_body};
 
-/// Reports the first block that exceeds the limit of its type. If the block is identical to another one,
-/// `removal` is the edit that removes it.
+/// Reports the first block that exceeds the limit of its type. If the block is identical to another
+/// block, `removal` is the edit that removes it.
 pub(crate) fn too_many(
     span: Span,
     block_type: &str,
     body: Option<&str>,
-    (found, max): (usize, usize),
+    (count, max): (usize, usize),
     removal: Option<Edit>,
 ) -> Diagnostic {
     let max = counted(max, &format!("`{block_type}` block"));
-    let message = format!("expected at most {max} {}, found {found}", in_body(body));
+    let message = format!("expected at most {max} {}, found {count}", in_body(body));
     let diagnostic = Diagnostic::new(NAME, span, message);
     match removal {
         Some(edit) => diagnostic.fix(without_copy(edit)),

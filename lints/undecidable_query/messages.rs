@@ -5,25 +5,26 @@ use crate::diagnostic::Diagnostic;
 use crate::span::Span;
 use crate::text::listed;
 
-/// Change to a query whose second argument is not the `to` of a link.
+/// The change that the help proposes for a query whose second argument is not the `to` of a link.
 #[derive(Clone, Copy)]
 pub(crate) enum Remedy {
-    /// All targeted rules have a link with that `to`.
+    /// Replace the argument, since all targeted rules have a link with the same `to`.
     Replace,
-    /// The targeted rules have different links.
+    /// Omit the argument, since the targeted rules have different links.
     Omit,
-    /// The policy has several queries for the context or relation.
+    /// Merge the queries, since the policy has several for the context or relation.
     Merge,
 }
 
-/// Reports a query that the `rules` do not support, in a policy with this number of `queries`.
-pub(crate) fn unknown(span: Span, rules: &[String], queries: usize) -> Diagnostic {
+/// Reports a query that the `rules` do not support. `query_count` is the number of queries in its policy.
+pub(crate) fn unknown(span: Span, rules: &[String], query_count: usize) -> Diagnostic {
     let message = format!("this query is always unknown for {}", listed(rules, "and"));
-    Diagnostic::new(NAME, span, message).label(if queries > 1 {
+    let label = if query_count > 1 {
         "neither a pass nor a violation, unless another query decides"
     } else {
         "neither a pass nor a violation"
-    })
+    };
+    Diagnostic::new(NAME, span, message).label(label)
 }
 
 /// Returns the help for a context or relation that the rules do not have.
@@ -34,14 +35,19 @@ pub(crate) fn no_link(name: &str) -> String {
 /// Returns the help for a query with another target than the `to` of the link in `rule`. `unlinked`
 /// is a targeted rule that has no such link at all.
 pub(crate) fn other_target(rule: &str, to: &str, remedy: Remedy, unlinked: Option<&str>) -> String {
-    let remedy = match remedy {
+    let advice = match remedy {
         Remedy::Replace => "use exactly that, or omit the second argument",
         Remedy::Omit => "to accept any `to`, omit the second argument",
         Remedy::Merge => "to accept any `to`, write one query without a second argument",
     };
-    let rest =
-        unlinked.map(|rule| format!("; do not target rules without the link, such as `{rule}`"));
-    format!("the link in `{rule}` has `to = {to}`; {remedy}{}", rest.unwrap_or_default())
+
+    let help = format!("the link in `{rule}` has `to = {to}`; {advice}");
+    match unlinked {
+        Some(unlinked) => {
+            format!("{help}; do not target rules without the link, such as `{unlinked}`")
+        }
+        None => help,
+    }
 }
 
 /// Returns the help for a contributor that does not link to the rules.

@@ -7,24 +7,23 @@ use crate::span::Span;
 use crate::suggest::similar_name;
 use crate::text::listed;
 
-/// Reports an attribute `path` that no `identity` of its `target` (such as "rule `bucket`")
-/// contains. `known` are the paths that the rules declare.
-pub(crate) fn undeclared(span: Span, path: &str, target: &str, known: &[&str]) -> Diagnostic {
+/// Reports an attribute `path` that no `identity` of its `target`, such as "rule `bucket`", contains.
+/// `declared` are the paths that the rules for the target declare.
+pub(crate) fn undeclared(span: Span, path: &str, target: &str, declared: &[&str]) -> Diagnostic {
     let message = format!("`{path}` is not declared in the `identity` of {target}");
     let diagnostic = Diagnostic::new(NAME, span, message).code("MATCH_IDENTITY_UNDECLARED");
-    match similar_name(path, known) {
-        Some(suggestion) => {
-            let edit = Edit::replace(span, format!("target.{suggestion}"));
-            diagnostic.suggest_edit(suggestion, edit)
-        }
-        None if known.is_empty() => {
-            diagnostic.help(format!("add `identity {{ attributes = [\"{path}\"] }}` to the rule"))
-        }
-        None => {
-            let known = listed(known, "or");
-            diagnostic.help(format!("use {known}, or add `\"{path}\"` to `attributes`"))
-        }
+
+    if let Some(suggestion) = similar_name(path, declared) {
+        let edit = Edit::replace(span, format!("target.{suggestion}"));
+        return diagnostic.suggest_edit(suggestion, edit);
     }
+
+    let help = if declared.is_empty() {
+        format!("add `identity {{ attributes = [\"{path}\"] }}` to the rule")
+    } else {
+        format!("use {}, or add `\"{path}\"` to `attributes`", listed(declared, "or"))
+    };
+    diagnostic.help(help)
 }
 
 /// Adds the location of a rule's `identity`, or of the rule itself if it has none.

@@ -5,38 +5,45 @@ use crate::diagnostic::Diagnostic;
 use crate::diagnostic::edit::Edit;
 use crate::span::{Name, Span};
 use crate::suggest::{did_you_mean, similar_name};
-use crate::text::{in_body, listed, quoted};
+use crate::text::{in_body, listed, on_one_line, quoted};
 
 const CODE: &str = "UNKNOWN_ATTRIBUTE";
 
-/// Correction of an unknown name.
+/// The correction of an unknown name of an attribute or a block.
 pub(crate) enum Hint<'a> {
-    /// Replace it with this similar name.
+    /// The edit replaces the name with this similar name.
     Rename(&'a str, Edit),
-    /// The similar name is already used in the body.
+    /// This name is similar, but the body already uses it.
     Used(&'a str),
-    /// Use another name, or move the item to a body that defines it.
+    /// No name is similar. Use another name, or move the item to a body that defines it.
     Other(Alternatives<'a>),
 }
 
-/// Names that the body defines, and places that define the unknown name.
+/// The names that a body defines, and the other bodies that define the unknown name.
 pub(crate) struct Alternatives<'a> {
-    /// Types of the blocks that define the name.
+    /// The types of the blocks that define the unknown name.
     pub(crate) parents: Vec<&'a str>,
-    /// Whether the name is defined at the top level of a file.
+    /// Whether the unknown name is defined at the top level of a file.
     pub(crate) at_top: bool,
-    /// Names that the body defines.
+    /// The names that the body defines.
     pub(crate) names: Vec<&'a str>,
 }
 
+/// The kind of item that has an unknown name.
+#[derive(Clone, Copy)]
+pub(crate) enum UnknownItem {
+    Attribute,
+    Block,
+}
+
 impl Hint<'_> {
-    /// Adds the hint to the diagnostic about `name`, which is the name of a `kind` ("attribute" or
-    /// "block") in a `body` block.
-    pub(crate) fn add(
+    /// Adds the hint to the diagnostic about an `item` with this `name`.
+    /// `body` is the type of the block around the item, or `None` at the top level.
+    pub(crate) fn add_to(
         self,
         diagnostic: Diagnostic,
+        item: UnknownItem,
         name: &Name<'_>,
-        kind: &str,
         body: Option<&str>,
     ) -> Diagnostic {
         match self {
@@ -44,32 +51,47 @@ impl Hint<'_> {
             Self::Used(suggestion) => {
                 diagnostic.help(format!("did you mean `{suggestion}`? it can only be used once"))
             }
-            Self::Other(Alternatives { parents, at_top, names }) => {
-                let allowed = describe_allowed(&names, kind, body);
-                let destination = match (parents.is_empty(), at_top) {
-                    (true, false) => return diagnostic.help(allowed),
-                    (true, true) => "the top level".to_owned(),
-                    (false, false) => listed(&parents, "or"),
-                    (false, true) => format!("{} or the top level", quoted(&parents)),
-                };
-                diagnostic.help(format!("move `{}` to {destination}; {allowed}", name.text))
+            Self::Other(alternatives) => {
+                let allowed = alternatives.describe_allowed(item, body);
+                diagnostic.help(match alternatives.describe_destination() {
+                    Some(destination) => {
+                        format!("move `{}` to {destination}; {allowed}", name.text)
+                    }
+                    None => allowed,
+                })
             }
         }
     }
 }
 
-/// Returns a sentence that lists the `names` of all attributes or blocks that a `body` block can contain.
-fn describe_allowed(names: &[&str], kind: &str, body: Option<&str>) -> String {
-    let body = match body {
-        Some(block_type) => format!("`{block_type}` blocks"),
-        None => "the top level".to_owned(),
-    };
+impl Alternatives<'_> {
+    /// Returns a sentence that lists all attributes, or all blocks, that a `body` block can contain.
+    fn describe_allowed(&self, item: UnknownItem, body: Option<&str>) -> String {
+        let body = match body {
+            Some(block_type) => format!("`{block_type}` blocks"),
+            None => "the top level".to_owned(),
+        };
 
-    match (kind, names) {
-        (_, []) => format!("{body} cannot contain {kind}s"),
-        ("block", _) => format!("{body} can only contain {} blocks", listed(names, "and")),
-        (_, [name]) => format!("{body} can only contain the attribute `{name}`"),
-        _ => format!("{body} can only contain the attributes {}", listed(names, "and")),
+        let names = listed(&self.names, "and");
+        match (item, self.names.len()) {
+            (UnknownItem::Block, 0) => format!("{body} cannot contain blocks"),
+            (UnknownItem::Block, _) => format!("{body} can only contain {names} blocks"),
+            (UnknownItem::Attribute, 0) => format!("{body} cannot contain attributes"),
+            (UnknownItem::Attribute, 1) => format!("{body} can only contain the attribute {names}"),
+            (UnknownItem::Attribute, _) => {
+                format!("{body} can only contain the attributes {names}")
+            }
+        }
+    }
+
+    /// Describes the bodies to which the item can be moved, if there are any.
+    fn describe_destination(&self) -> Option<String> {
+        match &self.parents[..] {
+            [] if self.at_top => Some("the top level".to_owned()),
+            [] => None,
+            parents if self.at_top => Some(format!("{} or the top level", quoted(parents))),
+            parents => Some(listed(parents, "or")),
+        }
     }
 }
 
@@ -77,24 +99,24 @@ fn describe_allowed(names: &[&str], kind: &str, body: Option<&str>) -> String {
 pub(crate) fn unknown(name: &Name<'_>, body: Option<&str>, hint: Hint<'_>) -> Diagnostic {
     let message = format!("unknown attribute `{}` {}", name.text, in_body(body));
     let diagnostic = Diagnostic::new(NAME, name.span, message).code(CODE);
-    hint.add(diagnostic, name, "attribute", body)
+    hint.add_to(diagnostic, UnknownItem::Attribute, name, body)
 }
 
-/// Reports an access to an attribute of an object that only has the attributes `known`.
-pub(crate) fn of_object(span: Span, name: &str, known: &[&str]) -> Diagnostic {
+/// Reports an access to an attribute of an object that only has these `attributes`.
+pub(crate) fn of_object(span: Span, name: &str, attributes: &[&str]) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, format!("this object has no attribute `{name}`"));
     let is_identifier = |name: &&str| hcl_edit::Ident::try_new(*name).is_ok();
-    match similar_name(name, known).filter(is_identifier) {
+    match similar_name(name, attributes).filter(is_identifier) {
         Some(suggestion) => diagnostic.suggest(span, suggestion),
-        None if known.is_empty() => diagnostic,
-        None => diagnostic.help(format!("use {}", listed(known, "or"))),
+        None if attributes.is_empty() => diagnostic,
+        None => diagnostic.help(format!("use {}", listed(attributes, "or"))),
     }
 }
 
 /// Like [`of_object`], for a resource type or a block with the name `owner`.
-pub(crate) fn of_named(span: Span, owner: &str, name: &str, known: &[&str]) -> Diagnostic {
-    let message = crate::text::on_one_line(format!("`{owner}` has no attribute `{name}`"));
-    Diagnostic { message, ..of_object(span, name, known) }
+pub(crate) fn of_named(span: Span, owner: &str, name: &str, attributes: &[&str]) -> Diagnostic {
+    let message = on_one_line(format!("`{owner}` has no attribute `{name}`"));
+    Diagnostic { message, ..of_object(span, name, attributes) }
 }
 
 /// Reports a value for an attribute that only the provider sets.
@@ -109,8 +131,15 @@ pub(crate) fn removed(
     major: Option<u64>,
     replacement: Option<&str>,
 ) -> Diagnostic {
-    let version = major.map_or("an earlier version".to_owned(), |major| format!("version {major}"));
-    let advice = replacement.map(|name| format!("; use `{name}` instead")).unwrap_or_default();
+    let version = match major {
+        Some(major) => format!("version {major}"),
+        None => "an earlier version".to_owned(),
+    };
+    let advice = match replacement {
+        Some(name) => format!("; use `{name}` instead"),
+        None => String::new(),
+    };
+
     let message = format!("{}: removed in {version}{advice}", unknown.message);
     Diagnostic { message, fix: None, ..unknown }.help("see the upgrade guide of the provider")
 }
@@ -164,7 +193,7 @@ pub(crate) fn help_for_missing(missing: &str) -> String {
     format!("did you mean `{missing}`, which is missing?")
 }
 
-/// Reports an attribute that is reserved in `place`.
+/// Reports an attribute that is not allowed in a `place`, such as "an override file".
 pub(crate) fn not_allowed(name: &Name<'_>, place: &str) -> Diagnostic {
     let message = format!("`{}` is not allowed in {place}", name.text);
     Diagnostic::new(NAME, name.span, message)

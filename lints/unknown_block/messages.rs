@@ -2,9 +2,10 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::{Diagnostic, Location};
-use crate::messages::unknown_attribute::Hint;
+use crate::messages::unknown_attribute::{Hint, UnknownItem};
 use crate::span::{Name, Span};
-use crate::text::in_body;
+use crate::suggest::did_you_mean;
+use crate::text::{in_body, spelled};
 
 const CODE: &str = "UNKNOWN_BLOCK";
 
@@ -12,19 +13,13 @@ const CODE: &str = "UNKNOWN_BLOCK";
 pub(crate) fn unknown(name: &Name<'_>, body: Option<&str>, hint: Hint<'_>) -> Diagnostic {
     let message = format!("unknown block `{}` {}", name.text, in_body(body));
     let diagnostic = Diagnostic::new(NAME, name.span, message).code(CODE);
-    hint.add(diagnostic, name, "block", body)
+    hint.add_to(diagnostic, UnknownItem::Block, name, body)
 }
 
 /// Reports a block with the name of an attribute.
 pub(crate) fn not_an_attribute(name: &Name<'_>) -> Diagnostic {
-    let name_text = &name.text;
-    Diagnostic::new(
-        NAME,
-        name.span,
-        format!("expected an attribute, found the block `{name_text}`"),
-    )
-    .code(CODE)
-    .help(format!("write `{name_text} = …`"))
+    let message = format!("expected an attribute, found the block `{}`", name.text);
+    Diagnostic::new(NAME, name.span, message).code(CODE).help(format!("write `{} = …`", name.text))
 }
 
 /// Reports a `noun`, such as "resource type", that its provider does not define. `other_block` is a kind of
@@ -40,7 +35,7 @@ pub(crate) fn of_provider(
 ) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, format!("unknown {noun} `{name}`"));
     match (suggestion, other_block) {
-        (Some(suggestion), _) => diagnostic.help(crate::suggest::did_you_mean(suggestion)),
+        (Some(suggestion), _) => diagnostic.help(did_you_mean(suggestion)),
         (None, Some(block)) => diagnostic.help(format!("did you mean `{block} \"{name}\"`?")),
         (None, None) => diagnostic,
     }
@@ -62,7 +57,7 @@ pub(crate) fn in_pack(span: Span, block_type: &str, pack: Location) -> Diagnosti
         .help("move it to a dialect in another directory")
 }
 
-/// Reports a block that is reserved in `place`.
+/// Reports a block that is not allowed in a `place`, such as "an override file".
 pub(crate) fn not_allowed(name: &Name<'_>, place: &str) -> Diagnostic {
     let message = format!("`{}` blocks are not allowed in {place}", name.text);
     Diagnostic::new(NAME, name.span, message)
@@ -84,10 +79,10 @@ pub(crate) fn unknown_type(
     body: Option<&str>,
     suggestion: Option<&str>,
 ) -> Diagnostic {
-    let message = format!("unknown block `{}` {}", crate::text::spelled(&name.text), in_body(body));
+    let message = format!("unknown block `{}` {}", spelled(&name.text), in_body(body));
     let diagnostic = Diagnostic::new(NAME, name.span, message);
     match suggestion {
-        Some(suggestion) => diagnostic.help(crate::suggest::did_you_mean(suggestion)),
+        Some(suggestion) => diagnostic.help(did_you_mean(suggestion)),
         None => diagnostic.warning(),
     }
 }

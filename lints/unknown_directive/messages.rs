@@ -9,55 +9,59 @@ const LINT_HELP: &str =
     "write `rf-lint: allow(NAME)`, `rf-lint: allow-file(NAME)` or `rf-lint: schema(PATH)`";
 const SKIP_HELP: &str = "write `rf-fmt: skip`";
 
-fn error(span: Span, message: impl Into<String>) -> Diagnostic {
-    Diagnostic::new(NAME, span, message)
-}
-
-/// Returns the help for a comment that begins with `mark`.
-fn help(mark: &str) -> &'static str {
+/// Returns the help for a comment that begins with `mark`, which is `rf-lint:` or `rf-fmt:`.
+fn syntax_help(mark: &str) -> &'static str {
     if mark == "rf-fmt:" { SKIP_HELP } else { LINT_HELP }
 }
 
 /// Reports a `mark` without a directive.
 pub(crate) fn missing(span: Span, mark: &str) -> Diagnostic {
-    error(span, format!("expected a directive after `{mark}`")).help(help(mark))
+    Diagnostic::new(NAME, span, format!("expected a directive after `{mark}`"))
+        .help(syntax_help(mark))
 }
 
-/// Reports an unknown directive. `suggestion` is a similar one, which replaces it.
-pub(crate) fn unknown(span: Span, mark: &str, word: &str, suggestion: Option<&str>) -> Diagnostic {
-    let diagnostic = error(span, format!("unknown directive `{word}`"));
+/// Reports an unknown directive. `suggestion` is a similar directive, which replaces it.
+pub(crate) fn unknown(
+    span: Span,
+    mark: &str,
+    directive: &str,
+    suggestion: Option<&str>,
+) -> Diagnostic {
+    let diagnostic = Diagnostic::new(NAME, span, format!("unknown directive `{directive}`"));
     match suggestion {
         Some(suggestion) => diagnostic.suggest(span, suggestion),
-        None => diagnostic.help(help(mark)),
+        None => diagnostic.help(syntax_help(mark)),
     }
 }
 
 /// Reports an unknown directive that is similar to `schema`. There is no fix, since the path may be
 /// wrong too.
-pub(crate) fn similar_to_schema(span: Span, word: &str) -> Diagnostic {
-    error(span, format!("unknown directive `{word}`")).help(did_you_mean("schema"))
+pub(crate) fn similar_to_schema(span: Span, directive: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("unknown directive `{directive}`"))
+        .help(did_you_mean("schema"))
 }
 
 /// Reports a `schema` directive without a path.
 pub(crate) fn missing_path(span: Span) -> Diagnostic {
-    error(span, "missing path in `schema`")
+    Diagnostic::new(NAME, span, "missing path in `schema`")
         .help("write `rf-lint: schema(PATH)` with the path or URL of a schema")
 }
 
 /// Reports an `allow` or `allow-file` without a name.
-pub(crate) fn missing_name(span: Span, word: &str) -> Diagnostic {
-    error(span, format!("missing lint name in `{word}`"))
-        .help(format!("write `rf-lint: {word}(NAME)` with the names of lints or groups"))
+pub(crate) fn missing_name(span: Span, directive: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("missing lint name in `{directive}`"))
+        .help(format!("write `rf-lint: {directive}(NAME)` with the names of lints or groups"))
 }
 
 /// Reports an `allow` or `allow-file` without a closing parenthesis.
-pub(crate) fn unclosed(span: Span, word: &str) -> Diagnostic {
-    error(span, format!("missing `)` in `{word}`")).help("add `)` after the last name")
+pub(crate) fn unclosed(span: Span, directive: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("missing `)` in `{directive}`"))
+        .help("add `)` after the last name")
 }
 
 /// Reports an unknown lint or group. `suggestion` is a similar name, which replaces it.
 pub(crate) fn unknown_lint(span: Span, name: &str, suggestion: Option<&str>) -> Diagnostic {
-    let diagnostic = error(span, format!("unknown lint or group `{name}`"));
+    let diagnostic = Diagnostic::new(NAME, span, format!("unknown lint or group `{name}`"));
     match suggestion {
         Some(suggestion) => diagnostic.suggest(span, suggestion),
         None => diagnostic.help("run `rf lints` to list all lints and groups"),
@@ -66,28 +70,30 @@ pub(crate) fn unknown_lint(span: Span, name: &str, suggestion: Option<&str>) -> 
 
 /// Reports a lint that cannot be suppressed.
 pub(crate) fn not_allowable(span: Span, name: &str) -> Diagnostic {
-    error(span, format!("`{name}` cannot be allowed"))
+    Diagnostic::new(NAME, span, format!("`{name}` cannot be allowed"))
         .help("remove the name; a file with this error cannot be parsed")
 }
 
-/// Reports an `allow-file` or `schema` directive below the first item.
-pub(crate) fn too_late(span: Span, word: &str) -> Diagnostic {
-    error(span, format!("`{word}` must be above the first item of the file")).help(match word {
+/// Reports an `allow-file`, `skip-file` or `schema` directive below the first item.
+pub(crate) fn too_late(span: Span, directive: &str) -> Diagnostic {
+    let message = format!("`{directive}` must be above the first item of the file");
+    let help = match directive {
         "allow-file" => "move it to the top of the file, or use `allow` for the next item",
         _ => "move it to the top of the file",
-    })
+    };
+    Diagnostic::new(NAME, span, message).help(help)
 }
 
 /// Reports a `rf-fmt: skip` that is not directly above an item.
 pub(crate) fn misplaced_skip(span: Span) -> Diagnostic {
-    error(span, "`rf-fmt: skip` has no effect here")
+    Diagnostic::new(NAME, span, "`rf-fmt: skip` has no effect here")
         .help("move it to the line above an attribute or a block")
         .warning()
 }
 
 /// Reports a `rf-fmt: skip` in JSON.
 pub(crate) fn skip_in_json(span: Span) -> Diagnostic {
-    error(span, "`rf-fmt: skip` has no effect in JSON")
+    Diagnostic::new(NAME, span, "`rf-fmt: skip` has no effect in JSON")
         .help("remove it, and use `exclude` in `rf-lint.toml` to skip the file")
         .warning()
 }

@@ -1,4 +1,6 @@
 //! Messages of `unknown-path`.
+//!
+//! In all functions, `parent` is the part of the path before the wrong step, and `noun` describes its type.
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
@@ -7,9 +9,10 @@ use crate::span::Span;
 use crate::suggest::did_you_mean;
 use crate::text::{counted, on_one_line, with_article};
 
-/// The code for the `via` of a link.
+/// Rootform's diagnostic code, if the path is the `via` of a link.
 pub(crate) const CODE: &str = "EMISSION_PATH_UNDEFINED";
 
+/// Reports a name that the schema does not define in `parent`.
 pub(crate) fn unknown(span: Span, parent: &str, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("unknown attribute `{name}` in `{parent}`"))
 }
@@ -20,18 +23,14 @@ pub(crate) fn needless_root(span: Span, root: &str) -> Diagnostic {
         .help(format!("remove `{root}.`"))
 }
 
+/// Reports an `index` into a list that the schema limits to `max` items.
 pub(crate) fn beyond(span: Span, parent: &str, max: usize, index: &str) -> Diagnostic {
-    Diagnostic::new(
-        NAME,
-        span,
-        format!("`{parent}` has at most {}, so `{index}` never exists", counted(max, "item")),
-    )
+    let items = counted(max, "item");
+    let message = format!("`{parent}` has at most {items}, so `{index}` never exists");
+    Diagnostic::new(NAME, span, message)
 }
 
-fn wrong_step(span: Span, parent: &str, noun: &str, problem: &str) -> Diagnostic {
-    Diagnostic::new(NAME, span, format!("`{parent}` is {} and {problem}", with_article(noun)))
-}
-
+/// Reports a name after a value that has no attributes, such as a string.
 pub(crate) fn no_attributes(span: Span, parent: &str, noun: &str) -> Diagnostic {
     wrong_step(span, parent, noun, "has no attributes")
 }
@@ -47,24 +46,31 @@ pub(crate) fn needless_index(
     Diagnostic { fix, ..wrong_step(span, parent, noun, "cannot have an index") }
 }
 
-/// Reports a name after a list. `at` is the offset at which an index corrects the step.
-pub(crate) fn missing_index(span: Span, parent: &str, noun: &str, at: Option<usize>) -> Diagnostic {
-    let fix = at.map(|at| Fix::risky("add `[0]`", [Edit::insert(at, "[0]")]));
+/// Reports a name after a list. `index_offset` is where the fix inserts an index, if that corrects the path.
+pub(crate) fn missing_index(
+    span: Span,
+    parent: &str,
+    noun: &str,
+    index_offset: Option<usize>,
+) -> Diagnostic {
+    let fix = index_offset.map(|offset| Fix::risky("add `[0]`", [Edit::insert(offset, "[0]")]));
     Diagnostic { fix, ..wrong_step(span, parent, noun, "needs an index") }
 }
 
-/// Suggests a name, as a fix if the span of the wrong one is known.
+fn wrong_step(span: Span, parent: &str, noun: &str, problem: &str) -> Diagnostic {
+    Diagnostic::new(NAME, span, format!("`{parent}` is {} and {problem}", with_article(noun)))
+}
+
+/// Suggests a name, as a fix if the span of the wrong name is known.
 pub(crate) fn suggest(
     diagnostic: Diagnostic,
     suggestion: Option<&str>,
     span: Option<Span>,
 ) -> Diagnostic {
-    match (suggestion, span) {
-        (Some(suggestion), Some(span)) => {
-            diagnostic.suggest_edit(suggestion, Edit::replace(span, suggestion))
-        }
-        (Some(suggestion), None) => diagnostic.help(did_you_mean(suggestion)),
-        (None, _) => diagnostic,
+    let Some(suggestion) = suggestion else { return diagnostic };
+    match span {
+        Some(span) => diagnostic.suggest(span, suggestion),
+        None => diagnostic.help(did_you_mean(suggestion)),
     }
 }
 

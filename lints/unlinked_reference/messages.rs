@@ -7,11 +7,11 @@ use crate::span::{Name, Span};
 use crate::suggest::similar_name;
 use crate::text::listed;
 
-/// Reports an unknown dialect. `known` are the available dialects. The fix writes the `intended` one between two
-/// `quote`s.
+/// Reports a dialect that is not among the `available` dialects.
+/// The fix writes the `intended` name, with `quote` before and after it.
 pub(crate) fn unknown_dialect(
     name: &Name<'_>,
-    known: &[&str],
+    available: &[&str],
     intended: Option<&str>,
     quote: &str,
 ) -> Diagnostic {
@@ -22,32 +22,32 @@ pub(crate) fn unknown_dialect(
             let edit = Edit::replace(name.span, [quote, intended, quote].concat());
             diagnostic.suggest_edit(intended, edit)
         }
-        None if known.is_empty() => {
+        None if available.is_empty() => {
             diagnostic.help("add its directory to `[link]` in `rf-lint.toml`")
         }
-        None => diagnostic.help(format!("use {}", listed(known, "or"))),
+        None => diagnostic.help(format!("use {}", listed(available, "or"))),
     }
 }
 
-/// Reports a dialect that may exist elsewhere, but is probably the `similar` one. `written` replaces it.
-pub(crate) fn misspelled_dialect(name: &Name<'_>, similar: &str, written: &str) -> Diagnostic {
+/// Reports a dialect that may exist elsewhere, but is probably a typo of `similar`. The fix writes `replacement`.
+pub(crate) fn misspelled_dialect(name: &Name<'_>, similar: &str, replacement: &str) -> Diagnostic {
     Diagnostic::new(NAME, name.span, format!("unknown dialect `{}`", name.text))
-        .suggest_edit(similar, Edit::replace(name.span, written))
+        .suggest_edit(similar, Edit::replace(name.span, replacement))
         .warning()
 }
 
 /// Reports a symbol that its `dialect` does not define. `kind` is a noun such as "concept", and
-/// `known` are the symbols of that kind in the dialect.
+/// `defined` are the symbols of that kind in the dialect.
 pub(crate) fn unknown(
     span: Span,
     (kind, name): (&str, &Name<'_>),
     dialect: &str,
-    known: &[&str],
+    defined: &[&str],
     code: &'static str,
 ) -> Diagnostic {
     let message = format!("unknown {kind} `{}` in dialect `{dialect}`", name.text);
     let diagnostic = Diagnostic::new(NAME, span, message).code(code);
-    match similar_name(&name.text, known) {
+    match similar_name(&name.text, defined) {
         Some(suggestion) => diagnostic.suggest(name.span, suggestion),
         None => diagnostic.help(format!("define it in `{dialect}` or use another {kind}")),
     }

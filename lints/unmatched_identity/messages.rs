@@ -2,14 +2,13 @@
 
 pub(crate) use super::NAME;
 use crate::diagnostic::Diagnostic;
+use crate::messages::undeclared_identity::undeclared;
 use crate::span::Span;
 
-/// Reports the first `path` of a `by` without any of the `known` identities of a built-in concept.
-pub(crate) fn unmatched(span: Span, path: &str, concept: &str, known: &[&str]) -> Diagnostic {
+/// Reports a `by` in which no path is among the `identities` of a built-in concept. `path` is its first path.
+pub(crate) fn unmatched(span: Span, path: &str, concept: &str, identities: &[&str]) -> Diagnostic {
     let target = format!("any rule with the concept `rf.concept.{concept}`");
-    Diagnostic {
-        lint: NAME,
-        code: None,
-        ..crate::messages::undeclared_identity::undeclared(span, path, &target, known)
-    }
+
+    // It reads like `undeclared-identity`, but has no diagnostic code in Rootform.
+    Diagnostic { lint: NAME, code: None, ..undeclared(span, path, &target, identities) }
 }

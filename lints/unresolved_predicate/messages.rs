@@ -10,26 +10,26 @@ fn error(span: Span, message: String) -> Diagnostic {
     Diagnostic::new(NAME, span, message).code("PREDICATE_UNRESOLVED")
 }
 
-/// Reports a value where a condition is needed: quoted source, or a noun such as "a string".
+/// Reports a value where a condition is needed. `found` is its source in backticks, or a noun such as "a string".
 pub(crate) fn not_a_condition(span: Span, found: &str) -> Diagnostic {
     error(span, format!("expected a comparison or a boolean literal, found {found}"))
         .help("write a comparison such as `source.name == \"main\"`")
 }
 
-/// Reports an operand that is not a single value, such as "a comparison". `instead` is the
+/// Reports an operand that is not a single value, such as "a comparison". `intended` is the
 /// expression that was probably meant.
 pub(crate) fn operand(
     span: Span,
     operator: &str,
     found: &str,
-    instead: Option<&str>,
+    intended: Option<&str>,
 ) -> Diagnostic {
-    error(span, format!("expected a literal or an attribute for `{operator}`, found {found}")).help(
-        match instead {
-            Some(instead) => format!("write `{instead}`"),
-            None => "combine conditions with `&&` and `||`".to_owned(),
-        },
-    )
+    let message = format!("expected a literal or an attribute for `{operator}`, found {found}");
+    let help = match intended {
+        Some(intended) => format!("write `{intended}`"),
+        None => "combine conditions with `&&` and `||`".to_owned(),
+    };
+    error(span, message).help(help)
 }
 
 /// Reports parentheses around an operand, as in `(source.a)`. `inner` is the source between them.
@@ -38,21 +38,21 @@ pub(crate) fn parentheses(span: Span, operator: &str, inner: &str) -> Diagnostic
         .fix(Fix::risky("remove the parentheses", [Edit::replace(span, inner)]))
 }
 
-/// Reports an operand such as `!source.a`. `instead` is the comparison that was probably meant.
-pub(crate) fn negated_operand(span: Span, operand: &str, instead: Option<&str>) -> Diagnostic {
-    error(span, format!("`!` applies only to `{operand}`, not to the comparison")).help(
-        match instead {
-            Some(instead) => format!("write `{instead}`"),
-            None => "put the comparison in parentheses".to_owned(),
-        },
-    )
+/// Reports an operand such as `!source.a`. `intended` is the comparison that was probably meant.
+pub(crate) fn negated_operand(span: Span, operand: &str, intended: Option<&str>) -> Diagnostic {
+    let message = format!("`!` applies only to `{operand}`, not to the comparison");
+    let help = match intended {
+        Some(intended) => format!("write `{intended}`"),
+        None => "put the comparison in parentheses".to_owned(),
+    };
+    error(span, message).help(help)
 }
 
-/// Reports a condition that is compared with `literal`. `instead` is an equivalent condition.
-pub(crate) fn compared_with_boolean(span: Span, literal: bool, instead: String) -> Diagnostic {
-    let title = format!("write `{}`", shorten(&instead));
+/// Reports a condition that is compared with `literal`. `equivalent` has the same meaning as the whole comparison.
+pub(crate) fn compared_with_boolean(span: Span, literal: bool, equivalent: String) -> Diagnostic {
+    let title = format!("write `{}`", shorten(&equivalent));
     error(span, format!("a condition cannot be compared with `{literal}`"))
-        .fix(Fix::risky(title, [Edit::replace(span, instead)]))
+        .fix(Fix::risky(title, [Edit::replace(span, equivalent)]))
 }
 
 /// Reports chained comparisons such as `1 < x < 5`. `split` is the edit that splits them.

@@ -23,7 +23,7 @@ pub(crate) fn unreadable(span: Span, error: &str) -> Diagnostic {
         .help("a relative path starts at the directory of the file that contains it")
 }
 
-/// Reports a digest that differs from the `actual` one of the schema `name`.
+/// Reports an expected digest that differs from the `actual` digest of the schema `name`.
 pub(crate) fn wrong_digest(span: Span, name: &str, actual: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("the SHA-256 digest does not match `{name}`"))
         .help(format!("review the schema, then set the digest to `{actual}`"))

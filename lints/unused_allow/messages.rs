@@ -16,27 +16,31 @@ pub(crate) enum Reason {
     Allowed(Vec<Span>),
 }
 
-/// Reports an `allow` whose names are all unused. `removal` removes it with its reason.
+/// Reports an `allow` whose names are all unused. `removal` removes it, together with the explanation after it.
 pub(crate) fn comment(span: Span, removal: Edit, safety: Safety, reason: Reason) -> Diagnostic {
     let diagnostic = Diagnostic::new(NAME, span, "unused `allow` comment");
     let fix = Fix { safety, ..Fix::safe("remove the comment", [removal]) };
-    explained(diagnostic, reason).fix(fix)
+    with_reason(diagnostic, reason).fix(fix)
 }
 
 /// Reports unused `names` in an `allow` comment. `removal` removes the names.
 pub(crate) fn names(span: Span, names: &[&str], removal: Vec<Edit>, reason: Reason) -> Diagnostic {
-    let them = if names.len() == 1 { "name" } else { "names" };
-    let message = format!("unused {them} {} in `allow` comment", listed(names, "and"));
-    explained(Diagnostic::new(NAME, span, message), reason)
-        .fix(Fix::safe(format!("remove the {them}"), removal))
+    let noun = if names.len() == 1 { "name" } else { "names" };
+    let message = format!("unused {noun} {} in `allow` comment", listed(names, "and"));
+    with_reason(Diagnostic::new(NAME, span, message), reason)
+        .fix(Fix::safe(format!("remove the {noun}"), removal))
 }
 
-fn explained(diagnostic: Diagnostic, reason: Reason) -> Diagnostic {
+/// Adds the label or the related places that show the reason.
+fn with_reason(mut diagnostic: Diagnostic, reason: Reason) -> Diagnostic {
     match reason {
         Reason::NoDiagnostic => diagnostic,
         Reason::NoItem => diagnostic.label("no item follows"),
-        Reason::Allowed(places) => places.into_iter().fold(diagnostic, |diagnostic, place| {
-            diagnostic.related(place, "already allowed here")
-        }),
+        Reason::Allowed(comments) => {
+            for comment in comments {
+                diagnostic = diagnostic.related(comment, "already allowed here");
+            }
+            diagnostic
+        }
     }
 }

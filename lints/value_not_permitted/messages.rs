@@ -6,13 +6,13 @@ use crate::span::Span;
 use crate::suggest::did_you_mean;
 use crate::text::listed;
 
-/// Values that a schema accepts.
+/// What the help shows of the values that a schema accepts.
 pub(crate) enum Accepted<'a> {
     /// A similar value, and the span that it can replace, if any.
     Similar(&'a str, Option<Span>),
-    /// One of these values.
+    /// All accepted values.
     Values(Vec<String>),
-    /// Too many to list.
+    /// Nothing, since there are too many values to list.
     Many,
 }
 
@@ -30,8 +30,8 @@ pub(crate) fn invalid(span: Span, name: &str, value: &str, accepted: Accepted<'_
     }
 }
 
-/// Reports an invalid value of a sensitive attribute. The accepted values are not shown, since one
-/// of them is the correct one.
+/// Reports an invalid value of a sensitive attribute. The accepted values are not shown, since the correct
+/// secret is among them.
 pub(crate) fn invalid_secret(span: Span, name: &str) -> Diagnostic {
     Diagnostic::new(NAME, span, format!("invalid value for `{name}`"))
         .quoting_no_secret()

@@ -24,9 +24,12 @@ pub(crate) fn in_expression(span: Span, subject: &dyn Display, reason: &str) -> 
 
 /// Reports a conditional whose results have incompatible types. `types` is `None` if a result is secret.
 pub(crate) fn branches(span: Span, types: Option<[&impl Display; 2]>) -> Diagnostic {
-    let types = types.map(|types| types.map(|branch| shorten(&branch.to_string())));
-    Diagnostic::new(NAME, span, "the results of this conditional have incompatible types")
-        .label(types.map(|[yes, no]| format!("`{yes}` and `{no}`")).unwrap_or_default())
+    let message = "the results of this conditional have incompatible types";
+    let diagnostic = Diagnostic::new(NAME, span, message);
+    let Some(types) = types else { return diagnostic };
+
+    let [if_true, if_false] = types.map(|branch| shorten(&branch.to_string()));
+    diagnostic.label(format!("`{if_true}` and `{if_false}`"))
 }
 
 /// Reports `null` as the value of a variable with `nullable = false`.

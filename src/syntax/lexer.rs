@@ -7,12 +7,13 @@
 
 mod classes;
 mod heredoc;
+mod template;
 
 use super::byte_scan;
 use super::token::{Token, TokenKind};
 use crate::span::Span;
-use classes::{CLASSES, Class, identifier_end, identifier_rest};
-use memchr::{memchr, memchr2};
+use classes::{BYTE_CLASSES, ByteClass, continue_identifier, identifier_end};
+use memchr::memchr;
 
 /// Byte order mark, which is allowed at the start of a text and is not part of any token.
 pub const BYTE_ORDER_MARK: &str = "\u{feff}";
@@ -22,8 +23,11 @@ pub const BYTE_ORDER_MARK: &str = "\u{feff}";
 /// `text` must be shorter than 4 GiB.
 pub fn lex_into(text: &str, tokens: &mut Vec<Token>) {
     tokens.clear();
-    let start = if text.starts_with(BYTE_ORDER_MARK) { BYTE_ORDER_MARK.len() } else { 0 };
-    Lexer { text, bytes: text.as_bytes(), at: start, tokens, modes: Vec::new(), braces: 0 }.run();
+
+    let offset = if text.starts_with(BYTE_ORDER_MARK) { BYTE_ORDER_MARK.len() } else { 0 };
+    let mut lexer =
+        Lexer { text, bytes: text.as_bytes(), offset, tokens, modes: Vec::new(), open_braces: 0 };
+    lexer.run();
 }
 
 /// Lexes `text` like [`lex_into`], into a new vector.
@@ -33,321 +37,258 @@ pub fn lex(text: &str) -> Vec<Token> {
     tokens
 }
 
-/// What the lexer is inside of. A stack of these starts with the outermost template.
-enum Mode {
-    /// A quoted template.
-    Quoted,
-    /// A heredoc with this marker.
-    Heredoc(Span),
-    /// A template sequence, with the number of open braces outside of it.
-    Sequence(u32),
-}
-
 struct Lexer<'a> {
     text: &'a str,
     bytes: &'a [u8],
-    at: usize,
+    /// The offset of the next byte to read.
+    offset: usize,
     tokens: &'a mut Vec<Token>,
-    modes: Vec<Mode>,
-    /// Number of open braces in the innermost template sequence, or in the document.
-    braces: u32,
+    /// The open templates and template sequences, starting with the outermost template.
+    modes: Vec<LexerMode>,
+    /// The number of open braces in the innermost template sequence, or in the document.
+    open_braces: u32,
+}
+
+/// A construct that changes how the text inside it is lexed.
+enum LexerMode {
+    /// The text of `"…"`.
+    Quoted,
+    /// The text of `<<EOT`, where `EOT` is the marker.
+    Heredoc { marker: Span },
+    /// The code in `${…}` or `%{…}`.
+    Sequence {
+        /// The value of [`Lexer::open_braces`] outside of the sequence.
+        outer_braces: u32,
+    },
 }
 
 impl Lexer<'_> {
     fn run(&mut self) {
-        while self.at < self.bytes.len() {
+        while self.offset < self.bytes.len() {
             match self.modes.last() {
-                Some(Mode::Quoted) => self.quoted(),
-                Some(&Mode::Heredoc(marker)) => self.heredoc(marker),
-                Some(Mode::Sequence(_)) | None => self.tokens(),
+                Some(LexerMode::Quoted) => self.lex_quoted_text(),
+                Some(&LexerMode::Heredoc { marker }) => self.lex_heredoc_text(marker),
+                Some(LexerMode::Sequence { .. }) | None => self.lex_code(),
             }
         }
-    }
-
-    fn peek(&self, ahead: usize) -> u8 {
-        self.bytes.get(self.at + ahead).copied().unwrap_or(0)
-    }
-
-    /// Emits a token of `kind` from the current position to `end`, and continues there.
-    fn emit(&mut self, kind: TokenKind, end: usize) {
-        self.tokens.push(Token { kind, span: Span::new(self.at, end) });
-        self.at = end;
-    }
-
-    fn emit_bytes(&mut self, kind: TokenKind, count: usize) {
-        self.emit(kind, self.at + count);
     }
 
     /// Lexes tokens outside of template text, until template text starts or continues.
     ///
     /// Nearly all bytes are spaces, names, plain strings and tokens of one byte. This is their fast
     /// path.
-    fn tokens(&mut self) {
+    fn lex_code(&mut self) {
         let depth = self.modes.len();
         let bytes = self.bytes;
-        let mut at = self.at;
-        while let Some(&byte) = bytes.get(at) {
-            let start = at;
-            let kind = match CLASSES[byte as usize] {
-                Class::Blank => {
-                    at += 1;
+        let mut offset = self.offset;
+
+        while let Some(&byte) = bytes.get(offset) {
+            let start = offset;
+            let kind = match BYTE_CLASSES[byte as usize] {
+                ByteClass::Blank => {
+                    offset += 1;
                     // A single space is most common. More are an indentation or an alignment.
-                    if bytes.get(at) == Some(&b' ') {
-                        at = byte_scan::spaces(bytes, at + 1);
+                    if bytes.get(offset) == Some(&b' ') {
+                        offset = byte_scan::spaces_end(bytes, offset + 1);
                     }
                     continue;
                 }
-                Class::Letter => {
-                    at = identifier_rest(self.text, at + 1);
+                ByteClass::Letter => {
+                    offset = continue_identifier(self.text, offset + 1);
                     TokenKind::Identifier
                 }
-                Class::Alone(kind) => {
-                    at += 1;
+                ByteClass::Token(kind) => {
+                    offset += 1;
                     kind
                 }
-                Class::Quote => {
-                    let end = byte_scan::quoted_bytes(bytes, at + 1);
-                    if bytes.get(end) == Some(&b'"') {
-                        self.plain_string(at, end);
-                        at = end + 1;
+                ByteClass::Quote => {
+                    let text_end = byte_scan::quoted_text_end(bytes, offset + 1);
+                    if bytes.get(text_end) == Some(&b'"') {
+                        self.emit_plain_string(offset, text_end);
+                        offset = text_end + 1;
                         continue;
                     }
-                    self.at = at;
-                    self.emit_bytes(TokenKind::OpenQuote, 1);
-                    self.modes.push(Mode::Quoted);
+
+                    self.offset = offset;
+                    self.emit(TokenKind::OpenQuote, 1);
+                    self.modes.push(LexerMode::Quoted);
                     return;
                 }
-                Class::Other => {
-                    self.at = at;
-                    self.token(byte);
+                ByteClass::Other => {
+                    self.offset = offset;
+                    self.lex_other_token(byte);
                     if self.modes.len() != depth {
                         return;
                     }
-                    at = self.at;
+                    offset = self.offset;
                     continue;
                 }
             };
-            self.tokens.push(Token { kind, span: Span::new(start, at) });
+            self.tokens.push(Token { kind, span: Span::new(start, offset) });
         }
-        self.at = at;
+        self.offset = offset;
     }
 
     /// Emits the tokens of a string that contains only text, with its quotes at `open` and `close`.
     #[inline]
-    fn plain_string(&mut self, open: usize, close: usize) {
-        let token = |kind, start, end| Token { kind, span: Span::new(start, end) };
-        let quote = token(TokenKind::OpenQuote, open, open + 1);
-        let end = token(TokenKind::CloseQuote, close, close + 1);
+    fn emit_plain_string(&mut self, open: usize, close: usize) {
+        let open_quote = Token { kind: TokenKind::OpenQuote, span: Span::new(open, open + 1) };
+        let close_quote = Token { kind: TokenKind::CloseQuote, span: Span::new(close, close + 1) };
+
         if close > open + 1 {
-            let text = token(TokenKind::QuotedText, open + 1, close);
-            self.tokens.extend_from_slice(&[quote, text, end]);
+            let text = Token { kind: TokenKind::QuotedText, span: Span::new(open + 1, close) };
+            self.tokens.extend_from_slice(&[open_quote, text, close_quote]);
         } else {
-            self.tokens.extend_from_slice(&[quote, end]);
+            self.tokens.extend_from_slice(&[open_quote, close_quote]);
         }
     }
 
-    /// Lexes a token outside of template text that starts with `byte`, which is [`Class::Other`].
-    fn token(&mut self, byte: u8) {
-        use TokenKind as T;
+    /// Lexes the token that starts with `byte`, whose class is [`ByteClass::Other`].
+    fn lex_other_token(&mut self, byte: u8) {
         let next = self.peek(1);
         match byte {
-            b'\r' if next == b'\n' => self.emit_bytes(T::Newline, 2),
-            b'0'..=b'9' => self.number(),
+            b'\r' if next == b'\n' => self.emit(TokenKind::Newline, 2),
+            b'0'..=b'9' => self.lex_number(),
             b'{' => {
-                self.braces += 1;
-                self.emit_bytes(T::OpenBrace, 1);
+                self.open_braces += 1;
+                self.emit(TokenKind::OpenBrace, 1);
             }
-            b'}' => self.close_brace(1),
-            b'~' if next == b'}' && self.braces == 0 && !self.modes.is_empty() => {
-                self.close_brace(2);
+            b'}' => self.lex_closing_brace(1),
+            b'~' if next == b'}' && self.open_braces == 0 && !self.modes.is_empty() => {
+                self.lex_closing_brace(2);
             }
-            b'#' => self.line_comment(),
-            b'/' if next == b'/' => self.line_comment(),
-            b'/' if next == b'*' => self.block_comment(),
-            b'.' if next == b'.' && self.peek(2) == b'.' => self.emit_bytes(T::Ellipsis, 3),
-            b'.' => self.emit_bytes(T::Dot, 1),
-            b':' if next == b':' => self.emit_bytes(T::DoubleColon, 2),
-            b':' => self.emit_bytes(T::Colon, 1),
-            b'=' if next == b'=' => self.emit_bytes(T::EqualEqual, 2),
-            b'=' if next == b'>' => self.emit_bytes(T::FatArrow, 2),
-            b'=' => self.emit_bytes(T::Equal, 1),
-            b'/' => self.emit_bytes(T::Slash, 1),
-            b'!' if next == b'=' => self.emit_bytes(T::BangEqual, 2),
-            b'!' => self.emit_bytes(T::Bang, 1),
-            b'<' if next == b'<' => self.heredoc_or_less(),
-            b'<' if next == b'=' => self.emit_bytes(T::LessEqual, 2),
-            b'<' => self.emit_bytes(T::Less, 1),
-            b'>' if next == b'=' => self.emit_bytes(T::GreaterEqual, 2),
-            b'>' => self.emit_bytes(T::Greater, 1),
-            b'&' if next == b'&' => self.emit_bytes(T::AndAnd, 2),
-            b'|' if next == b'|' => self.emit_bytes(T::OrOr, 2),
-            0x80.. => self.beyond_ascii(),
-            _ => self.unknown(1),
+            b'#' => self.lex_line_comment(),
+            b'/' if next == b'/' => self.lex_line_comment(),
+            b'/' if next == b'*' => self.lex_block_comment(),
+            b'.' if next == b'.' && self.peek(2) == b'.' => self.emit(TokenKind::Ellipsis, 3),
+            b'.' => self.emit(TokenKind::Dot, 1),
+            b':' if next == b':' => self.emit(TokenKind::DoubleColon, 2),
+            b':' => self.emit(TokenKind::Colon, 1),
+            b'=' if next == b'=' => self.emit(TokenKind::EqualEqual, 2),
+            b'=' if next == b'>' => self.emit(TokenKind::FatArrow, 2),
+            b'=' => self.emit(TokenKind::Equal, 1),
+            b'/' => self.emit(TokenKind::Slash, 1),
+            b'!' if next == b'=' => self.emit(TokenKind::BangEqual, 2),
+            b'!' => self.emit(TokenKind::Bang, 1),
+            b'<' if next == b'<' => self.lex_heredoc_start_or_less(),
+            b'<' if next == b'=' => self.emit(TokenKind::LessEqual, 2),
+            b'<' => self.emit(TokenKind::Less, 1),
+            b'>' if next == b'=' => self.emit(TokenKind::GreaterEqual, 2),
+            b'>' => self.emit(TokenKind::Greater, 1),
+            b'&' if next == b'&' => self.emit(TokenKind::AndAnd, 2),
+            b'|' if next == b'|' => self.emit(TokenKind::OrOr, 2),
+            0x80.. => self.lex_non_ascii(),
+            _ => self.emit_unknown(1),
         }
     }
 
-    /// Lexes a `}` or `~}` of `width` bytes. It ends the template sequence if no brace is open in
-    /// it.
-    fn close_brace(&mut self, width: usize) {
-        if self.braces > 0 {
-            self.braces -= 1;
-        } else if let Some(Mode::Sequence(outside)) = self.modes.pop() {
-            self.braces = outside;
-            return self.emit_bytes(TokenKind::CloseSequence, width);
+    /// Lexes a `}` or `~}` of `length` bytes. It ends the current template sequence, unless a brace
+    /// is open in that sequence.
+    fn lex_closing_brace(&mut self, length: usize) {
+        if self.open_braces > 0 {
+            self.open_braces -= 1;
+        } else if let Some(LexerMode::Sequence { outer_braces }) = self.modes.pop() {
+            self.open_braces = outer_braces;
+            self.emit(TokenKind::CloseSequence, length);
+            return;
         }
-        self.emit_bytes(TokenKind::CloseBrace, width);
+        self.emit(TokenKind::CloseBrace, length);
     }
 
     /// Lexes a number with any number of fractions and exponents. `1.2.3` is a single, invalid
     /// number, and `1.e3` is valid.
-    fn number(&mut self) {
-        let mut end = self.digits(self.at);
+    fn lex_number(&mut self) {
+        let mut end = self.digits_end(self.offset);
         loop {
-            let longer = match self.bytes.get(end) {
-                Some(b'.') => self.digits(end + 1).max(self.exponent(end + 1)),
-                Some(b'e' | b'E') => self.exponent(end),
+            let suffix_end = match self.bytes.get(end) {
+                Some(b'.') => self.digits_end(end + 1).max(self.exponent_end(end + 1)),
+                Some(b'e' | b'E') => self.exponent_end(end),
                 _ => break,
             };
-            if longer <= end + 1 {
+
+            // Without digits, as in `1.x` and `1e`, the `.` or `e` starts the next token.
+            if suffix_end <= end + 1 {
                 break;
             }
-            end = longer;
+            end = suffix_end;
         }
-        self.emit(TokenKind::Number, end);
+        self.emit_until(TokenKind::Number, end);
     }
 
-    /// Returns the end of the digits that start at byte `at`.
-    fn digits(&self, at: usize) -> usize {
-        at + self.bytes.get(at..).map_or(0, |b| b.iter().take_while(|b| b.is_ascii_digit()).count())
+    /// Returns the end of the digits at `start`.
+    fn digits_end(&self, start: usize) -> usize {
+        let Some(rest) = self.bytes.get(start..) else { return start };
+        start + rest.iter().take_while(|byte| byte.is_ascii_digit()).count()
     }
 
-    /// Returns the end of the exponent that starts at byte `at`, or `at` if there is none.
-    fn exponent(&self, at: usize) -> usize {
-        let digits = match self.bytes.get(at..).unwrap_or(&[]) {
-            [b'e' | b'E', b'+' | b'-', ..] => at + 2,
-            [b'e' | b'E', ..] => at + 1,
-            _ => return at,
+    /// Returns the end of an exponent such as `e-3` at `start`, or `start` if there is none.
+    fn exponent_end(&self, start: usize) -> usize {
+        let digits_start = match self.bytes.get(start..).unwrap_or(&[]) {
+            [b'e' | b'E', b'+' | b'-', ..] => start + 2,
+            [b'e' | b'E', ..] => start + 1,
+            _ => return start,
         };
-        let end = self.digits(digits);
-        if end > digits { end } else { at }
+
+        let end = self.digits_end(digits_start);
+        if end > digits_start { end } else { start }
     }
 
-    fn line_comment(&mut self) {
-        let end =
-            memchr(b'\n', &self.bytes[self.at..]).map_or(self.bytes.len(), |n| self.at + n + 1);
-        self.emit(TokenKind::LineComment, end);
+    fn lex_line_comment(&mut self) {
+        let end = match memchr(b'\n', &self.bytes[self.offset..]) {
+            Some(line_length) => self.offset + line_length + 1,
+            None => self.bytes.len(),
+        };
+        self.emit_until(TokenKind::LineComment, end);
     }
 
-    fn block_comment(&mut self) {
-        if let Some(n) = self.text[self.at + 2..].find("*/") {
-            self.emit_bytes(TokenKind::BlockComment, n + 4);
+    fn lex_block_comment(&mut self) {
+        let content_start = self.offset + "/*".len();
+        if let Some(content_length) = self.text[content_start..].find("*/") {
+            self.emit_until(TokenKind::BlockComment, content_start + content_length + "*/".len());
         } else {
-            // The comment is not closed. The validator reports these two operators as such.
-            self.emit_bytes(TokenKind::Slash, 1);
-            self.emit_bytes(TokenKind::Star, 1);
+            // The validator reports these two operators as a comment that is not closed.
+            self.emit(TokenKind::Slash, 1);
+            self.emit(TokenKind::Star, 1);
         }
     }
 
-    fn beyond_ascii(&mut self) {
-        let end = identifier_end(self.text, self.at);
-        if end > self.at {
-            return self.emit(TokenKind::Identifier, end);
+    /// Lexes an identifier or an unknown character that does not start with an ASCII byte.
+    fn lex_non_ascii(&mut self) {
+        let end = identifier_end(self.text, self.offset);
+        if end > self.offset {
+            self.emit_until(TokenKind::Identifier, end);
+        } else {
+            let length = self.text[self.offset..].chars().next().map_or(1, char::len_utf8);
+            self.emit_unknown(length);
         }
-        let width = self.text[self.at..].chars().next().map_or(1, char::len_utf8);
-        self.unknown(width);
     }
 
-    /// Adds `width` bytes that cannot start a token, to the previous token if that is also unknown
-    /// and adjacent.
-    fn unknown(&mut self, width: usize) {
-        let at = self.at as u32;
-        if let Some(last) = self.tokens.last_mut()
-            && last.kind == TokenKind::Unknown
-            && last.span.end == at
+    /// Returns the byte that is `distance` bytes ahead, or zero after the end of the text.
+    fn peek(&self, distance: usize) -> u8 {
+        self.bytes.get(self.offset + distance).copied().unwrap_or(0)
+    }
+
+    /// Emits the next `length` bytes as a token.
+    fn emit(&mut self, kind: TokenKind, length: usize) {
+        self.emit_until(kind, self.offset + length);
+    }
+
+    /// Emits a token from the current offset to `end`, and continues there.
+    fn emit_until(&mut self, kind: TokenKind, end: usize) {
+        self.tokens.push(Token { kind, span: Span::new(self.offset, end) });
+        self.offset = end;
+    }
+
+    /// Emits `length` bytes that cannot start a token. Adjacent unknown characters form one token.
+    fn emit_unknown(&mut self, length: usize) {
+        if let Some(previous) = self.tokens.last_mut()
+            && previous.kind == TokenKind::Unknown
+            && previous.span.end == self.offset as u32
         {
-            last.span.end += width as u32;
-            self.at += width;
-            return;
-        }
-        self.emit_bytes(TokenKind::Unknown, width);
-    }
-
-    /// Lexes the `${` or `%{` at the current position, and enters its template sequence.
-    fn open_sequence(&mut self, kind: TokenKind) {
-        let width = if self.peek(2) == b'~' { 3 } else { 2 };
-        self.emit_bytes(kind, width);
-        self.modes.push(Mode::Sequence(std::mem::take(&mut self.braces)));
-    }
-
-    /// Returns the kind of the template sequence that starts at byte `at`, if there is one.
-    fn sequence_at(&self, at: usize) -> Option<TokenKind> {
-        match &self.bytes[at..] {
-            [b'$', b'{', ..] => Some(TokenKind::OpenInterpolation),
-            [b'%', b'{', ..] => Some(TokenKind::OpenDirective),
-            _ => None,
-        }
-    }
-
-    /// Returns the length of the escaped `$${` or `%%{` at byte `at`, or 1 if there is none.
-    fn literal_width(&self, at: usize) -> usize {
-        match &self.bytes[at..] {
-            [b'$', b'$', b'{', ..] | [b'%', b'%', b'{', ..] => 3,
-            _ => 1,
-        }
-    }
-
-    /// Lexes the text of a quoted template up to the next sequence or its end, and the token there.
-    fn quoted(&mut self) {
-        let mut end = self.at;
-        let closed = loop {
-            match self.bytes.get(end) {
-                None => break false,
-                Some(b'"') => break true,
-                Some(b'\\') => {
-                    // An escaped character cannot be a quote or start a sequence, but it can be a
-                    // line break.
-                    end += 1 + usize::from(!matches!(self.bytes.get(end + 1), None | Some(b'\n')));
-                    while !self.text.is_char_boundary(end) {
-                        end += 1;
-                    }
-                }
-                Some(b'$' | b'%') => match self.sequence_at(end) {
-                    Some(kind) => {
-                        self.text_before(TokenKind::QuotedText, end);
-                        return self.open_sequence(kind);
-                    }
-                    None => end += self.literal_width(end),
-                },
-                Some(b'\n') if !self.is_closed_on_next_line(end) => break false,
-                Some(_) => end = byte_scan::quoted_bytes(self.bytes, end + 1),
-            }
-        };
-
-        self.text_before(TokenKind::QuotedText, end);
-        self.modes.pop();
-        if closed {
-            self.emit_bytes(TokenKind::CloseQuote, 1);
-        }
-    }
-
-    /// Whether a string that is open at the line break at byte `at` is closed on the next line. It
-    /// is if that line has an odd number of quotes.
-    fn is_closed_on_next_line(&self, at: usize) -> bool {
-        let line = &self.bytes[at + 1..];
-        let line = &line[..memchr(b'\n', line).unwrap_or(line.len())];
-        let mut quotes = 0;
-        let mut rest = line;
-        while let Some(n) = memchr2(b'"', b'\\', rest) {
-            quotes += usize::from(rest[n] == b'"');
-            rest = rest.get(n + 1 + usize::from(rest[n] == b'\\')..).unwrap_or(&[]);
-        }
-        quotes % 2 == 1
-    }
-
-    /// Emits the text up to `end`, unless it is empty.
-    fn text_before(&mut self, kind: TokenKind, end: usize) {
-        if end > self.at {
-            self.emit(kind, end);
+            previous.span.end += length as u32;
+            self.offset += length;
+        } else {
+            self.emit(TokenKind::Unknown, length);
         }
     }
 }

@@ -13,30 +13,29 @@ use serde::de::IgnoredAny;
 /// `syntax-error`, or `nesting-too-deep` if there are more than [`MAX_DEPTH`] open brackets.
 pub(crate) fn visit_tokens(text: &str, mut visit: impl FnMut(Span)) -> Result<(), Vec<Diagnostic>> {
     let json = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text);
-    let mark = text.len() - json.len();
+    let json_start = text.len() - json.len();
     if let Err(error) = serde_json::from_str::<IgnoredAny>(json) {
-        return Err(conflict::explain(text, vec![error::diagnostic(text, mark, &error)]));
+        let diagnostic = error::diagnostic(text, json_start, &error);
+        return Err(conflict::explain(text, vec![diagnostic]));
     }
 
+    // The text is valid, so the first byte of each token determines its kind.
     let bytes = text.as_bytes();
-    let mut start = mark;
+    let mut start = json_start;
     let mut depth = 0;
-    while let Some(first) = bytes.get(start) {
-        let end = match first {
+    while let Some(first_byte) = bytes.get(start) {
+        let end = match first_byte {
             b' ' | b'\n' | b'\r' | b'\t' => {
-                start = byte_scan::spaces(bytes, start + 1);
+                start = byte_scan::spaces_end(bytes, start + 1);
                 continue;
             }
             b'"' => string_end(bytes, start),
             b'{' | b'[' | b'}' | b']' | b',' | b':' => start + 1,
-            _ => {
-                let in_scalar = |b: &u8| b.is_ascii_alphanumeric() || b"+-.".contains(b);
-                start + bytes[start..].iter().take_while(|b| in_scalar(b)).count()
-            }
+            _ => word_end(bytes, start),
         };
 
         let span = Span::new(start, end);
-        match first {
+        match first_byte {
             b'{' | b'[' if depth == MAX_DEPTH => {
                 return Err(vec![nesting_too_deep::too_deep(span, MAX_DEPTH)]);
             }
@@ -50,15 +49,23 @@ pub(crate) fn visit_tokens(text: &str, mut visit: impl FnMut(Span)) -> Result<()
     Ok(())
 }
 
-/// Returns the end of the string that starts at `start`.
+/// Returns the end of the number, `true`, `false` or `null` at `start`.
+#[inline]
+fn word_end(bytes: &[u8], start: usize) -> usize {
+    let is_in_word = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'-' | b'.');
+    start + bytes[start..].iter().take_while(|&&byte| is_in_word(byte)).count()
+}
+
+/// Returns the end of the string at `start`.
 fn string_end(bytes: &[u8], start: usize) -> usize {
-    let mut end = start + 1;
-    while let Some(len) = memchr2(b'"', b'\\', &bytes[end..]) {
-        end += len + 1;
-        if bytes[end - 1] == b'"' {
-            return end;
+    let mut offset = start + 1;
+    while let Some(distance) = memchr2(b'"', b'\\', &bytes[offset..]) {
+        offset += distance;
+        if bytes[offset] == b'"' {
+            return offset + 1;
         }
-        end += 1;
+        // The character after a backslash does not end the string.
+        offset += 2;
     }
     bytes.len()
 }

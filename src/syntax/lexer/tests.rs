@@ -1,11 +1,11 @@
-use super::{TokenKind as T, *};
+use super::*;
 
-fn kinds(text: &str) -> Vec<T> {
-    lex(text).into_iter().map(|t| t.kind).collect()
+fn kinds(text: &str) -> Vec<TokenKind> {
+    lex(text).into_iter().map(|token| token.kind).collect()
 }
 
 fn texts(text: &str) -> Vec<&str> {
-    lex(text).into_iter().map(|t| t.text(text)).collect()
+    lex(text).into_iter().map(|token| token.text(text)).collect()
 }
 
 #[test]
@@ -18,9 +18,9 @@ fn longest_operator_is_used() {
 #[test]
 fn identifiers_can_contain_hyphens_and_unicode_letters() {
     assert_eq!(texts("a-b é.語-1 _x"), ["a-b", "é", ".", "語-1", "_x"]);
-    assert_eq!(kinds("-a"), [T::Minus, T::Identifier]);
+    assert_eq!(kinds("-a"), [TokenKind::Minus, TokenKind::Identifier]);
     assert_eq!(texts("゛a a゛ ำ"), ["゛a", "a゛", "ำ"]);
-    assert_eq!(kinds("a\u{200d}b")[1], T::Unknown);
+    assert_eq!(kinds("a\u{200d}b")[1], TokenKind::Unknown);
 }
 
 #[test]
@@ -40,7 +40,7 @@ fn template_sequence_ends_at_the_matching_brace() {
         texts(r#""a${ {b="}"} ~}c""#),
         ["\"", "a", "${", "{", "b", "=", "\"", "}", "\"", "}", "~}", "c", "\""]
     );
-    assert_eq!(kinds("\"%{~if x}\"")[1], T::OpenDirective);
+    assert_eq!(kinds("\"%{~if x}\"")[1], TokenKind::OpenDirective);
 }
 
 #[test]
@@ -53,8 +53,8 @@ fn escaped_sequences_and_quotes_are_text() {
 fn heredoc_ends_at_a_line_with_only_its_marker() {
     assert_eq!(texts("<<-E\n  x\n  E y\n  E \nb"), ["<<-E\n", "  x\n  E y\n", "  E ", "\n", "b"]);
     assert_eq!(texts("<<E\r\nx\r\nE\r\n"), ["<<E\r\n", "x\r\n", "E", "\r\n"]);
-    assert_eq!(kinds("<<E\nE"), [T::OpenHeredoc, T::HeredocText]);
-    assert_eq!(kinds("<< E\n")[..2], [T::Less, T::Less]);
+    assert_eq!(kinds("<<E\nE"), [TokenKind::OpenHeredoc, TokenKind::HeredocText]);
+    assert_eq!(kinds("<< E\n")[..2], [TokenKind::Less, TokenKind::Less]);
 }
 
 #[test]
@@ -78,16 +78,16 @@ fn string_closed_on_the_next_line_is_one_string() {
 #[test]
 fn byte_order_mark_is_not_in_a_token() {
     assert_eq!(lex("\u{feff}a")[0].span, Span::new(3, 4));
-    assert_eq!(kinds("a\u{feff}"), [T::Identifier, T::Unknown]);
+    assert_eq!(kinds("a\u{feff}"), [TokenKind::Identifier, TokenKind::Unknown]);
 }
 
 #[test]
 fn tokens_cover_everything_except_spaces() {
     let text = "a  =\t'x' & \"é${ b }\n<<E\n ${c\n";
-    let mut at = 0;
+    let mut offset = 0;
     for token in lex(text) {
-        assert!(text[at..token.span.start as usize].trim_matches([' ', '\t']).is_empty());
-        at = token.span.end as usize;
+        assert!(text[offset..token.span.start as usize].trim_matches([' ', '\t']).is_empty());
+        offset = token.span.end as usize;
     }
-    assert!(text[at..].trim_matches([' ', '\t']).is_empty());
+    assert!(text[offset..].trim_matches([' ', '\t']).is_empty());
 }

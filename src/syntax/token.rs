@@ -101,68 +101,64 @@ pub enum TokenKind {
 }
 
 /// All kinds, in the order of their discriminants.
-pub const KINDS: [TokenKind; 43] = {
-    use TokenKind as T;
-    [
-        T::Newline,
-        T::LineComment,
-        T::BlockComment,
-        T::Identifier,
-        T::Number,
-        T::OpenBrace,
-        T::CloseBrace,
-        T::OpenBracket,
-        T::CloseBracket,
-        T::OpenParen,
-        T::CloseParen,
-        T::OpenQuote,
-        T::QuotedText,
-        T::CloseQuote,
-        T::OpenHeredoc,
-        T::HeredocText,
-        T::CloseHeredoc,
-        T::OpenInterpolation,
-        T::OpenDirective,
-        T::CloseSequence,
-        T::Dot,
-        T::Comma,
-        T::Ellipsis,
-        T::Colon,
-        T::DoubleColon,
-        T::Question,
-        T::Equal,
-        T::FatArrow,
-        T::Star,
-        T::Slash,
-        T::Plus,
-        T::Minus,
-        T::Percent,
-        T::EqualEqual,
-        T::BangEqual,
-        T::Less,
-        T::Greater,
-        T::LessEqual,
-        T::GreaterEqual,
-        T::AndAnd,
-        T::OrOr,
-        T::Bang,
-        T::Unknown,
-    ]
-};
+pub const KINDS: [TokenKind; 43] = [
+    TokenKind::Newline,
+    TokenKind::LineComment,
+    TokenKind::BlockComment,
+    TokenKind::Identifier,
+    TokenKind::Number,
+    TokenKind::OpenBrace,
+    TokenKind::CloseBrace,
+    TokenKind::OpenBracket,
+    TokenKind::CloseBracket,
+    TokenKind::OpenParen,
+    TokenKind::CloseParen,
+    TokenKind::OpenQuote,
+    TokenKind::QuotedText,
+    TokenKind::CloseQuote,
+    TokenKind::OpenHeredoc,
+    TokenKind::HeredocText,
+    TokenKind::CloseHeredoc,
+    TokenKind::OpenInterpolation,
+    TokenKind::OpenDirective,
+    TokenKind::CloseSequence,
+    TokenKind::Dot,
+    TokenKind::Comma,
+    TokenKind::Ellipsis,
+    TokenKind::Colon,
+    TokenKind::DoubleColon,
+    TokenKind::Question,
+    TokenKind::Equal,
+    TokenKind::FatArrow,
+    TokenKind::Star,
+    TokenKind::Slash,
+    TokenKind::Plus,
+    TokenKind::Minus,
+    TokenKind::Percent,
+    TokenKind::EqualEqual,
+    TokenKind::BangEqual,
+    TokenKind::Less,
+    TokenKind::Greater,
+    TokenKind::LessEqual,
+    TokenKind::GreaterEqual,
+    TokenKind::AndAnd,
+    TokenKind::OrOr,
+    TokenKind::Bang,
+    TokenKind::Unknown,
+];
 
 /// [`TokenKind::nesting`] of every kind.
 static NESTING: [i8; KINDS.len()] = {
-    use TokenKind as T;
     let mut table = [0; KINDS.len()];
-    table[T::OpenBrace as usize] = 1;
-    table[T::OpenBracket as usize] = 1;
-    table[T::OpenParen as usize] = 1;
-    table[T::OpenInterpolation as usize] = 1;
-    table[T::OpenDirective as usize] = 1;
-    table[T::CloseBrace as usize] = -1;
-    table[T::CloseBracket as usize] = -1;
-    table[T::CloseParen as usize] = -1;
-    table[T::CloseSequence as usize] = -1;
+    table[TokenKind::OpenBrace as usize] = 1;
+    table[TokenKind::OpenBracket as usize] = 1;
+    table[TokenKind::OpenParen as usize] = 1;
+    table[TokenKind::OpenInterpolation as usize] = 1;
+    table[TokenKind::OpenDirective as usize] = 1;
+    table[TokenKind::CloseBrace as usize] = -1;
+    table[TokenKind::CloseBracket as usize] = -1;
+    table[TokenKind::CloseParen as usize] = -1;
+    table[TokenKind::CloseSequence as usize] = -1;
     table
 };
 
@@ -184,22 +180,22 @@ impl Token {
 }
 
 impl TokenKind {
-    /// Whether this is a line comment or a block comment.
+    /// Checks whether this is a line comment or a block comment.
     pub const fn is_comment(self) -> bool {
         matches!(self, Self::LineComment | Self::BlockComment)
     }
 
-    /// Whether this ends a line. A line comment includes its line break.
+    /// Checks whether this ends a line. A line comment includes its line break.
     pub const fn ends_line(self) -> bool {
         matches!(self, Self::Newline | Self::LineComment)
     }
 
-    /// Whether this is an opening bracket or the start of a template sequence.
+    /// Checks whether this is an opening bracket or the start of a template sequence.
     pub const fn opens(self) -> bool {
         self.nesting() > 0
     }
 
-    /// Whether this is a closing bracket or the end of a template sequence.
+    /// Checks whether this is a closing bracket or the end of a template sequence.
     pub const fn closes(self) -> bool {
         self.nesting() < 0
     }
@@ -214,13 +210,19 @@ impl TokenKind {
         matches!(self, Self::CloseQuote | Self::CloseHeredoc) || self.closes()
     }
 
+    /// Checks whether this can be a part of the label of a block: a name, or a part of a plain string.
+    #[inline]
+    pub(super) const fn is_in_label(self) -> bool {
+        matches!(self, Self::Identifier | Self::OpenQuote | Self::QuotedText | Self::CloseQuote)
+    }
+
     /// Returns the change in the number of open brackets and template sequences: 1, 0 or -1.
     #[inline]
     pub const fn nesting(self) -> i32 {
         NESTING[self as usize] as i32
     }
 
-    /// Whether this is a binary operator. `-` can also be unary.
+    /// Checks whether this is a binary operator. `-` can also be unary.
     pub const fn is_binary_operator(self) -> bool {
         matches!(
             self,

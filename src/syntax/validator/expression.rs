@@ -3,272 +3,260 @@
 //! A recognizer does not need precedence: an operand is followed by an operator and another
 //! operand, or by the next part of the innermost frame.
 
-use super::{Checker, Events, Frame, LineBreaks, State, Step, messages};
+use super::frame::{FrameKind, LineBreaks};
+use super::{CheckerState, Events, StepResult, SyntaxChecker, value_messages};
 use crate::diagnostic::Diagnostic;
-use crate::span::Span;
-use crate::syntax::token::TokenKind as T;
+use crate::syntax::token::TokenKind;
 
-impl<E: Events> Checker<'_, E> {
-    /// Checks an operand with its unary operators.
-    pub(super) fn operand(&mut self) -> Step {
-        let Some(kind) = self.peek() else { return Err(self.not_a_value()) };
-        let token = self.at;
+impl<E: Events> SyntaxChecker<'_, E> {
+    /// Checks a unary operator, or the start of an operand.
+    pub(super) fn check_operand(&mut self) -> StepResult {
+        let Some(kind) = self.peek() else { return Err(self.expected_value()) };
         match kind {
-            T::Minus | T::Bang => {
-                self.at += 1;
-                Ok(State::Operand)
+            TokenKind::Minus | TokenKind::Bang => {
+                self.bump();
+                Ok(CheckerState::Operand)
             }
-            T::Number => {
-                self.number();
-                self.after()
+            TokenKind::Number => {
+                self.check_number();
+                self.check_after_operand()
             }
-            T::Identifier => self.name(),
-            T::OpenQuote => {
-                self.at += 1;
-                if self.plain_string() {
-                    return self.after();
+            TokenKind::Identifier => self.check_name(),
+            TokenKind::OpenQuote => {
+                let quote = self.bump();
+                if self.eat_rest_of_plain_string() {
+                    return self.check_after_operand();
                 }
-                self.push(Frame::Quoted, token, LineBreaks::Significant);
-                Ok(State::Text)
+                self.push(FrameKind::Quoted, quote, LineBreaks::Significant);
+                Ok(CheckerState::TemplateText)
             }
-            T::OpenHeredoc => {
-                self.at += 1;
-                self.push(Frame::Heredoc, token, LineBreaks::Significant);
-                Ok(State::Text)
+            TokenKind::OpenHeredoc => {
+                let opening_line = self.bump();
+                self.push(FrameKind::Heredoc, opening_line, LineBreaks::Significant);
+                Ok(CheckerState::TemplateText)
             }
-            T::OpenParen => {
-                self.at += 1;
-                self.push(Frame::Paren, token, LineBreaks::Ignored);
-                Ok(State::Operand)
+            TokenKind::OpenParen => {
+                let parenthesis = self.bump();
+                self.push(FrameKind::Parentheses, parenthesis, LineBreaks::Ignored);
+                Ok(CheckerState::Operand)
             }
-            T::OpenBracket => self.tuple(),
-            T::OpenBrace => self.object(),
-            T::Comma => self.missing_item(),
-            T::Less => self.bad_heredoc(),
-            _ => Err(self.not_a_value()),
+            TokenKind::OpenBracket => self.check_tuple_start(),
+            TokenKind::OpenBrace => self.check_object_start(),
+            TokenKind::Comma => self.skip_extra_commas(),
+            TokenKind::Less => self.skip_invalid_heredoc(),
+            _ => Err(self.expected_value()),
         }
     }
 
     /// Checks a number literal: at most one decimal point, and an exponent in range.
-    pub(super) fn number(&mut self) {
-        let token = self.tokens[self.at];
-        let text = token.text(self.text);
-        self.at += 1;
-        if text.bytes().all(|b| b.is_ascii_digit()) {
+    pub(super) fn check_number(&mut self) {
+        let token = self.tokens[self.bump()];
+        let number = token.text(self.text);
+        if number.bytes().all(|byte| byte.is_ascii_digit()) {
             return;
         }
 
-        let (mantissa, exponent) = match text.find(['e', 'E']) {
-            Some(n) => (&text[..n], Some(&text[n + 1..])),
-            None => (text, None),
+        let (mantissa, exponent) = match number.split_once(['e', 'E']) {
+            Some((mantissa, exponent)) => (mantissa, Some(exponent)),
+            None => (number, None),
         };
-        if mantissa.bytes().filter(|b| *b == b'.').count() > 1
-            || exponent.is_some_and(|e| e.contains(['.', 'e', 'E']))
+
+        // 1.2.3
+        let has_two_points = mantissa.bytes().filter(|byte| *byte == b'.').count() > 1;
+        // 1e2.3
+        let has_invalid_exponent = exponent.is_some_and(|digits| digits.contains(['.', 'e', 'E']));
+        if has_two_points || has_invalid_exponent {
+            self.errors.push(value_messages::invalid_number(token.span, number));
+        } else if let Some(exponent) = exponent
+            && !is_exponent_in_range(exponent)
+            && !is_zero(mantissa)
         {
-            self.errors.push(messages::bad_number(token.span, text));
-        } else if exponent.is_some_and(|e| !exponent_in_range(e))
-            && mantissa.bytes().any(|b| !matches!(b, b'0' | b'.'))
-        {
-            self.errors.push(messages::exponent_out_of_range(token.span));
+            self.errors.push(value_messages::exponent_out_of_range(token.span));
         }
     }
 
-    /// Checks a variable, a keyword, or a call of a function with or without a namespace.
-    fn name(&mut self) -> Step {
-        let mut namespaced = false;
-        self.at += 1;
+    /// Checks a variable, a keyword, or the start of a call such as `f(` or `provider::aws::f(`.
+    fn check_name(&mut self) -> StepResult {
+        self.bump();
+
+        let mut has_namespace = false;
         loop {
             match self.peek() {
-                Some(T::DoubleColon) => {
-                    namespaced = true;
-                    self.at += 1;
-                    if !self.eat(T::Identifier) {
-                        return Err(self.no_function_name());
+                Some(TokenKind::DoubleColon) => {
+                    has_namespace = true;
+                    self.bump();
+                    if !self.eat(TokenKind::Identifier) {
+                        return Err(self.expected_function_name());
                     }
                 }
-                Some(T::OpenParen) => {
-                    self.push(Frame::Call, self.at, LineBreaks::Ignored);
-                    self.at += 1;
-                    if self.eat(T::CloseParen) {
+                Some(TokenKind::OpenParen) => {
+                    let parenthesis = self.bump();
+                    self.push(FrameKind::Call, parenthesis, LineBreaks::Ignored);
+                    if self.eat(TokenKind::CloseParen) {
                         self.pop();
-                        return Ok(State::After);
+                        return Ok(CheckerState::AfterOperand);
                     }
-                    return Ok(State::Operand);
+                    return Ok(CheckerState::Operand);
                 }
-                _ if namespaced => return Err(self.no_call_of_namespaced()),
-                _ => return self.after(),
+                _ if has_namespace => return Err(self.expected_arguments()),
+                _ => return self.check_after_operand(),
             }
         }
     }
 
     /// Checks what follows an operand.
-    pub(super) fn after(&mut self) -> Step {
+    pub(super) fn check_after_operand(&mut self) -> StepResult {
         let kind = loop {
             match self.peek() {
-                Some(T::Dot) => {
-                    self.at += 1;
-                    self.attribute_access()?;
+                Some(TokenKind::Dot) => {
+                    self.bump();
+                    self.check_attribute_access()?;
                 }
                 Some(kind) => break kind,
-                None => return self.close_frame(),
+                None => return self.check_after_expression(),
             }
         };
 
         match kind {
-            T::OpenBracket => self.index(),
-            T::Question => {
-                self.push(Frame::Conditional, self.at, self.line_breaks);
-                self.at += 1;
-                Ok(State::Operand)
+            TokenKind::OpenBracket => self.check_index_start(),
+            TokenKind::Question => {
+                let question_mark = self.bump();
+                self.push(FrameKind::Conditional, question_mark, self.line_breaks);
+                Ok(CheckerState::Operand)
             }
             _ if kind.is_binary_operator() => {
-                self.at += 1;
-                Ok(State::Operand)
+                self.bump();
+                Ok(CheckerState::Operand)
             }
-            T::Equal if !self.waits_for_equal() => {
-                if let Some(diagnostic) = self.unclosed_before(self.at - 1) {
-                    return Err(diagnostic);
-                }
-
-                let inside = self.stack.last().map(|open| open.frame);
-                let equal = self.here();
-                self.at += 1;
-                let diagnostic = match self.reversed_operator(equal) {
-                    Some(diagnostic) => diagnostic,
-                    None => messages::single_equal(equal, inside),
-                };
-                self.errors.push(diagnostic);
-                Ok(State::Operand)
-            }
-            T::Unknown => self.unknown_operator(),
-            T::Identifier if self.is_word_for_operator() => self.unknown_operator(),
-            _ => self.close_frame(),
+            TokenKind::Equal if !self.is_in_key() => self.skip_single_equal(),
+            TokenKind::Unknown => self.skip_unknown_operator(),
+            TokenKind::Identifier if self.is_at_operator_word() => self.skip_unknown_operator(),
+            _ => self.check_after_expression(),
         }
     }
 
-    /// Returns the error for `=<` or `=~`, which other languages have, if the `=` that was just
-    /// consumed starts one of them. Consumes its second character.
-    fn reversed_operator(&mut self, equal: Span) -> Option<Diagnostic> {
-        let token = self.tokens.get(self.at).filter(|token| token.span.start == equal.end)?;
-        let written = match (token.kind, token.text(self.text)) {
-            (T::Less, _) => "=<",
-            (T::Unknown, "~") => "=~",
-            _ => return None,
-        };
-        self.at += 1;
-        Some(messages::no_operator(equal.to(token.span), written))
-    }
-
-    /// Whether an `=` here separates a key from its value, or is reported later as a wrong `=>`.
-    fn waits_for_equal(&self) -> bool {
-        self.stack.last().is_some_and(|o| matches!(o.frame, Frame::ObjectKey | Frame::ForKey))
+    /// Checks whether the expression is a key. An `=` then separates the key from its value, or is
+    /// reported later as a wrong `=>`.
+    fn is_in_key(&self) -> bool {
+        matches!(self.innermost_kind(), Some(FrameKind::ObjectKey | FrameKind::ForKey))
     }
 
     /// Checks what follows a `.`: a name, a number, or `*` with the names and numbers after it.
-    fn attribute_access(&mut self) -> Result<(), Box<Diagnostic>> {
+    fn check_attribute_access(&mut self) -> Result<(), Box<Diagnostic>> {
         match self.peek() {
-            Some(T::Identifier) => self.at += 1,
-            Some(T::Number) => self.legacy_index(),
-            Some(T::Star) => {
-                let star = self.here();
-                self.at += 1;
-                while self.eat(T::Dot) {
-                    match self.peek() {
-                        Some(T::Identifier) => self.at += 1,
-                        Some(T::Number) => self.legacy_index(),
-                        Some(T::Star) => {
-                            self.errors.push(messages::nested_splat(self.here(), star));
-                            self.at += 1;
-                        }
-                        _ => return Err(self.no_attribute_name()),
-                    }
+            Some(TokenKind::Identifier) => self.position += 1,
+            Some(TokenKind::Number) => self.check_legacy_index(),
+            Some(TokenKind::Star) => self.check_attribute_splat()?,
+            _ => return Err(self.expected_attribute_name()),
+        }
+        Ok(())
+    }
+
+    /// Checks the part of `list.*.name.0` that starts with the star.
+    fn check_attribute_splat(&mut self) -> Result<(), Box<Diagnostic>> {
+        let first_star = self.next_span();
+        self.bump();
+
+        while self.eat(TokenKind::Dot) {
+            match self.peek() {
+                Some(TokenKind::Identifier) => self.position += 1,
+                Some(TokenKind::Number) => self.check_legacy_index(),
+                Some(TokenKind::Star) => {
+                    self.errors.push(value_messages::nested_splat(self.next_span(), first_star));
+                    self.bump();
                 }
+                _ => return Err(self.expected_attribute_name()),
             }
-            _ => return Err(self.no_attribute_name()),
         }
         Ok(())
     }
 
     /// Checks the index in `a.0`. It cannot contain a point: the lexer reads `0.1` in `a.0.1` as
     /// one number.
-    fn legacy_index(&mut self) {
-        let token = self.tokens[self.at];
-        if token.text(self.text).contains('.') {
-            self.errors.push(messages::legacy_index(token.span, token.text(self.text)));
+    fn check_legacy_index(&mut self) {
+        let token = self.tokens[self.bump()];
+        let index = token.text(self.text);
+        if index.contains('.') {
+            self.errors.push(value_messages::invalid_legacy_index(token.span, index));
         }
-        self.at += 1;
     }
 
-    /// Checks `[key]` or `[*]`.
-    fn index(&mut self) -> Step {
-        let bracket = self.at;
-        self.at += 1;
+    /// Checks the start of `[key]`, or all of `[*]`.
+    fn check_index_start(&mut self) -> StepResult {
+        let bracket = self.bump();
+
         // `[*]` cannot contain line breaks, so this comes before they become insignificant.
-        if self.eat(T::Star) {
-            if self.eat(T::CloseBracket) {
-                return Ok(State::After);
+        if self.eat(TokenKind::Star) {
+            if self.eat(TokenKind::CloseBracket) {
+                return Ok(CheckerState::AfterOperand);
             }
-            self.push(Frame::Index, bracket, self.line_breaks);
-            return Err(self.not_closed("write `[*]` for a splat"));
+            self.push(FrameKind::Index, bracket, self.line_breaks);
+            return Err(self.expected_closing_bracket("write `[*]` for a splat"));
         }
-        self.push(Frame::Index, bracket, LineBreaks::Ignored);
-        Ok(State::Operand)
+
+        self.push(FrameKind::Index, bracket, LineBreaks::Ignored);
+        Ok(CheckerState::Operand)
     }
 
     /// Continues with the innermost frame after the end of an expression.
-    fn close_frame(&mut self) -> Step {
-        let Some(open) = self.stack.last().copied() else { return Err(self.not_an_item()) };
-        match open.frame {
-            Frame::Attribute => self.end_of_attribute(),
-            Frame::OneLineAttribute => self.end_of_one_line_block(),
-            Frame::Paren => {
-                self.end_of_enclosed(T::CloseParen, "write one expression in parentheses")
-            }
-            Frame::Call => self.after_argument(),
-            Frame::Tuple => self.after_element(),
-            Frame::Index => {
-                self.end_of_enclosed(T::CloseBracket, "write one expression as the index")
-            }
-            Frame::ObjectKey => self.after_key(),
-            Frame::ObjectValue => self.after_value(),
-            Frame::ForCollection(_)
-            | Frame::ForKey
-            | Frame::ForValue(_)
-            | Frame::ForCondition(_) => self.after_for_part(open.frame),
-            Frame::Conditional => {
-                if self.eat(T::Colon) {
-                    self.pop();
-                    return Ok(State::Operand);
+    fn check_after_expression(&mut self) -> StepResult {
+        let Some(frame) = self.stack.last().copied() else { return Err(self.expected_item()) };
+        match frame.kind {
+            FrameKind::Attribute => self.check_attribute_end(),
+            FrameKind::OneLineAttribute => self.check_one_line_block_end(),
+            FrameKind::Parentheses => self.check_closing_bracket(
+                TokenKind::CloseParen,
+                "write one expression in parentheses",
+            ),
+            FrameKind::Index => self.check_closing_bracket(
+                TokenKind::CloseBracket,
+                "write one expression as the index",
+            ),
+            FrameKind::Call => self.check_after_argument(),
+            FrameKind::Tuple => self.check_after_element(),
+            FrameKind::ObjectKey => self.check_after_key(),
+            FrameKind::ObjectValue => self.check_after_object_value(),
+            FrameKind::ForCollection(kind) => self.check_after_for_collection(kind),
+            FrameKind::ForKey => self.check_after_for_key(),
+            FrameKind::ForValue(kind) => self.check_after_for_value(kind),
+            FrameKind::ForCondition(kind) => self.check_after_for_condition(kind),
+            FrameKind::Conditional => {
+                if !self.eat(TokenKind::Colon) {
+                    return Err(self.expected_false_branch(frame.start));
                 }
-                Err(self.no_else_branch(open.token))
+                self.pop();
+                Ok(CheckerState::Operand)
             }
-            Frame::Interpolation | Frame::DirectiveIf | Frame::DirectiveFor => {
-                self.end_of_sequence(open.frame)
+            FrameKind::Interpolation | FrameKind::IfHeader | FrameKind::ForHeader => {
+                self.check_sequence_end(frame)
             }
-            Frame::Block
-            | Frame::Quoted
-            | Frame::Heredoc
-            | Frame::If
-            | Frame::Else
-            | Frame::For
-            | Frame::UnknownDirective => Err(self.not_an_item()),
+            FrameKind::Block
+            | FrameKind::Quoted
+            | FrameKind::Heredoc
+            | FrameKind::IfBody
+            | FrameKind::ElseBody
+            | FrameKind::ForBody
+            | FrameKind::UnknownDirective => Err(self.expected_item()),
         }
     }
 
     /// Checks for the bracket `close` after a single expression.
-    fn end_of_enclosed(&mut self, close: T, help: &str) -> Step {
+    fn check_closing_bracket(&mut self, close: TokenKind, help: &str) -> StepResult {
         if self.eat(close) {
             self.pop();
-            return Ok(State::After);
+            return Ok(CheckerState::AfterOperand);
         }
-        if let Some(diagnostic) = self.unclosed_before(self.at) {
-            return Err(diagnostic);
-        }
-        Err(self.not_closed(help))
+
+        self.check_closed_before_item(self.position)?;
+        Err(self.expected_closing_bracket(help))
     }
 }
 
-/// Whether the reference implementation accepts an exponent. It stores exponents in 32 bits.
-fn exponent_in_range(exponent: &str) -> bool {
-    exponent.parse().is_ok_and(|e: i64| (-2_147_483_649..=2_147_483_646).contains(&e))
+/// Checks whether the reference implementation accepts an exponent. It stores exponents in 32 bits.
+fn is_exponent_in_range(exponent: &str) -> bool {
+    exponent.parse().is_ok_and(|value: i64| (-2_147_483_649..=2_147_483_646).contains(&value))
+}
+
+fn is_zero(mantissa: &str) -> bool {
+    mantissa.bytes().all(|byte| matches!(byte, b'0' | b'.'))
 }

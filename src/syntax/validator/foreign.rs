@@ -1,62 +1,75 @@
-//! Hints for syntax of other languages.
+//! Help for syntax that is known from other languages.
 
-use super::{Checker, Events};
-use crate::syntax::token::TokenKind as T;
+use super::{Events, SyntaxChecker};
+use crate::syntax::token::TokenKind;
 
-/// Help for an operator and a number without a value before them.
-const CONSTRAINT: &str = "put quotes around a version constraint";
-
-impl<E: Events> Checker<'_, E> {
+impl<E: Events> SyntaxChecker<'_, E> {
     /// Returns the help for the next token if it is known from other languages.
-    pub(super) fn foreign(&mut self) -> Option<&'static str> {
+    pub(super) fn foreign_help(&mut self) -> Option<&'static str> {
         match self.peek()? {
-            T::Unknown if self.begins_constraint() => Some(CONSTRAINT),
-            T::Less | T::LessEqual | T::Greater | T::GreaterEqual | T::BangEqual
-                if self.begins_constraint() =>
+            TokenKind::Unknown
+            | TokenKind::Less
+            | TokenKind::LessEqual
+            | TokenKind::Greater
+            | TokenKind::GreaterEqual
+            | TokenKind::BangEqual
+                if self.is_at_version_constraint() =>
             {
-                Some(CONSTRAINT)
+                Some("put quotes around a version constraint")
             }
-            T::Unknown => character(self.tokens[self.at].text(self.text).chars().next()?),
-            T::Identifier | T::Number | T::OpenQuote => self.foreign_word(),
+            TokenKind::Unknown => help_for_character(self.text_at(self.position).chars().next()?),
+            TokenKind::Identifier | TokenKind::Number | TokenKind::OpenQuote => {
+                self.help_for_adjacent_values()
+            }
             _ => None,
         }
     }
 
-    /// Whether a value starts here with an operator and a number.
-    fn begins_constraint(&self) -> bool {
-        let kind = |at: usize| self.tokens.get(at).map(|token| token.kind);
-        let sign = if kind(self.at + 1) == Some(T::Greater) { 2 } else { 1 };
-        self.at > 0
-            && kind(self.at - 1) == Some(T::Equal)
-            && kind(self.at + sign) == Some(T::Number)
+    /// Checks whether the value of an attribute starts here with an operator and a number, as in
+    /// `version = >= 1.2` and `version = ~> 1.2`.
+    fn is_at_version_constraint(&self) -> bool {
+        let follows_equal =
+            self.position > 0 && self.kind_at(self.position - 1) == Some(TokenKind::Equal);
+
+        // `~>` is two tokens.
+        let operator_length =
+            if self.kind_at(self.position + 1) == Some(TokenKind::Greater) { 2 } else { 1 };
+        follows_equal && self.kind_at(self.position + operator_length) == Some(TokenKind::Number)
     }
 
-    /// Returns the help for two adjacent values without an operator between them.
-    fn foreign_word(&self) -> Option<&'static str> {
-        let here = self.tokens[self.at];
-        let before = *self.tokens.get(self.at.checked_sub(1)?)?;
-        let word = (here.kind == T::Identifier).then(|| here.text(self.text));
-        match (before.kind, word) {
-            (T::Number, Some(_)) if before.span.end == here.span.start => {
-                Some("put quotes around it if it is not a decimal number")
+    /// Returns the help for a value that follows another value without an operator between them.
+    fn help_for_adjacent_values(&self) -> Option<&'static str> {
+        let [.., previous, next] = self.tokens[..=self.position] else { return None };
+
+        if next.kind == TokenKind::Identifier {
+            let is_attached = previous.span.end == next.span.start;
+            // 0xff, 30s
+            if is_attached && previous.kind == TokenKind::Number {
+                return Some("put quotes around it if it is not a decimal number");
             }
-            (T::CloseQuote, Some(_)) if before.span.end == here.span.start => {
-                Some("write `\\\"` for a quote inside a string")
+            // "say "hello""
+            if is_attached && previous.kind == TokenKind::CloseQuote {
+                return Some("write `\\\"` for a quote inside a string");
             }
-            (_, Some("and")) => Some("use `&&` for a logical AND"),
-            (_, Some("or")) => Some("use `||` for a logical OR"),
-            (T::Identifier, _) => match before.text(self.text) {
-                "not" => Some("use `!` for a logical NOT"),
-                "if" => Some("write `condition ? value : value` for a conditional"),
-                _ => None,
-            },
+            match next.text(self.text) {
+                "and" => return Some("use `&&` for a logical AND"),
+                "or" => return Some("use `||` for a logical OR"),
+                _ => {}
+            }
+        }
+
+        match (previous.kind, previous.text(self.text)) {
+            (TokenKind::Identifier, "not") => Some("use `!` for a logical NOT"),
+            (TokenKind::Identifier, "if") => {
+                Some("write `condition ? value : value` for a conditional")
+            }
             _ => None,
         }
     }
 }
 
-fn character(c: char) -> Option<&'static str> {
-    Some(match c {
+fn help_for_character(character: char) -> Option<&'static str> {
+    Some(match character {
         '\'' | '`' | '“' | '”' | '„' | '‘' | '’' => {
             "use double quotes for strings: `\"…\"`"
         }

@@ -1,209 +1,221 @@
 //! Bodies: attributes, blocks, one-line blocks.
 
-use super::{Checker, Events, Frame, LineBreaks, State, Step};
+use super::frame::{FrameKind, LineBreaks};
+use super::{CheckerState, Events, StepResult, SyntaxChecker};
 use crate::diagnostic::Diagnostic;
-use crate::syntax::token::{Token, TokenKind as T};
+use crate::syntax::token::{Token, TokenKind};
 
-impl<E: Events> Checker<'_, E> {
-    /// Checks an attribute, the header of a block, or the end of the body. Attributes with a short
+impl<E: Events> SyntaxChecker<'_, E> {
+    /// Checks an attribute, the header of a block, or the end of the body. Attributes with a simple
     /// value are checked completely, without returning to the main loop.
-    pub(super) fn item(&mut self) -> Step {
+    pub(super) fn check_items(&mut self) -> StepResult {
         self.line_breaks = LineBreaks::Significant;
         loop {
-            let Some(kind) = self.peek() else { return Ok(self.end_of_document()) };
+            let Some(kind) = self.peek() else {
+                self.report_unclosed_block();
+                return Ok(CheckerState::End);
+            };
+
             match kind {
-                T::Newline | T::LineComment => self.at += 1,
-                T::CloseBrace if !self.stack.is_empty() => {
+                TokenKind::Newline | TokenKind::LineComment => self.position += 1,
+                TokenKind::CloseBrace if !self.stack.is_empty() => {
                     self.pop();
-                    self.at += 1;
-                    return self.end_of_block();
+                    self.bump();
+                    return self.check_after_block();
                 }
-                T::Identifier => {
-                    let name = self.at;
-                    self.at += 1;
-                    if !self.eat(T::Equal) {
-                        return self.block(name);
+                TokenKind::Identifier => {
+                    let name = self.bump();
+                    if !self.eat(TokenKind::Equal) {
+                        return self.check_block_header(name);
                     }
 
                     self.events.open_attribute(name);
-                    if !self.short_value() {
-                        self.push(Frame::Attribute, name, LineBreaks::Significant);
-                        return Ok(State::Operand);
+                    if !self.eat_simple_value() {
+                        self.push(FrameKind::Attribute, name, LineBreaks::Significant);
+                        return Ok(CheckerState::Operand);
                     }
-                    self.events.close_attribute(self.at);
+                    self.events.close_attribute(self.position);
+
+                    // The main loop stops if there are too many errors.
                     if !self.errors.is_empty() {
-                        // The main loop stops if there are too many errors.
-                        return Ok(State::Item);
+                        return Ok(CheckerState::Item);
                     }
                 }
-                _ => return Err(self.not_an_item()),
+                _ => return Err(self.expected_item()),
             }
         }
     }
 
-    /// Consumes a value that is a number, a plain string or a traversal of names, and is alone on
+    /// Consumes a value that is a traversal of names, a plain string or a number, and is alone on
     /// the rest of its line. This is a fast path for most values.
-    fn short_value(&mut self) -> bool {
-        let ends = |token: Option<&Token>| token.is_some_and(|t| t.kind.ends_line());
-        match self.tokens.get(self.at..) {
-            Some([Token { kind: T::Identifier, .. }, rest @ ..]) => {
-                let names = rest.chunks_exact(2).take_while(|pair| {
-                    matches!(pair, [dot, name] if dot.kind == T::Dot && name.kind == T::Identifier)
+    fn eat_simple_value(&mut self) -> bool {
+        match self.tokens.get(self.position..) {
+            // var.name
+            Some([Token { kind: TokenKind::Identifier, .. }, rest @ ..]) => {
+                let steps = rest.chunks_exact(2).take_while(|pair| {
+                    matches!(pair, [dot, name] if dot.kind == TokenKind::Dot && name.kind == TokenKind::Identifier)
                 });
-                let length = 2 * names.count();
-                if !ends(rest.get(length)) {
+                let steps_length = 2 * steps.count();
+                if !rest.get(steps_length).is_some_and(|next| next.kind.ends_line()) {
                     return false;
                 }
-                self.at += 1 + length;
+                self.position += 1 + steps_length;
             }
-            Some([quote, text, close, end, ..])
-                if quote.kind == T::OpenQuote
-                    && text.kind == T::QuotedText
-                    && close.kind == T::CloseQuote
-                    && end.kind.ends_line() =>
+            // "text"
+            Some([open, text, close, next, ..])
+                if open.kind == TokenKind::OpenQuote
+                    && text.kind == TokenKind::QuotedText
+                    && close.kind == TokenKind::CloseQuote
+                    && next.kind.ends_line() =>
             {
-                self.at += 1;
-                self.quoted_text();
-                self.at += 1;
+                self.bump();
+                self.check_quoted_text();
+                self.bump();
             }
-            Some([number, end, ..]) if number.kind == T::Number && end.kind.ends_line() => {
-                self.number();
+            // 443
+            Some([number, next, ..])
+                if number.kind == TokenKind::Number && next.kind.ends_line() =>
+            {
+                self.check_number();
             }
             _ => return false,
         }
         true
     }
 
-    /// Checks the rest of the header of a block and the start of its body. `name` is the token of
-    /// its type.
-    fn block(&mut self, name: usize) -> Step {
+    /// Checks the labels of a block and the start of its body. `name` is the position of its type.
+    fn check_block_header(&mut self, name: usize) -> StepResult {
         loop {
             match self.peek() {
-                Some(T::Identifier) => self.at += 1,
-                Some(T::OpenQuote) => {
-                    if let Err(diagnostic) = self.label() {
-                        if !self.label_holds_brace() {
-                            return Err(diagnostic);
-                        }
-                        return Ok(self.enter_broken_block(name, self.at - 1, *diagnostic));
+                Some(TokenKind::Identifier) => self.position += 1,
+                Some(TokenKind::OpenQuote) => match self.check_quoted_label() {
+                    Ok(()) => {}
+                    // variable "name {
+                    Err(error) if self.label_ends_with_brace() => {
+                        return Ok(self.enter_broken_block(name, self.position - 1, *error));
                     }
+                    Err(error) => return Err(error),
+                },
+                Some(TokenKind::OpenBrace) => break,
+                Some(TokenKind::Newline) if self.skip_to_misplaced_brace(name) => break,
+                // variable "name"
+                //   type = string
+                Some(TokenKind::Newline | TokenKind::LineComment)
+                    if self.has_indented_body(name) =>
+                {
+                    let error = self.invalid_item_header(name);
+                    return Ok(self.enter_broken_block(name, self.position, *error));
                 }
-                Some(T::OpenBrace) => break,
-                Some(T::Newline) if self.brace_on_next_line(name) => break,
-                Some(T::Newline | T::LineComment) if self.body_follows(name) => {
-                    let diagnostic = self.not_a_block_header(name);
-                    return Ok(self.enter_broken_block(name, self.at, *diagnostic));
-                }
-                _ => return Err(self.not_a_block_header(name)),
+                _ => return Err(self.invalid_item_header(name)),
             }
         }
-        self.body_start(name)
-    }
-
-    /// Reports a mistake in the header of a block, and goes on in its body as if that started at `brace`.
-    fn enter_broken_block(&mut self, name: usize, brace: usize, error: Diagnostic) -> State {
-        self.errors.push(error);
-        self.events.open_block(name, brace);
-        self.push(Frame::Block, brace, LineBreaks::Significant);
-        State::Item
-    }
-
-    /// Reads the `{` of a block, and the start of the attribute in a block of one line.
-    fn body_start(&mut self, name: usize) -> Step {
-        let brace = self.at;
-        self.at += 1;
-        self.events.open_block(name, brace);
-
-        match self.peek() {
-            None | Some(T::Newline | T::LineComment) => {
-                self.push(Frame::Block, brace, LineBreaks::Significant);
-                Ok(State::Item)
-            }
-            Some(T::CloseBrace) => {
-                self.events.close_block(self.at);
-                self.at += 1;
-                self.end_of_block()
-            }
-            Some(T::Identifier) => {
-                let attribute = self.at;
-                self.at += 1;
-                if !self.eat(T::Equal) {
-                    self.at = attribute;
-                    self.events.close_block(self.at);
-                    return Err(self.not_a_one_line_block());
-                }
-                self.push(Frame::OneLineAttribute, brace, LineBreaks::Significant);
-                self.events.open_attribute(attribute);
-                Ok(State::Operand)
-            }
-            Some(_) => {
-                self.events.close_block(self.at);
-                Err(self.not_a_one_line_block())
-            }
-        }
+        self.check_body_start(name)
     }
 
     /// Checks a quoted label, which cannot contain template sequences.
-    fn label(&mut self) -> Result<(), Box<crate::diagnostic::Diagnostic>> {
-        let quote = self.at;
-        self.at += 1;
-        if self.peek_raw() == Some(T::QuotedText) {
-            self.quoted_text();
+    fn check_quoted_label(&mut self) -> Result<(), Box<Diagnostic>> {
+        let quote = self.bump();
+        if self.peek_raw() == Some(TokenKind::QuotedText) {
+            self.check_quoted_text();
         }
+
         match self.peek_raw() {
-            Some(T::CloseQuote) => {
-                self.at += 1;
+            Some(TokenKind::CloseQuote) => {
+                self.bump();
                 Ok(())
             }
-            Some(T::OpenInterpolation | T::OpenDirective) => Err(self.template_in_label(quote)),
+            Some(TokenKind::OpenInterpolation | TokenKind::OpenDirective) => {
+                Err(self.template_in_label(quote))
+            }
             _ => Err(self.unclosed_label(quote)),
         }
     }
 
-    /// Returns the kind of the next token, which can be a comment or a line break.
-    pub(super) fn peek_raw(&self) -> Option<T> {
-        self.tokens.get(self.at).map(|t| t.kind)
+    /// Reports an error in the header of a block, and continues as if the body started at `brace`.
+    fn enter_broken_block(&mut self, name: usize, brace: usize, error: Diagnostic) -> CheckerState {
+        self.errors.push(error);
+        self.events.open_block(name, brace);
+        self.push(FrameKind::Block, brace, LineBreaks::Significant);
+        CheckerState::Item
+    }
+
+    /// Checks the `{` of a block, and the start of the attribute in a one-line block.
+    fn check_body_start(&mut self, name: usize) -> StepResult {
+        let brace = self.bump();
+        self.events.open_block(name, brace);
+
+        match self.peek() {
+            None | Some(TokenKind::Newline | TokenKind::LineComment) => {
+                self.push(FrameKind::Block, brace, LineBreaks::Significant);
+                Ok(CheckerState::Item)
+            }
+            // block {}
+            Some(TokenKind::CloseBrace) => {
+                self.events.close_block(self.position);
+                self.bump();
+                self.check_after_block()
+            }
+            // block { name = value }
+            Some(TokenKind::Identifier) => {
+                let attribute = self.bump();
+                if !self.eat(TokenKind::Equal) {
+                    self.position = attribute;
+                    self.events.close_block(self.position);
+                    return Err(self.invalid_one_line_block());
+                }
+
+                self.push(FrameKind::OneLineAttribute, brace, LineBreaks::Significant);
+                self.events.open_attribute(attribute);
+                Ok(CheckerState::Operand)
+            }
+            Some(_) => {
+                self.events.close_block(self.position);
+                Err(self.invalid_one_line_block())
+            }
+        }
     }
 
     /// Checks for a line break or the end of the text after the `}` of a block.
-    fn end_of_block(&mut self) -> Step {
+    fn check_after_block(&mut self) -> StepResult {
         match self.peek() {
-            None | Some(T::Newline | T::LineComment) => Ok(State::Item),
-            Some(_) => Err(self.no_line_break_after_block()),
+            None | Some(TokenKind::Newline | TokenKind::LineComment) => Ok(CheckerState::Item),
+            Some(_) => Err(self.expected_line_break_after_block()),
         }
     }
 
-    /// Checks what follows the value of an attribute of a body.
-    pub(super) fn end_of_attribute(&mut self) -> Step {
+    /// Checks for a line break or the end of the text after the value of an attribute.
+    pub(super) fn check_attribute_end(&mut self) -> StepResult {
         match self.peek() {
-            None | Some(T::Newline | T::LineComment) => {
+            None | Some(TokenKind::Newline | TokenKind::LineComment) => {
                 self.pop();
-                Ok(State::Item)
+                Ok(CheckerState::Item)
             }
-            Some(_) => Err(self.no_line_break_after_attribute()),
+            Some(_) => Err(self.expected_line_break_after_attribute()),
         }
     }
 
-    /// Checks what follows the value of the attribute in a one-line block.
-    pub(super) fn end_of_one_line_block(&mut self) -> Step {
-        if self.peek() == Some(T::CloseBrace) {
-            self.pop();
-            self.at += 1;
-            return self.end_of_block();
+    /// Checks for the `}` after the value of the attribute in a one-line block.
+    pub(super) fn check_one_line_block_end(&mut self) -> StepResult {
+        if self.peek() != Some(TokenKind::CloseBrace) {
+            return Err(self.expected_one_line_block_end());
         }
-        Err(self.more_in_one_line_block())
+
+        self.pop();
+        self.bump();
+        self.check_after_block()
     }
 
-    /// Reports a block that is still open at the end of the text.
-    fn end_of_document(&mut self) -> State {
+    /// Reports the innermost block that is still open at the end of the text, if there is one.
+    fn report_unclosed_block(&mut self) {
+        let Some(block) = self.stack.last() else { return };
+
         // A heredoc that is not closed includes the `}` of the blocks around it, and is already
         // reported.
-        let last = self.tokens.last().map(|token| token.kind);
-        let ends_in_heredoc = matches!(last, Some(T::OpenHeredoc | T::HeredocText));
-        if let Some(open) = self.stack.last().copied().filter(|_| !ends_in_heredoc) {
-            let diagnostic = self.unclosed_block(open.token);
-            self.errors.push(*diagnostic);
+        let last_kind = self.tokens.last().map(|token| token.kind);
+        if matches!(last_kind, Some(TokenKind::OpenHeredoc | TokenKind::HeredocText)) {
+            return;
         }
-        State::End
+
+        self.errors.push(self.unclosed_block(block.start));
     }
 }

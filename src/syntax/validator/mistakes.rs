@@ -1,163 +1,241 @@
 //! Mistakes with an obvious correction. They are reported once and then treated as if they were
 //! corrected, so that they do not cause further errors.
 
-use super::{Checker, Events, Frame, State, Step};
+use super::frame::FrameKind;
+use super::{
+    CheckerState, Events, StepResult, SyntaxChecker, item_messages, messages, template_messages,
+    value_messages,
+};
 use crate::diagnostic::Diagnostic;
-use crate::messages::syntax_error::error;
 use crate::span::Span;
 use crate::syntax::literal::is_trivia;
-use crate::syntax::token::TokenKind as T;
+use crate::syntax::token::TokenKind;
 
 /// Maximum number of tokens to look ahead. Without a limit, each mistake could scan the rest of the
 /// file.
-const LOOK_AHEAD: usize = 20_000;
+const MAX_LOOKAHEAD: usize = 20_000;
 
-impl<E: Events> Checker<'_, E> {
-    /// Returns the error for a bracket that is still open where an item of a body seems to start at
-    /// token `name`. Returns `None` if the item does not start a line, or if the bracket is closed
-    /// later.
-    pub(super) fn unclosed_before(&mut self, name: usize) -> Option<Box<Diagnostic>> {
-        let kind = |n: usize| self.tokens.get(n).map(|t| t.kind);
-        let begins_line = name.checked_sub(1).and_then(kind).is_some_and(T::ends_line);
-        if !begins_line || !self.is_item(name) {
+impl<E: Events> SyntaxChecker<'_, E> {
+    /// Fails if a line starts with an attribute or a block at `name`, and the enclosing bracket is
+    /// never closed. The checker then moves back to the line break before that item.
+    ///
+    /// ```hcl
+    /// ports = [80, 443
+    /// name  = "web"
+    /// ```
+    pub(super) fn check_closed_before_item(&mut self, name: usize) -> Result<(), Box<Diagnostic>> {
+        if !self.follows_line_break(name) || !self.is_item_start(name) {
+            return Ok(());
+        }
+
+        let Some(bracket) = self.enclosing_frame().map(|frame| frame.start) else { return Ok(()) };
+        let close = match self.kind_at(bracket) {
+            Some(TokenKind::OpenParen) => TokenKind::CloseParen,
+            Some(TokenKind::OpenBracket) => TokenKind::CloseBracket,
+            _ => return Ok(()),
+        };
+        if self.matching_bracket(bracket) == Some(close) {
+            return Ok(());
+        }
+
+        self.position = name - 1;
+        Err(self.unclosed_bracket(bracket))
+    }
+
+    /// Checks whether an attribute or the header of a block starts at `name`.
+    fn is_item_start(&self, name: usize) -> bool {
+        if self.kind_at(name) != Some(TokenKind::Identifier) {
+            return false;
+        }
+        if self.kind_at(name + 1) == Some(TokenKind::Equal) {
+            return true;
+        }
+
+        let after_labels = self.position_after(name + 1, TokenKind::is_in_label);
+        self.kind_at(after_labels) == Some(TokenKind::OpenBrace)
+    }
+
+    /// Returns the kind of the first closing bracket at the depth of the bracket at `open`.
+    fn matching_bracket(&self, open: usize) -> Option<TokenKind> {
+        let mut depth = 0;
+        for token in self.tokens[open + 1..].iter().take(MAX_LOOKAHEAD) {
+            depth += token.kind.nesting();
+            if depth < 0 {
+                return Some(token.kind);
+            }
+        }
+        None
+    }
+
+    /// Reports the missing value in `[1, , 2]` or `f(, 2)`, and continues after the commas.
+    pub(super) fn skip_extra_commas(&mut self) -> StepResult {
+        let error = self.expected_value();
+        let close = match self.innermost_kind() {
+            Some(FrameKind::Tuple) => TokenKind::CloseBracket,
+            Some(FrameKind::Call) => TokenKind::CloseParen,
+            _ => return Err(error),
+        };
+        self.errors.push(*error);
+
+        while self.eat(TokenKind::Comma) {}
+        if self.eat(close) {
+            self.pop();
+            return Ok(CheckerState::AfterOperand);
+        }
+        Ok(CheckerState::Operand)
+    }
+
+    /// Reports the `=` in `a = b`, `a =< b` or `a =~ b`, and continues as after a valid operator.
+    pub(super) fn skip_single_equal(&mut self) -> StepResult {
+        // The operand before the `=` may be the name of the next attribute.
+        self.check_closed_before_item(self.position - 1)?;
+
+        let equal = self.next_span();
+        self.bump();
+
+        let error = match self.eat_rest_of_foreign_operator(equal) {
+            Some(error) => error,
+            None => value_messages::single_equal(equal, self.innermost_kind()),
+        };
+        self.errors.push(error);
+        Ok(CheckerState::Operand)
+    }
+
+    /// Consumes the second character of `=<` or `=~`, which other languages have, and returns the
+    /// error for that operator. `equal` is the span of the `=` that was just consumed.
+    fn eat_rest_of_foreign_operator(&mut self, equal: Span) -> Option<Diagnostic> {
+        let next = self.tokens.get(self.position)?;
+        if next.span.start != equal.end {
             return None;
         }
 
-        let open = self.stack.iter().rev().find(|o| o.frame != Frame::Conditional)?;
-        let bracket = open.token;
-        let close = match kind(bracket)? {
-            T::OpenParen => T::CloseParen,
-            T::OpenBracket => T::CloseBracket,
+        let operator = equal.to(next.span);
+        let error = match (next.kind, next.text(self.text)) {
+            (TokenKind::Less, _) => value_messages::reversed_less_equal(operator),
+            (TokenKind::Unknown, "~") => value_messages::match_operator(operator),
             _ => return None,
         };
-
-        let mut depth = 0_usize;
-        for token in self.tokens[bracket + 1..].iter().take(LOOK_AHEAD) {
-            match token.kind {
-                kind if kind.opens() => depth += 1,
-                kind if kind.closes() && depth > 0 => depth -= 1,
-                kind if kind.closes() => {
-                    if kind == close {
-                        return None;
-                    }
-                    break;
-                }
-                _ => {}
-            }
-        }
-
-        self.at = name - 1;
-        Some(self.never_closed(bracket))
+        self.bump();
+        Some(error)
     }
 
-    /// Whether an attribute or the header of a block starts at token `name`.
-    fn is_item(&self, name: usize) -> bool {
-        let mut kinds = self.tokens[name..].iter().map(|t| t.kind);
-        if kinds.next() != Some(T::Identifier) {
-            return false;
-        }
-
-        let labels = [T::Identifier, T::OpenQuote, T::QuotedText, T::CloseQuote];
-        match kinds.find(|kind| !labels.contains(kind)) {
-            Some(T::Equal) => self.tokens[name + 1].kind == T::Equal,
-            last => last == Some(T::OpenBrace),
-        }
+    /// Checks whether the next token is `and` or `or`, used as an operator as in other languages.
+    pub(super) fn is_at_operator_word(&self) -> bool {
+        let starts_line = self.position == 0 || self.follows_line_break(self.position);
+        !starts_line && matches!(self.text_at(self.position), "and" | "or")
     }
 
-    /// Reports a missing item before a comma of a list, and continues after the comma.
-    pub(super) fn missing_item(&mut self) -> Step {
-        let close = match self.stack.last().map(|o| o.frame) {
-            Some(Frame::Tuple) => T::CloseBracket,
-            Some(Frame::Call) => T::CloseParen,
-            _ => return Err(self.not_a_value()),
-        };
-
-        let diagnostic = self.not_a_value();
-        self.errors.push(*diagnostic);
-        while self.eat(T::Comma) {}
-        if self.eat(close) {
-            self.pop();
-            return Ok(State::After);
+    /// Reports the operator in `a & b` or `a and b`, and continues as after a valid operator. Fails
+    /// for characters that do not look like an operator.
+    pub(super) fn skip_unknown_operator(&mut self) -> StepResult {
+        let operator = self.text_at(self.position);
+        if !matches!(operator, "&" | "|" | "^" | "and" | "or") {
+            return Err(self.expected_operator());
         }
-        Ok(State::Operand)
+
+        let mut error = value_messages::unknown_operator(self.next_span(), operator);
+        if let Some(help) = self.foreign_help() {
+            error = error.help(help);
+        }
+        self.errors.push(error);
+        self.bump();
+        Ok(CheckerState::Operand)
     }
 
     /// Reports the `{` of a block if it is on a line after the header, and moves to it. Returns
-    /// whether it was found.
-    pub(super) fn brace_on_next_line(&mut self, name: usize) -> bool {
-        let breaks = self.tokens[self.at..].iter().take_while(|t| t.kind == T::Newline).count();
-        let brace = self.at + breaks;
-        if breaks == 0 || self.tokens.get(brace).is_none_or(|t| t.kind != T::OpenBrace) {
+    /// whether there is such a brace. `name` is the position of the type of the block.
+    pub(super) fn skip_to_misplaced_brace(&mut self, name: usize) -> bool {
+        let brace = self.position_after(self.position, |kind| kind == TokenKind::Newline);
+        if brace == self.position || self.kind_at(brace) != Some(TokenKind::OpenBrace) {
             return false;
         }
 
-        let block_type = self.tokens[name].text(self.text);
-        let message = format!("`{{` must be on the same line as `{block_type}`");
-        self.errors.push(
-            error(self.tokens[brace].span, message).help("move it to the end of the line above"),
-        );
-        self.at = brace;
+        self.errors
+            .push(item_messages::misplaced_brace(self.tokens[brace].span, self.text_at(name)));
+        self.position = brace;
         true
     }
 
-    /// Whether the next line with a token is indented more than the line that starts with token
-    /// `name`. If so, it is probably the body of a block without `{`.
-    pub(super) fn body_follows(&self, name: usize) -> bool {
-        let column = |at: usize| {
-            let start = self.tokens[at].span.start as usize;
-            let line = self.text[..start].rfind('\n').map_or(0, |n| n + 1);
-            let indent = &self.text[line..start];
-            indent.chars().all(|c| matches!(c, ' ' | '\t')).then_some(indent.len())
-        };
+    /// Checks whether the next line with code is indented more than the line that starts at `name`.
+    /// If so, it is probably the body of a block without `{`.
+    pub(super) fn has_indented_body(&self, name: usize) -> bool {
+        let next_code = self.position_after(self.position, is_trivia);
+        if next_code == self.tokens.len() {
+            return false;
+        }
 
-        let next = self.tokens[self.at..].iter().position(|token| !is_trivia(token.kind));
-        let Some(next) = next else { return false };
-        matches!((column(name), column(self.at + next)), (Some(header), Some(body)) if body > header)
+        let Some(header_indentation) = self.indentation(name) else { return false };
+        let Some(body_indentation) = self.indentation(next_code) else { return false };
+        body_indentation > header_indentation
     }
 
-    /// Whether the last label, which is not closed, ends with the `{` of its block.
-    pub(super) fn label_holds_brace(&self) -> bool {
-        let [.., last] = self.tokens[..self.at] else { return false };
-        last.kind == T::QuotedText && last.text(self.text).trim_end().ends_with('{')
+    /// Returns the length of the indentation before a token, if the token starts its line.
+    fn indentation(&self, position: usize) -> Option<usize> {
+        let before = self.line_before(position);
+        let is_blank = before.chars().all(|c| matches!(c, ' ' | '\t'));
+        is_blank.then_some(before.len())
     }
 
-    /// Reports a `<<` that does not start a heredoc because of spaces or quotes around its marker.
-    /// Skips the text of the heredoc if a line with the marker ends it.
-    pub(super) fn bad_heredoc(&mut self) -> Step {
-        let start = self.at;
-        let opens = self.tokens.get(start + 1).is_some_and(|t| t.kind == T::Less);
-        let line = self.tokens[start..].iter().position(|t| t.kind.ends_line());
-        let line_end = line.map_or(self.tokens.len(), |n| start + n);
+    /// Checks whether the last label, which is not closed, ends with the `{` of its block.
+    pub(super) fn label_ends_with_brace(&self) -> bool {
+        let [.., last] = self.tokens[..self.position] else { return false };
+        last.kind == TokenKind::QuotedText && last.text(self.text).trim_end().ends_with('{')
+    }
+
+    /// Reports a `<<` that does not start a heredoc because of spaces or quotes around its marker,
+    /// and skips the text of the heredoc. Fails unless a line with the marker ends that text.
+    ///
+    /// ```hcl
+    /// script = <<"EOT"
+    /// echo hello
+    /// EOT
+    /// ```
+    pub(super) fn skip_invalid_heredoc(&mut self) -> StepResult {
+        let start = self.position;
+        if self.kind_at(start + 1) != Some(TokenKind::Less) {
+            return Err(self.expected_value());
+        }
+
+        let line_end = self.position_after(start, |kind| !kind.ends_line());
         let marker = self.tokens[start..line_end]
             .iter()
-            .find(|t| matches!(t.kind, T::Identifier | T::QuotedText));
-        let Some(marker) = marker.filter(|_| opens) else { return Err(self.not_a_value()) };
-        let marker = marker.text(self.text);
+            .find(|token| matches!(token.kind, TokenKind::Identifier | TokenKind::QuotedText))
+            .map(|token| token.text(self.text));
+        let Some(marker) = marker else { return Err(self.expected_value()) };
 
-        let end = (line_end + 1..self.tokens.len()).take(LOOK_AHEAD).find(|&n| {
-            self.tokens[n].text(self.text) == marker
-                && self.tokens[n - 1].kind.ends_line()
-                && self.tokens.get(n + 1).is_none_or(|t| t.kind.ends_line())
-        });
-        let Some(end) = end else { return Err(self.not_a_value()) };
+        let closing_marker = (line_end + 1..self.tokens.len())
+            .take(MAX_LOOKAHEAD)
+            .find(|&position| self.text_at(position) == marker && self.is_alone_on_line(position));
+        let Some(closing_marker) = closing_marker else { return Err(self.expected_value()) };
 
-        let span = self.tokens[start].span.to(self.tokens[line_end - 1].span);
-        self.errors.push(error(span, "invalid heredoc marker").help(format!(
-            "write `<<{marker}` without spaces or quotes, followed by a line break"
-        )));
-        self.at = end + 1;
-        Ok(State::After)
+        let opening_line = self.tokens[start].span.to(self.tokens[line_end - 1].span);
+        self.errors.push(template_messages::invalid_heredoc_marker(opening_line, marker));
+        self.position = closing_marker + 1;
+        Ok(CheckerState::AfterOperand)
     }
 
-    /// Returns the error for a comment that is not closed, which replaces any other error at this
-    /// position. The lexer only emits `/` and `*` next to each other for such a comment.
-    pub(super) fn unclosed_comment(&self) -> Option<Box<Diagnostic>> {
-        let opens = |at: usize| {
-            let slash = self.tokens.get(at).filter(|t| t.kind == T::Slash)?;
-            let star = self.tokens.get(at + 1).filter(|t| t.kind == T::Star)?;
-            (slash.span.end == star.span.start).then(|| slash.span.to(star.span))
-        };
-        let span: Span = opens(self.at).or_else(|| opens(self.at.checked_sub(1)?))?;
-        Some(Box::new(error(span, "this comment is never closed").help("add `*/` where it ends")))
+    fn is_alone_on_line(&self, position: usize) -> bool {
+        self.follows_line_break(position)
+            && self.kind_at(position + 1).is_none_or(TokenKind::ends_line)
+    }
+
+    /// Returns the error for a comment that is not closed, if the next token is a part of its `/*`.
+    pub(super) fn find_unclosed_comment(&self) -> Option<Diagnostic> {
+        if let Some(opening) = self.comment_opening_at(self.position) {
+            return Some(messages::unclosed_comment(opening));
+        }
+
+        let previous = self.position.checked_sub(1)?;
+        self.comment_opening_at(previous).map(messages::unclosed_comment)
+    }
+
+    /// Returns the span of a `/` and a `*` next to each other, which the lexer only emits for a
+    /// comment that is not closed.
+    fn comment_opening_at(&self, position: usize) -> Option<Span> {
+        let [slash, star, ..] = self.tokens.get(position..)? else { return None };
+        let is_opening = slash.kind == TokenKind::Slash
+            && star.kind == TokenKind::Star
+            && slash.span.end == star.span.start;
+        is_opening.then_some(slash.span.to(star.span))
     }
 }

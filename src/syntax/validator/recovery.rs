@@ -4,212 +4,227 @@
 //! the closing bracket of an open construct, at the next comma of a list, or at the next item that
 //! is not indented, whichever comes first. Nothing is reported twice.
 
-use super::{Checker, Events, Frame, LineBreaks, State};
-use crate::syntax::token::TokenKind as T;
+use super::frame::{FrameKind, LineBreaks};
+use super::{CheckerState, Events, SyntaxChecker};
+use crate::diagnostic::Diagnostic;
+use crate::syntax::token::TokenKind;
 
-impl<E: Events> Checker<'_, E> {
+impl<E: Events> SyntaxChecker<'_, E> {
+    /// Reports an error at the next token, and returns the state in which the check continues.
+    #[cold]
+    pub(super) fn report_and_recover(&mut self, error: Diagnostic) -> CheckerState {
+        // A comment that is not closed is the cause of the error, and includes the rest of the text.
+        if let Some(unclosed_comment) = self.find_unclosed_comment() {
+            self.errors.push(unclosed_comment);
+            return CheckerState::End;
+        }
+
+        self.errors.push(error);
+        self.recover()
+    }
+
     /// Skips tokens up to a position where the check can continue.
-    pub(super) fn recover(&mut self) -> State {
-        if self.attribute_begins_line(self.at) && self.leave_brackets() {
-            return State::Item;
+    fn recover(&mut self) -> CheckerState {
+        if let Some(state) = self.resume_at_attribute(self.position) {
+            return state;
         }
 
         let mut depth = 0_usize;
-        while let Some(token) = self.tokens.get(self.at).copied() {
-            match token.kind {
-                kind if kind.opens_group() => depth += 1,
-                kind if kind.closes_group() && depth > 0 => depth -= 1,
-                kind if kind.closes_group() => {
-                    if let Some(state) = self.close_at(kind) {
-                        return state;
-                    }
-                }
-                T::Comma if depth == 0 => match self.innermost() {
-                    Some(Frame::Tuple | Frame::Call) => {
-                        self.at += 1;
-                        return State::Operand;
-                    }
-                    Some(Frame::ObjectKey | Frame::ObjectValue) => {
-                        self.at += 1;
-                        return State::Key;
-                    }
-                    _ => {}
-                },
-                T::Newline | T::LineComment => {
-                    if let Some(state) = self.end_line(depth) {
-                        return state;
-                    }
-                }
-                _ => {}
+        while let Some(kind) = self.peek_raw() {
+            if kind.opens_group() {
+                depth += 1;
+            } else if kind.closes_group() && depth > 0 {
+                depth -= 1;
+            } else if let Some(state) = self.resume_at(kind, depth) {
+                return state;
             }
-            self.at += 1;
+            self.bump();
         }
 
         // Constructs that are still open at the end have the same cause.
-        while self.pop().is_some() {}
-        State::End
+        self.pop_all();
+        CheckerState::End
     }
 
-    /// Returns the frame that a comma or a line break belongs to, which is never a conditional.
-    fn innermost(&self) -> Option<Frame> {
-        self.stack.iter().rev().map(|o| o.frame).find(|f| *f != Frame::Conditional)
+    /// Returns the state to continue with, if recovery ends at the next token, which has this `kind`.
+    /// `depth` is the number of brackets and templates that were opened since the error, and not closed.
+    fn resume_at(&mut self, kind: TokenKind, depth: usize) -> Option<CheckerState> {
+        match kind {
+            TokenKind::Comma if depth == 0 => self.resume_at_comma(),
+            TokenKind::Newline | TokenKind::LineComment => self.resume_at_line_break(depth),
+            _ if kind.closes_group() => self.resume_at_closing_token(kind),
+            _ => None,
+        }
     }
 
-    /// Returns the state to continue with if recovery ends at this line break. `depth` is the
-    /// number of brackets that were opened since the error and not closed.
-    fn end_line(&mut self, depth: usize) -> Option<State> {
-        if self.item_begins_at_margin(self.at + 1) {
-            let open_brackets = depth > 0 || !self.in_body();
-            if open_brackets && self.margin_is_top_level() {
-                while self.pop().is_some() {}
-                return Some(State::Item);
+    /// Continues with the next item if a line starts with `name =` at `position`, and only brackets
+    /// are open in the current value. In an object or a template, such a line is not an attribute.
+    ///
+    /// ```hcl
+    /// ports = [80, 443
+    /// name  = "web"
+    /// ```
+    fn resume_at_attribute(&mut self, position: usize) -> Option<CheckerState> {
+        let starts_attribute = self.follows_line_break(position)
+            && self.kind_at(position) == Some(TokenKind::Identifier)
+            && self.kind_at(position + 1) == Some(TokenKind::Equal);
+        if !starts_attribute {
+            return None;
+        }
+
+        for frame in self.stack.iter().rev() {
+            match frame.kind {
+                FrameKind::Block => break,
+                FrameKind::Attribute
+                | FrameKind::Parentheses
+                | FrameKind::Call
+                | FrameKind::Tuple
+                | FrameKind::Index
+                | FrameKind::Conditional => {}
+                _ => return None,
             }
+        }
+
+        self.pop_until(FrameKind::Block);
+        Some(CheckerState::Item)
+    }
+
+    /// Continues with the next element, argument or key, if the comma separates them.
+    fn resume_at_comma(&mut self) -> Option<CheckerState> {
+        let state = match self.enclosing_kind()? {
+            FrameKind::Tuple | FrameKind::Call => CheckerState::Operand,
+            FrameKind::ObjectKey | FrameKind::ObjectValue => CheckerState::ObjectKey,
+            _ => return None,
+        };
+        self.bump();
+        Some(state)
+    }
+
+    /// Continues with the next item or key, if one can start after this line break.
+    fn resume_at_line_break(&mut self, depth: usize) -> Option<CheckerState> {
+        let next_line = self.position + 1;
+
+        // A block at the top level ends everything that is open.
+        if self.is_unindented_block_header(next_line)
+            && (depth > 0 || self.is_in_brackets())
+            && self.are_nested_blocks_indented()
+        {
+            self.pop_all();
+            return Some(CheckerState::Item);
         }
 
         if depth > 0 {
             return None;
         }
-        if self.attribute_begins_line(self.at + 1) && self.leave_brackets() {
-            return Some(State::Item);
+        if let Some(state) = self.resume_at_attribute(next_line) {
+            return Some(state);
         }
 
-        match self.innermost() {
-            Some(Frame::ObjectKey | Frame::ObjectValue) => {
-                self.unwind_to(|f| matches!(f, Frame::ObjectKey | Frame::ObjectValue));
-                Some(State::Key)
+        match self.enclosing_kind() {
+            None | Some(FrameKind::Block) => Some(CheckerState::Item),
+            Some(object @ (FrameKind::ObjectKey | FrameKind::ObjectValue)) => {
+                self.pop_until(object);
+                Some(CheckerState::ObjectKey)
             }
-            None | Some(Frame::Block) => Some(State::Item),
-            Some(Frame::Attribute) => {
-                self.unwind_to(|f| f == Frame::Block);
-                Some(State::Item)
+            Some(FrameKind::Attribute) => {
+                self.pop_until(FrameKind::Block);
+                Some(CheckerState::Item)
             }
             // The block was probably meant to span lines.
-            Some(Frame::OneLineAttribute) => {
-                self.unwind_to(|f| f == Frame::OneLineAttribute);
-                self.events.close_attribute(self.at);
-                self.turn_into(Frame::Block);
-                Some(State::Item)
+            Some(FrameKind::OneLineAttribute) => {
+                self.pop_until(FrameKind::OneLineAttribute);
+                self.events.close_attribute(self.position);
+                self.continue_with(FrameKind::Block);
+                Some(CheckerState::Item)
             }
-            _ => None,
+            Some(_) => None,
         }
     }
 
-    /// Whether token `at` starts a line with `name =`. In brackets other than those of an object,
-    /// this is the next attribute, and the brackets are not closed.
-    fn attribute_begins_line(&self, at: usize) -> bool {
-        let kind = |n: usize| self.tokens.get(n).map(|t| t.kind);
-        at > 0
-            && kind(at - 1).is_some_and(T::ends_line)
-            && kind(at) == Some(T::Identifier)
-            && kind(at + 1) == Some(T::Equal)
-    }
+    /// Continues after the open construct that the next token closes, if there is one.
+    fn resume_at_closing_token(&mut self, close: TokenKind) -> Option<CheckerState> {
+        let index =
+            self.stack.iter().rposition(|frame| frame.kind.closing_token() == Some(close))?;
+        let closed_kind = self.stack[index].kind;
 
-    /// Closes the open brackets of the current value, and its attribute, unless an object or a
-    /// template is open. Returns whether it did.
-    fn leave_brackets(&mut self) -> bool {
-        let body = self.stack.iter().rposition(|o| o.frame == Frame::Block).map_or(0, |n| n + 1);
-        let only_brackets = self.stack[body..].iter().all(|o| {
-            matches!(
-                o.frame,
-                Frame::Attribute
-                    | Frame::Paren
-                    | Frame::Call
-                    | Frame::Tuple
-                    | Frame::Index
-                    | Frame::Conditional
-            )
-        });
-        if only_brackets {
-            self.unwind_to(|f| f == Frame::Block);
+        // A bracket cannot close anything outside of the block or the template that contains it.
+        let is_bracket = !matches!(close, TokenKind::CloseQuote | TokenKind::CloseHeredoc);
+        let leaves_block_or_template = self.stack[index + 1..]
+            .iter()
+            .any(|frame| frame.kind == FrameKind::Block || frame.kind.is_template());
+        if is_bracket && leaves_block_or_template {
+            return None;
         }
-        only_brackets
+
+        // The `}` of a block starts a line. Within a value it is a mistake.
+        if closed_kind == FrameKind::Block && !self.follows_line_break(self.position) {
+            return None;
+        }
+
+        self.pop_to_depth(index + 1);
+        match closed_kind {
+            // The body consumes its `}`, and checks what follows.
+            FrameKind::Block => Some(CheckerState::Item),
+            FrameKind::IfHeader => Some(self.resume_in_directive_body(FrameKind::IfBody)),
+            FrameKind::ForHeader => Some(self.resume_in_directive_body(FrameKind::ForBody)),
+            _ => {
+                self.pop();
+                self.bump();
+                Some(match closed_kind {
+                    FrameKind::Interpolation => CheckerState::TemplateText,
+                    FrameKind::OneLineAttribute => CheckerState::Item,
+                    _ => CheckerState::AfterOperand,
+                })
+            }
+        }
     }
 
-    /// Whether only bodies and the value of an attribute are open.
-    fn in_body(&self) -> bool {
-        matches!(
-            self.innermost(),
-            None | Some(Frame::Block | Frame::Attribute | Frame::OneLineAttribute)
+    /// Consumes the `}` of `%{ if … }` or `%{ for … }`, and continues in the `body` of that directive.
+    fn resume_in_directive_body(&mut self, body: FrameKind) -> CheckerState {
+        self.continue_with(body);
+        self.line_breaks = LineBreaks::Significant;
+        self.bump();
+        CheckerState::TemplateText
+    }
+
+    /// Closes frames until the innermost frame has this kind, or none is left.
+    fn pop_until(&mut self, kind: FrameKind) {
+        while self.innermost_kind().is_some_and(|innermost| innermost != kind) {
+            self.pop();
+        }
+    }
+
+    /// Checks whether a bracket or a template is open in the current value.
+    fn is_in_brackets(&self) -> bool {
+        !matches!(
+            self.enclosing_kind(),
+            None | Some(FrameKind::Block | FrameKind::Attribute | FrameKind::OneLineAttribute)
         )
     }
 
-    /// Whether an item that is not indented is at the top level. It is if all open blocks but the
-    /// outermost are indented.
-    pub(super) fn margin_is_top_level(&self) -> bool {
-        self.stack.iter().filter(|o| o.frame == Frame::Block).skip(1).all(|open| {
-            let start = self.tokens[open.token].span.start as usize;
-            let line = self.text[..start].rfind('\n').map_or(0, |n| n + 1);
-            self.text[line..].starts_with([' ', '\t'])
-        })
+    /// Checks whether all open blocks but the outermost are indented. Only then does a line without
+    /// indentation belong to the top level.
+    pub(super) fn are_nested_blocks_indented(&self) -> bool {
+        let blocks = self.stack.iter().filter(|frame| frame.kind == FrameKind::Block);
+        blocks.skip(1).all(|block| self.line_before(block.start).starts_with([' ', '\t']))
     }
 
-    /// Whether the line that starts with token `at` is not indented and starts with the header of a
-    /// block: a name, labels, a brace.
-    pub(super) fn item_begins_at_margin(&self, at: usize) -> bool {
-        let Some(first) = self.tokens.get(at) else { return false };
-        let start = first.span.start as usize;
-        if first.kind != T::Identifier
-            || self.text.as_bytes().get(start.wrapping_sub(1)) != Some(&b'\n')
-        {
+    /// Checks whether a header such as `variable "name" {` is at `position`, right after a line break.
+    pub(super) fn is_unindented_block_header(&self, position: usize) -> bool {
+        let Some(name) = self.tokens.get(position) else { return false };
+        if name.kind != TokenKind::Identifier {
             return false;
         }
 
-        for token in &self.tokens[at + 1..] {
-            match token.kind {
-                T::Identifier | T::OpenQuote | T::QuotedText | T::CloseQuote | T::BlockComment => {}
-                T::OpenBrace => return true,
-                _ => return false,
-            }
-        }
-        false
-    }
-
-    /// Consumes the closing token here if it closes an open construct.
-    fn close_at(&mut self, kind: T) -> Option<State> {
-        let found = self.stack.iter().rposition(|o| is_closed_by(o.frame, kind))?;
-        let frame = self.stack[found].frame;
-
-        // A bracket cannot close anything outside of the block or the template that contains it.
-        let barrier = self.stack[found + 1..]
-            .iter()
-            .any(|o| matches!(o.frame, Frame::Block | Frame::Quoted | Frame::Heredoc));
-        if barrier && !matches!(kind, T::CloseQuote | T::CloseHeredoc) {
-            return None;
-        }
-        // The `}` of a block starts a line. Within a value it is a mistake.
-        if frame == Frame::Block && !self.tokens[self.at - 1].kind.ends_line() {
-            return None;
+        let previous_byte = self.text.as_bytes().get((name.span.start as usize).wrapping_sub(1));
+        if previous_byte != Some(&b'\n') {
+            return false;
         }
 
-        while self.stack.len() > found + 1 {
-            self.pop();
-        }
-        match frame {
-            // The body checks what follows its `}`.
-            Frame::Block => return Some(State::Item),
-            Frame::DirectiveIf | Frame::DirectiveFor => {
-                self.turn_into(if frame == Frame::DirectiveIf { Frame::If } else { Frame::For });
-                self.line_breaks = LineBreaks::Significant;
-                self.at += 1;
-                return Some(State::Text);
-            }
-            _ => {}
-        }
-
-        self.pop();
-        self.at += 1;
-        Some(match frame {
-            Frame::Interpolation => State::Text,
-            Frame::OneLineAttribute => State::Item,
-            _ => State::After,
-        })
-    }
-
-    /// Closes frames until `stop` returns true for the innermost one, or none is left.
-    fn unwind_to(&mut self, stop: impl Fn(Frame) -> bool) {
-        while self.stack.last().is_some_and(|o| !stop(o.frame)) {
-            self.pop();
-        }
+        let after_labels = self.position_after(position + 1, |kind| {
+            kind.is_in_label() || kind == TokenKind::BlockComment
+        });
+        self.kind_at(after_labels) == Some(TokenKind::OpenBrace)
     }
 
     /// Skips to the end of the current template sequence, or to the end of the template if the
@@ -218,36 +233,16 @@ impl<E: Events> Checker<'_, E> {
         let mut depth = 0_usize;
         while let Some(kind) = self.peek_raw() {
             match kind {
-                T::CloseSequence if depth == 0 => {
-                    self.at += 1;
+                TokenKind::CloseSequence if depth == 0 => {
+                    self.bump();
                     return;
                 }
-                T::CloseQuote | T::CloseHeredoc if depth == 0 => return,
+                TokenKind::CloseQuote | TokenKind::CloseHeredoc if depth == 0 => return,
                 _ if kind.opens_group() => depth += 1,
                 _ if kind.closes_group() => depth = depth.saturating_sub(1),
                 _ => {}
             }
-            self.at += 1;
+            self.bump();
         }
-    }
-}
-
-/// Checks whether a closing token of this `kind` is the one that `frame` ends with.
-fn is_closed_by(frame: Frame, kind: T) -> bool {
-    match frame {
-        Frame::Paren | Frame::Call => kind == T::CloseParen,
-        Frame::Tuple | Frame::Index => kind == T::CloseBracket,
-        Frame::Block
-        | Frame::OneLineAttribute
-        | Frame::ObjectKey
-        | Frame::ObjectValue
-        | Frame::ForKey => kind == T::CloseBrace,
-        Frame::ForCollection(object) | Frame::ForValue(object) | Frame::ForCondition(object) => {
-            kind == if object { T::CloseBrace } else { T::CloseBracket }
-        }
-        Frame::Interpolation | Frame::DirectiveIf | Frame::DirectiveFor => kind == T::CloseSequence,
-        Frame::Quoted => kind == T::CloseQuote,
-        Frame::Heredoc => kind == T::CloseHeredoc,
-        _ => false,
     }
 }

@@ -1,0 +1,166 @@
+//! Messages of syntax errors in attributes and blocks.
+
+use super::{Events, SyntaxChecker};
+use crate::diagnostic::Diagnostic;
+use crate::messages::syntax_error::{error, plain_error};
+use crate::span::Span;
+use crate::syntax::token::{Token, TokenKind};
+
+impl<E: Events> SyntaxChecker<'_, E> {
+    /// Returns the error for a token that cannot start an attribute or a block.
+    pub(super) fn expected_item(&mut self) -> Box<Diagnostic> {
+        if matches!(
+            self.peek(),
+            Some(TokenKind::CloseBrace | TokenKind::CloseBracket | TokenKind::CloseParen)
+        ) {
+            let message = format!("unexpected closing {}", self.describe_next_token());
+            let diagnostic = error(self.next_span(), message);
+            return Box::new(diagnostic.help("remove it or add the opening bracket"));
+        }
+
+        let diagnostic = self.expected("an attribute or a block");
+        let help = match self.peek() {
+            Some(TokenKind::OpenQuote) => "remove the quotes around the name",
+            Some(TokenKind::OpenBrace) if self.position == 0 => {
+                "remove the braces, or use the extension `.json` for a JSON file"
+            }
+            _ => {
+                return self
+                    .with_help(diagnostic, "write `name = value` or `type \"label\" { … }`");
+            }
+        };
+        Box::new(diagnostic.help(help))
+    }
+
+    /// Returns the error for a name at `start` that is followed by neither `=` nor labels and `{`.
+    pub(super) fn invalid_item_header(&mut self, start: usize) -> Box<Diagnostic> {
+        let name = self.text_at(start);
+        let labels = &self.tokens[start + 1..self.position];
+
+        // `region "eu"` is either an attribute without its `=`, or a block without its body.
+        let is_at_line_end = self.peek().is_none_or(TokenKind::ends_line);
+        if is_at_line_end && has_one_string(labels) && !self.has_indented_body(start) {
+            let diagnostic = self.expected_quoting_source(&format!("`=` or `{{` after `{name}`"));
+            return Box::new(diagnostic.help(format!(
+                "write `{name} = \"…\"` for an attribute or `{name} \"…\" {{ … }}` for a block"
+            )));
+        }
+
+        if labels.iter().all(|token| token.kind.is_comment()) {
+            self.expected_equal_or_brace(name)
+        } else {
+            self.expected_brace_after_labels(name)
+        }
+    }
+
+    /// Returns the error for `name: 1` or `name.key = 1`.
+    fn expected_equal_or_brace(&mut self, name: &str) -> Box<Diagnostic> {
+        let diagnostic = self.expected_quoting_source(&format!("`=` or `{{` after `{name}`"));
+        let help = match self.peek() {
+            Some(TokenKind::Colon | TokenKind::EqualEqual) => format!("write `{name} = …`"),
+            Some(TokenKind::Dot | TokenKind::OpenBracket) => {
+                "use a single name; attributes of objects cannot be set".to_owned()
+            }
+            _ => format!("write `{name} = …` for an attribute or `{name} {{ … }}` for a block"),
+        };
+        self.with_help(diagnostic, &help)
+    }
+
+    /// Returns the error for `name "label" = 1` or `name var.value`.
+    fn expected_brace_after_labels(&mut self, name: &str) -> Box<Diagnostic> {
+        let diagnostic = self.expected_quoting_source(&format!("`{{` to open block `{name}`"));
+        let help = match self.peek() {
+            Some(TokenKind::Newline | TokenKind::LineComment) => {
+                "put `{` on the same line as the block type".to_owned()
+            }
+            Some(TokenKind::Equal) => format!("write `{name} = …`; an attribute has no labels"),
+            Some(kind) if continues_expression(kind) => {
+                format!("write `{name} = …` for an attribute")
+            }
+            _ => format!("write `{name} \"label\" {{ … }}`"),
+        };
+        self.with_help(diagnostic, &help)
+    }
+
+    /// Returns the error for `outer { inner {} }`.
+    pub(super) fn invalid_one_line_block(&mut self) -> Box<Diagnostic> {
+        let diagnostic = self.expected("one attribute, `}` or a line break after `{`");
+        self.with_help(diagnostic, "write each item of the block on its own line")
+    }
+
+    /// Returns the error for `block { a = 1, b = 2 }`.
+    pub(super) fn expected_one_line_block_end(&mut self) -> Box<Diagnostic> {
+        let diagnostic = self.expected("`}` after the attribute of a one-line block");
+        self.with_help(diagnostic, "write each item of the block on its own line")
+    }
+
+    pub(super) fn expected_line_break_after_block(&mut self) -> Box<Diagnostic> {
+        let diagnostic = self.expected("a line break after the block");
+        self.with_help(diagnostic, "start each block and attribute on a new line")
+    }
+
+    pub(super) fn expected_line_break_after_attribute(&mut self) -> Box<Diagnostic> {
+        let name = self.text_at(self.innermost_start());
+        let diagnostic =
+            self.expected_quoting_source(&format!("a line break after the value of `{name}`"));
+
+        let help = match self.peek() {
+            Some(TokenKind::Comma) => "remove the comma; attributes are separated by line breaks",
+            Some(TokenKind::CloseBrace | TokenKind::CloseBracket | TokenKind::CloseParen) => {
+                "remove it or add the opening bracket"
+            }
+            Some(TokenKind::Colon) => "write `condition ? value : value` for a conditional",
+            Some(TokenKind::OpenQuote | TokenKind::Identifier | TokenKind::Number) => {
+                "add an operator between the values, or start a new line"
+            }
+            _ => "start each block and attribute on a new line",
+        };
+        self.with_help(diagnostic, help)
+    }
+
+    pub(super) fn unclosed_block(&self, brace: usize) -> Diagnostic {
+        let header = self.tokens[..brace].rsplit(can_precede_header).next().unwrap_or_default();
+        let first_code = header.iter().find(|token| !token.kind.is_comment());
+        let block_type = first_code.map_or("", |token| token.text(self.text));
+
+        error(self.tokens[brace].span, format!("block `{block_type}` is never closed"))
+            .related(Span::at(self.text.trim_end().len()), "the file ends here")
+            .help("add `}` where the block ends")
+    }
+
+    pub(super) fn template_in_label(&self, quote: usize) -> Box<Diagnostic> {
+        let span = self.tokens[quote].span.to(self.next_span());
+        let diagnostic = plain_error(span, "a block label cannot contain a template")
+            .help("write plain text, with `$${` for a literal `${` and `%%{` for `%{`");
+        Box::new(diagnostic)
+    }
+
+    pub(super) fn unclosed_label(&self, quote: usize) -> Box<Diagnostic> {
+        let diagnostic = plain_error(self.tokens[quote].span, "this label is never closed")
+            .help("add the closing `\"`");
+        Box::new(diagnostic)
+    }
+}
+
+pub(super) fn misplaced_brace(brace: Span, block_type: &str) -> Diagnostic {
+    error(brace, format!("`{{` must be on the same line as `{block_type}`"))
+        .help("move it to the end of the line above")
+}
+
+/// Checks whether `labels` start with a quoted string, and contain no second string.
+fn has_one_string(labels: &[Token]) -> bool {
+    let [first, rest @ ..] = labels else { return false };
+    first.kind == TokenKind::OpenQuote
+        && rest.iter().all(|token| token.kind != TokenKind::OpenQuote)
+}
+
+/// Checks whether a token can follow an operand, so that a label before it is probably a value.
+fn continues_expression(kind: TokenKind) -> bool {
+    kind.is_binary_operator()
+        || matches!(kind, TokenKind::Dot | TokenKind::OpenBracket | TokenKind::OpenParen)
+}
+
+/// Checks whether the header of a block can start after a token.
+fn can_precede_header(token: &Token) -> bool {
+    token.kind.ends_line() || matches!(token.kind, TokenKind::OpenBrace | TokenKind::CloseBrace)
+}

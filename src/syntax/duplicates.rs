@@ -13,17 +13,23 @@ use foldhash::{HashMap, HashMapExt};
 use std::borrow::Cow;
 use std::collections::hash_map::Entry;
 use std::hash::Hash;
+use std::iter;
 use std::ops::Range;
 
 /// Maximum number of characters of a key in a message.
-const LONGEST_NAME: usize = 60;
+const MAX_KEY_LENGTH: usize = 60;
+
+/// Maximum number of names for which comparing all pairs is faster than hashing.
+const MAX_PAIRWISE_NAMES: usize = 24;
 
 /// Returns a `duplicate-attribute` diagnostic for each attribute that is already set in its body.
 pub fn duplicate_attributes(text: &str, tokens: &[Token], outline: &Outline) -> Vec<Diagnostic> {
-    let mut diagnostics = Vec::new();
     let blocks = (0..outline.len()).filter(|&index| outline.item(index).is_block());
+    let bodies = iter::once(None).chain(blocks.map(Some));
+
+    let mut diagnostics = Vec::new();
     let mut names = Vec::with_capacity(16);
-    for body in std::iter::once(None).chain(blocks.map(Some)) {
+    for body in bodies {
         names.clear();
         for item in outline.body(body).map(|index| outline.item(index)) {
             if !item.is_block() {
@@ -32,31 +38,32 @@ pub fn duplicate_attributes(text: &str, tokens: &[Token], outline: &Outline) -> 
             }
         }
 
-        for_each_twice(&names, |_, first, second| {
-            diagnostics.push(duplicate_attribute::duplicate(&text[first.range()], first, second));
+        for_each_twice(&names, |_, first, repeated| {
+            diagnostics.push(duplicate_attribute::duplicate(&text[first.range()], first, repeated));
         });
     }
     diagnostics
 }
 
 /// Calls `twice` for each repeated name, with its first span and the repeated one, in order.
-///
-/// Most bodies are short. For these, comparing all pairs is faster than hashing.
 pub fn for_each_twice<N: Eq + Hash>(names: &[(N, Span)], mut twice: impl FnMut(&N, Span, Span)) {
-    if names.len() <= 24 {
+    // Most bodies are short.
+    if names.len() <= MAX_PAIRWISE_NAMES {
         for (index, (name, span)) in names.iter().enumerate() {
-            if let Some((_, first)) = names[..index].iter().find(|(other, _)| other == name) {
+            if let Some((_, first)) = names[..index].iter().find(|(earlier, _)| earlier == name) {
                 twice(name, *first, *span);
             }
         }
         return;
     }
 
-    let mut first = HashMap::with_capacity(names.len());
+    let mut first_spans = HashMap::with_capacity(names.len());
     for (name, span) in names {
-        match first.entry(name) {
+        match first_spans.entry(name) {
             Entry::Occupied(first) => twice(name, *first.get(), *span),
-            Entry::Vacant(entry) => drop(entry.insert(*span)),
+            Entry::Vacant(entry) => {
+                entry.insert(*span);
+            }
         }
     }
 }
@@ -66,107 +73,122 @@ pub struct ObjectKeys<'a> {
     text: &'a str,
     tokens: &'a [Token],
     /// Keys of all open objects.
-    keys: Vec<(Key<'a>, Span)>,
+    keys: Vec<(KeyName<'a>, Span)>,
     /// The index in `keys` of the first key of each open object.
-    objects: Vec<usize>,
+    object_starts: Vec<usize>,
     repeated: Vec<RepeatedKey>,
 }
 
+/// What two keys are compared by.
 #[derive(PartialEq, Eq, Hash)]
-struct Key<'a> {
-    name: Cow<'a, str>,
-    /// Whether `name` is the source of an expression, and not its value.
+struct KeyName<'a> {
+    text: Cow<'a, str>,
+    /// Whether `text` is the source of an expression such as `(var.team)`, and not its value.
     is_computed: bool,
 }
 
+/// A key that its object already has.
 pub(super) struct RepeatedKey {
     pub(super) name: String,
+    /// Whether `name` is the source of an expression, and not its value.
     pub(super) is_computed: bool,
-    first: Span,
-    pub(super) again: Span,
+    pub(super) span: Span,
+    /// The span of the first key with this name.
+    first_span: Span,
 }
 
 impl<'a> ObjectKeys<'a> {
     /// Creates a collector for a text and its tokens.
     pub fn new(text: &'a str, tokens: &'a [Token]) -> Self {
-        Self { text, tokens, keys: Vec::new(), objects: Vec::new(), repeated: Vec::new() }
+        Self { text, tokens, keys: Vec::new(), object_starts: Vec::new(), repeated: Vec::new() }
     }
 
     /// Returns the `duplicate-object-key` diagnostics.
     pub fn diagnostics(self) -> Vec<Diagnostic> {
-        let report = |key: &RepeatedKey| {
-            let name =
-                if key.is_computed { key.name.clone() } else { key.name.escape_debug().collect() };
-            let name: String = name.chars().take(LONGEST_NAME).collect();
-            duplicate_object_key::duplicate(&name, key.first, key.again)
-        };
-        self.repeated.iter().map(report).collect()
+        self.repeated.iter().map(RepeatedKey::diagnostic).collect()
     }
-}
-
-/// Returns the keys in an expression that their object already has.
-pub(super) fn repeated_keys(expression: &str) -> Vec<RepeatedKey> {
-    const BEFORE: &str = "a = (";
-    let text = format!("{BEFORE}{expression}\n)\n");
-    let tokens = lex(&text);
-    let mut keys = ObjectKeys::new(&text, &tokens);
-    check(&text, &tokens, &mut keys);
-
-    let in_expression = |span: Span| {
-        Span::new(span.start as usize - BEFORE.len(), span.end as usize - BEFORE.len())
-    };
-    keys.repeated
-        .into_iter()
-        .map(|key| RepeatedKey { again: in_expression(key.again), ..key })
-        .collect()
 }
 
 impl Events for ObjectKeys<'_> {
     fn open_object(&mut self) {
-        self.objects.push(self.keys.len());
+        self.object_starts.push(self.keys.len());
     }
 
     fn object_key(&mut self, key: Range<usize>, literal: Range<usize>) {
-        let in_parentheses = key != literal;
+        let has_parentheses = key != literal;
         let key = &self.tokens[key];
         let literal = &self.tokens[literal];
-        let Some((first, last)) = key.first().zip(key.last()) else { return };
-        if let Some(name) = name(self.text, literal, in_parentheses) {
-            self.keys.push((Key { name, is_computed: false }, first.span.to(last.span)));
+        if has_parentheses && is_variable(self.text, literal) {
+            return;
+        }
+
+        if let (Some(first), Some(last)) = (key.first(), key.last())
+            && let Some(text) = literal_text(self.text, literal)
+        {
+            self.keys.push((KeyName { text, is_computed: false }, first.span.to(last.span)));
         }
     }
 
     fn computed_key(&mut self, key: Range<usize>) {
         let span = self.tokens[key.start].span.to(self.tokens[key.end - 1].span);
-        self.keys.push((Key { name: self.text[span.range()].into(), is_computed: true }, span));
+        self.keys.push((KeyName { text: self.text[span.range()].into(), is_computed: true }, span));
     }
 
     fn close_object(&mut self) {
-        let start = self.objects.pop().unwrap_or(0);
-        for_each_twice(&self.keys[start..], |key, first, again| {
+        let start = self.object_starts.pop().unwrap_or(0);
+        for_each_twice(&self.keys[start..], |key, first_span, span| {
+            let name = key.text.to_string();
             self.repeated.push(RepeatedKey {
-                name: key.name.to_string(),
+                name,
                 is_computed: key.is_computed,
-                first,
-                again,
+                span,
+                first_span,
             });
         });
         self.keys.truncate(start);
     }
 }
 
-/// Returns the name that a key evaluates to, or `None` if it is not known.
-fn name<'a>(text: &'a str, literal: &[Token], in_parentheses: bool) -> Option<Cow<'a, str>> {
+impl RepeatedKey {
+    fn diagnostic(&self) -> Diagnostic {
+        let name: String = if self.is_computed {
+            self.name.chars().take(MAX_KEY_LENGTH).collect()
+        } else {
+            self.name.escape_debug().take(MAX_KEY_LENGTH).collect()
+        };
+        duplicate_object_key::duplicate(&name, self.first_span, self.span)
+    }
+}
+
+/// Returns the keys in an expression that their object already has.
+pub(super) fn repeated_keys(expression: &str) -> Vec<RepeatedKey> {
+    // The syntax check needs a document, and the parentheses allow line breaks.
+    const PREFIX: &str = "a = (";
+    let text = format!("{PREFIX}{expression}\n)\n");
+    let tokens = lex(&text);
+    let mut keys = ObjectKeys::new(&text, &tokens);
+    check(&text, &tokens, &mut keys);
+
+    for key in &mut keys.repeated {
+        let Range { start, end } = key.span.range();
+        key.span = Span::new(start - PREFIX.len(), end - PREFIX.len());
+    }
+    keys.repeated
+}
+
+/// Checks whether a literal key refers to a variable if it is in parentheses, as `(name)` does.
+fn is_variable(text: &str, literal: &[Token]) -> bool {
+    let [token] = literal else { return false };
+    token.kind != TokenKind::Number && !matches!(token.text(text), "true" | "false")
+}
+
+/// Returns the string that a literal key is converted to, or `None` if it is not known.
+fn literal_text<'a>(text: &'a str, literal: &[Token]) -> Option<Cow<'a, str>> {
     match literal {
-        [token] if token.kind == TokenKind::Number => number_as_text(token.text(text)),
-        [token] => {
-            // A name in parentheses is a variable.
-            let name = token.text(text);
-            let is_known = !in_parentheses || matches!(name, "true" | "false");
-            is_known.then_some(Cow::Borrowed(name))
-        }
+        [number] if number.kind == TokenKind::Number => number_as_text(number.text(text)),
+        [name] => Some(Cow::Borrowed(name.text(text))),
         // A string with a line break is not closed, and its intended end is not known.
-        [_, inner, _] if inner.text(text).contains('\n') => None,
+        [_, content, _] if content.text(text).contains('\n') => None,
         _ => quoted(text, literal),
     }
 }
@@ -174,51 +196,54 @@ fn name<'a>(text: &'a str, literal: &[Token], in_parentheses: bool) -> Option<Co
 #[cfg(test)]
 mod tests {
     use super::*;
-
     use crate::syntax::outline::Outliner;
 
-    fn places(text: &str) -> Vec<(&str, &str, u32, u32)> {
+    /// Returns the lint and the source of each diagnostic, with the offsets of the first name and the repeated name.
+    fn duplicates_in(text: &str) -> Vec<(&str, &str, u32, u32)> {
         let tokens = lex(text);
         let mut outline = Outline::default();
         let mut events = (Outliner::new(&mut outline, &tokens), ObjectKeys::new(text, &tokens));
         assert_eq!(check(text, &tokens, &mut events), []);
         let mut diagnostics = events.1.diagnostics();
         diagnostics.extend(duplicate_attributes(text, &tokens, &outline));
-        let place = |f: &Diagnostic| (f.lint, f.related[0].span.start, f.span.start);
-        diagnostics
-            .iter()
-            .map(|f| (place(f).0, &text[f.span.range()], place(f).1, place(f).2))
-            .collect()
+
+        let mut duplicates = Vec::new();
+        for Diagnostic { lint, span, related, .. } in diagnostics {
+            duplicates.push((lint, &text[span.range()], related[0].span.start, span.start));
+        }
+        duplicates
     }
 
     #[test]
     fn duplicate_attribute_refers_to_the_first() {
-        assert_eq!(places("a = 1\nb = 2\na = 3\n"), [("duplicate-attribute", "a", 0, 12)]);
-        assert_eq!(places("a = 1\nb {\n  a = 2\n}\nb {\n  a = 3\n}\n"), []);
-        assert_eq!(places("b {\n  a = 1\n  c {}\n  a = 2\n}\n").len(), 1);
+        assert_eq!(duplicates_in("a = 1\nb = 2\na = 3\n"), [("duplicate-attribute", "a", 0, 12)]);
+        assert_eq!(duplicates_in("a = 1\nb {\n  a = 2\n}\nb {\n  a = 3\n}\n"), []);
+        assert_eq!(duplicates_in("b {\n  a = 1\n  c {}\n  a = 2\n}\n").len(), 1);
     }
 
     #[test]
     fn quoted_and_unquoted_keys_are_equal() {
         assert_eq!(
-            places("o = { a = 1, \"a\" = 2 }\n"),
+            duplicates_in("o = { a = 1, \"a\" = 2 }\n"),
             [("duplicate-object-key", "\"a\"", 6, 13)]
         );
         assert_eq!(
-            places("o = { \"\\u0061\" = 1, a = 2, \"$${a}\" = 3, \"a\\n\" = 4 }\n").len(),
+            duplicates_in("o = { \"\\u0061\" = 1, a = 2, \"$${a}\" = 3, \"a\\n\" = 4 }\n").len(),
             1
         );
-        assert_eq!(places("o = { a = { a = 1 }, b = { a = 1 } }\n"), []);
+        assert_eq!(duplicates_in("o = { a = { a = 1 }, b = { a = 1 } }\n"), []);
         assert_eq!(
-            places("o = { (a) = 1, (b) = 2, \"${f()}\" = 3, \"${f()}\" = 4, a.b = 5, a = 6 }\n"),
+            duplicates_in(
+                "o = { (a) = 1, (b) = 2, \"${f()}\" = 3, \"${f()}\" = 4, a.b = 5, a = 6 }\n"
+            ),
             []
         );
-        assert_eq!(places("o = { for k, v in m : k => v }\n"), []);
+        assert_eq!(duplicates_in("o = { for k, v in m : k => v }\n"), []);
         assert_eq!(
-            places("o = { (true) = 1, (null) = 2, null = 3, 1e400 = 4, \"1e400\" = 5 }\n"),
+            duplicates_in("o = { (true) = 1, (null) = 2, null = 3, 1e400 = 4, \"1e400\" = 5 }\n"),
             []
         );
-        assert_eq!(places("o = [{ a : 1\n a : 2 }]\n").len(), 1);
+        assert_eq!(duplicates_in("o = [{ a : 1\n a : 2 }]\n").len(), 1);
     }
 
     #[test]
@@ -233,8 +258,12 @@ mod tests {
             ("\"e\u{301}\"", "\"\u{e9}\""),
         ] {
             let text = format!("o = {{\n  {first} = 1\n  b = 2\n  {second} = 3\n}}\n");
-            let at = (text.find(first).unwrap() as u32, text.rfind(second).unwrap() as u32);
-            assert_eq!(places(&text), [("duplicate-object-key", second, at.0, at.1)]);
+            let first_start = text.find(first).unwrap() as u32;
+            let second_start = text.rfind(second).unwrap() as u32;
+            assert_eq!(
+                duplicates_in(&text),
+                [("duplicate-object-key", second, first_start, second_start)]
+            );
         }
         for (first, second) in [
             ("(a)", "a"),
@@ -243,7 +272,7 @@ mod tests {
             ("(1)", "\"1.0\""),
             ("(-1)", "1"),
         ] {
-            assert_eq!(places(&format!("o = {{ {first} = 1, {second} = 2 }}\n")), []);
+            assert_eq!(duplicates_in(&format!("o = {{ {first} = 1, {second} = 2 }}\n")), []);
         }
     }
 
@@ -266,8 +295,8 @@ mod tests {
     fn duplicates_in_large_bodies_are_found() {
         let mut text = (0..100).fold(String::new(), |text, n| format!("{text}a{n} = 1\n"));
         text.push_str("a7 = 2\na7 = 3\n");
-        let found = places(&text);
-        assert_eq!(found.len(), 2);
-        assert_eq!(found[0].2, found[1].2);
+        let duplicates = duplicates_in(&text);
+        assert_eq!(duplicates.len(), 2);
+        assert_eq!(duplicates[0].2, duplicates[1].2);
     }
 }

@@ -36,14 +36,16 @@ impl Reader {
         let outliner = Outliner::new(&mut self.outline, &self.tokens);
         let mut events = (outliner, ObjectKeys::new(text, &self.tokens));
         let mut diagnostics = check(text, &self.tokens, &mut events);
-        diagnostics.extend(events.1.diagnostics());
+
+        let (_, object_keys) = events;
+        diagnostics.extend(object_keys.diagnostics());
         diagnostics.extend(self.duplicate_attributes(text));
         diagnostics
     }
 
     /// Returns the spans of heredoc text, where line breaks are part of a value.
     pub fn heredoc_texts(&self) -> Vec<Span> {
-        let texts = self.tokens.iter().filter(|t| t.kind == TokenKind::HeredocText);
-        texts.map(|t| t.span).collect()
+        let texts = self.tokens.iter().filter(|token| token.kind == TokenKind::HeredocText);
+        texts.map(|token| token.span).collect()
     }
 }

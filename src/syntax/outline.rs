@@ -9,6 +9,7 @@ use super::token::{Token, TokenKind};
 use super::validator::Events;
 use crate::span::Span;
 use hcl_edit::expr::Expression;
+use std::iter;
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
 
@@ -16,15 +17,16 @@ use std::sync::{Arc, OnceLock};
 #[derive(Default, Debug)]
 pub struct Outline {
     items: Vec<Item>,
-    /// Items that are still open while the outline is built.
-    open: Vec<usize>,
+    /// The indexes of the items that are still open while the outline is built.
+    open_items: Vec<usize>,
     /// The trees of the values that were needed so far, by the index of their attribute.
-    values: OnceLock<Box<[Tree]>>,
+    trees: OnceLock<Box<[LazyTree]>>,
     /// See [`Self::words`].
     words: OnceLock<Box<[u32]>>,
 }
 
-type Tree = OnceLock<Option<Arc<Expression>>>;
+/// The tree of a value once it has been parsed, or `None` if hcl-edit rejects the value.
+type LazyTree = OnceLock<Option<Arc<Expression>>>;
 
 /// An attribute or a block.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -36,12 +38,12 @@ pub struct Item {
     pub end: usize,
     /// Index of the `{` of a block. The labels are between name and brace.
     pub brace: Option<usize>,
-    /// Index of the next item of the outline that is not inside it.
+    /// Index of the next item of the outline that is not inside this item.
     next: usize,
 }
 
 impl Item {
-    /// Whether this is a block.
+    /// Checks whether this is a block.
     pub fn is_block(&self) -> bool {
         self.brace.is_some()
     }
@@ -58,8 +60,12 @@ impl Item {
         if let Some(brace) = self.brace {
             return brace + 1..self.end.saturating_sub(1).max(brace + 1);
         }
-        let equal = (self.name + 1..self.end).find(|&n| tokens[n].kind == TokenKind::Equal);
-        equal.map_or(self.end, |n| n + 1)..self.end
+
+        let equal = (self.name + 1..self.end).find(|&index| tokens[index].kind == TokenKind::Equal);
+        match equal {
+            Some(equal) => equal + 1..self.end,
+            None => self.end..self.end,
+        }
     }
 
     /// Returns the tokens of the labels of a block, with the comments between them.
@@ -70,14 +76,23 @@ impl Item {
     /// Returns the span of all its tokens.
     #[inline]
     pub(crate) fn span(&self, tokens: &[Token]) -> Span {
-        tokens[self.name].span.to(tokens[self.end.max(self.name + 1) - 1].span)
+        let last = self.end.max(self.name + 1) - 1;
+        tokens[self.name].span.to(tokens[last].span)
+    }
+
+    /// Returns the span of the value of an attribute, without the comments before it.
+    #[inline]
+    pub(super) fn value_span(&self, tokens: &[Token]) -> Span {
+        span_of(&tokens[self.inside(tokens)])
     }
 
     /// Returns the span from the type of a block to its last label, or the name of an attribute.
     pub(crate) fn header(&self, tokens: &[Token]) -> Span {
         let name = tokens[self.name].span;
-        let last = tokens[self.labels()].iter().rfind(|token| !token.kind.is_comment());
-        last.map_or(name, |last| name.to(last.span))
+        match tokens[self.labels()].iter().rfind(|token| !token.kind.is_comment()) {
+            Some(last_label) => name.to(last_label.span),
+            None => name,
+        }
     }
 }
 
@@ -85,12 +100,12 @@ impl Outline {
     /// Removes all items. The allocated memory is kept.
     pub fn clear(&mut self) {
         self.items.clear();
-        self.open.clear();
-        self.values.take();
+        self.open_items.clear();
+        self.trees.take();
         self.words.take();
     }
 
-    /// Returns the items without spare capacity.
+    /// Returns a copy of the items without spare capacity, and without the cached trees.
     pub(crate) fn copy(&self) -> Self {
         Self { items: self.items.clone(), ..Self::default() }
     }
@@ -100,7 +115,7 @@ impl Outline {
         self.items.len()
     }
 
-    /// Whether there are no items.
+    /// Checks whether there are no items.
     pub fn is_empty(&self) -> bool {
         self.items.is_empty()
     }
@@ -113,13 +128,16 @@ impl Outline {
     /// Returns the indexes of the items of a body, in order. The body is that of the block with
     /// index `block`, or the document.
     pub fn body(&self, block: Option<usize>) -> impl Iterator<Item = usize> + '_ {
-        let (mut at, end) = match block {
-            Some(block) => (block + 1, self.items[block].next),
-            None => (0, self.items.len()),
+        let mut remaining = match block {
+            Some(block) => block + 1..self.items[block].next,
+            None => 0..self.items.len(),
         };
-        std::iter::from_fn(move || {
-            let index = (at < end).then_some(at)?;
-            at = self.items[index].next;
+        iter::from_fn(move || {
+            if remaining.is_empty() {
+                return None;
+            }
+            let index = remaining.start;
+            remaining.start = self.items[index].next;
             Some(index)
         })
     }
@@ -142,13 +160,17 @@ impl Outline {
         text: &str,
         tokens: &[Token],
     ) -> Option<&Expression> {
-        let values = self.values.get_or_init(|| self.items.iter().map(|_| Tree::new()).collect());
-        let source = || &text[span_of(&tokens[self.items[index].inside(tokens)]).range()];
-        values[index].get_or_init(|| recent_trees::expression(source())).as_deref()
+        let trees = self.trees.get_or_init(|| self.items.iter().map(|_| LazyTree::new()).collect());
+        let tree = trees[index].get_or_init(|| {
+            let span = self.items[index].value_span(tokens);
+            recent_trees::expression(&text[span.range()])
+        });
+        tree.as_deref()
     }
 
-    /// Returns the indexes of the tokens that lints look for, which are a few in a hundred: the names of called
-    /// functions, operators, numbers, and the starts of interpolations and directives.
+    /// Returns the indexes of the *words*, which are the tokens that lints look for: the names of called
+    /// functions, operators, numbers, and the starts of interpolations and directives. Only a few in a
+    /// hundred tokens are words.
     pub(crate) fn words(&self, tokens: &[Token]) -> impl Iterator<Item = usize> {
         self.words.get_or_init(|| find_words(tokens)).iter().map(|index| *index as usize)
     }
@@ -156,19 +178,23 @@ impl Outline {
     /// Returns the index of the attribute whose whole value is `value`.
     pub(crate) fn attribute_of(&self, value: &[Token], tokens: &[Token]) -> Option<usize> {
         let span = span_of(value);
-        let after = self.items.partition_point(|item| tokens[item.name].span.start < span.start);
-        let index = after.checked_sub(1)?;
-        (span_of(&tokens[self.items[index].inside(tokens)]) == span).then_some(index)
+        let next = self.items.partition_point(|item| tokens[item.name].span.start < span.start);
+        let index = next.checked_sub(1)?;
+
+        let is_whole_value = self.items[index].value_span(tokens) == span;
+        is_whole_value.then_some(index)
     }
 
+    /// Adds an item whose end is not known yet.
     fn open(&mut self, name: usize, brace: Option<usize>) {
-        self.open.push(self.items.len());
+        self.open_items.push(self.items.len());
         self.items.push(Item { name, end: name + 1, brace, next: 0 });
     }
 
+    /// Ends the innermost open item before the token `end`.
     fn close(&mut self, end: usize) {
         let next = self.items.len();
-        if let Some(index) = self.open.pop() {
+        if let Some(index) = self.open_items.pop() {
             let item = &mut self.items[index];
             item.end = end;
             item.next = next;
@@ -176,31 +202,36 @@ impl Outline {
     }
 }
 
+/// Finds the tokens that [`Outline::words`] returns.
 fn find_words(tokens: &[Token]) -> Box<[u32]> {
-    use TokenKind as T;
-
-    let is_wanted = |kind: T| {
-        matches!(
-            kind,
-            T::OpenParen
-                | T::Number
-                | T::OpenInterpolation
-                | T::OpenDirective
-                | T::DoubleColon
-                | T::Question
-        ) || kind.is_binary_operator()
-    };
-    let name_before = |index: usize| {
-        let before = tokens[..index].iter().rposition(|token| !is_trivia(token.kind))?;
-        (tokens[before].kind == T::Identifier).then_some(before)
-    };
-
     let mut words = Vec::new();
-    for (index, token) in tokens.iter().enumerate().filter(|(_, token)| is_wanted(token.kind)) {
-        let word = if token.kind == T::OpenParen { name_before(index) } else { Some(index) };
-        words.extend(word.map(|word| word as u32));
+    for (index, token) in tokens.iter().enumerate().filter(|(_, token)| marks_word(token.kind)) {
+        if token.kind != TokenKind::OpenParen {
+            words.push(index as u32);
+        } else if let Some(function) = called_function(&tokens[..index]) {
+            words.push(function as u32);
+        }
     }
     words.into()
+}
+
+/// Checks whether a token is a word, or is a `(` that may follow the name of a function.
+fn marks_word(kind: TokenKind) -> bool {
+    matches!(
+        kind,
+        TokenKind::OpenParen
+            | TokenKind::Number
+            | TokenKind::OpenInterpolation
+            | TokenKind::OpenDirective
+            | TokenKind::DoubleColon
+            | TokenKind::Question
+    ) || kind.is_binary_operator()
+}
+
+/// Returns the index of the name that the tokens before a `(` end with.
+fn called_function(before: &[Token]) -> Option<usize> {
+    let last = before.iter().rposition(|token| !is_trivia(token.kind))?;
+    (before[last].kind == TokenKind::Identifier).then_some(last)
 }
 
 /// Builds an [`Outline`] during the syntax check.
@@ -216,24 +247,33 @@ impl<'a> Outliner<'a> {
         Self { outline, tokens }
     }
 
-    /// Ends a block without a `}` before its first item that is not indented, if that has labels or follows
-    /// an empty line. That item and those after it become siblings of the block.
-    fn cut_short(&mut self, block: usize) {
+    /// Ends a block without a `}` before its first item that is not indented, if that item has labels or
+    /// follows an empty line. That item and the items after it become siblings of the block.
+    ///
+    /// ```hcl
+    /// variable "a" {
+    ///   type = string
+    ///
+    /// variable "b" {}
+    /// ```
+    fn shorten_unclosed_block(&mut self, block: usize) {
         let items = &self.outline.items;
-        let first = self.outline.body(Some(block)).find(|index| self.is_at_margin(&items[*index]));
-        let Some(sibling) = first else { return };
+        let unindented =
+            self.outline.body(Some(block)).find(|&index| self.is_unindented(&items[index]));
+        let Some(sibling) = unindented else { return };
 
         let before = &self.tokens[..items[sibling].name];
-        let line_ends = before.iter().rev().take_while(|token| token.kind.ends_line()).count();
-        if line_ends > 1 || !items[sibling].labels().is_empty() {
-            self.outline.items[block].end = before.len() - line_ends;
+        let line_breaks = before.iter().rev().take_while(|token| token.kind.ends_line()).count();
+        let has_labels = !items[sibling].labels().is_empty();
+        if line_breaks > 1 || has_labels {
+            self.outline.items[block].end = before.len() - line_breaks;
             self.outline.items[block].next = sibling;
         }
     }
 
-    fn is_at_margin(&self, item: &Item) -> bool {
-        let [.., last, name] = self.tokens[..=item.name] else { return false };
-        last.kind.ends_line() && last.span.end == name.span.start
+    fn is_unindented(&self, item: &Item) -> bool {
+        let [.., previous, name] = self.tokens[..=item.name] else { return false };
+        previous.kind.ends_line() && previous.span.end == name.span.start
     }
 }
 
@@ -243,11 +283,11 @@ impl Events for Outliner<'_> {
     }
 
     fn close_block(&mut self, brace: usize) {
-        let closed = self.tokens.get(brace).is_some_and(|t| t.kind == TokenKind::CloseBrace);
-        let block = self.outline.open.last().copied();
-        self.outline.close(brace + usize::from(closed));
-        if let Some(block) = block.filter(|_| !closed) {
-            self.cut_short(block);
+        if self.tokens.get(brace).is_some_and(|token| token.kind == TokenKind::CloseBrace) {
+            self.outline.close(brace + 1);
+        } else if let Some(&block) = self.outline.open_items.last() {
+            self.outline.close(brace);
+            self.shorten_unclosed_block(block);
         }
     }
 
@@ -256,8 +296,8 @@ impl Events for Outliner<'_> {
     }
 
     fn close_attribute(&mut self, end: usize) {
-        let value = self.tokens[..end].iter().rposition(|t| !t.kind.is_comment());
-        self.outline.close(value.map_or(end, |n| n + 1));
+        let last_code = self.tokens[..end].iter().rposition(|token| !token.kind.is_comment());
+        self.outline.close(last_code.map_or(end, |last| last + 1));
     }
 }
 
@@ -267,17 +307,18 @@ mod tests {
     use crate::syntax::lexer::lex;
     use crate::syntax::validator::check;
 
-    fn shown(text: &str) -> Vec<String> {
+    /// Returns the source of each item, indented by its depth.
+    fn outline_lines(text: &str) -> Vec<String> {
         let tokens = lex(text);
         let mut outline = Outline::default();
         let errors = check(text, &tokens, &mut Outliner::new(&mut outline, &tokens));
         assert_eq!(errors, []);
         let mut out = Vec::new();
-        show(text, &tokens, &outline, None, "", &mut out);
+        add_lines(text, &tokens, &outline, None, "", &mut out);
         out
     }
 
-    fn show(
+    fn add_lines(
         text: &str,
         tokens: &[Token],
         outline: &Outline,
@@ -289,7 +330,7 @@ mod tests {
             let item = outline.item(index);
             let source = tokens[item.name].span.to(tokens[item.end - 1].span);
             out.push(format!("{indent}{:?}", &text[source.range()]));
-            show(text, tokens, outline, Some(index), &format!("{indent} "), out);
+            add_lines(text, tokens, outline, Some(index), &format!("{indent} "), out);
         }
     }
 
@@ -297,7 +338,7 @@ mod tests {
     fn items_are_nested_in_their_blocks() {
         let text = "a = 1 /* x */ # y\nb \"l\" {\n  c { d = [\n2] /* z */ }\n  e {}\n}\nf = 3";
         assert_eq!(
-            shown(text),
+            outline_lines(text),
             [
                 "\"a = 1\"",
                 "\"b \\\"l\\\" {\\n  c { d = [\\n2] /* z */ }\\n  e {}\\n}\"",

@@ -15,7 +15,8 @@ pub(crate) fn expression(text: &str) -> Option<Arc<Expression>> {
     TREES.get(text, |text| parse::expression(text).map(Arc::new))
 }
 
-/// The same for [`repeated_keys::parse`]. The outline does not keep such a tree, and each scenario asks for it.
+/// Like [`expression`], for [`repeated_keys::parse`]. The outline does not keep a tree with repeated
+/// keys, and each scenario asks for it.
 pub(super) fn with_repeated_keys(text: &str) -> Option<Arc<Expression>> {
     static TREES: Recent<Arc<Expression>> = Recent::new();
     TREES.get(text, |text| repeated_keys::parse(text).map(Arc::new))

@@ -12,34 +12,26 @@ use hcl_edit::visit_mut::{VisitMut, visit_object_mut};
 /// Maximum number of repetitions in a value.
 const MAX_REPETITIONS: usize = 32;
 
-/// Parses an expression with repeated keys. Returns `None` for any other.
+/// Parses an expression with repeated keys. Returns `None` for any other expression.
 pub(super) fn parse(source: &str) -> Option<Expression> {
-    let repeated = repeated_keys(source);
-    if repeated.is_empty() || repeated.len() > MAX_REPETITIONS {
+    let repetitions = repeated_keys(source);
+    if repetitions.is_empty() || repetitions.len() > MAX_REPETITIONS {
         return None;
     }
 
-    let words: HashSet<&str> = source.split(|c: char| !c.is_ascii_alphabetic()).collect();
+    let used_words: HashSet<&str> = source.split(|c: char| !c.is_ascii_alphabetic()).collect();
     let mut originals = OriginalKeys::default();
     let mut renamed = source.to_owned();
-    for (count, RepeatedKey { name, is_computed, again: span, .. }) in
-        repeated.into_iter().enumerate()
-    {
-        let candidates = ('a'..='z').chain('A'..='Z');
-        let stand_in = candidates
-            .map(|letter| letter.to_string().repeat(span.len()))
-            .find(|word| !words.contains(&**word) && !originals.0.contains_key(word))?;
-        renamed.replace_range(span.range(), &stand_in);
+    for (index, repetition) in repetitions.into_iter().enumerate() {
+        let placeholder = originals.new_placeholder(repetition.span.len(), &used_words)?;
+        renamed.replace_range(repetition.span.range(), &placeholder);
 
-        // The spaces give the parts of a computed key their spans in the source.
-        let key = if is_computed {
-            parse::expression(&format!("({}{name})", " ".repeat(span.range().start - 1)))?
-        } else {
-            name.into()
-        };
         // Keys in different numbers of parentheses are different for hcl-edit.
-        let key = (0..=count).fold(key, |key, _| Parenthesis::new(key).into());
-        originals.0.insert(stand_in, key);
+        let mut key = key_expression(repetition)?;
+        for _ in 0..=index {
+            key = Parenthesis::new(key).into();
+        }
+        originals.by_placeholder.insert(placeholder, key);
     }
 
     let mut expression = parse::expression(&renamed)?;
@@ -47,16 +39,40 @@ pub(super) fn parse(source: &str) -> Option<Expression> {
     Some(expression)
 }
 
-/// The keys that take the place of each stand-in.
+fn key_expression(key: RepeatedKey) -> Option<Expression> {
+    if !key.is_computed {
+        return Some(key.name.into());
+    }
+
+    // The spaces give the parts of a computed key their spans in the source.
+    let spaces = " ".repeat(key.span.range().start - 1);
+    parse::expression(&format!("({spaces}{})", key.name))
+}
+
+/// The repeated keys, which replace their placeholders when a tree is visited.
 #[derive(Default)]
-struct OriginalKeys(HashMap<String, Expression>);
+struct OriginalKeys {
+    by_placeholder: HashMap<String, Expression>,
+}
+
+impl OriginalKeys {
+    /// Returns a name such as `aaa` with `length` letters, which is not in use yet.
+    fn new_placeholder(&self, length: usize, used_words: &HashSet<&str>) -> Option<String> {
+        let letters = ('a'..='z').chain('A'..='Z');
+        letters.map(|letter| letter.to_string().repeat(length)).find(|name| {
+            !used_words.contains(name.as_str()) && !self.by_placeholder.contains_key(name)
+        })
+    }
+}
 
 impl VisitMut for OriginalKeys {
     fn visit_object_mut(&mut self, object: &mut Object) {
-        let entries: Vec<_> = object.iter().map(|(key, _)| key.clone()).collect();
-        for key in entries {
+        // All items are inserted again, so that they keep their order.
+        let keys: Vec<_> = object.iter().map(|(key, _)| key.clone()).collect();
+        for key in keys {
             let Some(value) = object.remove(&key) else { continue };
-            let original = key.as_ident().and_then(|name| self.0.remove(name.as_str()));
+            let original =
+                key.as_ident().and_then(|name| self.by_placeholder.remove(name.as_str()));
             object.insert(original.map_or(key, ObjectKey::Expression), value);
         }
         visit_object_mut(self, object);

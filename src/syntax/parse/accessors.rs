@@ -1,0 +1,75 @@
+//! Reads names and keys from the trees of hcl-edit, whatever parentheses and wrappers are around them.
+
+use crate::span::Span;
+use crate::syntax::reach::visit_parts;
+use hcl_edit::Span as _;
+use hcl_edit::expr::{Expression, ObjectKey, TraversalOperator};
+use hcl_edit::template::Element;
+
+/// Removes the parentheses and the wrappers `"${…}"` around a whole expression.
+pub fn unwrapped(expr: &Expression) -> &Expression {
+    match expr {
+        Expression::Parenthesis(inner) => unwrapped(inner.inner()),
+        Expression::StringTemplate(template) => match template.as_single_element() {
+            Some(Element::Interpolation(part)) => unwrapped(&part.expr),
+            _ => expr,
+        },
+        _ => expr,
+    }
+}
+
+/// Returns the name that `.name` or `["name"]` selects.
+pub(crate) fn step_name(step: &TraversalOperator) -> Option<&str> {
+    match step {
+        TraversalOperator::GetAttr(name) => Some(name.as_str()),
+        TraversalOperator::Index(key) => unwrapped(key).as_str(),
+        _ => None,
+    }
+}
+
+/// Returns the name in the key of an object, unless it is computed.
+pub(crate) fn key_name(key: &ObjectKey) -> Option<&str> {
+    match key {
+        ObjectKey::Ident(name) => Some(name.as_str()),
+        ObjectKey::Expression(key) => unwrapped(key).as_str(),
+    }
+}
+
+/// Checks whether `expr` contains a call of a built-in function whose name `is_wanted`.
+pub(crate) fn calls_any(expr: &Expression, is_wanted: &dyn Fn(&str) -> bool) -> bool {
+    let mut has_call = false;
+    visit_parts(expr, &mut |part, _| {
+        if let Expression::FuncCall(call) = part {
+            has_call |= !call.name.is_namespaced() && is_wanted(&call.name.name);
+        }
+    });
+    has_call
+}
+
+/// An item of an object whose key is a name or a plain string.
+pub(crate) struct LiteralKey<'e> {
+    pub(crate) name: &'e str,
+    /// The span of the key, inside of any quotes.
+    pub(crate) span: Span,
+    pub(crate) value: &'e Expression,
+}
+
+/// Returns the literal keys of an object. Any other expression has none.
+pub(crate) fn keys(expr: &Expression) -> impl Iterator<Item = LiteralKey<'_>> {
+    let items = unwrapped(expr).as_object().into_iter().flatten();
+    items.filter_map(|(key, value)| {
+        Some(LiteralKey { name: key_name(key)?, span: name_span(key)?, value: value.expr() })
+    })
+}
+
+/// Returns the span of a literal key without its quotes.
+#[inline]
+fn name_span(key: &ObjectKey) -> Option<Span> {
+    match key {
+        ObjectKey::Ident(_) => key.span().map(Span::from),
+        ObjectKey::Expression(string) => {
+            let quoted = unwrapped(string).span()?;
+            Some(Span::new(quoted.start + 1, quoted.end - 1))
+        }
+    }
+}

@@ -1,0 +1,115 @@
+//! Parses expressions with hcl-edit.
+//!
+//! Each value is parsed separately, so that one that hcl-edit rejects does not affect the others.
+//! The structure around values is the [`Outline`](super::outline::Outline). Spans in a tree are
+//! byte offsets in the parsed text. Trees are never printed.
+//!
+//! The text must have passed the syntax check. hcl-edit rejects or misreads some valid texts. It
+//! then gets a simplified text of the same length. Therefore, read numbers and comments from the
+//! text, not from the tree.
+
+mod accessors;
+mod limits;
+mod simplify;
+
+pub use accessors::unwrapped;
+pub(crate) use accessors::{calls_any, key_name, keys, step_name};
+
+use hcl_edit::expr::Expression;
+use hcl_edit::parser::{self, parse_expr};
+use limits::{has_large_object, has_misread_heredoc, may_have_bare_exponent};
+use simplify::simplify;
+
+/// Reason why hcl-edit rejects a valid expression.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Refusal {
+    /// It has more than 64 nested levels, or 128 operators in a row.
+    TooDeep,
+    /// An object has duplicate keys, or more than 2,000 keys.
+    Keys,
+    /// A number after a dot starts with a zero or does not fit into 64 bits, or hcl-edit would
+    /// misread a heredoc.
+    Other,
+}
+
+impl Refusal {
+    /// Classifies an error of hcl-edit. Its errors have no kind, so this has to read the message.
+    fn from_error(error: &parser::Error) -> Self {
+        if error.message().contains("redefined") {
+            Self::Keys
+        } else if error.message().contains("at most") {
+            Self::TooDeep
+        } else {
+            Self::Other
+        }
+    }
+}
+
+/// Parses `text` as a single expression, which may span lines. Returns `None` if hcl-edit rejects
+/// it.
+pub fn expression(text: &str) -> Option<Expression> {
+    parse(text).ok()
+}
+
+/// Parses `text` like [`expression`], and returns the reason if hcl-edit rejects it.
+pub fn parse(text: &str) -> Result<Expression, Refusal> {
+    let text = text.trim_end_matches([' ', '\t', '\r', '\n']);
+    if has_large_object(text) {
+        return Err(Refusal::Keys);
+    }
+    if has_misread_heredoc(text) {
+        return Err(Refusal::Other);
+    }
+
+    if !may_have_bare_exponent(text)
+        && let Ok(expr) = parse_expr(text)
+    {
+        return Ok(expr);
+    }
+    parse_expr(simplify(text).trim_end_matches(' ')).map_err(|error| Refusal::from_error(&error))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::limits::MAX_KEYS;
+    use super::*;
+
+    #[test]
+    fn rejected_expressions_have_a_reason() {
+        let deep = format!("{}1{}", "(".repeat(70), ")".repeat(70));
+        let chain = format!("1{}", " + 1".repeat(130));
+        let large = (0..=MAX_KEYS).fold(String::new(), |text, key| format!("{text}a{key} = 1, "));
+        for (text, refusal) in [
+            ("{ a = 1, a = 2 }", Refusal::Keys),
+            (&format!("[{{ {large} }}]"), Refusal::Keys),
+            (&deep, Refusal::TooDeep),
+            (&chain, Refusal::TooDeep),
+            ("b.12345678901234567890123", Refusal::Other),
+            ("b.00.c", Refusal::Other),
+            ("[1e400, b.12345678901234567890123 # c\n]", Refusal::Other),
+            ("[<<E\nE\n, <<E\nE\n]", Refusal::Other),
+            ("<<E\n\nE x\nE", Refusal::Other),
+            ("<<E\n\nE\u{c}", Refusal::Other),
+        ] {
+            assert_eq!(parse(text), Err(refusal), "{text}");
+        }
+    }
+
+    #[test]
+    fn numbers_comments_and_line_breaks_are_accepted() {
+        for text in [
+            "1e400",
+            "{1e400 = 8}",
+            "[-\n1e400 # c\n, 1.e3]",
+            "-1e2147483646",
+            "[1, # x\r y\n 2]",
+            "[!\n1]",
+            "a\n&& b",
+            "{\nfor\nx in y\n:\nx =>\n{\nb = x\n}\n}",
+            "<<E\nx\nE",
+            "(\n<<-E\n  x\n  E \n)",
+        ] {
+            assert!(parse(text).is_ok(), "{text}");
+        }
+    }
+}

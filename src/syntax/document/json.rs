@@ -3,19 +3,25 @@
 use super::{Attribute, Block, BodyRef, Item, ValueRef};
 use crate::span::Name;
 use crate::syntax::json::{JsonString, Kind, Property, Value};
+use std::iter;
 
 /// Name of properties in a body or next to labels that are comments.
 const COMMENT: &str = "//";
 
 /// Returns the properties of an object, or of all objects in an array.
 pub(crate) fn properties(value: &Value) -> impl Iterator<Item = &Property> {
-    let array = value.as_array().unwrap_or_default().iter().filter_map(Value::as_object).flatten();
-    value.as_object().unwrap_or_default().iter().chain(array)
+    let of_object = value.as_object().unwrap_or_default();
+    let elements = value.as_array().unwrap_or_default();
+    of_object.iter().chain(elements.iter().filter_map(Value::as_object).flatten())
 }
 
 /// Returns the properties that are not comments.
 pub(crate) fn items<'t>(text: &'t str, value: &'t Value) -> impl Iterator<Item = &'t Property> {
-    properties(value).filter(|property| property.name.value(text) != COMMENT)
+    properties(value).filter(|property| !is_comment(text, property))
+}
+
+fn is_comment(text: &str, property: &Property) -> bool {
+    property.name.value(text) == COMMENT
 }
 
 /// Checks whether `value` is an object that contains nothing but comments.
@@ -27,15 +33,16 @@ pub(crate) fn is_empty(text: &str, value: &Value) -> bool {
 pub fn is_bodies(value: &Value) -> bool {
     match &value.kind {
         Kind::Object(_) => true,
-        Kind::Array(elements) => elements.iter().all(|e| e.as_object().is_some()),
+        Kind::Array(elements) => elements.iter().all(|element| element.as_object().is_some()),
         _ => false,
     }
 }
 
 /// Returns the item of a property without a schema: a block without labels, if it can be one.
 pub(super) fn plain_item<'t>(text: &'t str, property: &'t Property) -> Item<'t> {
-    let name = Name { text: property.name.value(text), span: property.name.span };
+    let name = property_name(text, property);
     let span = property.span();
+
     if is_block(&property.value) {
         let body = BodyRef::Json(&property.value);
         Item::Block(Block { header: name.span, block_type: name, labels: Vec::new(), span, body })
@@ -44,9 +51,14 @@ pub(super) fn plain_item<'t>(text: &'t str, property: &'t Property) -> Item<'t> 
     }
 }
 
+/// Returns the name of a property. Its span includes the quotes.
+pub(super) fn property_name<'t>(text: &'t str, property: &Property) -> Name<'t> {
+    Name { text: property.name.value(text), span: property.name.span }
+}
+
 /// Checks whether `value` contains at least one body.
-pub(super) fn is_block(value: &Value) -> bool {
-    is_bodies(value) && !value.as_array().is_some_and(<[Value]>::is_empty)
+fn is_block(value: &Value) -> bool {
+    is_bodies(value) && !matches!(value.as_array(), Some([]))
 }
 
 /// A string in a JSON value.
@@ -57,29 +69,38 @@ pub(crate) enum StringIn<'t> {
 
 /// Returns all strings in `value` at any depth, in order, except for comments.
 pub(crate) fn strings<'t>(text: &'t str, value: &'t Value) -> impl Iterator<Item = StringIn<'t>> {
-    let mut left = vec![(None, value)];
-    std::iter::from_fn(move || {
+    // The parts that are still to be visited, with the next part at the end.
+    let mut pending = vec![PendingPart::Value(value)];
+
+    iter::from_fn(move || {
         loop {
-            let (key, value) = left.pop()?;
-            if let Some(key) = key {
-                left.push((None, value));
-                return Some(StringIn::Key(key));
-            }
+            let value = match pending.pop()? {
+                PendingPart::Value(value) => value,
+                PendingPart::Property(property) => {
+                    pending.push(PendingPart::Value(&property.value));
+                    return Some(StringIn::Key(&property.name));
+                }
+            };
 
             match &value.kind {
                 Kind::String(string) => return Some(StringIn::Value(string)),
                 Kind::Array(elements) => {
-                    left.extend(elements.iter().rev().map(|element| (None, element)));
+                    pending.extend(elements.iter().rev().map(PendingPart::Value));
                 }
-                Kind::Object(all) => {
-                    let kept =
-                        all.iter().rev().filter(|property| property.name.value(text) != COMMENT);
-                    left.extend(kept.map(|property| (Some(&property.name), &property.value)));
+                Kind::Object(properties) => {
+                    let items = properties.iter().filter(|property| !is_comment(text, property));
+                    pending.extend(items.rev().map(PendingPart::Property));
                 }
                 Kind::Number | Kind::Bool(_) | Kind::Null => {}
             }
         }
     })
+}
+
+/// A part of a value whose [`strings`] have not been returned yet.
+enum PendingPart<'t> {
+    Property(&'t Property),
+    Value(&'t Value),
 }
 
 /// Returns the [`strings`] that are not keys.

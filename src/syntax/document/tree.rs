@@ -1,4 +1,4 @@
-//! The way from a value in a document to its hcl-edit tree, and from the tree back to the file.
+//! Parses the values of a document with hcl-edit, and maps spans in their trees back to the file.
 
 use super::{Document, ValueRef, json};
 use crate::span::Span;
@@ -10,20 +10,22 @@ use hcl_edit::expr::Expression;
 use std::borrow::Cow;
 use std::sync::Arc;
 
-/// A parsed value.
+/// The tree of a value, with the text that it was parsed from.
 pub(crate) struct ValueTree<'t> {
-    expression: Parsed<'t>,
-    origin: Origin<'t>,
+    expression: TreeStorage<'t>,
+    origin: TreeOrigin<'t>,
 }
 
-enum Parsed<'t> {
-    /// The outline keeps it.
+/// Who owns a tree.
+enum TreeStorage<'t> {
+    /// The outline of the document keeps the tree.
     Cached(&'t Expression),
+    /// The tree is new, or is shared with equal values that were parsed recently.
     Shared(Arc<Expression>),
 }
 
 /// The text that a tree was parsed from.
-enum Origin<'t> {
+enum TreeOrigin<'t> {
     /// A part of the file, at this offset.
     File { source: Cow<'t, str>, start: u32 },
     /// The content of a JSON string.
@@ -32,7 +34,7 @@ enum Origin<'t> {
     JsonTemplate { string: Decoded<'t>, template: Box<JsonTemplate>, part: Span },
 }
 
-impl Origin<'_> {
+impl TreeOrigin<'_> {
     fn source(&self) -> &str {
         match self {
             Self::File { source, .. } => source,
@@ -43,13 +45,14 @@ impl Origin<'_> {
 }
 
 impl<'t> ValueTree<'t> {
-    fn parse(origin: Origin<'t>) -> Option<Self> {
+    /// Parses the source of `origin`. Returns `None` if hcl-edit rejects it.
+    fn parse(origin: TreeOrigin<'t>) -> Option<Self> {
         let source = origin.source();
         let expression = match parse::expression(source) {
             Some(expression) => Arc::new(expression),
             None => recent_trees::with_repeated_keys(source)?,
         };
-        Some(Self { expression: Parsed::Shared(expression), origin })
+        Some(Self { expression: TreeStorage::Shared(expression), origin })
     }
 
     /// Returns the tree of the value at `span` of the file `text`. Parses it unless it is `cached`.
@@ -58,37 +61,39 @@ impl<'t> ValueTree<'t> {
         span: Span,
         cached: Option<&'t Expression>,
     ) -> Option<Self> {
-        let origin = Origin::File { source: text[span.range()].into(), start: span.start };
+        let origin = TreeOrigin::File { source: text[span.range()].into(), start: span.start };
         match cached {
-            Some(expression) => Some(Self { expression: Parsed::Cached(expression), origin }),
+            Some(expression) => Some(Self { expression: TreeStorage::Cached(expression), origin }),
             None => Self::parse(origin),
         }
     }
 
     /// Parses an expression that is not in a file.
     pub(crate) fn of_text(source: &'t str) -> Option<Self> {
-        Self::parse(Origin::File { source: source.into(), start: 0 })
+        Self::parse(TreeOrigin::File { source: source.into(), start: 0 })
     }
 
     /// Parses the content of a string of the JSON file `text` as an expression.
     pub(crate) fn of_json_string(text: &'t str, string: &JsonString) -> Option<Self> {
-        Self::parse(Origin::JsonString(string.decode(text)))
+        Self::parse(TreeOrigin::JsonString(string.decode(text)))
     }
 
-    /// Parses a string of the JSON file `text` as a template. If that is a single interpolation, the
-    /// tree is that of its expression.
+    /// Parses a string of the JSON file `text` as a template. For a single interpolation such as
+    /// `"${var.name}"`, the tree only contains its expression.
     pub(crate) fn of_template(text: &'t str, string: &JsonString) -> Option<Self> {
         let string = string.decode(text);
         let template = Box::new(JsonTemplate::of(&string.value));
-        let whole = Span::new(0, template.text.len());
-        let part = template.interpolation().map_or(whole, span_of);
-        Self::parse(Origin::JsonTemplate { string, template, part })
+        let part = match template.interpolation() {
+            Ok(expression) => span_of(expression),
+            Err(_) => Span::new(0, template.text.len()),
+        };
+        Self::parse(TreeOrigin::JsonTemplate { string, template, part })
     }
 
     pub(crate) fn expression(&self) -> &Expression {
         match &self.expression {
-            Parsed::Cached(expression) => expression,
-            Parsed::Shared(expression) => expression,
+            TreeStorage::Cached(expression) => expression,
+            TreeStorage::Shared(expression) => expression,
         }
     }
 
@@ -100,15 +105,15 @@ impl<'t> ValueTree<'t> {
     /// Checks whether the tree is the heredoc that stands for a template in JSON. Its text ends with a
     /// line break that the template does not have.
     pub(crate) fn has_added_line_break(&self) -> bool {
-        matches!(self.origin, Origin::JsonTemplate { part, .. } if part.start == 0)
+        matches!(self.origin, TreeOrigin::JsonTemplate { part, .. } if part.start == 0)
     }
 
-    /// Converts a span in [`Self::source`] to one in the file.
+    /// Converts a span in [`Self::source`] to a span in the file.
     pub(crate) fn place(&self, span: Span) -> Span {
         match &self.origin {
-            Origin::File { start, .. } => span.shifted(*start),
-            Origin::JsonString(string) => string.span(span.range()),
-            Origin::JsonTemplate { string, template, part } => {
+            TreeOrigin::File { start, .. } => span.shifted(*start),
+            TreeOrigin::JsonString(string) => string.span(span.range()),
+            TreeOrigin::JsonTemplate { string, template, part } => {
                 string.span(template.range(span.shifted(part.start)))
             }
         }
@@ -121,8 +126,8 @@ impl<'t> ValueTree<'t> {
 }
 
 impl<'t> Document<'t> {
-    /// Returns the tree of a value, unless the parser rejects it. In JSON, only a string has one: its
-    /// content is the source, as in `"type": "list(string)"`.
+    /// Returns the tree of a value, unless the parser rejects it. In JSON, only a string has a tree:
+    /// its content is the source, as in `"type": "list(string)"`.
     pub(crate) fn tree(self, value: ValueRef<'_>) -> Option<ValueTree<'t>> {
         match value {
             ValueRef::Native(_) => {
@@ -142,36 +147,41 @@ impl<'t> Document<'t> {
 
     /// Like [`Self::tree`], for an address or a name that can be quoted in native syntax too.
     pub(crate) fn unquoted_tree(self, value: ValueRef<'_>) -> Option<ValueTree<'t>> {
-        match value.string(self.text()).filter(|_| !self.is_json()) {
-            Some(string) => {
-                let span = self.without_quotes(string.span);
-                ValueTree::native(self.text(), span, None)
-            }
-            None => self.tree(value),
+        if !self.is_json()
+            && let Some(string) = value.string(self.text())
+        {
+            return ValueTree::native(self.text(), self.without_quotes(string.span), None);
         }
+        self.tree(value)
     }
 
     /// Visits the trees of the values that call one of the functions or use one of the operators in `words`.
     /// In JSON, it also visits other templates that contain their text.
     pub(crate) fn visit_trees_with(self, words: &[&str], mut visit: impl FnMut(&ValueTree<'t>)) {
         let Self::Native { text, tokens, outline } = self else {
+            // The search of the text only skips templates that cannot contain any of the words.
             self.visit_trees(|source| words.iter().any(|word| source.contains(word)), visit);
             return;
         };
 
+        // A value with several of the words is visited once.
         let mut visited_end = 0;
         for word in outline.words(tokens) {
-            if word >= visited_end
-                && words.contains(&tokens[word].text(text))
-                && let Some(index) = outline.last_starting_by(word)
-                && !outline.item(index).is_block()
-            {
-                let attribute = outline.item(index);
-                let span = span_of(&tokens[attribute.inside(tokens)]);
-                ValueTree::native(text, span, outline.expression(index, text, tokens))
-                    .inspect(&mut visit);
-                visited_end = attribute.end;
+            if word < visited_end || !words.contains(&tokens[word].text(text)) {
+                continue;
             }
+
+            let Some(index) = outline.last_starting_by(word) else { continue };
+            let item = outline.item(index);
+            if item.is_block() {
+                continue;
+            }
+
+            let cached = outline.expression(index, text, tokens);
+            if let Some(tree) = ValueTree::native(text, item.value_span(tokens), cached) {
+                visit(&tree);
+            }
+            visited_end = item.end;
         }
     }
 
@@ -189,10 +199,13 @@ impl<'t> Document<'t> {
         };
 
         match self {
+            // One search of the whole file saves a search of each value.
             Self::Native { text, .. } if !is_wanted(text) => {}
             Self::Native { text, tokens, outline } => {
-                for index in (0..outline.len()).filter(|index| !outline.item(*index).is_block()) {
-                    let span = span_of(&tokens[outline.item(index).inside(tokens)]);
+                let attributes =
+                    (0..outline.len()).filter(|&index| !outline.item(index).is_block());
+                for index in attributes {
+                    let span = outline.item(index).value_span(tokens);
                     if is_wanted(&text[span.range()]) {
                         let cached = outline.expression(index, text, tokens);
                         visit_if_parsed(ValueTree::native(text, span, cached));

@@ -1,0 +1,108 @@
+//! The items of a body, and ways to find them by name or by position.
+
+use super::property::JsonNode;
+use super::{NativeNode, Node, NodeSyntax};
+use crate::id::FileId;
+use crate::span::Span;
+use crate::syntax::document::{BodyRef, Document, json};
+use std::iter;
+
+/// The attributes and blocks of a body.
+#[derive(Clone, Copy)]
+pub(crate) struct Items<'t> {
+    file: FileId,
+    document: Document<'t>,
+    body: BodyRef<'t>,
+}
+
+impl<'t> Document<'t> {
+    /// Returns the items at the top level, for a document that is checked by itself.
+    pub(crate) fn top_level(self) -> Items<'t> {
+        self.top_level_of_file(FileId::FIRST)
+    }
+
+    /// Returns the items at the top level, for the file with this index in its unit.
+    pub(crate) fn top_level_of_file(self, file: FileId) -> Items<'t> {
+        self.items_of(file, self.root())
+    }
+
+    /// Returns the items of a body, for the file with this index in its unit.
+    pub(crate) fn items_of(self, file: FileId, body: BodyRef<'t>) -> Items<'t> {
+        Items { file, document: self, body }
+    }
+}
+
+impl<'t> Items<'t> {
+    #[inline]
+    pub(crate) fn iter(self) -> impl Iterator<Item = Node<'t>> {
+        let file = self.file;
+        match (self.document, self.body) {
+            (Document::Native { text, tokens, outline }, BodyRef::Native(block)) => {
+                NodeIter::Native(outline.body(block).map(move |index| Node {
+                    file,
+                    text,
+                    syntax: NodeSyntax::Native(NativeNode::new(tokens, outline, index)),
+                }))
+            }
+            _ => NodeIter::Json(self.properties()),
+        }
+    }
+
+    fn properties(self) -> Box<dyn Iterator<Item = Node<'t>> + 't> {
+        let Document::Json { text, value: root } = self.document else {
+            return Box::new(iter::empty());
+        };
+        let BodyRef::Json(body) = self.body else { return Box::new(iter::empty()) };
+
+        Box::new(json::items(text, body).map(move |property| Node {
+            file: self.file,
+            text,
+            syntax: NodeSyntax::Json(JsonNode::new(root, property)),
+        }))
+    }
+
+    /// Returns the first attribute or block with this name.
+    pub(crate) fn find(self, name: &str) -> Option<Node<'t>> {
+        self.iter().find(|item| item.is(name))
+    }
+
+    /// Returns the first attribute with this name.
+    pub(crate) fn attribute(self, name: &str) -> Option<Node<'t>> {
+        self.iter().find(|item| item.is(name) && item.value().is_some())
+    }
+
+    /// Returns the attribute at any depth that contains `span`, and the items of the body that it is in.
+    pub(crate) fn attribute_around(self, span: Span) -> Option<(Node<'t>, Self)> {
+        let item = self.iter().find(|item| item.extent().covers(span))?;
+        if item.is_block() { item.items().attribute_around(span) } else { Some((item, self)) }
+    }
+
+    /// Returns the blocks of one type; see [`Node::blocks`].
+    pub(crate) fn blocks(
+        self,
+        block_type: &str,
+        label_count: usize,
+    ) -> impl Iterator<Item = Node<'t>> {
+        self.iter()
+            .filter(move |item| item.is(block_type))
+            .flat_map(move |item| item.blocks(label_count))
+    }
+}
+
+/// Iterator over the items of a body. The part for JSON is boxed, so that the rest is small enough to be inlined.
+enum NodeIter<'t, N> {
+    Native(N),
+    Json(Box<dyn Iterator<Item = Node<'t>> + 't>),
+}
+
+impl<'t, N: Iterator<Item = Node<'t>>> Iterator for NodeIter<'t, N> {
+    type Item = Node<'t>;
+
+    #[inline]
+    fn next(&mut self) -> Option<Node<'t>> {
+        match self {
+            Self::Native(items) => items.next(),
+            Self::Json(items) => items.next(),
+        }
+    }
+}

@@ -9,6 +9,9 @@ use crate::sort;
 use crate::span::Span;
 use crate::syntax::duplicates::for_each_twice;
 
+/// Maximum number of characters of a name in a message.
+const MAX_NAME_LENGTH: usize = 60;
+
 /// How a JSON text is interpreted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Dialect {
@@ -22,37 +25,55 @@ pub enum Dialect {
 /// Returns a diagnostic for each duplicate name, in source order: `duplicate-attribute` in a body,
 /// and `duplicate-object-key` in other objects.
 pub fn duplicates(text: &str, document: &Document, dialect: Dialect) -> Vec<Diagnostic> {
+    let nested_role = match dialect {
+        Dialect::Rootform => ObjectRole::Body,
+        Dialect::Hcl => ObjectRole::BodyOrValue,
+    };
+
     let mut diagnostics = Vec::new();
     let mut names = Vec::new();
-    // Values that are still to be checked, and whether they are certainly bodies.
-    let mut pending = vec![(&document.value, true)];
-    while let Some((value, is_body)) = pending.pop() {
+    let mut pending = vec![(&document.value, ObjectRole::Body)];
+    while let Some((value, role)) = pending.pop() {
         match &value.kind {
             Kind::Object(properties) => {
                 names.clear();
-                for Property { name, .. } in properties.iter().filter(|p| is_attribute(&p.value)) {
-                    names.push((name.value(text), name.span));
+                for Property { name, value } in properties {
+                    if is_attribute(value) {
+                        names.push((name.value(text), name.span));
+                    }
+                    if !value.is_scalar() {
+                        pending.push((value, nested_role));
+                    }
                 }
-                names.retain(|(name, _)| name != "//");
-                for_each_twice(&names, |name, first, again| {
-                    diagnostics.push(duplicate(name, is_body, first, again));
-                });
 
-                let inside = properties.iter().map(|p| &p.value);
-                let bodies = dialect == Dialect::Rootform;
-                pending.extend(inside.filter(|v| !v.is_scalar()).map(|v| (v, bodies)));
+                // Comments can be repeated.
+                names.retain(|(name, _)| name != "//");
+                for_each_twice(&names, |name, first, repeated| {
+                    diagnostics.push(duplicate(name, role, first, repeated));
+                });
             }
             Kind::Array(elements) => {
-                pending.extend(elements.iter().filter(|v| !v.is_scalar()).map(|v| (v, is_body)));
+                let containers = elements.iter().filter(|element| !element.is_scalar());
+                pending.extend(containers.map(|container| (container, role)));
             }
             _ => {}
         }
     }
+
     sort::by_key(&mut diagnostics, |diagnostic| diagnostic.span);
     diagnostics
 }
 
-/// Whether a value certainly belongs to an attribute. A block is an object or an array of objects.
+/// What is known about an object without a schema.
+#[derive(Clone, Copy)]
+enum ObjectRole {
+    Body,
+    /// The object can also be the value of an attribute.
+    BodyOrValue,
+}
+
+/// Checks whether a value certainly belongs to an attribute. A block is an object or an array of
+/// objects.
 fn is_attribute(value: &Value) -> bool {
     match &value.kind {
         Kind::Object(_) => false,
@@ -61,12 +82,11 @@ fn is_attribute(value: &Value) -> bool {
     }
 }
 
-fn duplicate(name: &str, is_body: bool, first: Span, again: Span) -> Diagnostic {
-    let name: String = name.escape_debug().take(60).collect();
-    if is_body {
-        duplicate_attribute::duplicate(&name, first, again)
-    } else {
-        duplicate_object_key::duplicate(&name, first, again)
+fn duplicate(name: &str, role: ObjectRole, first: Span, repeated: Span) -> Diagnostic {
+    let name: String = name.escape_debug().take(MAX_NAME_LENGTH).collect();
+    match role {
+        ObjectRole::Body => duplicate_attribute::duplicate(&name, first, repeated),
+        ObjectRole::BodyOrValue => duplicate_object_key::duplicate(&name, first, repeated),
     }
 }
 
@@ -75,10 +95,13 @@ mod tests {
     use super::super::parse;
     use super::*;
 
-    fn found(text: &str, dialect: Dialect) -> Vec<(&'static str, &str, &str)> {
+    /// Returns the lint of each diagnostic, with the first name and the repeated name.
+    fn duplicates_in(text: &str, dialect: Dialect) -> Vec<(&'static str, &str, &str)> {
         duplicates(text, &parse(text).unwrap(), dialect)
             .into_iter()
-            .map(|f| (f.lint, &text[f.related[0].span.range()], &text[f.span.range()]))
+            .map(|Diagnostic { lint, span, related, .. }| {
+                (lint, &text[related[0].span.range()], &text[span.range()])
+            })
             .collect()
     }
 
@@ -90,10 +113,10 @@ mod tests {
         let text = r#"{"a": 1, "a": 2, "b": {"c": 1, "c": "x"}}"#;
         let a = "\"a\"";
         let c = "\"c\"";
-        assert_eq!(found(text, Dialect::Hcl), [(ATTRIBUTE, a, a), (KEY, c, c)]);
-        assert_eq!(found(text, Dialect::Rootform), [(ATTRIBUTE, a, a), (ATTRIBUTE, c, c)]);
-        assert_eq!(found(r#"[{"a": 1, "a": 2}]"#, Dialect::Hcl), [(ATTRIBUTE, a, a)]);
-        assert_eq!(found(r#"{"x": [{"a": 1, "a": 2}]}"#, Dialect::Hcl), [(KEY, a, a)]);
+        assert_eq!(duplicates_in(text, Dialect::Hcl), [(ATTRIBUTE, a, a), (KEY, c, c)]);
+        assert_eq!(duplicates_in(text, Dialect::Rootform), [(ATTRIBUTE, a, a), (ATTRIBUTE, c, c)]);
+        assert_eq!(duplicates_in(r#"[{"a": 1, "a": 2}]"#, Dialect::Hcl), [(ATTRIBUTE, a, a)]);
+        assert_eq!(duplicates_in(r#"{"x": [{"a": 1, "a": 2}]}"#, Dialect::Hcl), [(KEY, a, a)]);
     }
 
     #[test]
@@ -101,7 +124,7 @@ mod tests {
         let plain = r#""a/b""#;
         let escaped = r#""\u0061\/b""#;
         let text = format!("{{{plain}: 1, {escaped}: null}}");
-        assert_eq!(found(&text, Dialect::Hcl), [(ATTRIBUTE, plain, escaped)]);
+        assert_eq!(duplicates_in(&text, Dialect::Hcl), [(ATTRIBUTE, plain, escaped)]);
     }
 
     #[test]
@@ -113,7 +136,7 @@ mod tests {
             r#"{"a": {"b": 1}, "a": {"b": 1}}"#,
             "1",
         ] {
-            assert_eq!(found(text, Dialect::Rootform), [], "{text}");
+            assert_eq!(duplicates_in(text, Dialect::Rootform), [], "{text}");
         }
     }
 
@@ -121,15 +144,17 @@ mod tests {
     fn lists_of_scalars_are_not_blocks() {
         let text = r#"{"rules": ["a"], "rules": "b"}"#;
         let name = "\"rules\"";
-        assert_eq!(found(text, Dialect::Rootform), [(ATTRIBUTE, name, name)]);
+        assert_eq!(duplicates_in(text, Dialect::Rootform), [(ATTRIBUTE, name, name)]);
     }
 
     #[test]
     fn duplicates_refer_to_the_first_occurrence() {
         let text = r#"{"a": 1, "a": 2, "a": 3}"#;
         let diagnostics = duplicates(text, &parse(text).unwrap(), Dialect::Hcl);
-        let spans: Vec<_> =
-            diagnostics.iter().map(|f| (f.related[0].span.start, f.span.start)).collect();
+        let spans: Vec<_> = diagnostics
+            .iter()
+            .map(|duplicate| (duplicate.related[0].span.start, duplicate.span.start))
+            .collect();
         assert_eq!(spans, [(1, 9), (1, 17)]);
         assert_eq!(diagnostics[0].message, "attribute `a` is already set");
     }
@@ -137,6 +162,6 @@ mod tests {
     #[test]
     fn deeply_nested_documents_are_checked() {
         let text = r#"{"a":"#.repeat(9_999) + r#"{"b":1,"b":2}"# + &"}".repeat(9_999);
-        assert_eq!(found(&text, Dialect::Hcl).len(), 1);
+        assert_eq!(duplicates_in(&text, Dialect::Hcl).len(), 1);
     }
 }

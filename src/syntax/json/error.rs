@@ -6,6 +6,35 @@ use crate::span::Span;
 use crate::syntax::invisible_chars::is_unseen;
 use crate::text::spelled;
 
+/// Returns the diagnostic for an error of `serde_json`, which has read `text` from `json_start` on.
+pub(super) fn diagnostic(text: &str, json_start: usize, error: &serde_json::Error) -> Diagnostic {
+    let earlier_lines =
+        text[json_start..].split_inclusive('\n').take(error.line().saturating_sub(1));
+    // `serde_json` has read everything before this offset. Usually, the last byte is the unexpected
+    // one.
+    let read_end = json_start + earlier_lines.map(str::len).sum::<usize>() + error.column();
+
+    let mut kind = JsonErrorKind::classify(error);
+    let span = if error.is_eof() {
+        Span::at(text.trim_end().len())
+    } else {
+        unexpected_span(text, read_end, kind)
+    };
+
+    // The error is inside a word that starts like a value, such as `1x`.
+    if kind.follows_value() && !span.is_empty() && (span.start as usize) < read_end - 1 {
+        kind = JsonErrorKind::InvalidValue;
+    }
+
+    let unexpected = &text[span.range()];
+    let message = format!("expected {}, found {}", kind.expected(), describe(unexpected));
+    let diagnostic = syntax_error::error(span, message);
+    match help(&text[..span.start as usize], unexpected) {
+        Some(help) => diagnostic.help(help),
+        None => diagnostic,
+    }
+}
+
 /// Kind of an error of `serde_json`.
 #[derive(Clone, Copy)]
 enum JsonErrorKind {
@@ -28,7 +57,7 @@ enum JsonErrorKind {
 
 impl JsonErrorKind {
     /// Classifies an error. `serde_json` keeps its codes private, so this has to read the message.
-    fn of(error: &serde_json::Error) -> Self {
+    fn classify(error: &serde_json::Error) -> Self {
         let message = error.to_string();
         match message.split(" at line ").next().unwrap_or_default() {
             "EOF while parsing a list" => Self::UnclosedArray,
@@ -45,77 +74,85 @@ impl JsonErrorKind {
             _ => Self::InvalidValue,
         }
     }
-}
 
-/// Returns the diagnostic for the error that `serde_json` found in `text` after `mark` bytes.
-pub(super) fn diagnostic(text: &str, mark: usize, error: &serde_json::Error) -> Diagnostic {
-    let lines = text[mark..].split_inclusive('\n').take(error.line().saturating_sub(1));
-    // `serde_json` has read everything before this offset. Usually, the last byte is the unexpected
-    // one.
-    let read = mark + lines.map(str::len).sum::<usize>() + error.column();
-
-    let kind = JsonErrorKind::of(error);
-    let span = match kind {
-        _ if error.is_eof() => Span::at(text.trim_end().len()),
-        JsonErrorKind::ControlCharacter => Span::new(read, read + 1),
-        JsonErrorKind::InvalidEscape => escape_before(text, read),
-        // The last byte may already be the delimiter after the word.
-        JsonErrorKind::InvalidLiteral if read > 1 && text[read - 1..].starts_with(ends_word) => {
-            word_around(text, read - 2)
+    /// Describes what would have been valid in the place of the error.
+    fn expected(self) -> &'static str {
+        match self {
+            Self::UnclosedArray => "`]`",
+            Self::UnclosedObject => "`}`",
+            Self::UnclosedString | Self::ControlCharacter => "`\"`",
+            Self::InvalidEscape => "an escape such as `\\n` or `\\\\`",
+            Self::UnquotedKey => "a name in double quotes",
+            Self::InvalidLiteral | Self::InvalidValue => "a value",
+            Self::TrailingCharacters => "the end of the file",
+            Self::MissingColon => "`:`",
+            Self::MissingCommaInArray => "`,` or `]`",
+            Self::MissingCommaInObject => "`,` or `}`",
         }
-        _ => word_around(text, read - 1),
-    };
+    }
 
-    let expected = match kind {
-        JsonErrorKind::UnclosedArray => "`]`",
-        JsonErrorKind::UnclosedObject => "`}`",
-        JsonErrorKind::UnclosedString | JsonErrorKind::ControlCharacter => "`\"`",
-        JsonErrorKind::InvalidEscape => "an escape such as `\\n` or `\\\\`",
-        JsonErrorKind::UnquotedKey => "a name in double quotes",
-        JsonErrorKind::InvalidLiteral | JsonErrorKind::InvalidValue => "a value",
-        // The error is inside a word that starts like a value, such as `1x`.
-        _ if !span.is_empty() && (span.start as usize) < read - 1 => "a value",
-        JsonErrorKind::TrailingCharacters => "the end of the file",
-        JsonErrorKind::MissingColon => "`:`",
-        JsonErrorKind::MissingCommaInArray => "`,` or `]`",
-        JsonErrorKind::MissingCommaInObject => "`,` or `}`",
-    };
-
-    let found = &text[span.range()];
-    let error =
-        syntax_error::error(span, format!("expected {expected}, found {}", describe(found)));
-    let before = text[..span.start as usize].trim_end();
-    match found.chars().next() {
-        Some('}' | ']') if before.ends_with(',') => error.help("remove the comma before it"),
-        Some('\'') => error.help("use double quotes"),
-        Some('/' | '#') => error.help("JSON has no comments; remove it or add a `\"//\"` property"),
-        _ => error,
+    /// Checks whether `serde_json` has read a complete value or name right before the error.
+    fn follows_value(self) -> bool {
+        matches!(
+            self,
+            Self::TrailingCharacters
+                | Self::MissingColon
+                | Self::MissingCommaInArray
+                | Self::MissingCommaInObject
+        )
     }
 }
 
-/// Describes the unexpected text `found` for a message.
-fn describe(found: &str) -> String {
-    match found.chars().next() {
+/// Returns the span of the text at which `serde_json` has stopped, after reading up to `read_end`.
+fn unexpected_span(text: &str, read_end: usize, kind: JsonErrorKind) -> Span {
+    match kind {
+        JsonErrorKind::ControlCharacter => Span::new(read_end, read_end + 1),
+        JsonErrorKind::InvalidEscape => escape_before(text, read_end),
+        // The last byte may already be the delimiter after the word.
+        JsonErrorKind::InvalidLiteral
+            if read_end > 1 && text[read_end - 1..].starts_with(ends_word) =>
+        {
+            word_around(text, read_end - 2)
+        }
+        _ => word_around(text, read_end - 1),
+    }
+}
+
+/// Returns the help for a trailing comma, single quotes or a comment.
+fn help(before: &str, unexpected: &str) -> Option<&'static str> {
+    match unexpected.chars().next()? {
+        '}' | ']' if before.trim_end().ends_with(',') => Some("remove the comma before it"),
+        '\'' => Some("use double quotes"),
+        '/' | '#' => Some("JSON has no comments; remove it or add a `\"//\"` property"),
+        _ => None,
+    }
+}
+
+/// Describes unexpected text for a message.
+fn describe(unexpected: &str) -> String {
+    match unexpected.chars().next() {
         None => "the end of the file".to_owned(),
         Some('\n' | '\r') => "the end of the line".to_owned(),
         Some(c) if c.is_whitespace() || is_unseen(c) => format!("U+{:04X}", u32::from(c)),
-        Some(_) => format!("`{}`", spelled(found)),
+        Some(_) => format!("`{}`", spelled(unexpected)),
     }
 }
 
-/// Returns the span of the word that contains byte `at`, or of the single delimiter or space there.
-fn word_around(text: &str, at: usize) -> Span {
-    let rest = &text[at..];
-    match rest.find(ends_word) {
-        Some(0) => Span::new(at, at + rest.chars().next().map_or(0, char::len_utf8)),
-        end => {
-            let start = text[..at].trim_end_matches(|c| !ends_word(c)).len();
-            Span::new(start, at + end.unwrap_or(rest.len()))
-        }
+/// Returns the span of the word that contains `offset`, or of the single delimiter or space there.
+fn word_around(text: &str, offset: usize) -> Span {
+    let (before, rest) = text.split_at(offset);
+    if let Some(delimiter) = rest.chars().next()
+        && ends_word(delimiter)
+    {
+        return Span::new(offset, offset + delimiter.len_utf8());
     }
+
+    let start = before.trim_end_matches(|c| !ends_word(c)).len();
+    let end = offset + rest.find(ends_word).unwrap_or(rest.len());
+    Span::new(start, end)
 }
 
-/// Whether a word of a JSON text cannot contain this character.
+/// Checks whether a word of a JSON text cannot contain this character.
 fn ends_word(c: char) -> bool {
     c.is_whitespace() || "{}[]:,\"".contains(c)
 }
@@ -123,5 +160,6 @@ fn ends_word(c: char) -> bool {
 /// Returns the span of the last backslash before byte `end` and the character after it.
 fn escape_before(text: &str, end: usize) -> Span {
     let start = memchr::memrchr(b'\\', &text.as_bytes()[..end]).unwrap_or_default();
-    Span::new(start, start + text[start..].chars().take(2).map(char::len_utf8).sum::<usize>())
+    let length: usize = text[start..].chars().take(2).map(char::len_utf8).sum();
+    Span::new(start, start + length)
 }

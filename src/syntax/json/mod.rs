@@ -32,7 +32,7 @@ pub const MAX_DEPTH: usize = 10_000;
 
 /// Parses `text`, or returns its first error. See [`visit_tokens`].
 pub fn parse(text: &str) -> Result<Document, Vec<Diagnostic>> {
-    let mut builder = build::Builder::default();
+    let mut builder = build::TreeBuilder::default();
     visit_tokens(text, |token| builder.add(text, token))?;
     Ok(Document { value: builder.finish() })
 }

@@ -7,27 +7,42 @@ use crate::span::Span;
 ///
 /// The first line break around it is kept: it may be the one that determines the line ending of the text.
 pub(crate) fn removal(text: &str, span: Span) -> Edit {
-    let (start, end) = (span.start as usize, span.end as usize);
-    let (before, after) = (text[..start].trim_end(), text[end..].trim_start());
-
-    // In `"a": 1, "b": 2`, the second takes the place of the first.
-    if let Some(rest) = after.strip_prefix(',') {
-        let removed = Span::new(start, text.len() - rest.trim_start().len());
-        let starts_line = text[before.len()..start].contains('\n');
-        let kept = if starts_line { None } else { line_break(&text[removed.range()]) };
-        return Edit::replace(removed, kept.unwrap_or_default());
+    let after = text[span.end as usize..].trim_start();
+    match after.strip_prefix(',') {
+        Some(after_comma) => {
+            let next_start = text.len() - after_comma.trim_start().len();
+            remove_up_to_next(text, Span::new(span.start as usize, next_start))
+        }
+        None => remove_last(text, span, text.len() - after.len()),
     }
+}
 
-    // The last one is removed with the comma before it, up to the closing bracket.
-    let previous = before.strip_suffix(',').map(str::trim_end);
-    let removed = Span::new(previous.unwrap_or(before).len(), text.len() - after.len());
-    let gap_after = &text[end..removed.end as usize];
-    let padding = if previous.is_some() { gap_after } else { "" };
+/// Removes the `"a": 1, ` in `{ "a": 1, "b": 2 }`, so that the next item takes its place.
+fn remove_up_to_next(text: &str, removed: Span) -> Edit {
+    let before = &text[..removed.start as usize];
+    let starts_line = before[before.trim_end().len()..].contains('\n');
+
+    let kept = if starts_line { None } else { line_break(&text[removed.range()]) };
+    Edit::replace(removed, kept.unwrap_or_default())
+}
+
+/// Removes the last `item` before a closing bracket, with the comma before it: the `, "b": 2` in
+/// `{ "a": 1, "b": 2 }`.
+fn remove_last(text: &str, item: Span, closing_bracket: usize) -> Edit {
+    let before = text[..item.start as usize].trim_end();
+    let space_after = &text[item.end as usize..closing_bracket];
+
+    // Without another item, `{ "a": 1 }` becomes `{}`.
+    let (start, padding) = match before.strip_suffix(',') {
+        Some(before_comma) => (before_comma.trim_end().len(), space_after),
+        None => (before.len(), ""),
+    };
+    let removed = Span::new(start, closing_bracket);
     let kept = line_break(&text[removed.range()]).unwrap_or_else(|| padding.to_owned());
 
     // A shorter edit makes a clearer patch.
-    if kept == gap_after {
-        Edit::delete(Span { end: span.end, ..removed })
+    if kept == space_after {
+        Edit::delete(Span { end: item.end, ..removed })
     } else {
         Edit::replace(removed, kept)
     }

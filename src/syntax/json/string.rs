@@ -3,6 +3,7 @@
 
 use crate::span::Span;
 use std::borrow::Cow;
+use std::iter;
 use std::ops::Range;
 
 /// Position of a string in the source.
@@ -35,8 +36,8 @@ impl JsonString {
         let mut value = String::with_capacity(raw.len());
         for piece in pieces(raw) {
             match piece {
-                Piece::Plain(plain) => value.push_str(plain),
-                Piece::Escape(char, _) => value.push(char),
+                StringPiece::Plain(plain) => value.push_str(plain),
+                StringPiece::Escape(escape) => value.push(escape.character),
             }
         }
         Cow::Owned(value)
@@ -44,24 +45,32 @@ impl JsonString {
 
     /// Returns the value of the string with a mapping back to the source.
     pub fn decode<'t>(&self, text: &'t str) -> Decoded<'t> {
-        let mut escapes = Vec::new();
-        if self.escaped {
-            let mut source = self.inner().start;
-            let mut decoded = 0;
-            for piece in pieces(self.raw(text)) {
-                let (source_len, decoded_len) = match piece {
-                    Piece::Plain(plain) => (plain.len(), plain.len()),
-                    Piece::Escape(char, len) => {
-                        let escape = Escape { decoded, width: char.len_utf8() as u8, source };
-                        escapes.push((escape, len as u8));
-                        (len, char.len_utf8())
-                    }
-                };
-                source += source_len as u32;
-                decoded += decoded_len as u32;
+        let escapes = if self.escaped { self.escape_positions(text) } else { Vec::new() };
+        Decoded { value: self.value(text), start: self.inner().start, escapes }
+    }
+
+    fn escape_positions(&self, text: &str) -> Vec<EscapePosition> {
+        let mut positions = Vec::new();
+        let mut value_offset = 0;
+        let mut source_offset = self.inner().start as usize;
+
+        for piece in pieces(self.raw(text)) {
+            match piece {
+                StringPiece::Plain(plain) => {
+                    value_offset += plain.len();
+                    source_offset += plain.len();
+                }
+                StringPiece::Escape(JsonEscape { character, length }) => {
+                    positions.push(EscapePosition {
+                        in_value: Span::new(value_offset, value_offset + character.len_utf8()),
+                        in_source: Span::new(source_offset, source_offset + length),
+                    });
+                    value_offset += character.len_utf8();
+                    source_offset += length;
+                }
             }
         }
-        Decoded { value: self.value(text), start: self.inner().start, escapes }
+        positions
     }
 }
 
@@ -70,35 +79,32 @@ impl JsonString {
 pub struct Decoded<'t> {
     /// Value of the string.
     pub value: Cow<'t, str>,
+    /// The offset in the source after the opening quote.
     start: u32,
-    /// Escapes and their lengths in the source, in order.
-    escapes: Vec<(Escape, u8)>,
+    /// The escapes, in order.
+    escapes: Vec<EscapePosition>,
 }
 
-/// Position of an escape in the value and in the source.
+/// Position of an escaped character in the value and in the source.
 #[derive(Clone, Copy, Debug)]
-struct Escape {
-    decoded: u32,
-    width: u8,
-    source: u32,
+struct EscapePosition {
+    in_value: Span,
+    in_source: Span,
 }
 
 impl Decoded<'_> {
     /// Returns the source offset of the byte at offset `at` of the value. For a byte of an escaped
     /// character, this is the backslash. For the end of the value, it is the closing quote.
     pub fn offset(&self, at: usize) -> usize {
-        let at = at.min(self.value.len()) as u32;
-        let before = self.escapes.partition_point(|(escape, _)| escape.decoded <= at);
-        let Some((escape, len)) = before.checked_sub(1).and_then(|i| self.escapes.get(i)) else {
-            return (self.start + at) as usize;
-        };
+        let offset = at.min(self.value.len()) as u32;
+        let next_escape = self.escapes.partition_point(|escape| escape.in_value.start <= offset);
 
-        let past = escape.decoded + u32::from(escape.width);
-        if at < past {
-            escape.source as usize
-        } else {
-            (escape.source + u32::from(*len) + (at - past)) as usize
-        }
+        let source_offset = match self.escapes[..next_escape].last() {
+            None => self.start + offset,
+            Some(escape) if offset < escape.in_value.end => escape.in_source.start,
+            Some(escape) => escape.in_source.end + (offset - escape.in_value.end),
+        };
+        source_offset as usize
     }
 
     /// Returns the source span of the bytes `range` of the value. Escapes are always included as a
@@ -113,67 +119,79 @@ impl Decoded<'_> {
     }
 }
 
-enum Piece<'t> {
+/// A part of the source of a string.
+enum StringPiece<'t> {
     Plain(&'t str),
-    /// An escaped character and the length of its escape in the source.
-    Escape(char, usize),
+    Escape(JsonEscape),
 }
 
 /// Splits `raw` into plain text and escapes.
-fn pieces(raw: &str) -> impl Iterator<Item = Piece<'_>> {
+fn pieces(raw: &str) -> impl Iterator<Item = StringPiece<'_>> {
     let mut rest = raw;
-    std::iter::from_fn(move || {
+    iter::from_fn(move || {
         if rest.is_empty() {
             return None;
         }
 
-        let plain = rest.find('\\').unwrap_or(rest.len());
-        if plain > 0 {
-            let (head, tail) = rest.split_at(plain);
-            rest = tail;
-            return Some(Piece::Plain(head));
+        let plain_length = rest.find('\\').unwrap_or(rest.len());
+        if plain_length > 0 {
+            let (plain, after) = rest.split_at(plain_length);
+            rest = after;
+            return Some(StringPiece::Plain(plain));
         }
 
-        let (char, len) = escape(rest);
-        rest = rest.get(len..).unwrap_or_default();
-        Some(Piece::Escape(char, len))
+        let escape = JsonEscape::read(rest);
+        rest = rest.get(escape.length..).unwrap_or_default();
+        Some(StringPiece::Escape(escape))
     })
 }
 
-/// Parses the escape at the start of `rest`. Returns its character and its length in bytes.
-fn escape(rest: &str) -> (char, usize) {
-    match rest.as_bytes().get(1) {
-        Some(b'b') => ('\u{8}', 2),
-        Some(b'f') => ('\u{c}', 2),
-        Some(b'n') => ('\n', 2),
-        Some(b'r') => ('\r', 2),
-        Some(b't') => ('\t', 2),
-        Some(b'u') => unicode(rest),
-        Some(&byte) if byte.is_ascii() => (char::from(byte), 2),
-        _ => ('\\', 1),
+/// An escape such as `\n` or `\u00e9`.
+struct JsonEscape {
+    character: char,
+    /// The length of its source in bytes.
+    length: usize,
+}
+
+impl JsonEscape {
+    /// Reads the escape at the start of `source`.
+    fn read(source: &str) -> Self {
+        let character = match source.as_bytes().get(1) {
+            Some(b'u') => return Self::read_unicode(source),
+            Some(b'b') => '\u{8}',
+            Some(b'f') => '\u{c}',
+            Some(b'n') => '\n',
+            Some(b'r') => '\r',
+            Some(b't') => '\t',
+            Some(&byte) if byte.is_ascii() => char::from(byte),
+            _ => return Self { character: '\\', length: 1 },
+        };
+        Self { character, length: 2 }
+    }
+
+    /// Reads `\u00e9`, or a pair of surrogates such as `\ud83d\ude00`.
+    fn read_unicode(source: &str) -> Self {
+        let Some(first) = code_unit(source) else {
+            return Self { character: char::REPLACEMENT_CHARACTER, length: 2 };
+        };
+        if let Some(character) = char::from_u32(first.into()) {
+            return Self { character, length: 6 };
+        }
+
+        // A surrogate: the first half of a pair, or a lone one.
+        if let Some(second) = source.get(6..).and_then(code_unit)
+            && let Some(Ok(character)) = char::decode_utf16([first, second]).next()
+        {
+            return Self { character, length: 12 };
+        }
+        Self { character: char::REPLACEMENT_CHARACTER, length: 6 }
     }
 }
 
-fn unicode(rest: &str) -> (char, usize) {
-    let Some(unit) = unit(rest) else { return (char::REPLACEMENT_CHARACTER, 2) };
-    if let Some(char) = char::from_u32(unit) {
-        return (char, 6);
-    }
-
-    // A surrogate: the first half of a pair, or a lone one.
-    if unit < 0xDC00
-        && let Some(low @ 0xDC00..0xE000) = rest.get(6..).and_then(self::unit)
-        && let Some(char) = char::from_u32(0x1_0000 + ((unit - 0xD800) << 10) + (low - 0xDC00))
-    {
-        return (char, 12);
-    }
-    (char::REPLACEMENT_CHARACTER, 6)
-}
-
-/// Parses the code unit of the `\uXXXX` at the start of `rest`.
-fn unit(rest: &str) -> Option<u32> {
-    let digits = rest.strip_prefix("\\u")?.get(..4)?;
-    u32::from_str_radix(digits, 16).ok()
+/// Parses the UTF-16 code unit of the `\uXXXX` at the start of `source`.
+fn code_unit(source: &str) -> Option<u16> {
+    let digits = source.strip_prefix("\\u")?.get(..4)?;
+    u16::from_str_radix(digits, 16).ok()
 }
 
 #[cfg(test)]
@@ -208,14 +226,14 @@ mod tests {
         let text = r#""a\n\uD83D\uDE00é\u00e9z""#;
         let decoded = string(text).decode(text);
         assert_eq!(decoded.value, "a\n😀ééz");
-        let at = |part: &str| decoded.offset(decoded.value.find(part).unwrap());
-        assert_eq!(at("a"), 1);
-        assert_eq!(at("\n"), 2);
-        assert_eq!(at("😀"), 4);
+        let offset_of = |part: &str| decoded.offset(decoded.value.find(part).unwrap());
+        assert_eq!(offset_of("a"), 1);
+        assert_eq!(offset_of("\n"), 2);
+        assert_eq!(offset_of("😀"), 4);
         assert_eq!(decoded.offset(3), 4, "inside what an escape stands for");
-        assert_eq!(at("é"), 16);
+        assert_eq!(offset_of("é"), 16);
         assert_eq!(decoded.offset(8), 18, "the escaped é");
-        assert_eq!(at("z"), 24);
+        assert_eq!(offset_of("z"), 24);
         assert_eq!(decoded.offset(decoded.value.len()), text.len() - 1);
         assert_eq!(decoded.offset(999), text.len() - 1);
     }
@@ -236,8 +254,8 @@ mod tests {
         let text = r#""p\u0041\\\"q\u20acr""#;
         let decoded = string(text).decode(text);
         let mut last = 0;
-        for (at, char) in decoded.value.char_indices() {
-            let span = decoded.span(at..at + char.len_utf8());
+        for (offset, char) in decoded.value.char_indices() {
+            let span = decoded.span(offset..offset + char.len_utf8());
             assert!(span.start >= last && !span.is_empty());
             last = span.end;
             let piece = format!("\"{}\"", &text[span.range()]);

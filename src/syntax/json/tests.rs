@@ -1,17 +1,18 @@
 //! Tests of error messages and nesting limits.
 
 use super::{MAX_DEPTH, parse};
+use crate::diagnostic::Diagnostic;
 
-/// Returns the error of `text`: the source at its span, its message and its help.
-fn error(text: &str) -> (&str, String, String) {
+/// Returns the syntax error of `text`.
+fn error(text: &str) -> Diagnostic {
     let error = parse(text).unwrap_err().remove(0);
     assert_eq!((error.lint, error.code), ("syntax-error", Some("HCL_PARSE")));
-    (&text[error.span.range()], error.message, error.help.unwrap_or_default())
+    error
 }
 
 #[test]
 fn errors_contain_the_expected_and_the_actual_token() {
-    for (text, at, message) in [
+    for (text, source, message) in [
         ("", "", "expected a value, found the end of the file"),
         (" \n", "", "expected a value, found the end of the file"),
         ("{\"a\": [1, 2", "", "expected `]`, found the end of the file"),
@@ -39,7 +40,7 @@ fn errors_contain_the_expected_and_the_actual_token() {
         ("\u{feff}[\"é\", x]", "x", "expected a value, found `x`"),
     ] {
         let error = error(text);
-        assert_eq!((error.0, &*error.1), (at, message), "{text}");
+        assert_eq!((&text[error.span.range()], &*error.message), (source, message), "{text}");
     }
 }
 
@@ -52,7 +53,7 @@ fn common_mistakes_have_a_help() {
         ("{} // x", "JSON has no comments; remove it or add a `\"//\"` property"),
         ("{\n  # x\n}", "JSON has no comments; remove it or add a `\"//\"` property"),
     ] {
-        assert_eq!(error(text).2, help, "{text}");
+        assert_eq!(error(text).help.as_deref(), Some(help), "{text}");
     }
 }
 

@@ -83,7 +83,7 @@ impl Value {
         }
     }
 
-    /// Whether this is neither an object nor an array.
+    /// Checks whether this is neither an object nor an array.
     pub fn is_scalar(&self) -> bool {
         !matches!(self.kind, Kind::Object(_) | Kind::Array(_))
     }
@@ -117,30 +117,40 @@ impl fmt::Debug for Value {
 /// the stack.
 impl Drop for Value {
     fn drop(&mut self) {
-        let flat = match &self.kind {
-            Kind::Object(properties) => properties.iter().all(|p| p.value.is_scalar()),
+        let is_flat = match &self.kind {
+            Kind::Object(properties) => {
+                properties.iter().all(|property| property.value.is_scalar())
+            }
             Kind::Array(elements) => elements.iter().all(Value::is_scalar),
             _ => true,
         };
-        if flat {
+        if is_flat {
             return;
         }
 
-        let mut left = vec![mem::replace(&mut self.kind, Kind::Null)];
-        while let Some(mut kind) = left.pop() {
+        // Each container is dropped after the containers inside it were moved to this list.
+        let mut pending = vec![mem::replace(&mut self.kind, Kind::Null)];
+        while let Some(mut kind) = pending.pop() {
             match &mut kind {
                 Kind::Object(properties) => {
-                    left.extend(properties.iter_mut().filter_map(|p| container(&mut p.value)));
+                    let values = properties.iter_mut().map(|property| &mut property.value);
+                    pending.extend(values.filter_map(take_container));
                 }
-                Kind::Array(elements) => left.extend(elements.iter_mut().filter_map(container)),
+                Kind::Array(elements) => {
+                    pending.extend(elements.iter_mut().filter_map(take_container));
+                }
                 _ => {}
             }
         }
     }
 }
 
-fn container(value: &mut Value) -> Option<Kind> {
-    (!value.is_scalar()).then(|| mem::replace(&mut value.kind, Kind::Null))
+/// Moves an object or an array out of `value`, and leaves `null` in its place.
+fn take_container(value: &mut Value) -> Option<Kind> {
+    if value.is_scalar() {
+        return None;
+    }
+    Some(mem::replace(&mut value.kind, Kind::Null))
 }
 
 #[cfg(test)]
@@ -164,7 +174,8 @@ mod tests {
         let text = "{ \"a\" : [1.50, null], \"b\": {\"c\": true} }";
         let document = super::super::parse(text).unwrap();
         let properties = document.value.as_object().unwrap();
-        let spelled: Vec<_> = properties.iter().map(|p| &text[p.span().range()]).collect();
+        let spelled: Vec<_> =
+            properties.iter().map(|property| &text[property.span().range()]).collect();
         assert_eq!(spelled, ["\"a\" : [1.50, null]", "\"b\": {\"c\": true}"]);
         let numbers = properties[0].value.as_array().unwrap();
         assert_eq!(numbers[0].spelling(text), "1.50");

@@ -9,7 +9,7 @@ const SHARED_ERRORS: [&str; 4] =
 /// Reason why a pattern is rejected.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub(crate) enum PatternError {
-    // The conversion finds these.
+    // The translation from RE2 finds these errors.
     #[error("two repetition operators in a row")]
     DoubleRepetition,
     #[error("expected at most {limit} repetitions")]
@@ -23,7 +23,7 @@ pub(crate) enum PatternError {
     #[error("backreferences are not supported")]
     Backreference,
 
-    // The `regex` crate finds these. A `message` is its own.
+    // The `regex` crate finds these errors, and provides their `message`.
     #[error("the compiled pattern exceeds {limit} bytes")]
     TooLarge { limit: usize },
     /// A repetition operator follows no expression, as in `*a` or `(?i)*`.

@@ -7,7 +7,7 @@ use super::reach::visit_for_template_expr;
 use hcl_edit::expr::{
     BinaryOperator, Expression, ForExpr, FuncArgs, TraversalOperator, UnaryOperator,
 };
-use hcl_edit::template::{Directive, Element, ForTemplateExpr, Template};
+use hcl_edit::template::{Directive, Element, ForTemplateExpr, Strip, Template};
 use hcl_edit::visit::{self, Visit};
 use hcl_edit::{Decorated, Formatted, Ident, Number, Span as _, Spanned};
 use std::hash::{Hash, Hasher};
@@ -28,26 +28,37 @@ impl Fingerprint {
     }
 
     fn with_source(expression: &Expression, source: Option<&str>) -> Self {
-        let mut writer = Writer { bytes: Vec::with_capacity(256), source };
+        let mut writer = FingerprintWriter { bytes: Vec::with_capacity(256), source };
         writer.visit_expr(expression);
         Self(writer.bytes)
     }
 }
 
-struct Writer<'a> {
+/// Serializes the parts of a tree that count for a fingerprint.
+struct FingerprintWriter<'a> {
     bytes: Vec<u8>,
     /// The parsed text, if the fingerprint is [exact](Fingerprint::exact).
     source: Option<&'a str>,
 }
 
-impl Writer<'_> {
+impl<'a> FingerprintWriter<'a> {
     fn add(&mut self, part: impl Hash) {
         part.hash(self);
+    }
+
+    /// Marks the end of a node, so that `[[a], b]` and `[[a, b]]` differ.
+    fn end_node(&mut self) {
+        self.add("end");
+    }
+
+    /// Returns the source of a number, if the fingerprint is exact.
+    fn spelling(&self, number: &Formatted<Number>) -> Option<&'a str> {
+        self.source?.get(number.span()?)
     }
 }
 
 /// All bytes are kept, so that different parts never collide.
-impl Hasher for Writer<'_> {
+impl Hasher for FingerprintWriter<'_> {
     fn write(&mut self, bytes: &[u8]) {
         self.bytes.extend_from_slice(bytes);
     }
@@ -57,20 +68,18 @@ impl Hasher for Writer<'_> {
     }
 }
 
-impl Visit for Writer<'_> {
+impl Visit for FingerprintWriter<'_> {
     fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
         visit_for_template_expr(self, node);
     }
 
     fn visit_expr(&mut self, node: &Expression) {
-        let node = match node {
-            _ if self.source.is_none() => unwrapped(node),
-            Expression::Parenthesis(parenthesis) => return self.visit_expr(parenthesis.inner()),
-            _ => node,
-        };
+        let is_exact = self.source.is_some();
+        let node = if is_exact { without_parentheses(node) } else { unwrapped(node) };
+
         self.add(discriminant(node));
         visit::visit_expr(self, node);
-        self.add("end");
+        self.end_node();
     }
 
     fn visit_traversal_operator(&mut self, node: &TraversalOperator) {
@@ -80,27 +89,13 @@ impl Visit for Writer<'_> {
 
     fn visit_template(&mut self, node: &Template) {
         visit::visit_template(self, node);
-        self.add("end");
+        self.end_node();
     }
 
     fn visit_element(&mut self, node: &Element) {
-        let strips = match node {
-            Element::Literal(_) => [None; 3],
-            Element::Interpolation(part) => [Some(part.strip), None, None],
-            Element::Directive(directive) => match &**directive {
-                Directive::If(choice) => [
-                    Some(choice.if_expr.strip),
-                    choice.else_expr.as_ref().map(|otherwise| otherwise.strip),
-                    Some(choice.endif_expr.strip),
-                ],
-                Directive::For(each) => {
-                    [Some(each.for_expr.strip), Some(each.endfor_expr.strip), None]
-                }
-            },
-        };
-        self.add(strips.map(|strip| strip.as_ref().map(discriminant)));
+        self.add(strip_markers(node).map(|strip| strip.as_ref().map(discriminant)));
         visit::visit_element(self, node);
-        self.add("end");
+        self.end_node();
     }
 
     fn visit_func_args(&mut self, node: &FuncArgs) {
@@ -126,12 +121,15 @@ impl Visit for Writer<'_> {
     }
 
     fn visit_number(&mut self, node: &Formatted<Number>) {
-        let spelling = self.source.zip(node.span()).and_then(|(source, span)| source.get(span));
-        let Some(spelling) = spelling else { return self.add(node.value().to_string()) };
+        let Some(spelling) = self.spelling(node) else {
+            self.add(node.value().to_string());
+            return;
+        };
 
         // hcl-edit rounds a number, and counts the signs before it as a part of it.
         for token in lex(spelling).iter().filter(|token| !is_trivia(token.kind)) {
-            self.add(decimal(token.text(spelling)).ok_or(token.text(spelling)));
+            let sign_or_number = token.text(spelling);
+            self.add(decimal(sign_or_number).ok_or(sign_or_number));
         }
     }
 
@@ -149,6 +147,31 @@ impl Visit for Writer<'_> {
 
     fn visit_binary_operator(&mut self, node: &Decorated<BinaryOperator>) {
         self.add(discriminant(node.value()));
+    }
+}
+
+fn without_parentheses(mut expression: &Expression) -> &Expression {
+    while let Expression::Parenthesis(parenthesis) = expression {
+        expression = parenthesis.inner();
+    }
+    expression
+}
+
+/// Returns the strip markers (`~`) of the tags of an element, of which there are at most three.
+fn strip_markers(element: &Element) -> [Option<Strip>; 3] {
+    match element {
+        Element::Literal(_) => [None; 3],
+        Element::Interpolation(interpolation) => [Some(interpolation.strip), None, None],
+        Element::Directive(directive) => match &**directive {
+            Directive::If(directive) => [
+                Some(directive.if_expr.strip),
+                directive.else_expr.as_ref().map(|else_tag| else_tag.strip),
+                Some(directive.endif_expr.strip),
+            ],
+            Directive::For(directive) => {
+                [Some(directive.for_expr.strip), Some(directive.endfor_expr.strip), None]
+            }
+        },
     }
 }
 

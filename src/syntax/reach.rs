@@ -1,23 +1,33 @@
-//! The one walk that says when each part of an expression is evaluated, and whether its failure counts.
+//! Visits the parts of an expression, and determines for each part when it is evaluated and whether its
+//! failure counts.
 
 use super::parse::unwrapped;
-use hcl_edit::expr::{BinaryOperator, Expression, FuncCall};
+use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression, ForExpr, FuncCall};
 use hcl_edit::template::{Directive, ForTemplateExpr};
 use hcl_edit::visit::{self, Visit};
 use std::iter;
 
+/// Visits an expression, and then its parts.
+pub(crate) fn visit_parts(expression: &Expression, visit: &mut dyn FnMut(&Expression, Reach<'_>)) {
+    ReachVisitor { reach: Reach::default(), visit }.visit_expr(expression);
+}
+
 /// The circumstances under which a part is evaluated.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Reach<'a> {
-    innermost: Option<&'a Condition<'a>>,
+    /// The first link in the list of the conditions around the part.
+    innermost: Option<&'a ReachCondition<'a>>,
     /// Whether `try` or `can` catches its failure.
     pub(crate) is_caught: bool,
-    /// Whether a loop or a directive of a template decides, which no condition expresses.
+    /// Whether it is in a loop or in a directive of a template, which may skip it. The conditions do not
+    /// express that.
     pub(crate) is_in_loop: bool,
 }
 
-struct Condition<'a> {
+/// A condition that a part depends on, such as `a` for the parts `b` and `c` of `a ? b : c`.
+struct ReachCondition<'a> {
     expression: &'a Expression,
+    /// The value that the expression must have for the part to count.
     holds: bool,
     outer: Option<&'a Self>,
 }
@@ -30,6 +40,7 @@ impl<'a> Reach<'a> {
     }
 }
 
+/// Checks whether a call is `try(…)` or `can(…)`.
 pub(crate) fn catches_failures(call: &FuncCall) -> bool {
     !call.name.is_namespaced() && matches!(call.name.name.as_str(), "try" | "can")
 }
@@ -37,82 +48,95 @@ pub(crate) fn catches_failures(call: &FuncCall) -> bool {
 /// Returns `x` and the operator for `x == null` or `x != null`.
 pub(crate) fn null_test(expression: &Expression) -> Option<(&Expression, BinaryOperator)> {
     let comparison = expression.as_binary_op()?;
-    match (unwrapped(&comparison.lhs_expr), *comparison.operator, unwrapped(&comparison.rhs_expr)) {
-        (tested, operator @ (BinaryOperator::Eq | BinaryOperator::NotEq), Expression::Null(_))
-        | (Expression::Null(_), operator @ (BinaryOperator::Eq | BinaryOperator::NotEq), tested) => {
-            Some((tested, operator))
-        }
+    let operator = *comparison.operator;
+    if !matches!(operator, BinaryOperator::Eq | BinaryOperator::NotEq) {
+        return None;
+    }
+
+    match (unwrapped(&comparison.lhs_expr), unwrapped(&comparison.rhs_expr)) {
+        (tested, Expression::Null(_)) | (Expression::Null(_), tested) => Some((tested, operator)),
         _ => None,
     }
 }
 
-/// Visits an expression, and then its parts.
-pub(crate) fn visit_parts(expression: &Expression, visit: &mut dyn FnMut(&Expression, Reach<'_>)) {
-    Walk { reach: Reach::default(), visit }.visit_expr(expression);
-}
-
-/// Like the function of hcl-edit, which leaves out the collection in `%{ for name in collection }`.
+/// Visits `%{ for name in collection }` with its collection, which the function of hcl-edit leaves out.
 pub(crate) fn visit_for_template_expr(visitor: &mut impl Visit, node: &ForTemplateExpr) {
     visitor.visit_expr(&node.collection_expr);
     visit::visit_for_template_expr(visitor, node);
 }
 
-struct Walk<'a> {
+/// Visits the parts of a `for` expression that are evaluated for each element: the key, the value and
+/// the condition.
+pub(super) fn visit_loop_body(visitor: &mut impl Visit, node: &ForExpr) {
+    if let Some(key) = &node.key_expr {
+        visitor.visit_expr(key);
+    }
+    visitor.visit_expr(&node.value_expr);
+    if let Some(condition) = &node.cond {
+        visitor.visit_expr(&condition.expr);
+    }
+}
+
+struct ReachVisitor<'a> {
+    /// The circumstances of the current expression.
     reach: Reach<'a>,
     visit: &'a mut dyn FnMut(&Expression, Reach<'_>),
 }
 
-impl Walk<'_> {
-    fn visit_if(&mut self, part: &Expression, condition: &Expression, holds: bool) {
-        let condition = Condition { expression: condition, holds, outer: self.reach.innermost };
-        Walk { reach: Reach { innermost: Some(&condition), ..self.reach }, visit: self.visit }
-            .visit_expr(part);
+impl ReachVisitor<'_> {
+    /// Visits a `part` that depends on one more condition than the current expression.
+    fn visit_under(&mut self, condition: &ReachCondition<'_>, part: &Expression) {
+        let reach = Reach { innermost: Some(condition), ..self.reach };
+        ReachVisitor { reach, visit: self.visit }.visit_expr(part);
     }
 }
 
-impl Visit for Walk<'_> {
+impl Visit for ReachVisitor<'_> {
     fn visit_for_template_expr(&mut self, node: &ForTemplateExpr) {
         visit_for_template_expr(self, node);
     }
 
     fn visit_expr(&mut self, node: &Expression) {
-        let outer = self.reach;
-        (self.visit)(node, outer);
+        let reach = self.reach;
+        (self.visit)(node, reach);
 
+        let outer = reach.innermost;
         match node {
-            Expression::Conditional(choice) => {
-                self.visit_expr(&choice.cond_expr);
-                self.visit_if(&choice.true_expr, &choice.cond_expr, true);
-                self.visit_if(&choice.false_expr, &choice.cond_expr, false);
+            Expression::Conditional(conditional) => {
+                let expression = &conditional.cond_expr;
+                self.visit_expr(expression);
+
+                let when_true = ReachCondition { expression, holds: true, outer };
+                let when_false = ReachCondition { expression, holds: false, outer };
+                self.visit_under(&when_true, &conditional.true_expr);
+                self.visit_under(&when_false, &conditional.false_expr);
             }
             Expression::BinaryOp(operation)
                 if matches!(*operation.operator, BinaryOperator::And | BinaryOperator::Or) =>
             {
-                // In `a && b`, a failure of either operand is ignored if the other one is false. In `a || b`,
-                // it is ignored if the other one is true.
+                // In `a && b`, a failure of either operand is ignored if the other operand is false. In
+                // `a || b`, it is ignored if the other operand is true.
+                let BinaryOp { lhs_expr: left, rhs_expr: right, .. } = &**operation;
                 let holds = *operation.operator == BinaryOperator::And;
-                self.visit_if(&operation.lhs_expr, &operation.rhs_expr, holds);
-                self.visit_if(&operation.rhs_expr, &operation.lhs_expr, holds);
+                self.visit_under(&ReachCondition { expression: right, holds, outer }, left);
+                self.visit_under(&ReachCondition { expression: left, holds, outer }, right);
             }
-            Expression::ForExpr(each) => {
-                self.visit_expr(&each.intro.collection_expr);
+            Expression::ForExpr(for_expr) => {
+                self.visit_expr(&for_expr.intro.collection_expr);
+
                 self.reach.is_in_loop = true;
-                let filter = each.cond.as_ref().map(|filter| &filter.expr);
-                let parts = each.key_expr.iter().chain([&each.value_expr]).chain(filter);
-                parts.for_each(|part| self.visit_expr(part));
+                visit_loop_body(self, for_expr);
             }
             _ => {
                 self.reach.is_caught |= node.as_func_call().is_some_and(catches_failures);
                 visit::visit_expr(self, node);
             }
         }
-        self.reach = outer;
+        self.reach = reach;
     }
 
     fn visit_directive(&mut self, node: &Directive) {
-        visit::visit_directive(
-            &mut Walk { reach: Reach { is_in_loop: true, ..self.reach }, visit: self.visit },
-            node,
-        );
+        let reach = Reach { is_in_loop: true, ..self.reach };
+        visit::visit_directive(&mut ReachVisitor { reach, visit: self.visit }, node);
     }
 }

@@ -4,6 +4,7 @@
 
 use super::document::{Document, ValueTree};
 use super::parse::unwrapped;
+use super::reach::visit_loop_body;
 use crate::span::{Name, Span};
 use hcl_edit::Span as _;
 use hcl_edit::expr::{Expression, ForExpr, FuncCall, TraversalOperator};
@@ -40,11 +41,12 @@ impl Selection {
         self.steps_after(name).next().is_some()
     }
 
-    /// Returns the next step after each one that selects `name`. It is `None` if any part of that value may be
-    /// used, as in `a.name` and `a.name[key]`.
+    /// Returns the step that follows each selection of `name`. That step is `None` if any part of the value may
+    /// be used, as in `a.name` and `a.name[key]`.
     pub(crate) fn steps_after(&self, name: &str) -> impl Iterator<Item = Option<&Name<'static>>> {
-        let indexes = (0..self.steps.len()).filter(move |index| self.has_step(*index, name));
-        indexes.map(|index| self.step(index + 1))
+        (0..self.steps.len())
+            .filter(move |&index| self.has_step(index, name))
+            .map(|index| self.step(index + 1))
     }
 }
 
@@ -58,16 +60,16 @@ pub(crate) struct Selections {
 impl Selections {
     /// Returns the selections in the values of `document` that may have `name` as a root or a step.
     pub(crate) fn with_name(document: Document<'_>, name: &str) -> Self {
-        // A string can spell the name with an escape.
+        // This search only skips values that cannot have the name. A string can spell it with an escape.
         let may_have_name = |source: &str| source.contains(name) || source.contains("\\u");
 
-        let mut found = Vec::new();
+        let mut in_document = Vec::new();
         let is_complete =
-            document.visit_trees(may_have_name, |tree| found.extend(selections(tree)));
-        Self { found, is_complete }
+            document.visit_trees(may_have_name, |tree| in_document.extend(selections(tree)));
+        Self { found: in_document, is_complete }
     }
 
-    /// Checks whether one of them passes `test`, or may do so in a value that cannot be parsed.
+    /// Checks whether a selection passes `test`, or may do so in a value that cannot be parsed.
     pub(crate) fn may_have(&self, test: impl Fn(&Selection) -> bool) -> bool {
         !self.is_complete || self.found.iter().any(test)
     }
@@ -75,73 +77,80 @@ impl Selections {
 
 /// Returns the selections in a value.
 pub(crate) fn selections(tree: &ValueTree<'_>) -> Vec<Selection> {
-    Finder::search(tree).found
+    SelectionFinder::search(tree).selections
 }
 
 /// Returns the variables of all loops in a value.
 pub(crate) fn loop_variables(tree: &ValueTree<'_>) -> Vec<String> {
-    Finder::search(tree).former_variables
+    SelectionFinder::search(tree).former_variables
 }
 
-struct Finder<'a> {
+/// Collects the selections and the loop variables of a value.
+struct SelectionFinder<'a> {
     tree: &'a ValueTree<'a>,
     /// The variables of the loops around the current expression.
     loop_variables: Vec<String>,
     /// The variables of the loops that have ended.
     former_variables: Vec<String>,
-    found: Vec<Selection>,
+    selections: Vec<Selection>,
 }
 
-impl<'a> Finder<'a> {
+impl<'a> SelectionFinder<'a> {
     fn search(tree: &'a ValueTree<'a>) -> Self {
         let mut finder = Self {
             tree,
             loop_variables: Vec::new(),
             former_variables: Vec::new(),
-            found: Vec::new(),
+            selections: Vec::new(),
         };
         finder.visit_expr(tree.expression());
         finder
     }
 
-    /// Returns `expression` as a selection, and adds those inside of it.
+    /// Returns `expression` as a selection, and adds the selections in its other parts, such as indexes.
     fn read(&mut self, expression: &Expression) -> Selection {
         match unwrapped(expression) {
-            Expression::Variable(name)
-                if self.loop_variables.iter().any(|variable| variable == name.as_str()) =>
-            {
-                Selection::default()
-            }
-            Expression::Variable(name) => {
-                Selection { root: Some(owned(name, self.tree.span_of(name))), steps: Vec::new() }
-            }
+            Expression::Variable(name) if self.is_loop_variable(name) => Selection::default(),
+            Expression::Variable(name) => Selection {
+                root: Some(owned_name(name, self.tree.span_of(name))),
+                steps: Vec::new(),
+            },
             Expression::Traversal(traversal) => {
                 let mut selection = self.read(&traversal.expr);
                 for operator in &traversal.operators {
-                    selection.steps.push(match operator.value() {
-                        TraversalOperator::GetAttr(name) => {
-                            Some(owned(name, self.tree.span_of(name)))
-                        }
-                        TraversalOperator::Index(key) => self.read_key(key),
-                        _ => None,
-                    });
+                    selection.steps.push(self.read_step(operator));
                 }
                 selection
             }
-            Expression::FuncCall(call) if is_lookup(call) => {
-                let mut arguments = call.args.iter();
-                let mut selection =
-                    arguments.next().map(|object| self.read(object)).unwrap_or_default();
-                selection.steps.extend(arguments.next().map(|key| self.read_key(key)));
-                for default in arguments {
-                    self.visit_expr(default);
-                }
-                selection
-            }
+            Expression::FuncCall(call) if is_lookup(call) => self.read_lookup(call),
             other => {
                 visit_expr(self, other);
                 Selection::default()
             }
+        }
+    }
+
+    /// Reads `lookup(object, "key", default)` like `object["key"]`.
+    fn read_lookup(&mut self, call: &FuncCall) -> Selection {
+        let mut arguments = call.args.iter();
+        let Some(object) = arguments.next() else { return Selection::default() };
+
+        let mut selection = self.read(object);
+        if let Some(key) = arguments.next() {
+            selection.steps.push(self.read_key(key));
+        }
+        for default in arguments {
+            self.visit_expr(default);
+        }
+        selection
+    }
+
+    /// Returns the name that `.name` or `["name"]` selects.
+    fn read_step(&mut self, operator: &TraversalOperator) -> Option<Name<'static>> {
+        match operator {
+            TraversalOperator::GetAttr(name) => Some(owned_name(name, self.tree.span_of(name))),
+            TraversalOperator::Index(key) => self.read_key(key),
+            _ => None,
         }
     }
 
@@ -153,7 +162,11 @@ impl<'a> Finder<'a> {
         };
 
         let quoted = name.span()?;
-        Some(owned(name, self.tree.place(Span::new(quoted.start + 1, quoted.end - 1))))
+        Some(owned_name(name, self.tree.place(Span::new(quoted.start + 1, quoted.end - 1))))
+    }
+
+    fn is_loop_variable(&self, name: &str) -> bool {
+        self.loop_variables.iter().any(|variable| variable == name)
     }
 
     /// Runs `visit_body` with the `variables` of a loop in scope.
@@ -169,25 +182,20 @@ impl<'a> Finder<'a> {
     }
 }
 
-impl Visit for Finder<'_> {
+impl Visit for SelectionFinder<'_> {
     fn visit_expr(&mut self, node: &Expression) {
         let selection = self.read(node);
         if selection.root.is_some() || !selection.steps.is_empty() {
-            self.found.push(selection);
+            self.selections.push(selection);
         }
     }
 
     fn visit_for_expr(&mut self, node: &ForExpr) {
-        let ForExpr { intro, key_expr, value_expr, cond, .. } = node;
+        let intro = &node.intro;
         self.visit_expr(&intro.collection_expr);
 
         let variables = intro.key_var.iter().chain([&intro.value_var]).map(|name| name.as_str());
-        self.in_loop(variables, |finder| {
-            let filter = cond.as_ref().map(|filter| &filter.expr);
-            for part in key_expr.iter().chain([value_expr]).chain(filter) {
-                finder.visit_expr(part);
-            }
-        });
+        self.in_loop(variables, |finder| visit_loop_body(finder, node));
     }
 
     fn visit_for_directive(&mut self, node: &ForDirective) {
@@ -203,7 +211,7 @@ fn is_lookup(call: &FuncCall) -> bool {
     call.name.name.as_str() == "lookup" && !call.name.is_namespaced()
 }
 
-fn owned(text: &str, span: Span) -> Name<'static> {
+fn owned_name(text: &str, span: Span) -> Name<'static> {
     Name { text: text.to_owned().into(), span }
 }
 
@@ -212,15 +220,18 @@ mod tests {
     use super::*;
 
     /// Returns the selections in `source`, with `?` for each part that is not a name.
-    fn found(source: &str) -> Vec<String> {
-        let dotted = |Selection { root, steps }| {
-            let parts: Vec<_> = [root].into_iter().chain(steps).collect();
-            let names = parts
-                .iter()
-                .map(|part| part.as_ref().map_or("?", |name| &source[name.span.range()]));
-            names.collect::<Vec<_>>().join(".")
-        };
-        selections(&ValueTree::of_text(source).unwrap()).into_iter().map(dotted).collect()
+    fn selections_in(source: &str) -> Vec<String> {
+        let tree = ValueTree::of_text(source).unwrap();
+        selections(&tree).iter().map(|selection| join_with_dots(selection, source)).collect()
+    }
+
+    fn join_with_dots(selection: &Selection, source: &str) -> String {
+        let names: Vec<_> = [&selection.root]
+            .into_iter()
+            .chain(&selection.steps)
+            .map(|part| part.as_ref().map_or("?", |name| &source[name.span.range()]))
+            .collect();
+        names.join(".")
     }
 
     #[test]
@@ -228,16 +239,16 @@ mod tests {
         for source in
             ["a.b.c", "(a /* d.e */ . b)[(\"c\")]", "lookup(a[\"b\"], \"c\", 1)", "\"${a.b}\".c"]
         {
-            assert_eq!(found(source), ["a.b.c"], "{source}");
+            assert_eq!(selections_in(source), ["a.b.c"], "{source}");
         }
     }
 
     #[test]
     fn strings_and_loop_variables_are_not_names() {
-        assert_eq!(found("[a, \"b\", \"c.d\"]"), ["a"]);
-        assert_eq!(found("[for a in a.b : a.c[d]]"), ["a.b", "d", "?.c.?"]);
+        assert_eq!(selections_in("[a, \"b\", \"c.d\"]"), ["a"]);
+        assert_eq!(selections_in("[for a in a.b : a.c[d]]"), ["a.b", "d", "?.c.?"]);
         assert_eq!(
-            found("\"%{ for a in b }${a.c}%{ endfor }${f(a).d}\""),
+            selections_in("\"%{ for a in b }${a.c}%{ endfor }${f(a).d}\""),
             ["b", "?.c", "a", "?.d"]
         );
     }

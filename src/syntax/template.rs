@@ -5,6 +5,11 @@ use super::token::{Token, TokenKind};
 use crate::span::Span;
 use std::ops::Range;
 
+/// Checks whether the content of a JSON string can have interpolations or directives.
+pub(crate) fn is_template(content: &str) -> bool {
+    content.contains("${") || content.contains("%{")
+}
+
 /// Value of a JSON string as a heredoc in native syntax. The template in a heredoc has no escapes
 /// of its own either.
 pub struct JsonTemplate {
@@ -14,11 +19,8 @@ pub struct JsonTemplate {
     pub tokens: Vec<Token>,
     /// Start of the template in `text`.
     start: usize,
-}
-
-/// Checks whether the content of a JSON string can have interpolations or directives.
-pub(crate) fn is_template(content: &str) -> bool {
-    content.contains("${") || content.contains("%{")
+    /// End of the template in `text`, before the line break that the heredoc adds.
+    end: usize,
 }
 
 /// Reason why a template is not a single interpolation.
@@ -45,48 +47,55 @@ impl JsonTemplate {
         while value.contains(&marker) {
             marker.push('_');
         }
+
         let text = format!("<<{marker}\n{value}\n{marker}\n");
-        Self { tokens: lex(&text), text, start: marker.len() + 3 }
+        let start = "<<".len() + marker.len() + "\n".len();
+        Self { tokens: lex(&text), text, start, end: start + value.len() }
     }
 
     /// Returns the range of bytes in the value of the string that corresponds to `part` of the
     /// heredoc.
     pub fn range(&self, part: Span) -> Range<usize> {
-        let end = self.text.len() - self.start - 1;
-        let back = |at: u32| (at as usize).saturating_sub(self.start).min(end);
-        back(part.start)..back(part.end)
+        let limit = self.text.len() - self.start - 1;
+        let in_value = |offset: u32| (offset as usize).saturating_sub(self.start).min(limit);
+        in_value(part.start)..in_value(part.end)
     }
 
     /// Returns the tokens of the expression if the template is a single interpolation.
     pub fn interpolation(&self) -> Result<&[Token], WrapperFault> {
-        use TokenKind::{CloseSequence, LineComment, OpenDirective, OpenInterpolation};
+        // The first token is the opening line of the heredoc.
         let template = self.tokens.get(1..).unwrap_or_default();
-        let has = |kind| template.iter().any(|token| token.kind == kind);
-        if template.first().is_none_or(|token| token.kind != OpenInterpolation) {
-            return Err(match (has(OpenDirective), has(OpenInterpolation)) {
-                (true, _) => WrapperFault::Directive,
-                (false, true) => WrapperFault::Before,
-                (false, false) => WrapperFault::Plain,
+        let contains = |kind| template.iter().any(|token| token.kind == kind);
+
+        if template.first().is_none_or(|token| token.kind != TokenKind::OpenInterpolation) {
+            return Err(if contains(TokenKind::OpenDirective) {
+                WrapperFault::Directive
+            } else if contains(TokenKind::OpenInterpolation) {
+                WrapperFault::Before
+            } else {
+                WrapperFault::Plain
             });
         }
 
-        let mut depth = 0_usize;
-        let close = template.iter().position(|token| {
-            depth += usize::from(matches!(token.kind, OpenInterpolation | OpenDirective));
-            depth -= usize::from(token.kind == CloseSequence);
-            depth == 0
-        });
-
-        match close {
-            // The text of a heredoc always ends with a line break.
-            Some(close)
-                if template[close].span.end as usize == self.text.len() - self.start + 1 =>
-            {
-                Ok(&template[1..close])
-            }
+        match sequence_end(template) {
+            Some(close) if template[close].span.end as usize == self.end => Ok(&template[1..close]),
             Some(_) => Err(WrapperFault::After),
-            None if has(LineComment) => Err(WrapperFault::Comment),
+            None if contains(TokenKind::LineComment) => Err(WrapperFault::Comment),
             None => Err(WrapperFault::Unclosed),
         }
     }
+}
+
+/// Returns the index of the `}` that closes the sequence at the start of `tokens`.
+fn sequence_end(tokens: &[Token]) -> Option<usize> {
+    let mut depth = 0_usize;
+    for (index, token) in tokens.iter().enumerate() {
+        match token.kind {
+            TokenKind::OpenInterpolation | TokenKind::OpenDirective => depth += 1,
+            TokenKind::CloseSequence if depth == 1 => return Some(index),
+            TokenKind::CloseSequence => depth -= 1,
+            _ => {}
+        }
+    }
+    None
 }

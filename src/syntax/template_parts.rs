@@ -11,27 +11,32 @@ use hcl_edit::template::{
 };
 use smallvec::{SmallVec, smallvec};
 use std::borrow::Cow;
-use std::mem;
 use std::ops::Range;
 
 /// Part of a template, with unescaped and stripped literals.
 pub(crate) enum Part<'t> {
+    /// Text between tags. One literal of a heredoc can be split into a part for each line.
     Literal(Cow<'t, str>),
+    /// `${ expression }`
     Interpolation(&'t Expression),
+    /// `%{ if condition }yes%{ else }no%{ endif }`
     If { directive: &'t IfDirective, yes: Vec<Part<'t>>, no: Option<Vec<Part<'t>>> },
+    /// `%{ for item in list }body%{ endfor }`
     For { directive: &'t ForDirective, body: Vec<Part<'t>> },
 }
 
 /// Source of the literals of a template.
 #[derive(Clone, Copy)]
-struct Literals<'s, 't> {
+struct LiteralSource<'s, 't> {
     /// Returns the source of the literal with a span.
     source: &'s dyn Fn(Range<usize>) -> &'t str,
-    form: Form,
+    form: TemplateForm,
 }
 
+/// How a template is written, which determines its escapes and its indentation.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Form {
+enum TemplateForm {
+    /// A template in quotes.
     Quoted,
     /// A heredoc or a file.
     Heredoc,
@@ -41,19 +46,35 @@ enum Form {
 
 /// The strip markers (`~`) of the tags that open and close a template or an element.
 #[derive(Clone, Copy)]
-struct Markers {
+struct StripMarkers {
     open: Strip,
     close: Strip,
 }
 
-impl Markers {
+impl StripMarkers {
     const NONE: Self = Self { open: Strip::None, close: Strip::None };
+
+    /// Returns the markers of the first and the last tag of an element.
+    fn of(element: &Element) -> Self {
+        match element {
+            Element::Literal(_) => Self::NONE,
+            Element::Interpolation(tag) => Self { open: tag.strip, close: tag.strip },
+            Element::Directive(directive) => match &**directive {
+                Directive::If(tags) => {
+                    Self { open: tags.if_expr.strip, close: tags.endif_expr.strip }
+                }
+                Directive::For(tags) => {
+                    Self { open: tags.for_expr.strip, close: tags.endfor_expr.strip }
+                }
+            },
+        }
+    }
 }
 
 /// Returns the parts of a template in quotes that was parsed from `text`.
 pub(crate) fn quoted_parts<'t>(template: &'t Template, text: &'t str) -> Vec<Part<'t>> {
     let source = &|range| text.get(range).unwrap_or_default();
-    parts(template, Literals { source, form: Form::Quoted }, Markers::NONE)
+    read_parts(template, LiteralSource { source, form: TemplateForm::Quoted }, StripMarkers::NONE)
 }
 
 /// Returns the parts of a template file. `source` returns the source of the literal with a span.
@@ -61,113 +82,119 @@ pub(crate) fn file_parts<'t>(
     template: &'t Template,
     source: &dyn Fn(Range<usize>) -> &'t str,
 ) -> Vec<Part<'t>> {
-    parts(template, Literals { source, form: Form::Heredoc }, Markers::NONE)
+    read_parts(template, LiteralSource { source, form: TemplateForm::Heredoc }, StripMarkers::NONE)
 }
 
 /// Returns the parts of a heredoc that was parsed from `text`.
 pub(crate) fn heredoc_parts<'t>(heredoc: &'t HeredocTemplate, text: &'t str) -> Vec<Part<'t>> {
     let source = &|range| text.get(range).unwrap_or_default();
-    if !source(heredoc.span().unwrap_or_default()).starts_with("<<-") {
+    let is_indented = source(heredoc.span().unwrap_or_default()).starts_with("<<-");
+    if !is_indented {
         return file_parts(&heredoc.template, source);
     }
 
-    let mut parts =
-        parts(&heredoc.template, Literals { source, form: Form::Indented }, Markers::NONE);
+    let literals = LiteralSource { source, form: TemplateForm::Indented };
+    let mut parts = read_parts(&heredoc.template, literals, StripMarkers::NONE);
     unindent(&mut parts);
     parts
 }
 
 /// Returns the parts of a template, which is between tags with the markers `outer`.
-fn parts<'t>(template: &'t Template, literals: Literals<'_, 't>, outer: Markers) -> Vec<Part<'t>> {
+fn read_parts<'t>(
+    template: &'t Template,
+    literals: LiteralSource<'_, 't>,
+    outer: StripMarkers,
+) -> Vec<Part<'t>> {
     let elements: Vec<&Element> = template.iter().collect();
     let mut parts = Vec::with_capacity(elements.len());
-    for (at, element) in elements.iter().enumerate() {
+    for (index, element) in elements.iter().enumerate() {
         match element {
             Element::Literal(literal) => {
-                let before = at.checked_sub(1).and_then(|at| elements.get(at));
-                let after = elements.get(at + 1);
-                let start = before.map_or(outer.open, |element| markers(element).close).strip_end();
-                let end = after.map_or(outer.close, |element| markers(element).open).strip_start();
-
                 let raw = literal.span().map(literals.source).unwrap_or_default();
-                let texts = stripped(unescaped(raw, literals.form, start || end), start, end);
+                let markers = markers_around(&elements, index, outer);
+                let texts = literal_texts(raw, literals.form, markers);
                 parts.extend(texts.into_iter().map(Part::Literal));
             }
             Element::Interpolation(interpolation) => {
                 parts.push(Part::Interpolation(&interpolation.expr));
             }
-            Element::Directive(directive) => parts.push(directive_part(directive, literals)),
+            Element::Directive(directive) => parts.push(match &**directive {
+                Directive::If(directive) => read_if(directive, literals),
+                Directive::For(directive) => read_for(directive, literals),
+            }),
         }
     }
     parts
 }
 
-fn directive_part<'t>(directive: &'t Directive, literals: Literals<'_, 't>) -> Part<'t> {
-    match directive {
-        Directive::If(directive) => {
-            let open = &directive.if_expr;
-            let end = &directive.endif_expr;
-            let middle = directive.else_expr.as_ref();
-            let next = middle.map_or(end.strip, |middle| middle.strip);
-            let inner = Markers { open: open.strip, close: next };
-            Part::If {
-                directive,
-                yes: parts(&open.template, literals, inner),
-                no: middle.map(|middle| {
-                    let inner = Markers { open: middle.strip, close: end.strip };
-                    parts(&middle.template, literals, inner)
-                }),
-            }
-        }
-        Directive::For(directive) => {
-            let open = &directive.for_expr;
-            let end = &directive.endfor_expr;
-            let inner = Markers { open: open.strip, close: end.strip };
-            Part::For { directive, body: parts(&open.template, literals, inner) }
-        }
-    }
-}
+fn read_if<'t>(directive: &'t IfDirective, literals: LiteralSource<'_, 't>) -> Part<'t> {
+    let IfDirective { if_expr, else_expr, endif_expr, .. } = directive;
+    let read_branch =
+        |template, open, close| read_parts(template, literals, StripMarkers { open, close });
 
-fn markers(element: &Element) -> Markers {
-    match element {
-        Element::Literal(_) => Markers::NONE,
-        Element::Interpolation(part) => Markers { open: part.strip, close: part.strip },
-        Element::Directive(directive) => match &**directive {
-            Directive::If(part) => {
-                Markers { open: part.if_expr.strip, close: part.endif_expr.strip }
-            }
-            Directive::For(part) => {
-                Markers { open: part.for_expr.strip, close: part.endfor_expr.strip }
-            }
+    match else_expr {
+        Some(else_expr) => Part::If {
+            directive,
+            yes: read_branch(&if_expr.template, if_expr.strip, else_expr.strip),
+            no: Some(read_branch(&else_expr.template, else_expr.strip, endif_expr.strip)),
+        },
+        None => Part::If {
+            directive,
+            yes: read_branch(&if_expr.template, if_expr.strip, endif_expr.strip),
+            no: None,
         },
     }
 }
 
-/// The texts of one literal.
-type Texts<'t> = SmallVec<[Cow<'t, str>; 1]>;
-
-/// Returns the texts of a literal. In a heredoc, each line is a text of its own, so that a strip marker removes
-/// at most one line break. Lines are only split if that or their indentation matters.
-fn unescaped(raw: &str, form: Form, is_stripped: bool) -> Texts<'_> {
-    match form {
-        Form::Quoted => smallvec![unescape(raw)],
-        Form::Heredoc if !is_stripped => smallvec![unescape_heredoc(raw)],
-        Form::Heredoc | Form::Indented => raw.split_inclusive('\n').map(unescape_heredoc).collect(),
-    }
+fn read_for<'t>(directive: &'t ForDirective, literals: LiteralSource<'_, 't>) -> Part<'t> {
+    let markers =
+        StripMarkers { open: directive.for_expr.strip, close: directive.endfor_expr.strip };
+    Part::For { directive, body: read_parts(&directive.for_expr.template, literals, markers) }
 }
 
-/// Removes whitespace from the start of the first text and the end of the last one.
-fn stripped(mut texts: Texts<'_>, start: bool, end: bool) -> Texts<'_> {
-    if start && let Some(first) = texts.first_mut() {
+/// Returns the markers of the tags right before and right after the element with this `index`. At the
+/// ends of the template, these are its `outer` markers.
+fn markers_around(elements: &[&Element], index: usize, outer: StripMarkers) -> StripMarkers {
+    let mut markers = outer;
+    if let Some(previous) = elements[..index].last() {
+        markers.open = StripMarkers::of(previous).close;
+    }
+    if let Some(next) = elements.get(index + 1) {
+        markers.close = StripMarkers::of(next).open;
+    }
+    markers
+}
+
+/// The texts of one literal.
+type LiteralTexts<'t> = SmallVec<[Cow<'t, str>; 1]>;
+
+/// Returns the unescaped and stripped texts of a literal, which is between tags with these `markers`.
+///
+/// In a heredoc, each line is a text of its own, so that a strip marker removes at most one line break.
+/// Lines are only split if a marker or their indentation requires it.
+fn literal_texts(raw: &str, form: TemplateForm, markers: StripMarkers) -> LiteralTexts<'_> {
+    // `${a ~} text ${~ b}`
+    let strips_start = markers.open.strip_end();
+    let strips_end = markers.close.strip_start();
+
+    let mut texts: LiteralTexts = match form {
+        TemplateForm::Quoted => smallvec![unescape(raw)],
+        TemplateForm::Heredoc if !strips_start && !strips_end => smallvec![unescape_heredoc(raw)],
+        TemplateForm::Heredoc | TemplateForm::Indented => {
+            raw.split_inclusive('\n').map(unescape_heredoc).collect()
+        }
+    };
+
+    if strips_start && let Some(first) = texts.first_mut() {
         narrow(first, str::trim_start);
     }
-    if end && let Some(last) = texts.last_mut() {
+    if strips_end && let Some(last) = texts.last_mut() {
         narrow(last, str::trim_end);
     }
     texts
 }
 
-/// Replaces a text with a part of it, without copying a borrowed one.
+/// Replaces a text with a part of it, without copying the text if it is borrowed.
 fn narrow(text: &mut Cow<'_, str>, part: impl Fn(&str) -> &str) {
     match text {
         Cow::Borrowed(borrowed) => *borrowed = part(borrowed),
@@ -177,7 +204,8 @@ fn narrow(text: &mut Cow<'_, str>, part: impl Fn(&str) -> &str) {
 
 /// Returns the text of a heredoc literal. Heredocs have no escapes except `$${` and `%%{`.
 fn unescape_heredoc(raw: &str) -> Cow<'_, str> {
-    let is_escape = |at: usize| raw[at..].starts_with("$${") || raw[at..].starts_with("%%{");
+    let is_escape =
+        |offset: usize| raw[offset..].starts_with("$${") || raw[offset..].starts_with("%%{");
     if memchr::memchr2_iter(b'$', b'%', raw.as_bytes()).any(is_escape) {
         raw.replace("$${", "${").replace("%%{", "%{").into()
     } else {
@@ -188,7 +216,7 @@ fn unescape_heredoc(raw: &str) -> Cow<'_, str> {
 /// Removes the common indentation, in characters, from the lines of a `<<-` heredoc. Blank lines are
 /// ignored and not changed.
 fn unindent(parts: &mut [Part<'_>]) {
-    let mut lines = LineStarts { literals: Vec::new(), has_tag: false, is_next: true };
+    let mut lines = LineStarts { literals: Vec::new(), has_tag: false, is_at_line_start: true };
     lines.add(parts);
     // A line that starts with a tag has no indentation.
     if lines.has_tag {
@@ -196,19 +224,19 @@ fn unindent(parts: &mut [Part<'_>]) {
     }
 
     let indentation = |text: &str| text.chars().take_while(|c| c.is_whitespace()).count();
-    let least = lines.literals.iter().map(|text| indentation(text)).min().unwrap_or(0);
+    let common_indentation = lines.literals.iter().map(|text| indentation(text)).min().unwrap_or(0);
     for text in lines.literals {
-        narrow(text, |line| without_first_chars(line, least));
+        narrow(text, |line| without_first_chars(line, common_indentation));
     }
 }
 
 /// The parts that start the lines of a heredoc, except for blank lines.
 struct LineStarts<'p, 't> {
     literals: Vec<&'p mut Cow<'t, str>>,
-    /// Whether one of them is an interpolation or the tag of a directive.
+    /// Whether a line starts with an interpolation or the tag of a directive.
     has_tag: bool,
     /// Whether the next part starts a line.
-    is_next: bool,
+    is_at_line_start: bool,
 }
 
 impl<'p, 't> LineStarts<'p, 't> {
@@ -216,7 +244,8 @@ impl<'p, 't> LineStarts<'p, 't> {
         for part in parts {
             match part {
                 Part::Literal(text) => {
-                    let starts_line = mem::replace(&mut self.is_next, text.ends_with('\n'));
+                    let starts_line = self.is_at_line_start;
+                    self.is_at_line_start = text.ends_with('\n');
                     if starts_line && !is_blank_line(text) {
                         self.literals.push(text);
                     }
@@ -241,12 +270,16 @@ impl<'p, 't> LineStarts<'p, 't> {
     }
 
     fn add_tag(&mut self) {
-        self.has_tag |= mem::take(&mut self.is_next);
+        self.has_tag |= self.is_at_line_start;
+        self.is_at_line_start = false;
     }
 }
 
 fn without_first_chars(text: &str, count: usize) -> &str {
-    text.char_indices().nth(count).map_or("", |(start, _)| &text[start..])
+    match text.char_indices().nth(count) {
+        Some((start, _)) => &text[start..],
+        None => "",
+    }
 }
 
 fn is_blank_line(text: &str) -> bool {

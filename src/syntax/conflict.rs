@@ -4,23 +4,35 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::syntax_error;
 use crate::span::Span;
 
-/// The starts of the lines before, between and after the two sides of a conflict.
-const MARKERS: [&str; 3] = ["<<<<<<<", "=======", ">>>>>>>"];
+/// The part of a text that a line is in.
+#[derive(Clone, Copy)]
+enum ConflictSide {
+    Outside,
+    /// After `<<<<<<<`.
+    Ours,
+    /// After `=======`, and before `>>>>>>>`.
+    Theirs,
+}
 
 /// Returns the span of the first marker of each complete conflict.
 pub(crate) fn find(text: &str) -> Vec<Span> {
     let mut conflicts = Vec::new();
+    let mut side = ConflictSide::Outside;
     let mut first_marker = Span::default();
-    let mut expected = 0;
     let mut offset = 0;
+
     for line in text.split_inclusive('\n') {
-        if line.starts_with(MARKERS[expected]) {
-            if expected == 0 {
+        match side {
+            ConflictSide::Outside if line.starts_with("<<<<<<<") => {
                 first_marker = Span::new(offset, offset + line.trim_end().len());
-            } else if expected == MARKERS.len() - 1 {
-                conflicts.push(first_marker);
+                side = ConflictSide::Ours;
             }
-            expected = (expected + 1) % MARKERS.len();
+            ConflictSide::Ours if line.starts_with("=======") => side = ConflictSide::Theirs,
+            ConflictSide::Theirs if line.starts_with(">>>>>>>") => {
+                conflicts.push(first_marker);
+                side = ConflictSide::Outside;
+            }
+            _ => {}
         }
         offset += line.len();
     }
@@ -30,7 +42,11 @@ pub(crate) fn find(text: &str) -> Vec<Span> {
 /// Replaces the syntax `errors` of a text that has conflicts with one error for each conflict.
 pub(super) fn explain(text: &str, errors: Vec<Diagnostic>) -> Vec<Diagnostic> {
     // In a valid text, the markers are part of a heredoc or a comment.
-    let conflicts = if errors.is_empty() { Vec::new() } else { find(text) };
+    if errors.is_empty() {
+        return errors;
+    }
+
+    let conflicts = find(text);
     if conflicts.is_empty() {
         return errors;
     }

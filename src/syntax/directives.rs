@@ -8,7 +8,6 @@
 
 use super::comments::looks_like_code;
 use super::native::Reader;
-use std::iter;
 use std::ops::Range;
 
 /// The prefix of all directives for the linter.
@@ -64,12 +63,12 @@ pub(crate) fn find(comment: &str, position: CommentPosition) -> Vec<Directive> {
         if part.is_commented_out(comment, position) {
             break;
         }
-        if part.kind != PartKind::OwnDirective {
+        if part.kind != CommentPartKind::OwnDirective {
             continue;
         }
 
         let previous = parts[..index].last();
-        let follows_text = previous.is_some_and(|previous| previous.kind == PartKind::Text);
+        let follows_text = previous.is_some_and(|previous| previous.kind == CommentPartKind::Text);
         directives.push(Directive {
             range: part.words.clone(),
             is_in_sentence: follows_text && !part.has_delimiter(),
@@ -81,28 +80,33 @@ pub(crate) fn find(comment: &str, position: CommentPosition) -> Vec<Directive> {
 
 /// Checks whether a comment has a directive for another tool, such as `trivy:ignore:AVD-AWS-0092`.
 pub(crate) fn has_other_directive(comment: &str) -> bool {
-    let mut words = pieces(comment).map(|word| word.trim_start_matches(['#', '/', '*']));
-    words.any(|word| PartKind::starting_with(word) == PartKind::OtherDirective)
+    pieces(comment)
+        .map(|word| word.trim_start_matches(['#', '/', '*']))
+        .any(|word| CommentPartKind::starting_with(word) == CommentPartKind::OtherDirective)
 }
 
 /// A part of a comment. A new part starts at each directive, delimiter and line.
-struct Part {
-    kind: PartKind,
-    /// The offset of its own `#` or `//`, or else that of its first word.
+struct CommentPart {
+    kind: CommentPartKind,
+    /// The offset of its own `#` or `//`, or else the offset of its first word.
     start: usize,
     /// The range from its first word to its last word.
     words: Range<usize>,
+    /// Whether it is the first part of a line of the comment.
     starts_line: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum PartKind {
+enum CommentPartKind {
+    /// `rf-lint: allow(deprecated) until May`
     OwnDirective,
+    /// `trivy:ignore:AVD-AWS-0092`
     OtherDirective,
     Text,
 }
 
-impl PartKind {
+impl CommentPartKind {
+    /// Returns the kind of a part whose first word is `word`.
     fn starting_with(word: &str) -> Self {
         if word.starts_with(MARK) {
             return Self::OwnDirective;
@@ -115,7 +119,7 @@ impl PartKind {
     }
 }
 
-impl Part {
+impl CommentPart {
     const fn has_delimiter(&self) -> bool {
         self.start < self.words.start
     }
@@ -135,7 +139,7 @@ impl Part {
         // # value = var.zones.0 # rf-lint: allow(legacy-index)
         let text = &comment[self.words.clone()];
         position == CommentPosition::OwnLine
-            && self.kind == PartKind::Text
+            && self.kind == CommentPartKind::Text
             && (looks_like_code(text) || is_list_element(text))
     }
 
@@ -151,8 +155,9 @@ impl Part {
     }
 }
 
-fn split_into_parts(comment: &str) -> Vec<Part> {
-    let mut parts: Vec<Part> = Vec::new();
+/// Splits a comment at its directives, at its `#` and `//`, and at its line breaks.
+fn split_into_parts(comment: &str) -> Vec<CommentPart> {
+    let mut parts: Vec<CommentPart> = Vec::new();
     // The offset of a delimiter whose first word has not been reached.
     let mut delimiter = None;
     let mut is_quoted = false;
@@ -171,19 +176,22 @@ fn split_into_parts(comment: &str) -> Vec<Part> {
             }
 
             let words = offset_in(comment, word)..piece_start + piece.len();
-            let kind = match PartKind::starting_with(word) {
+            let kind = match CommentPartKind::starting_with(word) {
                 // write `# rf-lint: allow(NAME)` above the block
-                PartKind::OwnDirective if is_quoted => PartKind::Text,
+                CommentPartKind::OwnDirective if is_quoted => CommentPartKind::Text,
                 kind => kind,
             };
-            is_quoted ^= word.matches(['`', '"']).count() % 2 == 1;
+            if word.matches(['`', '"']).count() % 2 == 1 {
+                is_quoted = !is_quoted;
+            }
 
-            let continues_part = kind == PartKind::Text && delimiter.is_none() && !starts_line;
+            let continues_part =
+                kind == CommentPartKind::Text && delimiter.is_none() && !starts_line;
             match parts.last_mut() {
                 Some(part) if continues_part => part.words.end = words.end,
                 _ => {
                     let start = delimiter.take().unwrap_or(words.start);
-                    parts.push(Part { kind, start, words, starts_line });
+                    parts.push(CommentPart { kind, start, words, starts_line });
                 }
             }
             starts_line = false;
@@ -194,17 +202,22 @@ fn split_into_parts(comment: &str) -> Vec<Part> {
 
 /// Splits a text at spaces, and before a `#` that starts a directive, as in `allow(a)#tfsec:ignore:b`.
 fn pieces(text: &str) -> impl Iterator<Item = &str> {
-    text.split_whitespace().flat_map(|word| {
-        let starts_directive = |offset: &usize| {
-            let next_word = word[offset + 1..].split('#').next().unwrap_or_default();
-            let follows_text = !word[..*offset].trim_start_matches('#').is_empty();
-            follows_text && PartKind::starting_with(next_word) != PartKind::Text
-        };
-        let cuts = word.match_indices('#').map(|(offset, _)| offset).filter(starts_directive);
+    text.split_whitespace().flat_map(split_before_directives)
+}
 
-        let bounds: Vec<usize> = iter::once(0).chain(cuts).chain([word.len()]).collect();
-        (1..bounds.len()).map(move |end| &word[bounds[end - 1]..bounds[end]])
-    })
+fn split_before_directives(word: &str) -> Vec<&str> {
+    let mut pieces = Vec::new();
+    let mut piece_start = 0;
+    for (offset, _) in word.match_indices('#') {
+        let follows_text = !word[..offset].trim_start_matches('#').is_empty();
+        let next_word = word[offset + 1..].split('#').next().unwrap_or_default();
+        if follows_text && CommentPartKind::starting_with(next_word) != CommentPartKind::Text {
+            pieces.push(&word[piece_start..offset]);
+            piece_start = offset;
+        }
+    }
+    pieces.push(&word[piece_start..]);
+    pieces
 }
 
 /// Returns a word without a `#` or `//` at its start. The number of a ticket, such as `#42`, stays whole.
@@ -232,8 +245,8 @@ mod tests {
     use super::*;
 
     fn directives(comment: &str) -> Vec<&str> {
-        let found = find(comment, CommentPosition::OwnLine);
-        found.into_iter().map(|directive| &comment[directive.range]).collect()
+        let directives = find(comment, CommentPosition::OwnLine);
+        directives.into_iter().map(|directive| &comment[directive.range]).collect()
     }
 
     #[test]

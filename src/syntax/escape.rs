@@ -5,34 +5,37 @@ use std::fmt::Write as _;
 
 /// Returns `string` as a quoted literal. Invisible characters and line breaks are escaped.
 pub fn in_quotes(string: &str) -> String {
-    let mut out = String::with_capacity(string.len() + 2);
-    out.push('"');
+    let mut literal = String::with_capacity(string.len() + 2);
+    literal.push('"');
+
     let mut chars = string.chars().peekable();
-    let mut before = '"';
+    let mut previous = '"';
     while let Some(c) = chars.next() {
         match c {
-            '"' | '\\' => out.extend(['\\', c]),
-            '\t' => out.push_str("\\t"),
-            '\r' => out.push_str("\\r"),
-            '\n' => out.push_str("\\n"),
-            '$' | '%' if chars.peek() == Some(&'{') => out.extend([c, c]),
-            ' '..='~' => out.push(c),
+            '"' | '\\' => literal.extend(['\\', c]),
+            '\t' => literal.push_str("\\t"),
+            '\r' => literal.push_str("\\r"),
+            '\n' => literal.push_str("\\n"),
+            // `${` becomes `$${`, and `%{` becomes `%%{`.
+            '$' | '%' if chars.peek() == Some(&'{') => literal.extend([c, c]),
+            ' '..='~' => literal.push(c),
             // Joiners are part of the spelling of some words and emoji.
-            '\u{200c}' | '\u{200d}' if !before.is_ascii() => out.push(c),
+            '\u{200c}' | '\u{200d}' if !previous.is_ascii() => literal.push(c),
             c if c.is_control() || is_unseen(c) => {
                 let code = u32::from(c);
                 // Writing to a string cannot fail.
                 let _ = match code {
-                    ..0x10000 => write!(out, "\\u{code:04x}"),
-                    _ => write!(out, "\\U{code:08x}"),
+                    ..0x10000 => write!(literal, "\\u{code:04x}"),
+                    _ => write!(literal, "\\U{code:08x}"),
                 };
             }
-            c => out.push(c),
+            c => literal.push(c),
         }
-        before = c;
+        previous = c;
     }
-    out.push('"');
-    out
+
+    literal.push('"');
+    literal
 }
 
 #[cfg(test)]

@@ -44,6 +44,7 @@ pub(crate) fn is_markdown_marked_as_generated(text: &str) -> bool {
     rest.split_once("-->").is_some_and(|(comment, _)| has_mark(comment))
 }
 
+/// Checks whether the text of some comments marks their file as generated.
 fn has_mark(comments: &str) -> bool {
     let comments = comments.to_lowercase();
     WARNINGS.iter().any(|warning| comments.contains(warning))

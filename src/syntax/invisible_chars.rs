@@ -1,7 +1,7 @@
 //! Invisible characters and those that change the text direction. They can make a text look like
 //! another one. Callers decide how to show them.
 
-/// Whether `c` is invisible. ASCII control characters and white space between words do not count.
+/// Checks whether `c` is invisible. ASCII control characters and white space between words do not count.
 pub const fn is_unseen(c: char) -> bool {
     matches!(c,
         '\u{80}'..='\u{9f}'

@@ -1,5 +1,6 @@
 //! The blocks of HCL in a Markdown file, and the comments that apply to them.
 
+use super::lexer::BYTE_ORDER_MARK;
 use crate::span::Span;
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 
@@ -23,49 +24,58 @@ pub(crate) struct CodeBlock {
     pub(crate) start: usize,
     /// The whole lines between the fences.
     pub(crate) lines: Span,
-    /// For each line, its offset in the code and the offset of the same text in the file.
-    offsets: Vec<(usize, usize)>,
+    line_starts: Vec<CodeLineStart>,
+}
+
+/// The offsets at which a line of a [`CodeBlock`] starts.
+#[derive(Clone, Copy)]
+struct CodeLineStart {
+    in_code: usize,
+    /// The offset in the file, after the indentation and the `>` that the code lacks.
+    in_file: usize,
 }
 
 /// An HTML comment.
 pub(crate) struct Comment {
     /// The text between `<!--` and `-->`.
     pub(crate) content: Span,
-    /// The index of the next block, unless a block in another language comes before that.
+    /// The index of the next block, unless a block in another language comes first.
     pub(crate) block: Option<usize>,
 }
 
 impl Markdown {
     pub(crate) fn parse(text: &str) -> Self {
-        let mark = text.len() - text.strip_prefix('\u{feff}').unwrap_or(text).len();
-        let mut markdown = Self::default();
-        let mut first_unattached = 0;
-        let mut code = String::new();
-        let mut language = None;
+        let content = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text);
+        let content_start = text.len() - content.len();
 
-        for (event, range) in Parser::new(&text[mark..]).into_offset_iter() {
-            let span = Span::new(mark + range.start, mark + range.end);
+        let mut markdown = Self::default();
+        // The index of the first comment after the last code block.
+        let mut first_new_comment = 0;
+        // The language and the code of the current block, if it is HCL.
+        let mut language = None;
+        let mut code = String::new();
+
+        for (event, range) in Parser::new(content).into_offset_iter() {
+            let span = Span::new(content_start + range.start, content_start + range.end);
             match event {
                 Event::Start(Tag::HtmlBlock) | Event::InlineHtml(_) => {
                     markdown.add_comments(text, span);
                 }
                 Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
-                    let word = info.split([' ', '\t', ',', '{']).next().unwrap_or_default();
-                    language = LANGUAGES.into_iter().find(|known| word.eq_ignore_ascii_case(known));
+                    language = hcl_language(&info);
                     code.clear();
                 }
                 Event::Text(part) if language.is_some() => code += &part,
                 Event::End(TagEnd::CodeBlock) => {
-                    if let Some(block) = language
-                        .take()
-                        .and_then(|language| CodeBlock::new(language, &code, text, span))
+                    if let Some(language) = language.take()
+                        && let Some(block) = CodeBlock::new(language, &code, text, span)
                     {
-                        for comment in &mut markdown.comments[first_unattached..] {
+                        for comment in &mut markdown.comments[first_new_comment..] {
                             comment.block = Some(markdown.blocks.len());
                         }
                         markdown.blocks.push(block);
                     }
-                    first_unattached = markdown.comments.len();
+                    first_new_comment = markdown.comments.len();
                 }
                 _ => {}
             }
@@ -73,55 +83,82 @@ impl Markdown {
         markdown
     }
 
+    /// Adds the comments in the HTML at a span of `text`.
     fn add_comments(&mut self, text: &str, html: Span) {
-        let (mut at, end) = (html.start as usize, html.end as usize);
-        while let Some(start) = text[at..end].find("<!--").map(|offset| at + offset + "<!--".len())
-            && let Some(length) = text[start..end].find("-->")
+        let mut rest = &text[html.range()];
+        while let Some((_, after_opening)) = rest.split_once("<!--")
+            && let Some(length) = after_opening.find("-->")
         {
-            at = start + length;
-            self.comments.push(Comment { content: Span::new(start, at), block: None });
+            let start = html.end as usize - after_opening.len();
+            self.comments.push(Comment { content: Span::new(start, start + length), block: None });
+            rest = &after_opening[length..];
         }
     }
 }
 
+/// Returns the language in the text after an opening fence, such as `hcl title="a"`, if it means HCL.
+fn hcl_language(info: &str) -> Option<&'static str> {
+    let first_word = info.split([' ', '\t', ',', '{']).next().unwrap_or_default();
+    LANGUAGES.into_iter().find(|language| first_word.eq_ignore_ascii_case(language))
+}
+
 impl CodeBlock {
-    /// Returns `None` unless the block at `span` has a closing fence, and each line of its `code` is the end of a line of
-    /// the file. That is not so if a tab is only partly indentation.
+    /// Relates the `code` of a block to its source at `span` of `text`. Returns `None` if the block has no
+    /// closing fence, or if its code cannot be mapped to the file.
     fn new(language: &'static str, code: &str, text: &str, span: Span) -> Option<Self> {
-        let mut lines = text[span.range()].split_inclusive('\n');
-        let first = span.start as usize + lines.next()?.len();
-
-        let mut offsets = Vec::new();
-        let (mut in_code, mut in_file) = (0, first);
-        for wanted in code.split_inclusive('\n') {
-            let line = lines.next()?;
-            let without_break = line.strip_suffix("\r\n").or(line.strip_suffix('\n'))?;
-            let prefix = without_break.strip_suffix(wanted.strip_suffix('\n')?)?;
-
-            offsets.push((in_code, in_file + prefix.len()));
-            in_code += wanted.len();
-            in_file += line.len();
+        if code.contains('\r') {
+            return None;
         }
 
-        let is_closed = lines.next().is_some_and(|last| last.contains(['`', '~']));
-        let lines = Span::new(first, in_file);
-        (is_closed && !code.contains('\r')).then(|| Self {
+        let mut file_lines = text[span.range()].split_inclusive('\n');
+        let opening_fence = file_lines.next()?;
+        let lines_start = span.start as usize + opening_fence.len();
+
+        let mut line_starts = Vec::new();
+        let mut code_offset = 0;
+        let mut file_offset = lines_start;
+        for code_line in code.split_inclusive('\n') {
+            let file_line = file_lines.next()?;
+            let prefix = prefix_before(code_line, file_line)?;
+            line_starts
+                .push(CodeLineStart { in_code: code_offset, in_file: file_offset + prefix.len() });
+
+            code_offset += code_line.len();
+            file_offset += file_line.len();
+        }
+
+        let closing_fence = file_lines.next()?;
+        if !closing_fence.contains(['`', '~']) {
+            return None;
+        }
+
+        Some(Self {
             language,
             code: code.to_owned(),
             start: span.start as usize,
-            lines,
-            offsets,
+            lines: Span::new(lines_start, file_offset),
+            line_starts,
         })
     }
 
     /// Returns the span in the file for a `span` in the code.
     pub(crate) fn in_file(&self, span: Span) -> Span {
-        let convert = |offset: u32| {
-            let offset = (offset as usize).min(self.code.len().saturating_sub(1));
-            let (in_code, in_file) =
-                self.offsets[self.offsets.partition_point(|(start, _)| *start <= offset) - 1];
-            in_file + offset - in_code
-        };
-        Span::new(convert(span.start), convert(span.end))
+        Span::new(self.offset_in_file(span.start), self.offset_in_file(span.end))
     }
+
+    fn offset_in_file(&self, offset: u32) -> usize {
+        // The end of the code would be in the line of the closing fence.
+        let offset = (offset as usize).min(self.code.len().saturating_sub(1));
+
+        let next_line = self.line_starts.partition_point(|line| line.in_code <= offset);
+        let line = self.line_starts[next_line - 1];
+        line.in_file + offset - line.in_code
+    }
+}
+
+/// Returns the indentation and the `>` that a line of the file has before its code. Returns `None` if it
+/// does not end with that code, as when a tab is only partly indentation.
+fn prefix_before<'t>(code_line: &str, file_line: &'t str) -> Option<&'t str> {
+    let file_line = file_line.strip_suffix("\r\n").or(file_line.strip_suffix('\n'))?;
+    file_line.strip_suffix(code_line.strip_suffix('\n')?)
 }

@@ -12,17 +12,19 @@ pub(crate) struct NamedValue {
     pub(crate) has_literal: bool,
 }
 
-/// Returns the values in `text` whose names `is_wanted` accepts, in order. Values inside of these are not
-/// searched.
+/// Returns the values in `text` whose names `is_wanted` accepts, in order. Such a value is not searched
+/// for further names.
 pub(crate) fn named_values(text: &str, is_wanted: impl Fn(&str) -> bool) -> Vec<NamedValue> {
     let tokens = lex(text);
-    let mut found = Vec::new();
+
+    let mut values = Vec::new();
     let mut position = 0;
     while let Some(token) = tokens.get(position) {
         position += 1;
         if !matches!(token.kind, TokenKind::Equal | TokenKind::Colon) {
             continue;
         }
+
         let Some(name) = name_at_end(&tokens[..position - 1], text) else { continue };
         if !is_wanted(name) {
             continue;
@@ -32,40 +34,49 @@ pub(crate) fn named_values(text: &str, is_wanted: impl Fn(&str) -> bool) -> Vec<
         let value = value_at_start(&tokens[position..]);
         position += value.len();
         if !value.is_empty() {
-            found.push(NamedValue { span: span_of(value), has_literal: has_literal(value) });
+            values.push(NamedValue { span: span_of(value), has_literal: has_literal(value) });
         }
     }
-    found
+    values
 }
 
-/// Returns the arguments of the calls of `function` in `text` that have a string or a number.
+/// Returns the first argument of each call of `function` in `text`, if it has a string or a number.
 pub(crate) fn literal_arguments(text: &str, function: &str) -> Vec<Span> {
-    let mut rests =
-        memchr::memmem::find_iter(text.as_bytes(), function).map(|at| &text[at + function.len()..]);
-    if !rests.any(|rest| rest.trim_start().starts_with(['(', '/', '#'])) {
+    if !may_call(text, function) {
         return Vec::new();
     }
 
     let mut tokens = lex(text);
     tokens.retain(|token| !is_trivia(token.kind));
 
-    let mut found = Vec::new();
+    let mut arguments = Vec::new();
     let mut rest = &tokens[..];
     while let [name, open, inside @ ..] = rest {
-        rest = &rest[1..];
-        if open.kind == TokenKind::OpenParen && name.text(text) == function {
-            let argument = value_at_start(inside);
-            rest = &inside[argument.len()..];
-            found.extend(has_literal(argument).then(|| span_of(argument)));
+        if open.kind != TokenKind::OpenParen || name.text(text) != function {
+            rest = &rest[1..];
+            continue;
         }
+
+        let argument = value_at_start(inside);
+        if has_literal(argument) {
+            arguments.push(span_of(argument));
+        }
+        rest = &inside[argument.len()..];
     }
-    found
+    arguments
+}
+
+/// Checks whether the name of `function` occurs before a `(` or a comment. This search only saves
+/// lexing the texts that cannot call the function.
+fn may_call(text: &str, function: &str) -> bool {
+    memchr::memmem::find_iter(text.as_bytes(), function)
+        .any(|start| text[start + function.len()..].trim_start().starts_with(['(', '/', '#']))
 }
 
 /// Returns the keys of the objects in a value, at any depth.
 pub(crate) fn names_in<'t>(value: &[Token], text: &'t str) -> impl Iterator<Item = &'t str> {
-    let separators = (0..value.len()).filter(|at| value[*at].kind == TokenKind::Equal);
-    separators.filter_map(|at| name_at_end(&value[..at], text))
+    let separators = (0..value.len()).filter(|&index| value[index].kind == TokenKind::Equal);
+    separators.filter_map(|separator| name_at_end(&value[..separator], text))
 }
 
 /// Checks whether the tokens of a value have a string or a number.
@@ -74,6 +85,7 @@ pub(crate) fn has_literal(value: &[Token]) -> bool {
     value.iter().any(|token| matches!(token.kind, QuotedText | HeredocText | Number))
 }
 
+/// Returns the name in `name` or `"name"`, if the tokens end with one of these forms.
 fn name_at_end<'t>(tokens: &[Token], text: &'t str) -> Option<&'t str> {
     match tokens {
         [.., name] if name.kind == TokenKind::Identifier => Some(name.text(text)),
@@ -84,13 +96,13 @@ fn name_at_end<'t>(tokens: &[Token], text: &'t str) -> Option<&'t str> {
 
 /// Returns the tokens up to the first comma, line break or closing bracket that is outside of brackets.
 fn value_at_start(tokens: &[Token]) -> &[Token] {
-    let mut depth = 0_usize;
+    let mut depth = 0;
     for (position, token) in tokens.iter().enumerate() {
         let kind = token.kind;
         if depth == 0 && (kind == TokenKind::Comma || kind.ends_line() || kind.closes()) {
             return &tokens[..position];
         }
-        depth = depth + usize::from(kind.opens()) - usize::from(kind.closes());
+        depth += kind.nesting();
     }
     tokens
 }
@@ -108,9 +120,9 @@ mod tests {
             ("key = <<E\nx\nE\nb = 2\n", "<<E\nx\nE"),
             ("key = [1,\nb = 2", "[1,\nb = 2"),
         ] {
-            let found = named_values(text, |name| name == "key");
-            let values: Vec<_> = found.iter().map(|value| &text[value.span.range()]).collect();
-            assert_eq!(values, [expected]);
+            let values = named_values(text, |name| name == "key");
+            let sources: Vec<_> = values.iter().map(|value| &text[value.span.range()]).collect();
+            assert_eq!(sources, [expected]);
         }
     }
 }

@@ -23,7 +23,10 @@ impl OtherFormat {
         if has_tag || tags::are_hcl_sequences(text, &errors) {
             return Some(Self::Template);
         }
-        hcl1::explains(text, &errors).then_some(Self::Hcl1)
+        if hcl1::explains(text, &errors) {
+            return Some(Self::Hcl1);
+        }
+        None
     }
 }
 

@@ -12,30 +12,34 @@ const GENERATION_SIZE: usize = 192 << 10;
 /// Maximum size in bytes of a text that is kept.
 const MAX_TEXT_SIZE: usize = 64 << 10;
 
-/// By the hash of the text, so that a long text is hashed once. Of two with the same hash, the later one is kept.
-type Generation<T> = HashMap<u64, Entry<T>>;
+/// A cache of results by their texts, for all threads.
+///
+/// New results go into the current *generation*. When that is full, it becomes the previous generation. A
+/// result that is not used for a whole generation is dropped.
+pub(crate) struct Recent<T>(LazyLock<Mutex<CacheState<T>>>);
 
-struct Entry<T> {
-    text: Box<str>,
-    result: T,
+struct CacheState<T> {
+    current: CacheGeneration<T>,
+    /// The size of the texts in `current`.
+    current_size: usize,
+    previous: CacheGeneration<T>,
 }
 
-/// Results by their texts, for all threads. One that is not used for a whole generation is dropped.
-pub(crate) struct Recent<T>(LazyLock<Mutex<Generations<T>>>);
+/// Results by the hashes of their texts, so that a long text is hashed once. If two texts have the same
+/// hash, the later text is kept.
+type CacheGeneration<T> = HashMap<u64, CachedResult<T>>;
 
-struct Generations<T> {
-    current: Generation<T>,
-    /// The size of the texts in `current`.
-    size: usize,
-    previous: Generation<T>,
+struct CachedResult<T> {
+    text: Box<str>,
+    result: T,
 }
 
 impl<T: Clone> Recent<T> {
     pub(crate) const fn new() -> Self {
         Self(LazyLock::new(|| {
-            Mutex::new(Generations {
+            Mutex::new(CacheState {
                 current: HashMap::default(),
-                size: 0,
+                current_size: 0,
                 previous: HashMap::default(),
             })
         }))
@@ -56,42 +60,50 @@ impl<T: Clone> Recent<T> {
         if text.len() > MAX_TEXT_SIZE {
             return parse(text);
         }
+
         let hash = *hash.get_or_init(|| FixedState::default().hash_one(text));
         if let Some(result) = self.lock().get(hash, text) {
             return Some(result);
         }
 
         let result = parse(text)?;
+        let entry = CachedResult { text: text.into(), result: result.clone() };
+
         // Other threads do not have to wait while the expired results are freed.
-        let expired = self.lock().insert(hash, Entry { text: text.into(), result: result.clone() });
+        let expired = self.lock().insert(hash, entry);
         drop(expired);
         Some(result)
     }
 
-    fn lock(&self) -> MutexGuard<'_, Generations<T>> {
+    fn lock(&self) -> MutexGuard<'_, CacheState<T>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-impl<T: Clone> Generations<T> {
+impl<T: Clone> CacheState<T> {
+    /// Returns the result for a text, and moves it to the current generation.
     fn get(&mut self, hash: u64, text: &str) -> Option<T> {
         if let Some(used_again) = self.previous.remove(&hash) {
-            self.size += used_again.text.len();
+            self.current_size += used_again.text.len();
             self.current.insert(hash, used_again);
         }
 
         let entry = self.current.get(&hash)?;
-        (*entry.text == *text).then(|| entry.result.clone())
+        if *entry.text != *text {
+            return None;
+        }
+        Some(entry.result.clone())
     }
 
-    /// Adds a result. Returns those that are no longer kept.
-    fn insert(&mut self, hash: u64, entry: Entry<T>) -> Option<Generation<T>> {
-        let expired = (self.size > GENERATION_SIZE).then(|| {
-            self.size = 0;
-            mem::replace(&mut self.previous, mem::take(&mut self.current))
-        });
+    /// Adds a result. Returns the expired results, if this starts a new generation.
+    fn insert(&mut self, hash: u64, entry: CachedResult<T>) -> Option<CacheGeneration<T>> {
+        let mut expired = None;
+        if self.current_size > GENERATION_SIZE {
+            expired = Some(mem::replace(&mut self.previous, mem::take(&mut self.current)));
+            self.current_size = 0;
+        }
 
-        self.size += entry.text.len();
+        self.current_size += entry.text.len();
         self.current.insert(hash, entry);
         expired
     }
@@ -104,14 +116,14 @@ mod tests {
     /// Adds enough other texts to start a new generation.
     fn fill(recent: &Recent<u8>, filler: &str) {
         for size in [GENERATION_SIZE, 1] {
-            recent.lock().insert(0, Entry { text: filler.repeat(size).into(), result: 0 });
+            recent.lock().insert(0, CachedResult { text: filler.repeat(size).into(), result: 0 });
         }
     }
 
     #[test]
     fn text_with_the_same_hash_does_not_get_the_result() {
         let recent = Recent::new();
-        recent.lock().insert(7, Entry { text: "a".into(), result: 1 });
+        recent.lock().insert(7, CachedResult { text: "a".into(), result: 1 });
         assert_eq!(recent.lock().get(7, "a"), Some(1));
         assert_eq!(recent.lock().get(7, "b"), None);
     }

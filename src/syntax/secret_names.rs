@@ -1,7 +1,7 @@
 //! Recognizes the names of arguments whose values are secret, where no schema says so.
 
-/// The ends of the names of arguments that providers mark as sensitive.
-const SECRET_ENDS: [&str; 9] = [
+/// The suffixes of the names of arguments that providers mark as sensitive.
+const SECRET_SUFFIXES: [&str; 9] = [
     "access_key",
     "api_key",
     "connection_string",
@@ -13,7 +13,7 @@ const SECRET_ENDS: [&str; 9] = [
     "token",
 ];
 
-/// The credentials of backends that have none of these ends.
+/// The credentials of backends that have none of these suffixes.
 const SECRET_NAMES: [&str; 9] = [
     "client_certificate",
     "client_key",
@@ -26,16 +26,20 @@ const SECRET_NAMES: [&str; 9] = [
     "sse_customer_key",
 ];
 
+/// Checks whether a name such as `admin_password` or `credentials` suggests a secret value.
 pub(crate) fn is_named_like_secret(name: &str) -> bool {
     if SECRET_NAMES.contains(&name) {
         return true;
     }
 
+    // `password_wo` is the write-only form of `password`.
     let name = name.strip_suffix("_wo").unwrap_or(name).as_bytes();
-    let Some(last) = name.last().map(u8::to_ascii_lowercase) else { return false };
+    let Some(last_letter) = name.last().map(u8::to_ascii_lowercase) else { return false };
 
-    // The last letter rules out most ends.
-    let mut ends =
-        SECRET_ENDS.into_iter().map(str::as_bytes).filter(|end| end.last() == Some(&last));
-    ends.any(|end| name[name.len().saturating_sub(end.len())..].eq_ignore_ascii_case(end))
+    // The last letter rules out most suffixes.
+    SECRET_SUFFIXES
+        .into_iter()
+        .map(str::as_bytes)
+        .filter(|suffix| suffix.last() == Some(&last_letter))
+        .any(|suffix| name[name.len().saturating_sub(suffix.len())..].eq_ignore_ascii_case(suffix))
 }

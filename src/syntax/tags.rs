@@ -32,7 +32,7 @@ pub(crate) enum Syntax {
     Token,
 }
 
-/// The delimiters of each syntax. The first that matches applies.
+/// The opening and closing delimiters of each syntax. The first opening delimiter that matches applies.
 const DELIMITERS: [(Syntax, &str, &str); 6] = [
     (Syntax::Backstage, "${{", "}}"),
     (Syntax::Erb, "<%", "%>"),
@@ -55,97 +55,6 @@ pub(crate) fn has_opening(text: &str) -> bool {
     DELIMITERS.iter().any(|(_, opening, _)| text.contains(opening))
 }
 
-/// Returns the tag that causes `error`: it contains its start, or is in its first line.
-pub(crate) fn at_error(text: &str, error: Span) -> Option<Tag> {
-    let Span { start, end } = error;
-    let start = start as usize;
-    let line_start = text.get(..start)?.rfind('\n').map_or(0, |at| at + 1);
-    let first_line = text.get(start..end as usize)?.lines().next().unwrap_or_default();
-    let last = start + first_line.len().min(MAX_LENGTH);
-
-    let mut at = line_start.max(start.saturating_sub(MAX_LENGTH));
-    while at <= last {
-        let rest = text.get(at..).unwrap_or_default();
-        let Some((syntax, length)) = parse(rest) else {
-            // The first of these braces belongs to an interpolation.
-            at += if rest.starts_with("${{") { 2 } else { 1 };
-            continue;
-        };
-
-        let quotes = || text[line_start..at].replace("\\\"", "").matches('"').count();
-        // `a<NAME_B>` is the start of a comparison, so the error comes after it.
-        if at + length > start || (syntax == Syntax::Token && quotes() % 2 == 0) {
-            let is_between_quotes =
-                text[..at].ends_with('"') && text[at + length..].starts_with('"');
-            return Some(Tag { syntax, is_quoted: quotes() % 2 == 1 || is_between_quotes });
-        }
-        at += length;
-    }
-    None
-}
-
-/// Returns the syntax and the length of the tag that `text` starts with.
-fn parse(text: &str) -> Option<(Syntax, usize)> {
-    let (syntax, opening, closing) =
-        DELIMITERS.into_iter().find(|(_, opening, _)| text.starts_with(opening))?;
-    let rest = &text[opening.len()..];
-    let nearby = &rest.as_bytes()[..rest.len().min(MAX_LENGTH)];
-    let content = &rest[..memchr::memmem::find(nearby, closing.as_bytes())?];
-    let length = opening.len() + content.len() + closing.len();
-
-    let content = content.strip_prefix("- ").unwrap_or(content).trim_end_matches('-').trim();
-    let is_tag = match syntax {
-        // `${{ secrets.NAME }}` is meant for GitHub Actions, and lacks a second `$`.
-        Syntax::Backstage => {
-            ["values.", "parameters."].iter().any(|root| content.starts_with(root))
-        }
-        Syntax::Erb | Syntax::Jinja => true,
-        Syntax::Braces => is_go_action(content) || is_jinja_expression(content),
-        Syntax::Brackets => is_go_action(content),
-        Syntax::Token => {
-            length == content.len() + 2
-                && content.contains('_')
-                && content.chars().all(|c| is_name_part(c) && !c.is_lowercase())
-        }
-    };
-    is_tag.then_some((syntax, length))
-}
-
-fn is_name_part(c: char) -> bool {
-    c.is_ascii_alphanumeric() || c == '_'
-}
-
-/// Checks whether the content of a tag is Go's and cannot be HCL or a test of a shell.
-fn is_go_action(content: &str) -> bool {
-    let after_word = content.trim_start_matches('$').trim_start_matches(is_name_part);
-    let word = &content[..content.len() - after_word.len()];
-    let next = after_word.trim_start();
-    match word {
-        "" => next.starts_with(['.', '(']) || next.starts_with("/*"),
-        _ if word.starts_with('$') => {
-            next.is_empty() || next.starts_with(['.', '|']) || next.starts_with(":=")
-        }
-        _ if GO_KEYWORDS.contains(&word) => !next.starts_with(['=', ':']),
-        // A function with an argument.
-        _ => {
-            word.starts_with(char::is_alphabetic)
-                && after_word.starts_with(' ')
-                && next.starts_with(['"', '`', '.', '$', '('])
-        }
-    }
-}
-
-/// Checks whether the content of a tag starts with a name, and is not that of an HCL object.
-fn is_jinja_expression(content: &str) -> bool {
-    let after_name = content.trim_start_matches(|c| is_name_part(c) || c == '.').trim_start();
-    content.starts_with(char::is_alphabetic)
-        && !content.starts_with("for ")
-        && !HCL_ROOTS.iter().any(|root| content.starts_with(root))
-        && (after_name.is_empty()
-            || after_name.starts_with(['|', '(', '[', '~', '+', '*'])
-            || after_name.starts_with("if "))
-}
-
 /// Checks whether there are `errors`, and all are at a `${` or `%{` outside of a string, as in a file
 /// for `templatefile` or `envsubst`.
 pub(crate) fn are_hcl_sequences(text: &str, errors: &[Span]) -> bool {
@@ -154,4 +63,121 @@ pub(crate) fn are_hcl_sequences(text: &str, errors: &[Span]) -> bool {
         rest.starts_with("${") || rest.starts_with("%{")
     };
     !errors.is_empty() && errors.iter().all(is_sequence)
+}
+
+/// Returns the tag that causes `error`: a tag that contains the start of the error, or that starts in
+/// the first line of the error.
+pub(crate) fn at_error(text: &str, error: Span) -> Option<Tag> {
+    let error_start = error.start as usize;
+    let line_start = text.get(..error_start)?.rfind('\n').map_or(0, |line_break| line_break + 1);
+    let first_line = text.get(error.range())?.lines().next().unwrap_or_default();
+
+    let mut offset = line_start.max(error_start.saturating_sub(MAX_LENGTH));
+    let last_offset = error_start + first_line.len().min(MAX_LENGTH);
+    while offset <= last_offset {
+        let rest = text.get(offset..).unwrap_or_default();
+        let Some((syntax, length)) = parse_tag(rest) else {
+            // The first of these braces belongs to an interpolation.
+            offset += if rest.starts_with("${{") { 2 } else { 1 };
+            continue;
+        };
+
+        let before = &text[line_start..offset];
+        let tag_end = offset + length;
+
+        // Outside of a string, `a<NAME_B>` is the start of a comparison, so the error comes after it.
+        let causes_error =
+            tag_end > error_start || (syntax == Syntax::Token && !ends_in_string(before));
+        if causes_error {
+            let is_between_quotes = before.ends_with('"') && text[tag_end..].starts_with('"');
+            return Some(Tag { syntax, is_quoted: is_between_quotes || ends_in_string(before) });
+        }
+        offset = tag_end;
+    }
+    None
+}
+
+/// Checks whether a string is open at the end of the first part of a line.
+fn ends_in_string(line: &str) -> bool {
+    line.replace("\\\"", "").matches('"').count() % 2 == 1
+}
+
+/// Returns the syntax and the length of the tag that `text` starts with.
+fn parse_tag(text: &str) -> Option<(Syntax, usize)> {
+    let (syntax, opening, closing) =
+        DELIMITERS.into_iter().find(|(_, opening, _)| text.starts_with(opening))?;
+
+    let rest = &text[opening.len()..];
+    let nearby = &rest.as_bytes()[..rest.len().min(MAX_LENGTH)];
+    let content = &rest[..memchr::memmem::find(nearby, closing.as_bytes())?];
+    if !is_tag_content(content, syntax) {
+        return None;
+    }
+    Some((syntax, opening.len() + content.len() + closing.len()))
+}
+
+/// Checks whether the text between the delimiters of a syntax is meant for a template engine.
+fn is_tag_content(content: &str, syntax: Syntax) -> bool {
+    // The dashes in `{{- .Name -}}` only control white space.
+    let code = content.strip_prefix("- ").unwrap_or(content).trim_end_matches('-').trim();
+
+    match syntax {
+        // `${{ secrets.NAME }}` is meant for GitHub Actions, and lacks a second `$`.
+        Syntax::Backstage => code.starts_with("values.") || code.starts_with("parameters."),
+        Syntax::Erb | Syntax::Jinja => true,
+        Syntax::Braces => is_go_action(code) || is_jinja_expression(code),
+        Syntax::Brackets => is_go_action(code),
+        Syntax::Token => {
+            content.contains('_') && content.chars().all(|c| is_name_part(c) && !c.is_lowercase())
+        }
+    }
+}
+
+/// Checks whether the code in a tag is an action of a Go template, and cannot be HCL or a test of a shell.
+fn is_go_action(code: &str) -> bool {
+    let after_word = code.trim_start_matches('$').trim_start_matches(is_name_part);
+    let word = &code[..code.len() - after_word.len()];
+    let next = after_word.trim_start();
+
+    // `.Name`, `(index .Names 0)` or `/* comment */`
+    if word.is_empty() {
+        return next.starts_with(['.', '(']) || next.starts_with("/*");
+    }
+
+    // `$name`, `$item.Name`, `$name | quote` or `$name := 1`
+    if word.starts_with('$') {
+        return next.is_empty() || next.starts_with(['.', '|']) || next.starts_with(":=");
+    }
+
+    // `range .Items`, but not the key in `range = 1`
+    if GO_KEYWORDS.contains(&word) {
+        return !next.starts_with(['=', ':']);
+    }
+
+    // A function with an argument, such as `env "HOME"`
+    word.starts_with(char::is_alphabetic)
+        && after_word.starts_with(' ')
+        && next.starts_with(['"', '`', '.', '$', '('])
+}
+
+/// Checks whether the code in a tag is an expression of Jinja, and cannot be the content of an HCL object.
+fn is_jinja_expression(code: &str) -> bool {
+    if !code.starts_with(char::is_alphabetic) {
+        return false;
+    }
+
+    // `{{ for … }}` and `{{ var.name }}` are HCL with one pair of braces too many.
+    if code.starts_with("for ") || HCL_ROOTS.iter().any(|root| code.starts_with(root)) {
+        return false;
+    }
+
+    // `name`, `name | upper` or `name if enabled else other`
+    let after_name = code.trim_start_matches(|c| is_name_part(c) || c == '.').trim_start();
+    after_name.is_empty()
+        || after_name.starts_with(['|', '(', '[', '~', '+', '*'])
+        || after_name.starts_with("if ")
+}
+
+fn is_name_part(c: char) -> bool {
+    c.is_ascii_alphanumeric() || c == '_'
 }

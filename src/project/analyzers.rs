@@ -30,7 +30,7 @@ static TOOLS: &[&Tool] = &[&NOMAD, &PACKER, &BAKE];
 
 /// Connects the languages with each other and with the lints.
 pub(super) fn install(workspace: &mut Workspace) {
-    workspace.set_option::<&dyn Engine>(&Services);
+    workspace.set_option::<&dyn Engine>(&ProjectEngine);
     workspace.set_option::<&dyn Orchestrator>(&Terragrunt);
     workspace.set_option(Tools { standalone: TOOLS, of_other_file: terragrunt::tool_of });
 
@@ -46,7 +46,9 @@ pub(super) fn install(workspace: &mut Workspace) {
 pub(super) fn grammars() -> Vec<(&'static str, &'static BuiltIn)> {
     let mut grammars = Vec::new();
     for (name, file) in [("terraform", "main.tf"), ("terraform-test", "main.tftest.hcl")] {
-        grammars.extend(grammar::of_file(file.as_ref()).map(|grammar| (name, grammar)));
+        if let Some(grammar) = grammar::of_file(file.as_ref()) {
+            grammars.push((name, grammar));
+        }
     }
     for tool in TOOLS.iter().copied().chain([&TERRAGRUNT, &STACK]) {
         grammars.push((tool.language, &tool.schema));
@@ -59,10 +61,10 @@ pub(crate) fn schema_documents() -> Vec<(&'static str, &'static str)> {
     grammars().into_iter().map(|(name, grammar)| (name, grammar.text)).collect()
 }
 
-/// The implementation of [`Engine`].
-struct Services;
+/// Answers the questions that an analyzer has about other files and languages.
+struct ProjectEngine;
 
-impl Engine for Services {
+impl Engine for ProjectEngine {
     fn analyzer(&self, path: &Path, files: Files<'_>) -> Option<&'static dyn Analyzer> {
         of(path, files)
     }
@@ -72,13 +74,13 @@ impl Engine for Services {
     }
 
     fn passes(&self, paths: &mut dyn Iterator<Item = &Path>, files: Files<'_>) -> Arc<Passes> {
-        let mut all = paths.map(|path| Settings::of(path, &files.config(path), files));
+        let mut file_settings = paths.map(|path| Settings::of(path, &files.config(path), files));
         // The empty path is the key for the settings of files without a configuration.
-        let first = all.next().unwrap_or_else(|| files.get(Path::new("")));
+        let first = file_settings.next().unwrap_or_else(|| files.get(Path::new("")));
 
         let mut running = first.running;
         let mut has_mixed_options = false;
-        for settings in all.filter(|settings| !Arc::ptr_eq(settings, &first)) {
+        for settings in file_settings.filter(|settings| !Arc::ptr_eq(settings, &first)) {
             running = running.or(settings.running);
             has_mixed_options |= settings.passes.options != first.passes.options;
         }
@@ -134,8 +136,6 @@ pub(super) fn language_of(path: &Path, files: Files<'_>) -> &'static str {
 /// Returns the main file of the unit in `directory`, such as `main.tf`. The language of the file at `from`
 /// is preferred.
 pub(crate) fn main_file(from: &Path, directory: &Path, files: Files<'_>) -> Option<PathBuf> {
-    of(from, files)
-        .iter()
-        .chain(ALL)
-        .find_map(|analyzer| analyzer.editor().main_file(directory, files))
+    let preferred = of(from, files);
+    preferred.iter().chain(ALL).find_map(|analyzer| analyzer.editor().main_file(directory, files))
 }

@@ -26,8 +26,8 @@ pub(super) fn first_change(text: &str, secrets: &[Span], formatted: &str) -> Opt
     let new_lines: Vec<&str> = formatted.split_inclusive('\n').collect();
     let first = old_lines.iter().zip(&new_lines).take_while(|(old, new)| old == new).count();
 
-    let [old_window, new_window] = [&old_lines, &new_lines]
-        .map(|lines| &lines[first..lines.len().min(first + COMPARED_LINES)]);
+    let old_window = compared_lines(&old_lines, first);
+    let new_window = compared_lines(&new_lines, first);
     let operations = diff::operations(old_window, new_window, None);
     let change = operations.iter().find(|operation| operation.tag() != DiffTag::Equal)?;
 
@@ -44,6 +44,13 @@ pub(super) fn first_change(text: &str, secrets: &[Span], formatted: &str) -> Opt
     })
 }
 
+/// Returns the lines that are compared, from the index `first` on.
+fn compared_lines<'a>(lines: &'a [&'a str], first: usize) -> &'a [&'a str] {
+    let end = lines.len().min(first + COMPARED_LINES);
+    &lines[first..end]
+}
+
+/// Gives each line the parts of the `secrets` that it contains.
 fn with_secrets<'a>(lines: &[&'a str], secrets: &[Span]) -> Vec<SourceLine<'a>> {
     let mut source = Vec::with_capacity(lines.len());
     let mut start = 0;
@@ -75,8 +82,8 @@ fn hide_secrets(line: &str, replaced: &[SourceLine<'_>], source: &[SourceLine<'_
 
     // `name = "${var.name}"` becomes `name = var.name`.
     let is_public = replaced.iter().all(|original| original.secrets.is_empty());
-    let is_known = |word: &str| replaced.iter().any(|original| original.text.contains(word));
-    if is_public && line.split(|c: char| !c.is_alphanumeric()).all(is_known) {
+    let is_old_word = |word: &str| replaced.iter().any(|original| original.text.contains(word));
+    if is_public && line.split(|c: char| !c.is_alphanumeric()).all(is_old_word) {
         return line.to_owned();
     }
 

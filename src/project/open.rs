@@ -2,8 +2,7 @@
 
 use super::diagnostics::baseline::Baselines;
 use super::discovery::affected::Change;
-use super::discovery::{FileList, Scope, discover};
-use super::file::File;
+use super::discovery::{FileList, Scope, discover, is_unrelated};
 use super::fix::write::WriteGroups;
 use super::threads::Threads;
 use super::{OpenError, Overrides, Problem, Project, RunOptions, Stdin};
@@ -25,6 +24,7 @@ impl Project {
         Self::open_with(paths, overrides.into())
     }
 
+    /// Like [`Project::open`], with the options that are not public.
     pub(crate) fn open_with(
         paths: &[PathBuf],
         options: RunOptions,
@@ -113,6 +113,7 @@ impl Project {
         Self::open_stdin_with(path, overrides.into())
     }
 
+    /// Like [`Project::open_stdin`], with the options that are not public.
     pub(crate) fn open_stdin_with(
         path: Option<&Path>,
         options: RunOptions,
@@ -120,16 +121,11 @@ impl Project {
         let name = path.unwrap_or(Path::new(UNNAMED));
         let mut project = Self::empty(&[name.to_owned()], options);
 
-        let finder = &project.workspace.finder;
-        let is_excluded = || {
-            let absolute = finder.absolute(name);
-            finder.excludes(&absolute)
-                || discover::belongs_to_tool(finder.relative(&absolute))
-                || path.is_some_and(|path| discover::is_skipped(path, &finder.for_file(path)))
-        };
-        if is_template(name) || (project.scope.options.overrides.force_exclude && is_excluded()) {
+        let applies_exclusions = project.scope.options.overrides.force_exclude;
+        if is_template(name) || (applies_exclusions && project.excludes_stdin(path)) {
             project.check_config()?;
-            return Ok(Stdin::Excluded(Source::read_stdin_bytes(name).map_err(Problem::from)?));
+            let bytes = Source::read_stdin_bytes(name).map_err(Problem::from)?;
+            return Ok(Stdin::Excluded(bytes));
         }
 
         let text = Source::read_stdin(name).map_err(Problem::from)?.text;
@@ -140,16 +136,32 @@ impl Project {
         project.scope.note_named_exclusions(&mut project.workspace);
         let mut project = project.with_texts(vec![(name, text)], storage)?;
 
-        // A user who gives standard input a JSON name wants it to be read as HCL. So JSON is only skipped as
-        // unrelated if a program, such as pre-commit, has chosen the path.
-        let is_unrelated = |file: &File| {
-            (!file.entry.file_type.is_json || project.scope.is_list_of_changes())
-                && super::discovery::is_unrelated(&file.entry, &project.scope, &project.workspace)
-        };
-        if project.files.first().is_some_and(is_unrelated) {
+        if project.is_stdin_unrelated() {
             project.discovery().skip_last_as_unrelated();
         }
         Ok(Stdin::Project(Box::new(project)))
+    }
+
+    /// Checks whether a search would leave out the file at the `path` that was given for standard input.
+    fn excludes_stdin(&self, path: Option<&Path>) -> bool {
+        let finder = &self.workspace.finder;
+        let absolute = finder.absolute(path.unwrap_or(Path::new(UNNAMED)));
+
+        finder.excludes(&absolute)
+            || discover::belongs_to_tool(finder.relative(&absolute))
+            || path.is_some_and(|path| discover::is_skipped(path, &finder.for_file(path)))
+    }
+
+    /// Checks whether standard input, the only file of the project, has nothing to do with HCL.
+    fn is_stdin_unrelated(&self) -> bool {
+        let Some(file) = self.files.first() else { return false };
+
+        // A user who gives standard input a JSON name wants it to be read as HCL. So JSON is only skipped as
+        // unrelated if a program, such as pre-commit, has chosen the path.
+        if file.entry.file_type.is_json && !self.scope.is_list_of_changes() {
+            return false;
+        }
+        is_unrelated(&file.entry, &self.scope, &self.workspace)
     }
 
     /// Sets `texts` and requests their files, except for configurations.
@@ -164,8 +176,10 @@ impl Project {
             self.set_text(path, Some(text));
         }
 
-        for (path, _) in texts.into_iter().filter(|(path, _)| !path.ends_with(config::FILE_NAME)) {
-            self.discovery().add_named(path);
+        for (path, _) in texts {
+            if !path.ends_with(config::FILE_NAME) {
+                self.discovery().add_named(path);
+            }
         }
         self.check_config()?;
         Ok(self)
@@ -207,14 +221,17 @@ impl Project {
         config_errors(&self.workspace)
     }
 
+    /// Fails if a configuration that was read has errors.
     pub(super) fn check_config(&self) -> Result<(), Vec<ConfigError>> {
         let errors = self.config_errors();
         if errors.is_empty() { Ok(()) } else { Err(errors) }
     }
 }
 
+/// Returns the errors in all configurations that were read, and an error for each missing variable file that they name.
 pub(super) fn config_errors(workspace: &Workspace) -> Vec<ConfigError> {
-    let (configs, mut errors) = (workspace.finder.all(), workspace.finder.errors());
+    let configs = workspace.finder.all();
+    let mut errors = workspace.finder.errors();
     for (table, directory) in all_tables(&configs) {
         errors.extend(missing_file_errors(table, directory, workspace.files()));
     }

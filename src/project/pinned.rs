@@ -20,33 +20,44 @@ pub(super) fn is_pinned(path: &Path, text: &str, files: Files<'_>) -> bool {
         Semantics::Unknown => find_word(text, "body").is_some(),
         _ => false,
     };
-    may_be_schema
-        && files.get::<Hashes>(&files.repository(parent(path))).0.contains(&digest(&encode(text)))
+    if !may_be_schema {
+        return false;
+    }
+
+    let repository = files.repository(parent(path));
+    let MentionedHashes(hashes) = &*files.get::<MentionedHashes>(&repository);
+    hashes.contains(&digest(&encode(text)))
 }
 
 /// The hashes in the HCL files of a repository, in lower case.
 #[derive(PartialEq, Eq)]
-struct Hashes(BTreeSet<String>);
+struct MentionedHashes(BTreeSet<String>);
 
-impl Derived for Hashes {
+impl Derived for MentionedHashes {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
+        let tree = files.tree(root);
+        let searched_paths = tree.files().map(|entry| &*entry.path);
+
         // `include` and the command line can add files whose names the search does not know.
-        let (tree, requested) = (files.tree(root), files.requested());
-        let paths =
-            tree.files().map(|entry| &*entry.path).chain(requested.0.iter().map(|path| &**path));
+        let requested = files.requested();
+        let requested_paths = requested.0.iter().map(|path| &**path);
 
         let mut hashes = BTreeSet::new();
-        for text in paths
-            .filter(|path| files.may_contain(path, "sha256"))
-            .filter_map(|path| files.text(path))
-        {
-            let words = text.split(|c: char| !c.is_ascii_hexdigit());
-            hashes.extend(
-                words.filter(|word| word.len() == HASH_LENGTH).map(str::to_ascii_lowercase),
-            );
+        for path in searched_paths.chain(requested_paths) {
+            if files.may_contain(path, "sha256")
+                && let Some(text) = files.text(path)
+            {
+                hashes.extend(hashes_in(&text));
+            }
         }
         Self(hashes)
     }
+}
+
+fn hashes_in(text: &str) -> impl Iterator<Item = String> {
+    text.split(|character: char| !character.is_ascii_hexdigit())
+        .filter(|digits| digits.len() == HASH_LENGTH)
+        .map(str::to_ascii_lowercase)
 }

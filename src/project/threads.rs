@@ -9,9 +9,10 @@ use std::sync::{Arc, Mutex, OnceLock};
 /// Up to this number of files, starting threads costs more than it saves.
 pub(super) const MAX_SEQUENTIAL_ITEMS: usize = 8;
 
-/// Number of jobs into which the items are split. With fewer, a thread is idle for long while another one ends its last.
+/// Number of jobs into which the items are split. With fewer and longer jobs, threads would wait for the last job.
 const JOBS: usize = 256;
 
+/// A thread pool that is only started if there is enough work.
 pub(super) struct Threads {
     /// The requested number; 0 uses all cores.
     count: usize,
@@ -48,12 +49,12 @@ impl Threads {
         let Some(pool) = self.pool_for(items.len()) else { return run(items) };
 
         let jobs: Vec<&[I]> = items.chunks(items.len().div_ceil(JOBS)).collect();
-        let by_job: Vec<Mutex<Vec<T>>> = jobs.iter().map(|_| Mutex::default()).collect();
-        run_jobs(pool, jobs.len(), &|job| *lock(&by_job[job]) = run(jobs[job]));
+        let results_by_job: Vec<Mutex<Vec<T>>> = jobs.iter().map(|_| Mutex::default()).collect();
+        run_jobs(pool, jobs.len(), &|job| *lock(&results_by_job[job]) = run(jobs[job]));
 
         let mut results = Vec::with_capacity(items.len());
-        for of_job in by_job {
-            results.append(&mut lock(&of_job));
+        for job_results in results_by_job {
+            results.append(&mut lock(&job_results));
         }
         results
     }

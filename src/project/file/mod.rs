@@ -1,5 +1,7 @@
 //! A requested file, with the results of its checks.
 
+mod fix_limits;
+
 use super::Project;
 use super::check::results::{CheckedFile, Linted};
 use super::diagnostics::coverage::Coverage;
@@ -8,18 +10,15 @@ use super::discovery::discover::FileEntry;
 use super::fix::bisection::FixId;
 use super::skipped::Skip;
 use crate::config::Style;
-use crate::db::parent;
-use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::SkipCause;
 use crate::diagnostic::refusal::Refusal;
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::lint::{Declaration, Filter, Level, add_from_unit, is_error, is_syntax_error};
-use crate::messages::{skipped_file, unknown_argument, unknown_attribute, unknown_symbol};
+use crate::messages::skipped_file;
 use crate::path::SharedPath;
 use crate::schema::find::{Schemas, Subject};
 use crate::span::Span;
-use crate::suggest::{are_siblings, is_plural_of};
 use std::collections::BTreeMap;
 use std::panic::AssertUnwindSafe;
 use std::path::Path;
@@ -42,6 +41,7 @@ pub(crate) struct File {
 /// The reason why a file is part of a project.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Purpose {
+    /// The user has named it, or a directory that contains it.
     Requested,
     /// It was requested, but is a symlink that leaves the searched directories. It is not written.
     ReadOnly,
@@ -68,6 +68,7 @@ pub(super) enum Effect {
 
 /// The progress of the check of a file.
 pub(super) enum State {
+    /// It was not checked yet, or the result is outdated.
     Unchecked,
     Checked(AssertUnwindSafe<Arc<CheckedFile>>),
     /// It is not HCL 2.
@@ -104,11 +105,13 @@ pub struct FileDiagnostics<'p, D = Diagnostic> {
 /// The diagnostics of one file, with all that the engine knows about them.
 pub(crate) type FullDiagnostics<'p> = FileDiagnostics<'p, FullDiagnostic>;
 
-/// Returns the diagnostics of a file as the library has them.
+/// Converts the diagnostics of a file to those of the public API.
 pub(super) fn into_public(file: FullDiagnostics<'_>) -> FileDiagnostics<'_> {
     let FileDiagnostics { path, text, diagnostics, sensitive } = file;
-    let diagnostics =
-        diagnostics.into_iter().map(|(level, found)| (level, found.into_public())).collect();
+    let diagnostics = diagnostics
+        .into_iter()
+        .map(|(level, diagnostic)| (level, diagnostic.into_public()))
+        .collect();
     FileDiagnostics { path, text, diagnostics, sensitive }
 }
 
@@ -122,7 +125,7 @@ impl File {
         matches!(self.purpose, Purpose::Affected(Effect::Dependent | Effect::Uncovered))
     }
 
-    /// Checks whether it is reported if the file is skipped, or is not formatted.
+    /// Checks whether the file gets a diagnostic if it is skipped or not formatted.
     pub(super) fn is_checked_as_a_whole(&self) -> bool {
         self.is_requested()
             || matches!(self.purpose, Purpose::Affected(Effect::Uncovered | Effect::Reconfigured))
@@ -142,10 +145,6 @@ impl File {
         }
     }
 
-    fn is_generated(&self) -> bool {
-        self.checked().is_some_and(|checked| checked.linted.is_generated)
-    }
-
     /// Returns the text of the last check.
     pub(super) fn text(&self) -> Option<&str> {
         Some(&self.checked()?.linted.report.text)
@@ -153,7 +152,10 @@ impl File {
 
     /// See [`Secrets::values`](super::secrets::Secrets::values).
     pub(super) fn secret_values(&self) -> &[Span] {
-        self.checked().map_or(&[], |checked| &checked.secrets.values)
+        match self.checked() {
+            Some(checked) => &checked.secrets.values,
+            None => &[],
+        }
     }
 
     /// Returns the path of the unit that the file was checked with.
@@ -161,7 +163,7 @@ impl File {
         Some(&self.checked()?.unit.as_ref()?.unit)
     }
 
-    /// Like [`Self::unit`], with the file itself if it has none.
+    /// Returns the path of the unit, or the path of the file if it has no unit.
     pub(super) fn unit_or_self(&self) -> &Path {
         self.unit().unwrap_or(&self.key)
     }
@@ -192,48 +194,16 @@ impl File {
             return None;
         }
         let checked = self.checked()?;
-        let Linted { report, directives, settings, .. } = &*checked.linted;
+        let Linted { report, settings, .. } = &*checked.linted;
 
-        let mut found = report.full_diagnostics();
-        add_from_unit(&mut found, &checked.from_unit);
-        superseded::restore_outside_of_run(&mut found, project);
-        found.extend_from_slice(&self.obstacles);
+        let candidates = self.collect_diagnostics(checked, project);
+        let mut diagnostics: Vec<_> = self
+            .remove_unreported(candidates, checked, project)
+            .into_iter()
+            .map(|diagnostic| (settings.levels.of(&diagnostic), diagnostic))
+            .collect();
+        self.settle_fixes(&mut diagnostics, checked, project);
 
-        if checked.needs_newer_tool {
-            let from_tables =
-                found.iter_mut().filter(|found| found.assumptions.meet(Assumptions::KNOWN_RELEASE));
-            from_tables.for_each(|found| found.text_mut().doubt());
-        }
-
-        let coverage = Coverage::of(self, project);
-        let filter = Filter {
-            directives,
-            is_wanted: &|name| settings.reports(name) || settings.unselected.contains(&name),
-            is_conclusive: &|name| coverage.is_conclusive(name),
-            depends_on_inputs: &|name, span| coverage.depends_on_inputs(name, span),
-            refuted: checked.refuted,
-        };
-        let mut found = filter.apply(found);
-        found.retain(|found| {
-            !settings.unselected.contains(&found.lint)
-                && !superseded::by(found, self, project).is_some_and(|other| other.is_suppressed())
-        });
-
-        let mut diagnostics: Vec<_> =
-            found.into_iter().map(|found| (settings.levels.of(&found), found)).collect();
-
-        let obstacle = self.state.is_broken().then_some(Refusal::SyntaxErrors);
-        for (level, diagnostic) in &mut diagnostics {
-            if !settings.allows_fix(diagnostic.lint, *level) {
-                diagnostic.withhold_fix(Refusal::TurnedOff);
-            }
-            self.limit_fix(diagnostic, checked, project);
-            if diagnostic.fix.is_none()
-                && let Some(lint) = Declaration::named(diagnostic.lint)
-            {
-                lint.explain_missing_fix(diagnostic, obstacle.clone());
-            }
-        }
         Some(FileDiagnostics {
             path: &self.entry.path,
             text: &report.text,
@@ -242,73 +212,72 @@ impl File {
         })
     }
 
-    /// Makes the fix of a diagnostic unsafe, or withholds it, if it may do harm.
-    fn limit_fix(&self, diagnostic: &mut FullDiagnostic, checked: &CheckedFile, project: &Project) {
-        let Some(fix) = &mut diagnostic.text_mut().fix else { return };
-        if checked.may_be_for_old_terraform {
-            fix.safety = Safety::Unsafe;
-        }
+    /// Returns the diagnostics that the checks of the file and of its unit have found, and those of an upgrade.
+    fn collect_diagnostics(&self, checked: &CheckedFile, project: &Project) -> Vec<FullDiagnostic> {
+        let mut diagnostics = checked.linted.report.full_diagnostics();
+        add_from_unit(&mut diagnostics, &checked.from_unit);
+        superseded::restore_outside_of_run(&mut diagnostics, project);
+        diagnostics.extend_from_slice(&self.obstacles);
 
-        // These keep the title of the fix as their help, which says all that there is to say.
-        let text = &checked.linted.report.text;
-        if suggests_other_thing(diagnostic, text) {
-            return diagnostic.refuse_fix_quietly(Refusal::DoubtfulSuggestion);
+        // A newer release of the tool may accept what our tables reject.
+        if checked.needs_newer_tool {
+            for diagnostic in &mut diagnostics {
+                if diagnostic.assumptions.meet(Assumptions::KNOWN_RELEASE) {
+                    diagnostic.text_mut().doubt();
+                }
+            }
         }
-        if matches!(self.purpose, Purpose::Link | Purpose::Affected(_)) {
-            return diagnostic.refuse_fix_quietly(Refusal::PathNotRequested);
-        }
-
-        if let Some(refusal) = self.why_not_fixed(diagnostic, checked, project) {
-            diagnostic.withhold_fix(refusal);
-        }
+        diagnostics
     }
 
-    /// Returns the reason why the fix of a diagnostic must not be applied, if there is one.
-    fn why_not_fixed(
+    /// Applies the suppressions of the file and the selection of lints.
+    fn remove_unreported(
         &self,
-        diagnostic: &FullDiagnostic,
+        diagnostics: Vec<FullDiagnostic>,
         checked: &CheckedFile,
         project: &Project,
-    ) -> Option<Refusal> {
-        if self.purpose == Purpose::ReadOnly {
-            return Some(Refusal::SymlinkToOutside);
-        }
-        if self.purpose == Purpose::Dependency {
-            let directory = parent(&self.key);
-            if project.files.requested().any(|file| parent(&file.key) == directory) {
-                return Some(Refusal::ExcludedFile);
-            }
-            let directory =
-                project.workspace.files().shown_directory(directory).display().to_string();
-            return Some(Refusal::DirectoryNotRequested { directory });
-        }
-
-        if self.is_generated() {
-            return Some(Refusal::MarkedAsGenerated);
-        }
-        if checked.is_pinned {
-            return Some(Refusal::PinnedByHash);
-        }
-        if checked.linted.template.is_some() {
-            return Some(Refusal::Placeholders);
-        }
-
-        let is_writable = |path| {
-            let Some(position) = project.position(path) else { return false };
-            let file = &project.files[position];
-            file.purpose == Purpose::Requested && !file.is_generated()
+    ) -> Vec<FullDiagnostic> {
+        let Linted { directives, settings, .. } = &*checked.linted;
+        let coverage = Coverage::of(self, project);
+        let filter = Filter {
+            directives,
+            is_wanted: &|name| settings.reports(name) || settings.unselected.contains(&name),
+            is_conclusive: &|name| coverage.is_conclusive(name),
+            depends_on_inputs: &|name, span| coverage.depends_on_inputs(name, span),
+            refuted: checked.refuted,
         };
-        let mut edited = diagnostic.other_edits().iter().map(|other| &*other.file.path);
-        if let Some(other) = edited.find(|path| !is_writable(path)) {
-            return Some(Refusal::OtherFileNotRequested { path: other.display().to_string() });
-        }
+        let is_suppressed_elsewhere = |diagnostic: &FullDiagnostic| {
+            superseded::by(diagnostic, self, project).is_some_and(|other| other.is_suppressed())
+        };
 
-        // The id of a fix is costly, and fixes are rarely rejected.
-        if self.rejected_fixes.is_empty() {
-            return None;
+        let mut diagnostics = filter.apply(diagnostics);
+        diagnostics.retain(|diagnostic| {
+            !settings.unselected.contains(&diagnostic.lint) && !is_suppressed_elsewhere(diagnostic)
+        });
+        diagnostics
+    }
+
+    /// Withholds the fixes that must not be applied, and explains each missing fix.
+    fn settle_fixes(
+        &self,
+        diagnostics: &mut [(Level, FullDiagnostic)],
+        checked: &CheckedFile,
+        project: &Project,
+    ) {
+        let obstacle = if self.state.is_broken() { Some(Refusal::SyntaxErrors) } else { None };
+
+        for (level, diagnostic) in diagnostics {
+            if !checked.linted.settings.allows_fix(diagnostic.lint, *level) {
+                diagnostic.withhold_fix(Refusal::TurnedOff);
+            }
+            self.limit_fix(diagnostic, checked, project);
+
+            if diagnostic.fix.is_none()
+                && let Some(lint) = Declaration::named(diagnostic.lint)
+            {
+                lint.explain_missing_fix(diagnostic, obstacle.clone());
+            }
         }
-        let error = self.rejected_fixes.get(&FixId::of(diagnostic, &checked.linted.report.text))?;
-        Some(Refusal::CausesError { error: error.clone() })
     }
 
     /// Returns the `skipped-file` diagnostic, if it is reported.
@@ -329,29 +298,6 @@ impl File {
         self.checked()
             .into_iter()
             .flat_map(|checked| &checked.from_unit)
-            .filter(|found| is_error(found))
+            .filter(|diagnostic| is_error(diagnostic))
     }
-}
-
-/// Checks whether the fix for a supposed typo writes a name that probably means something else, as `zone_b` for
-/// `zone_a`. That would turn a visible error into valid code that is wrong.
-fn suggests_other_thing(diagnostic: &Diagnostic, text: &str) -> bool {
-    let Some([edit]) = diagnostic.fix.as_ref().map(|fix| &fix.edits[..]) else { return false };
-    if !diagnostic.assumptions.meet(Assumptions::TYPO) {
-        return false;
-    }
-
-    let names_value = match diagnostic.lint {
-        unknown_argument::NAME | unknown_attribute::NAME => true,
-        // The symbols of Rootform, whose diagnostics have codes, have no values.
-        unknown_symbol::NAME => diagnostic.code.is_none(),
-        _ => false,
-    };
-    let may_be_one_value = names_value && !text[edit.span.end as usize..].starts_with('[');
-
-    let [written, suggestion] =
-        [&text[edit.span.range()], &edit.text].map(|name| name.trim_matches('"'));
-    let changes_number = (may_be_one_value && is_plural_of(suggestion, written))
-        || (diagnostic.lint == unknown_argument::NAME && is_plural_of(written, suggestion));
-    are_siblings(written, suggestion) || changes_number
 }

@@ -1,35 +1,29 @@
 //! Formatting the files of a project.
 
-use super::discovery::discover::by_path;
+mod after_fixes;
+
 use super::discovery::error::ProblemKind;
 use super::file::{File, Purpose, State};
-use super::fix::fixer::Fixer;
-use super::fix::{FixSelection, FixSource};
 use super::not_hcl::{Candidate, closest_format};
 use super::pinned::is_pinned;
-use super::secrets::{Redactor, carried_secrets};
+use super::secrets::Redactor;
 use super::skipped::{Skip, SkippedFile};
-use super::{Change, Fixes, Problem, Project, Text};
+use super::{Change, Problem, Project, Text};
 use crate::config::Style;
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::Safety;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, OmissionReason, Omissions, SkipCause};
-use crate::diagnostic::redact::SecretSource;
 use crate::fmt::canonical::Rejection;
 use crate::fmt::{Formatted, Formatter};
 use crate::languages::{FileType, Form};
 use crate::lint::{Directives, LintSet, Options, check_file};
-use crate::messages::unused_allow;
 use crate::report::unformatted;
-use crate::sort;
 use crate::source::Source;
 use crate::source::atomic_write::{ReplaceError, Replacer};
 use crate::span::Span;
 use crate::syntax::other_format::OtherFormat;
 use crate::terraform::purpose::Template;
-use foldhash::HashSet;
 use std::cell::RefCell;
 use std::mem;
 use std::path::{Path, PathBuf};
@@ -72,110 +66,63 @@ pub enum FormatOutcome {
     NotRead(Problem),
 }
 
+/// A [`FormatOutcome`], or a skipped file with the cause, for which [`FormatOutcome::Skipped`] has no room.
+pub(crate) type FormatResult = Result<FormatOutcome, SkippedFile>;
+
 /// The memory that a thread reuses for all files that it formats.
 #[derive(Default)]
-struct Buffers {
+struct FormatBuffers {
     formatter: Formatter,
     text: String,
 }
 
 impl Project {
-    /// Formats, in memory, the files that the last check has reported as unformatted, and adds the
-    /// changes to `fixes`. Returns the paths of these files.
-    pub(crate) fn format_after(&mut self, fixes: &mut Fixes) -> HashSet<PathBuf> {
-        let is_wanted =
-            |file: &&File| file.purpose == Purpose::Requested && file.unformatted().is_some();
-        let wanted: Vec<&File> = self.files.iter().filter(is_wanted).collect();
-        let changes = self.map(&wanted, |file| {
-            let text = file.text()?;
-            let formatted = self.formatted_text(&file.entry.path, text, None)?;
-            let before = Text { text: text.to_owned(), sensitive: self.secrets(file) };
-            self.carry_secrets(
-                &formatted,
-                &carried_secrets(
-                    SecretSource { text, secrets: &before.sensitive },
-                    &[],
-                    &formatted,
-                ),
-            );
-            let after = Text { text: formatted, sensitive: Vec::new() };
-            Some(Change { path: file.entry.path.clone(), fixes: 0, before, after })
-        });
-        let changes: Vec<Change> = changes.into_iter().flatten().collect();
-
-        for change in &changes {
-            self.set_document(&change.path, Some(&change.after.text));
-        }
-        self.check();
-
-        let paths: HashSet<_> = changes.iter().map(|change| change.path.clone()).collect();
-        merge_changes(&mut fixes.changes, changes);
-
-        // Formatting can remove what a comment has suppressed, such as mixed line endings.
-        if !paths.is_empty() {
-            let source = FixSource::Lint(unused_allow::NAME);
-            let more = Fixer::run(self, FixSelection::in_all_files(source, Safety::Safe));
-            merge_changes(&mut fixes.changes, more.changes);
-        }
-
-        // Formatting has moved the secrets, and the check has found their new spans.
-        for change in &mut fixes.changes {
-            change.after.sensitive = match self.position(&change.path) {
-                Some(at) => self.secrets(&self.files[at]),
-                None => Vec::new(),
-            };
-        }
-        paths
-    }
-
     /// Formats every requested file. Returns the files that were not formatted already and those
     /// with errors, in the order of their paths.
     pub fn format(&self, mode: FormatMode) -> Vec<FormatOutcome> {
-        let skipped =
-            |file: SkippedFile| FormatOutcome::Skipped(file.path, closest_format(file.skip.cause));
-        self.format_files(mode).into_iter().map(|outcome| outcome.unwrap_or_else(skipped)).collect()
+        let to_outcome = |result: FormatResult| match result {
+            Ok(outcome) => outcome,
+            Err(file) => FormatOutcome::Skipped(file.path, closest_format(file.skip.cause)),
+        };
+        self.format_files(mode).into_iter().map(to_outcome).collect()
     }
 
     /// Like [`Project::format`], with the causes of skipped files.
-    pub(crate) fn format_files(&self, mode: FormatMode) -> Vec<Result<FormatOutcome, SkippedFile>> {
+    pub(crate) fn format_files(&self, mode: FormatMode) -> Vec<FormatResult> {
         let replacer = Replacer::default();
         let files: Vec<&File> = self.files.requested().collect();
 
-        let outcomes = self.threads.map_with(&files, |buffers, file| {
+        let results = self.threads.map_with(&files, |buffers, file| {
             self.threads.progress.fetch_add(1, Ordering::Relaxed);
-            let path = &file.entry.path;
-            match Problem::catch(path, || self.format_file(file, buffers, mode, &replacer)) {
-                Ok(Ok(outcome)) => outcome.map(Ok),
-                Ok(Err(skip)) => Some(Err(SkippedFile { path: path.clone(), skip })),
+
+            let format = || self.format_file(file, buffers, mode, &replacer);
+            match Problem::catch(&file.entry.path, format) {
+                Ok(result) => result.transpose(),
                 Err(panic) => Some(Ok(FormatOutcome::NotRead(panic))),
             }
         });
-        outcomes.into_iter().flatten().collect()
+        results.into_iter().flatten().collect()
     }
 
-    /// Formats a file. Returns `Ok(None)` if it is formatted already, and `Err` if it is skipped.
+    /// Formats a file. Returns `Ok(None)` if it is formatted already.
     fn format_file(
         &self,
         file: &File,
-        buffers: &mut Buffers,
+        buffers: &mut FormatBuffers,
         mode: FormatMode,
         replacer: &Replacer,
-    ) -> Result<Option<FormatOutcome>, Skip> {
+    ) -> Result<Option<FormatOutcome>, SkippedFile> {
         // A file that has nothing to do with HCL, such as a script, was marked when the project was opened.
         if let State::Skipped(skip @ Skip { cause: SkipCause::Unrelated, .. }) = file.state {
-            return Err(skip);
+            return Err(SkippedFile { path: file.entry.path.clone(), skip });
         }
 
-        let skip =
-            |cause| Skip::of(file, cause, &Directives::default(), &self.scope, &self.workspace);
         let buffer = mem::take(&mut buffers.text);
         let source = match self.workspace.documents.read_regular(&file.entry.path, buffer) {
             Ok(source) => source,
             Err(error) => {
-                if error.is_git_crypt()
-                    && let Some(skip) = skip(SkipCause::GIT_CRYPT)
-                {
-                    return Err(skip);
+                if error.is_git_crypt() {
+                    self.skip_if_allowed(file, SkipCause::GIT_CRYPT)?;
                 }
                 return Ok(Some(FormatOutcome::NotRead(error.into())));
             }
@@ -183,10 +130,8 @@ impl Project {
 
         let result =
             buffers.formatter.format_in_style(&source.text, file.entry.file_type, file.style);
-        if let Some(cause) = self.skip_cause(file, &source.text, &result)
-            && let Some(skip) = skip(cause)
-        {
-            return Err(skip);
+        if let Some(cause) = self.skip_cause(file, &source.text, &result) {
+            self.skip_if_allowed(file, cause)?;
         }
 
         let outcome = match result {
@@ -201,6 +146,14 @@ impl Project {
         };
         buffers.text = source.text;
         Ok(outcome)
+    }
+
+    /// Returns a file as skipped for `cause`, or `Ok` if the file has to be formatted anyway.
+    fn skip_if_allowed(&self, file: &File, cause: SkipCause) -> Result<(), SkippedFile> {
+        match Skip::of(file, cause, &Directives::default(), &self.scope, &self.workspace) {
+            Some(skip) => Err(SkippedFile { path: file.entry.path.clone(), skip }),
+            None => Ok(()),
+        }
     }
 
     /// Returns why `file` should be left alone, given the `result` of formatting its `text`.
@@ -284,22 +237,28 @@ fn find_skip_cause(
     result: &Formatted,
     files: Files<'_>,
 ) -> Option<SkipCause> {
-    let errors: Vec<&Diagnostic> = match result {
-        Formatted::Invalid(errors) => errors.iter().collect(),
-        _ => Vec::new(),
-    };
+    let mut candidate =
+        Candidate { path, file_type, text, errors: &[], has_suspect_interpolations: false };
 
-    if matches!(result, Formatted::Changed(_)) && is_pinned(path, text, files) {
-        return Some(SkipCause::Pinned);
+    match result {
+        Formatted::Changed(_) if is_pinned(path, text, files) => Some(SkipCause::Pinned),
+        Formatted::Changed(formatted) => {
+            // For Terraform, the formatter turns `"${var.a}"` into `var.a` and `type = "string"` into
+            // `type = string`. This would break a template or a module for Terraform 0.11.
+            candidate.has_suspect_interpolations = file_type.language.form == Form::Terraform
+                && count_quotes(formatted) != count_quotes(text);
+            candidate.cause(files)
+        }
+        Formatted::Invalid(errors) => {
+            let errors: Vec<&Diagnostic> = errors.iter().collect();
+            Candidate { errors: &errors, ..candidate }.cause(files)
+        }
+        Formatted::Unchanged | Formatted::Rejected(_) => candidate.cause(files),
     }
+}
 
-    // For Terraform, the formatter turns `"${var.a}"` into `var.a` and `type = "string"` into
-    // `type = string`. This would break a template or a module for Terraform 0.11.
-    let count_quotes = |text: &str| memchr::memchr_iter(b'"', text.as_bytes()).count();
-    let removes_quotes = file_type.language.form == Form::Terraform
-        && matches!(result, Formatted::Changed(new) if count_quotes(new) != count_quotes(text));
-    Candidate { path, file_type, text, errors: &errors, has_suspect_interpolations: removes_quotes }
-        .cause(files)
+fn count_quotes(text: &str) -> usize {
+    memchr::memchr_iter(b'"', text.as_bytes()).count()
 }
 
 /// Returns the diagnostic for a file that `rf fmt` would change, or could not format although it is valid.
@@ -330,8 +289,8 @@ pub(super) fn check_formatting(
     };
 
     // A file that cannot be parsed, or that `rf fmt` would skip, is not reported as unformatted.
-    if file_type != FileType::MARKDOWN {
-        file.document()?;
+    if file_type != FileType::MARKDOWN && file.document().is_none() {
+        return None;
     }
     let as_template = || Template::of(path, file, files).map(|_| SkipCause::Placeholders);
     match find_skip_cause(path, file_type, text, &result, files).or_else(as_template) {
@@ -343,20 +302,4 @@ pub(super) fn check_formatting(
         }
         Some(_) => None,
     }
-}
-
-/// Adds `later` changes to `changes`, in the order of the paths. Two changes of one file are combined.
-fn merge_changes(changes: &mut Vec<Change>, later: Vec<Change>) {
-    changes.extend(later);
-
-    // The sort is stable, so the changes of a file stay in their order.
-    sort::by(changes, |a, b| by_path(&a.path, &b.path));
-    changes.dedup_by(|second, first| {
-        let is_same_file = second.path == first.path;
-        if is_same_file {
-            first.after = second.after.clone();
-            first.fixes += second.fixes;
-        }
-        is_same_file
-    });
 }

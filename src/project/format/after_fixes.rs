@@ -1,0 +1,90 @@
+//! The last step of `rf check --fix`: formats the fixed files in memory.
+
+use crate::diagnostic::edit::Safety;
+use crate::diagnostic::redact::SecretSource;
+use crate::messages::unused_allow;
+use crate::project::discovery::discover::by_path;
+use crate::project::file::{File, Purpose};
+use crate::project::fix::fixer::Fixer;
+use crate::project::fix::{FixSelection, FixSource};
+use crate::project::secrets::carried_secrets;
+use crate::project::{Change, Fixes, Project, Text};
+use crate::sort;
+use foldhash::HashSet;
+use std::path::PathBuf;
+
+impl Project {
+    /// Formats, in memory, the files that the last check has reported as unformatted, and adds the
+    /// changes to `fixes`. Returns the paths of these files.
+    pub(crate) fn format_after(&mut self, fixes: &mut Fixes) -> HashSet<PathBuf> {
+        let changes = self.formatting_changes();
+        for change in &changes {
+            self.set_document(&change.path, Some(&change.after.text));
+        }
+        self.check();
+
+        let paths: HashSet<_> = changes.iter().map(|change| change.path.clone()).collect();
+        merge_changes(&mut fixes.changes, changes);
+
+        // Formatting can remove what a comment has suppressed, such as mixed line endings.
+        if !paths.is_empty() {
+            let source = FixSource::Lint(unused_allow::NAME);
+            let cleanup = Fixer::run(self, FixSelection::in_all_files(source, Safety::Safe));
+            merge_changes(&mut fixes.changes, cleanup.changes);
+        }
+
+        // Formatting has moved the secrets, and the check has found their new spans.
+        for change in &mut fixes.changes {
+            change.after.sensitive = match self.position(&change.path) {
+                Some(position) => self.secrets(&self.files[position]),
+                None => Vec::new(),
+            };
+        }
+        paths
+    }
+
+    /// Returns the changes that format the requested files which the last check has reported as unformatted.
+    fn formatting_changes(&self) -> Vec<Change> {
+        let unformatted: Vec<&File> = self
+            .files
+            .iter()
+            .filter(|file| file.purpose == Purpose::Requested && file.unformatted().is_some())
+            .collect();
+
+        let changes = self.map(&unformatted, |file| self.formatting_change(file));
+        changes.into_iter().flatten().collect()
+    }
+
+    /// Returns the change that formats a file. The spans of the secrets in its new text are still missing.
+    fn formatting_change(&self, file: &File) -> Option<Change> {
+        let text = file.text()?;
+        let formatted = self.formatted_text(&file.entry.path, text, None)?;
+
+        let secrets = self.secrets(file);
+        let carried = carried_secrets(SecretSource { text, secrets: &secrets }, &[], &formatted);
+        self.carry_secrets(&formatted, &carried);
+
+        Some(Change {
+            path: file.entry.path.clone(),
+            fixes: 0,
+            before: Text { text: text.to_owned(), sensitive: secrets },
+            after: Text { text: formatted, sensitive: Vec::new() },
+        })
+    }
+}
+
+/// Adds `later` changes to `changes`, in the order of the paths. Two changes of one file are combined.
+fn merge_changes(changes: &mut Vec<Change>, later: Vec<Change>) {
+    changes.extend(later);
+
+    // The sort is stable, so the changes of a file stay in their order.
+    sort::by(changes, |a, b| by_path(&a.path, &b.path));
+    changes.dedup_by(|second, first| {
+        let is_same_file = second.path == first.path;
+        if is_same_file {
+            first.after = second.after.clone();
+            first.fixes += second.fixes;
+        }
+        is_same_file
+    });
+}

@@ -11,6 +11,8 @@ use crate::project::Project;
 use crate::project::check::results::CheckedFile;
 use crate::project::fix::bisection::FixId;
 use crate::suggest::{are_siblings, is_plural_of};
+use crate::syntax::lexer::lex;
+use crate::syntax::token::TokenKind;
 use std::path::Path;
 
 impl File {
@@ -128,7 +130,7 @@ fn suggests_different_thing(diagnostic: &Diagnostic, text: &str) -> bool {
     // `var.zone` becomes `var.zones`. In `var.zone[0]`, the index shows that a collection is meant.
     is_about_name_of_value(diagnostic)
         && is_plural_of(suggestion, name)
-        && !text[edit.span.end as usize..].starts_with('[')
+        && !starts_with_index(&text[edit.span.end as usize..])
 }
 
 fn is_about_name_of_value(diagnostic: &Diagnostic) -> bool {
@@ -138,4 +140,10 @@ fn is_about_name_of_value(diagnostic: &Diagnostic) -> bool {
         unknown_symbol::NAME => diagnostic.code.is_none(),
         _ => false,
     }
+}
+
+/// Checks whether the code after a name continues with `[`, apart from spaces and comments in the same line.
+fn starts_with_index(code: &str) -> bool {
+    let next = lex(code).into_iter().find(|token| token.kind != TokenKind::BlockComment);
+    next.is_some_and(|token| token.kind == TokenKind::OpenBracket)
 }

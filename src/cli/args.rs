@@ -161,7 +161,7 @@ pub(super) struct FileArgs {
     /// Skip these files and directories, besides those of `exclude`; can be repeated
     ///
     /// The glob is relative to the current directory, as in `examples` or `**/test`.
-    #[arg(long, value_name = "GLOB", value_parser = glob)]
+    #[arg(long, value_name = "GLOB", value_parser = parse_exclude_glob)]
     pub(super) exclude: Vec<Globs>,
 
     /// Apply `exclude` also to files that are named on the command line
@@ -251,21 +251,8 @@ pub(super) enum SchemaCommand {
         /// The language, such as `nomad` or `terragrunt`
         language: String,
     },
-
     /// Report errors in schema documents
-    Check {
-        /// The schema documents
-        #[arg(value_name = "FILE", required = true)]
-        paths: Vec<PathBuf>,
-
-        /// Use the latest draft, 2026-09, for all schemas
-        #[arg(long)]
-        strict_schemas: bool,
-
-        /// Output format
-        #[arg(long, value_name = "FORMAT", default_value = "text")]
-        format: OutputFormat,
-    },
+    Check(SchemaCheckArgs),
     /// Write the reference of a schema as Markdown
     Docs {
         /// The document
@@ -276,15 +263,7 @@ pub(super) enum SchemaCommand {
     ///
     /// Attributes get a type if it is the same in all files. Bodies stay open if the files disagree on
     /// what a name is or on the number of labels.
-    Infer {
-        /// The files, in native syntax or JSON
-        #[arg(value_name = "FILE", required = true)]
-        paths: Vec<PathBuf>,
-
-        /// Make attributes and blocks required if they are always present
-        #[arg(long)]
-        required: bool,
-    },
+    Infer(SchemaInferArgs),
     /// Combine a schema and its imports in one document
     ///
     /// The result accepts the same files. Comments are not included.
@@ -293,6 +272,32 @@ pub(super) enum SchemaCommand {
         #[arg(value_name = "FILE")]
         path: PathBuf,
     },
+}
+
+#[derive(Args, Debug)]
+pub(super) struct SchemaCheckArgs {
+    /// The schema documents
+    #[arg(value_name = "FILE", required = true)]
+    pub(super) paths: Vec<PathBuf>,
+
+    /// Use the latest draft, 2026-09, for all schemas
+    #[arg(long)]
+    pub(super) strict_schemas: bool,
+
+    /// Output format
+    #[arg(long, value_name = "FORMAT", default_value = "text")]
+    pub(super) format: OutputFormat,
+}
+
+#[derive(Args, Debug)]
+pub(super) struct SchemaInferArgs {
+    /// The files, in native syntax or JSON
+    #[arg(value_name = "FILE", required = true)]
+    pub(super) paths: Vec<PathBuf>,
+
+    /// Make attributes and blocks required if they are always present
+    #[arg(long)]
+    pub(super) required: bool,
 }
 
 #[derive(Args, Debug)]
@@ -318,7 +323,8 @@ pub(super) enum TableFormat {
     Json,
 }
 
-pub(super) fn glob(pattern: &str) -> Result<Globs, String> {
+/// Parses a value of `--exclude`.
+pub(super) fn parse_exclude_glob(pattern: &str) -> Result<Globs, String> {
     let located = Located { value: pattern.to_owned(), span: Span::default() };
     Globs::for_exclusion_flag(vec![located]).map_err(|mut faults| faults.swap_remove(0).value)
 }

@@ -16,6 +16,7 @@ const BOLD: &str = "\x1b[1m";
 const RED: &str = "\x1b[31m";
 const GREEN: &str = "\x1b[32m";
 const CYAN: &str = "\x1b[36m";
+const RESET: &str = "\x1b[0m";
 
 /// How a diff is written.
 #[derive(Clone, Copy, Default)]
@@ -25,21 +26,41 @@ pub(super) struct DiffStyle {
     pub(super) is_terminal: bool,
 }
 
+/// The old or the new version of a file.
+#[derive(Clone, Copy)]
+struct DiffSide<'a> {
+    path: &'a Path,
+    /// The text that is compared. It has its secrets, so that a change inside of a secret still shows as a change.
+    text: &'a str,
+    /// The text whose lines are printed.
+    shown: &'a str,
+}
+
+impl<'a> DiffSide<'a> {
+    const fn unmasked(path: &'a Path, text: &'a str) -> Self {
+        Self { path, text, shown: text }
+    }
+}
+
 /// Returns a change as a unified diff, without its sensitive values.
 pub(super) fn unified(change: &Change, style: DiffStyle) -> Vec<u8> {
-    let texts = [&change.before, &change.after];
-    let [before, after] = texts.map(|text| masked(&text.text, &text.sensitive));
-
-    // The real lines are compared, so that a change inside of a secret still shows as one.
-    let diff = diff([&change.path; 2], texts.map(|text| &*text.text), [&before, &after], style);
-    encoded(diff, change, style)
+    let Change { path, before, after, .. } = change;
+    let old =
+        DiffSide { path, text: &before.text, shown: &masked(&before.text, &before.sensitive) };
+    let new = DiffSide { path, text: &after.text, shown: &masked(&after.text, &after.sensitive) };
+    encoded(diff(old, new, style), change, style)
 }
 
 /// Returns the renaming of a file `from` another path as a diff that `git apply` accepts.
 pub(super) fn renamed(from: &Path, change: &Change, style: DiffStyle) -> Vec<u8> {
-    let [old, new] = [from, &change.path].map(header_name);
-    let texts = [&*change.before.text, &*change.after.text];
-    let content = diff([from, &change.path], texts, texts, style);
+    let content = diff(
+        DiffSide::unmasked(from, &change.before.text),
+        DiffSide::unmasked(&change.path, &change.after.text),
+        style,
+    );
+
+    let old = header_name(from);
+    let new = header_name(&change.path);
     let diff = format!("diff --git {old} {new}\nrename from {old}\nrename to {new}\n{content}");
     encoded(diff, change, style)
 }
@@ -54,54 +75,67 @@ fn encoded(diff: String, change: &Change, style: DiffStyle) -> Vec<u8> {
     }
 }
 
-/// Returns the diff between the old and the new one of `texts`; empty if they are equal. It has the lines
-/// of `shown`, which are the same texts without their secrets.
-fn diff(paths: [&Path; 2], texts: [&str; 2], shown: [&str; 2], style: DiffStyle) -> String {
-    let [old, new] = texts.map(lines);
-    let [old_shown, new_shown] = shown.map(lines);
-    let hunks = group_diff_ops(operations(&old, &new, None), CONTEXT);
+/// Returns the diff between two versions of a file, which is empty if they are equal.
+fn diff(old: DiffSide<'_>, new: DiffSide<'_>, style: DiffStyle) -> String {
+    let old_lines = lines(old.text);
+    let new_lines = lines(new.text);
+    let hunks = group_diff_ops(operations(&old_lines, &new_lines, None), CONTEXT);
 
     let mut out = String::new();
-    let mut line = |color: &str, text: &str| push_line(text, color, style, &mut out);
-    for (index, hunk) in hunks.iter().enumerate() {
-        if index == 0 {
-            let [old, new] = paths.map(header_name);
-            line(BOLD, &format!("--- {old}\n"));
-            line(BOLD, &format!("+++ {new}\n"));
-        }
+    if hunks.is_empty() {
+        return out;
+    }
+    push_line(&format!("--- {}\n", header_name(old.path)), Some(BOLD), style, &mut out);
+    push_line(&format!("+++ {}\n", header_name(new.path)), Some(BOLD), style, &mut out);
 
-        line(CYAN, &format!("{}\n", UnifiedHunkHeader::new(hunk)));
-        for change in hunk.iter().flat_map(|operation| operation.iter_changes(&old, &new)) {
-            let color = match change.tag() {
-                ChangeTag::Delete => RED,
-                ChangeTag::Insert => GREEN,
-                ChangeTag::Equal => "",
+    let old_shown = lines(old.shown);
+    let new_shown = lines(new.shown);
+    for hunk in &hunks {
+        push_line(&format!("{}\n", UnifiedHunkHeader::new(hunk)), Some(CYAN), style, &mut out);
+
+        for line in hunk.iter().flat_map(|operation| operation.iter_changes(&old_lines, &new_lines))
+        {
+            let color = match line.tag() {
+                ChangeTag::Delete => Some(RED),
+                ChangeTag::Insert => Some(GREEN),
+                ChangeTag::Equal => None,
             };
-            // The last line is missing if all of it is hidden.
-            let before = change.old_index().map(|index| *old_shown.get(index).unwrap_or(&""));
-            let after = change.new_index().map(|index| *new_shown.get(index).unwrap_or(&""));
-
-            // A line can be secret on one side only.
-            let is_hidden = |text: &&str| *text != change.value();
-            let text = [before, after].into_iter().flatten().find(is_hidden);
-            line(color, &format!("{}{}", change.tag(), text.unwrap_or(change.value())));
+            let text = shown_line(&line, &old_shown, &new_shown);
+            push_line(&format!("{}{text}", line.tag()), color, style, &mut out);
         }
     }
     out
 }
 
-/// Appends a line of a diff. An empty `color` is that of ordinary text.
-fn push_line(text: &str, color: &str, style: DiffStyle, out: &mut String) {
+/// Returns the text to print for a `line` of a diff. If it has a secret in either version, that version is shown.
+fn shown_line<'a>(
+    line: &similar::Change<&'a str>,
+    old_shown: &[&'a str],
+    new_shown: &[&'a str],
+) -> &'a str {
+    for (index, shown_lines) in [(line.old_index(), old_shown), (line.new_index(), new_shown)] {
+        let Some(index) = index else { continue };
+
+        // The last line is missing if all of it is hidden.
+        let shown = shown_lines.get(index).copied().unwrap_or_default();
+        if shown != line.value() {
+            return shown;
+        }
+    }
+    line.value()
+}
+
+/// Appends a line of a diff.
+fn push_line(text: &str, color: Option<&str>, style: DiffStyle, out: &mut String) {
     let text = if style.is_terminal { logs::for_terminal(text) } else { text.into() };
     let (content, end) = match text.strip_suffix('\n') {
         Some(content) => (content, "\n"),
         None => (&*text, "\n\\ No newline at end of file\n"),
     };
 
-    if style.color && !color.is_empty() {
-        let _ = write!(out, "{color}{content}\x1b[0m");
-    } else {
-        out.push_str(content);
+    match color {
+        Some(color) if style.color => out.extend([color, content, RESET]),
+        _ => out.push_str(content),
     }
     out.push_str(end);
 }
@@ -114,12 +148,20 @@ fn lines(text: &str) -> Vec<&str> {
 /// Returns the name of a file as `git diff` writes it: quoted and escaped if necessary, and with a
 /// tab at the end if `patch` would otherwise end the name at a space.
 fn header_name(path: &Path) -> String {
-    let with_slashes = cfg!(windows).then(|| path.to_string_lossy().replace('\\', "/"));
-    let path = with_slashes.as_ref().map_or(path, Path::new);
-    match path.to_str().filter(|name| !is_unsafe(name) && !name.contains(['"', '\\'])) {
-        Some(name) if name.contains(' ') => format!("{name}\t"),
-        Some(name) => name.to_owned(),
-        None => quoted(path.as_os_str().as_encoded_bytes()),
+    if cfg!(windows) {
+        let with_slashes = path.to_string_lossy().replace('\\', "/");
+        escape_for_header(Path::new(&with_slashes))
+    } else {
+        escape_for_header(path)
+    }
+}
+
+fn escape_for_header(path: &Path) -> String {
+    let needs_quotes = |name: &str| is_unsafe(name) || name.contains(['"', '\\']);
+    match path.to_str() {
+        Some(name) if !needs_quotes(name) && name.contains(' ') => format!("{name}\t"),
+        Some(name) if !needs_quotes(name) => name.to_owned(),
+        _ => quoted(path.as_os_str().as_encoded_bytes()),
     }
 }
 
@@ -137,6 +179,7 @@ pub(super) fn listed_name(path: &Path) -> Vec<u8> {
     }
 }
 
+/// Checks whether a terminal or a CI service would act on a part of a name.
 fn is_unsafe(name: &str) -> bool {
     name.contains(char::is_control) || name.contains(logs::INLINE_COMMAND)
 }
@@ -145,27 +188,31 @@ fn is_unsafe(name: &str) -> bool {
 fn quoted(bytes: &[u8]) -> String {
     let mut name = String::from("\"");
     for chunk in bytes.utf8_chunks() {
-        for c in chunk.valid().chars() {
-            match c {
+        for character in chunk.valid().chars() {
+            match character {
                 '\t' => name.push_str("\\t"),
                 '\n' => name.push_str("\\n"),
                 '\r' => name.push_str("\\r"),
-                '"' | '\\' => name.extend(['\\', c]),
-                '[' if name.ends_with("##") => octal(b'[', &mut name),
-                c if c.is_control() => {
-                    c.to_string().bytes().for_each(|byte| octal(byte, &mut name));
+                '"' | '\\' => name.extend(['\\', character]),
+                // `##[` starts a command in the log of a CI service.
+                '[' if name.ends_with("##") => push_octal(b"[", &mut name),
+                _ if character.is_control() => {
+                    push_octal(character.to_string().as_bytes(), &mut name);
                 }
-                c => name.push(c),
+                _ => name.push(character),
             }
         }
-        chunk.invalid().iter().for_each(|byte| octal(*byte, &mut name));
+        push_octal(chunk.invalid(), &mut name);
     }
     name.push('"');
     name
 }
 
-fn octal(byte: u8, out: &mut String) {
-    let _ = write!(out, "\\{byte:03o}");
+/// Appends each byte as an escape such as `\033`.
+fn push_octal(bytes: &[u8], out: &mut String) {
+    for byte in bytes {
+        let _ = write!(out, "\\{byte:03o}");
+    }
 }
 
 #[cfg(test)]
@@ -173,12 +220,8 @@ mod tests {
     use super::*;
 
     fn plain(path: &str, old: &str, new: &str) -> String {
-        diff(
-            [Path::new(path); 2],
-            [old, new],
-            [old, new],
-            DiffStyle { color: false, is_terminal: false },
-        )
+        let side = |text| DiffSide::unmasked(Path::new(path), text);
+        diff(side(old), side(new), DiffStyle::default())
     }
 
     #[test]
@@ -206,8 +249,8 @@ mod tests {
     #[test]
     fn only_headers_are_bold() {
         let style = DiffStyle { color: true, is_terminal: false };
-        let texts = ["-- b\n", "++ b\n"];
-        let diff = diff([Path::new("a"); 2], texts, texts, style);
+        let side = |text| DiffSide::unmasked(Path::new("a"), text);
+        let diff = diff(side("-- b\n"), side("++ b\n"), style);
         assert!(diff.ends_with("\x1b[31m--- b\x1b[0m\n\x1b[32m+++ b\x1b[0m\n"), "{diff:?}");
     }
 

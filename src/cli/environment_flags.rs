@@ -1,15 +1,10 @@
 //! `--var-file`, `--var` and `--workspace`, which describe one environment.
 
-use crate::config::terraform::InlineVariable;
-use crate::db::ParsedFile;
-use crate::languages::FileType;
-use crate::source::text::LineIndex;
-use crate::source::{ReadErrorKind, Source};
-use crate::terraform::environments::declared::{Environment, ValueSource};
+use crate::project::environments::{Environment, ValueSource, check_variable_file, parse_variable};
 use clap::builder::NonEmptyStringValueParser;
 use clap::{ArgMatches, Args};
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 #[derive(Args, Debug)]
 pub(super) struct EnvironmentFlags {
@@ -30,61 +25,46 @@ pub(super) struct EnvironmentFlags {
 
 impl EnvironmentFlags {
     /// Returns the names that `--var` sets.
-    pub(super) fn variables(&self) -> impl Iterator<Item = &str> {
+    pub(super) fn variable_names(&self) -> impl Iterator<Item = &str> {
         self.var.iter().filter_map(|assignment| Some(assignment.split_once('=')?.0))
     }
 
     /// Returns the environment, if any flag is given. `matches` has the order of the flags.
-    pub(super) fn environment(&self, matches: &ArgMatches) -> Result<Option<Environment>, String> {
-        let mut by_position = BTreeMap::new();
-        for (position, path) in
-            matches.indices_of("var_file").unwrap_or_default().zip(&self.var_file)
-        {
-            check_file(path).map_err(|error| format!("invalid `--var-file`: {error}"))?;
-            by_position.insert(position, ValueSource::File(path.clone()));
-        }
-        for (position, text) in matches.indices_of("var").unwrap_or_default().zip(&self.var) {
-            // An error of clap would quote the secret.
-            let variable = parse_variable(text)
-                .ok_or("invalid `--var`: expected `NAME=VALUE`, such as `stage=prod`")?;
-            by_position.insert(position, ValueSource::Variable(variable));
-        }
-
-        if by_position.is_empty() && self.workspace.is_none() {
+    pub(super) fn to_environment(
+        &self,
+        matches: &ArgMatches,
+    ) -> Result<Option<Environment>, String> {
+        let sources = self.value_sources(matches)?;
+        if sources.is_empty() && self.workspace.is_none() {
             return Ok(None);
         }
+
         Ok(Some(Environment {
             name: "command line".to_owned(),
             location: None,
-            sources: by_position.into_values().collect(),
+            sources,
             workspace: self.workspace.clone(),
             has_secret_variables: true,
         }))
     }
-}
 
-/// Fails if a file cannot be read as HCL. It need not be among the checked files, which would report that.
-fn check_file(path: &Path) -> Result<(), String> {
-    let source = Source::read(path).map_err(|error| match error.kind {
-        ReadErrorKind::NotRegular => {
-            format!("{error}; save the values in a file, or pass them with `--var`")
+    /// Returns the values of `--var-file` and `--var` in the order of the command line.
+    fn value_sources(&self, matches: &ArgMatches) -> Result<Vec<ValueSource>, String> {
+        let positions_of = |flag| matches.indices_of(flag).unwrap_or_default();
+        let mut by_position = BTreeMap::new();
+
+        for (position, path) in positions_of("var_file").zip(&self.var_file) {
+            check_variable_file(path).map_err(|error| format!("invalid `--var-file`: {error}"))?;
+            by_position.insert(position, ValueSource::File(path.clone()));
         }
-        _ => error.to_string(),
-    })?;
-    let parsed = ParsedFile::new(source.text.into(), FileType::of(path));
 
-    // The message of a syntax error can quote a secret.
-    let Some(error) = parsed.errors().next() else { return Ok(()) };
-    let line = LineIndex::new(&parsed.text).position(error.span.start).line;
-    Err(format!("`{}` has a syntax error in line {line}", path.display()))
-}
+        for (position, assignment) in positions_of("var").zip(&self.var) {
+            // This is not a value parser, since an error of clap would quote the secret.
+            let variable = parse_variable(assignment)
+                .ok_or("invalid `--var`: expected `NAME=VALUE`, such as `stage=prod`")?;
+            by_position.insert(position, ValueSource::Variable(variable));
+        }
 
-pub(super) fn parse_variable(assignment: &str) -> Option<InlineVariable> {
-    let (name, text) = assignment.split_once('=')?;
-    let is_name = !name.is_empty() && !name.contains(char::is_whitespace);
-    is_name.then(|| InlineVariable {
-        name: name.to_owned(),
-        text: text.to_owned(),
-        is_expression: false,
-    })
+        Ok(by_position.into_values().collect())
+    }
 }

@@ -1,21 +1,15 @@
 //! `rf environments`: lists the inputs with which root modules are evaluated.
 
 use super::args::{FileArgs, TextOrJson};
-use super::files::{self, Input, Paths};
-use super::output::Output;
+use super::files::{self, PathMeaning};
+use super::output::CommandOutput;
 use super::status::Status;
-use crate::db::parent;
-use crate::project::Project;
-use crate::project::graph::affected_roots::Affected;
+use crate::project::environments::{Affected, EnvironmentSummary, Overview, UnknownInputReason};
 use crate::report::logs;
-use crate::terraform::environments::listing::Overview;
-use crate::terraform::environments::overview::EnvironmentSummary;
-use crate::terraform::evaluation::UnknownInputReason;
 use crate::text::on_one_line;
 use clap::Args;
 use indexmap::IndexMap;
 use serde_json::json;
-use std::path::{Path, PathBuf};
 
 #[derive(Args, Debug)]
 pub(super) struct EnvironmentsArgs {
@@ -35,46 +29,40 @@ pub(super) struct EnvironmentsArgs {
 
 /// Runs the command.
 pub(super) fn run(args: &EnvironmentsArgs) -> Status {
-    let mut output = Output::new(args.files.color);
-    let options = files::options(&args.files);
-    let paths = if args.affected { Paths::Changed } else { Paths::Requested };
-    let status = match files::open(&args.files, paths, options, &mut output) {
-        Ok(Input::Files(project) | Input::Stdin(project)) => {
-            if args.affected {
-                list_affected(args, &project, &mut output);
-            } else {
-                let overview = project.environments();
-                note_libraries(&overview, &mut output);
-                match args.format {
-                    TextOrJson::Text => {
-                        print(&overview, "no root modules or Terragrunt units found", &mut output);
-                    }
-                    TextOrJson::Json => {
-                        output.print(logs::json(format!("{:#}\n", json!(overview))));
-                    }
-                }
-            }
-            if project.problems().is_empty() { Status::Success } else { Status::Io }
-        }
-        Ok(Input::Excluded(_)) => Status::Success,
-        Ok(Input::Unreadable(_)) => Status::Io,
-        Err(status) => status,
-    };
+    let mut output = CommandOutput::new(args.files.color);
+    let (Ok(status) | Err(status)) = try_run(args, &mut output);
     output.finish(status)
 }
 
-fn list_affected(args: &EnvironmentsArgs, project: &Project, output: &mut Output) {
-    let (here, files) = project.locate(Path::new("."));
-    let repository = files.repository(&here);
+fn try_run(args: &EnvironmentsArgs, output: &mut CommandOutput) -> Result<Status, Status> {
+    let meaning = if args.affected { PathMeaning::Changed } else { PathMeaning::Requested };
+    let input = files::open(&args.files, meaning, files::options(&args.files), output)?;
 
-    // In a subdirectory, Git still lists paths from the top.
-    let locate = |path: &PathBuf| {
-        let from_top = repository.join(path);
-        let is_from_top = !parent(&here.join(path)).exists() && from_top.exists();
-        project.locate(if is_from_top { &from_top } else { path }).0
-    };
-    let affected = Affected::by(args.files.paths.iter().map(locate).collect(), &repository, files);
+    if let Some(project) = input.project() {
+        if args.affected {
+            list_affected(&project.affected_environments(&args.files.paths), args.format, output);
+        } else {
+            list_all(&project.environments(), args.format, output);
+        }
+    }
+    Ok(input.read_status())
+}
 
+fn list_all(overview: &Overview, format: TextOrJson, output: &mut CommandOutput) {
+    note_libraries(overview, output);
+
+    match format {
+        TextOrJson::Text => {
+            if overview.roots.is_empty() {
+                output.note("no root modules or Terragrunt units found");
+            }
+            print_overview(overview, output);
+        }
+        TextOrJson::Json => output.print(logs::json(format!("{:#}\n", json!(overview)))),
+    }
+}
+
+fn list_affected(affected: &Affected, format: TextOrJson, output: &mut CommandOutput) {
     note_libraries(&affected.overview, output);
     for path in &affected.unplaced {
         output.note(&on_one_line(format!("`{path}` is in no module, and no code names it")));
@@ -82,16 +70,20 @@ fn list_affected(args: &EnvironmentsArgs, project: &Project, output: &mut Output
     for path in &affected.without_effect {
         output.note(&on_one_line(format!("`{path}` affects no environment")));
     }
-    match args.format {
+
+    match format {
         TextOrJson::Text => {
-            print(&affected.overview, "no environment is affected", output);
+            if affected.overview.roots.is_empty() {
+                output.note("no environment is affected");
+            }
+            print_overview(&affected.overview, output);
             print_list("removed roots:", &affected.removed_roots, output);
         }
         TextOrJson::Json => output.print(logs::json(format!("{:#}\n", json!(affected)))),
     }
 }
 
-fn note_libraries(overview: &Overview, output: &mut Output) {
+fn note_libraries(overview: &Overview, output: &mut CommandOutput) {
     for path in &overview.libraries {
         output.note(&on_one_line(format!(
             "`{path}` is not a root: it is below `modules`, and nothing sets its required variables"
@@ -99,57 +91,52 @@ fn note_libraries(overview: &Overview, output: &mut Output) {
     }
 }
 
-fn print(overview: &Overview, if_empty: &str, output: &mut Output) {
-    if overview.roots.is_empty() {
-        output.note(if_empty);
-    }
-
-    let mut lines = Vec::new();
+fn print_overview(overview: &Overview, output: &mut CommandOutput) {
     for root in &overview.roots {
-        lines.push(root.path.clone());
-        lines.extend(root.environments.iter().flat_map(describe));
-        lines.extend(
-            root.affected_by
-                .iter()
-                .map(|cause| format!("  affected, since it {} {}", cause.reason, cause.file)),
-        );
-    }
-    for line in lines {
-        output.print(logs::line(&on_one_line(line)) + "\n");
+        print_line(root.path.clone(), output);
+        for environment in &root.environments {
+            print_environment(environment, output);
+        }
+        for cause in &root.affected_by {
+            print_line(format!("  affected, since it {} {}", cause.reason, cause.file), output);
+        }
     }
 
     print_list("files of values that no environment uses:", &overview.unused_files, output);
     print_list("tables that match no module:", &overview.unmatched_tables, output);
 }
 
-fn print_list(heading: &str, entries: &[String], output: &mut Output) {
-    if !entries.is_empty() {
-        output.print(format!("\n{heading}\n"));
+/// Prints an environment with its variable files, and a line for each reason why variables are unknown.
+fn print_environment(environment: &EnvironmentSummary, output: &mut CommandOutput) {
+    let inputs = match &environment.skipped {
+        Some(reason) => format!("not evaluated, since {reason}"),
+        None if environment.files.is_empty() => "no files".to_owned(),
+        None => environment.files.join(", "),
+    };
+    print_line(format!("  {} ({}): {inputs}", environment.name, environment.origin), output);
+
+    let mut names_by_reason: IndexMap<&UnknownInputReason, Vec<&str>> = IndexMap::new();
+    for variable in &environment.unknown {
+        names_by_reason.entry(&variable.reason).or_default().push(&variable.name);
     }
-    for entry in entries {
-        output.print(logs::line(&on_one_line(format!("  {entry}"))) + "\n");
+    for (reason, names) in names_by_reason {
+        print_line(format!("    unknown ({reason}): {}", names.join(", ")), output);
     }
 }
 
-fn describe(
-    EnvironmentSummary { name, origin, files, unknown, skipped, .. }: &EnvironmentSummary,
-) -> Vec<String> {
-    let inputs = match skipped {
-        Some(reason) => format!("not evaluated, since {reason}"),
-        None if files.is_empty() => "no files".to_owned(),
-        None => files.join(", "),
-    };
-
-    let mut by_reason: IndexMap<&UnknownInputReason, Vec<&str>> = IndexMap::new();
-    for variable in unknown {
-        by_reason.entry(&variable.reason).or_default().push(&variable.name);
+/// Prints the `entries` below a heading, or nothing if there are none.
+fn print_list(heading: &str, entries: &[String], output: &mut CommandOutput) {
+    if entries.is_empty() {
+        return;
     }
 
-    let mut lines = vec![format!("  {name} ({origin}): {inputs}")];
-    lines.extend(
-        by_reason
-            .iter()
-            .map(|(reason, names)| format!("    unknown ({reason}): {}", names.join(", "))),
-    );
-    lines
+    output.print(format!("\n{heading}\n"));
+    for entry in entries {
+        print_line(format!("  {entry}"), output);
+    }
+}
+
+/// Prints a text as one line, even if a path or a name in it has a line break.
+fn print_line(text: String, output: &mut CommandOutput) {
+    output.print_line(&on_one_line(text));
 }

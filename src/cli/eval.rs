@@ -2,26 +2,23 @@
 
 use super::args::{Color, TextOrJson};
 use super::environment_flags::EnvironmentFlags;
-use super::files::report_config_errors;
-use super::output::Output;
+use super::output::CommandOutput;
+use super::problems::report_config_errors;
 use super::status::Status;
 use crate::config::ConfigChoice;
 use crate::diagnostic::Diagnostic;
 use crate::lint::Level;
-use crate::project::{Overrides, Project, RunOptions};
+use crate::project::environments::Environment;
+use crate::project::evaluation::{
+    EvalOptions, MAX_RUNS, ModuleEvaluator, RunResult, results_as_json,
+};
+use crate::project::{Overrides, Project};
 use crate::report::{self, LabeledSpan, logs};
-use crate::terraform::environments::declared::Environment;
-use crate::terraform::evaluation::question::{Answer, Subject, ask};
-use crate::terraform::evaluation::runs::{MAX_RUNS, Run};
-use crate::text::{on_one_line, quoted};
-use crate::types::{Field, Type};
+use crate::text::on_one_line;
 use clap::{ArgMatches, Args};
-use indexmap::{IndexMap, IndexSet};
-use serde::Serialize;
-use serde_json::value::RawValue;
-use serde_json::{Value, json};
-use std::hash::Hash;
+use indexmap::IndexMap;
 use std::path::PathBuf;
+use std::slice;
 
 pub(super) const EXAMPLES: &str = "\
 Examples:
@@ -31,6 +28,9 @@ Examples:
 
 /// Maximum number of notes that are printed.
 const MAX_NOTES: usize = 6;
+
+/// Maximum width of the labels that are printed beside their value.
+const MAX_LABEL_WIDTH: usize = 60;
 
 #[derive(Args, Debug)]
 pub(super) struct EvalArgs {
@@ -68,249 +68,178 @@ pub(super) struct EvalArgs {
 
 /// Runs the command.
 pub(super) fn run(args: &EvalArgs, matches: &ArgMatches) -> Status {
-    let mut output = Output::new(args.color);
-    let status = evaluate(args, matches, &mut output).unwrap_or_else(|status| status);
+    let mut output = CommandOutput::new(args.color);
+    let (Ok(status) | Err(status)) = try_run(args, matches, &mut output);
     output.finish(status)
 }
 
-fn evaluate(args: &EvalArgs, matches: &ArgMatches, output: &mut Output) -> Result<Status, Status> {
-    let project = open(args, matches, output)?;
-    let (directory, files) = project.locate(&args.directory);
-    let mut subject = Subject::at(&directory, files).map_err(|reason| {
-        output.usage_error(&format!("cannot evaluate in `{}`: {reason}", args.directory.display()))
-    })?;
-    select(&mut subject.runs, args.environment.as_deref(), output)?;
-    if subject.runs.len() > MAX_RUNS {
-        subject.runs.truncate(MAX_RUNS);
+fn try_run(
+    args: &EvalArgs,
+    matches: &ArgMatches,
+    output: &mut CommandOutput,
+) -> Result<Status, Status> {
+    let inputs = args.inputs.to_environment(matches).map_err(|error| output.usage_error(&error))?;
+    let options = EvalOptions {
+        directory: &args.directory,
+        environment: args.environment.as_deref(),
+        // The user has just typed these values, and asks for the result.
+        inputs: inputs.map(|inputs| Environment { has_secret_variables: false, ..inputs }),
+        shows_files: args.show_files,
+    };
+
+    let mut project = open(args, output)?;
+    let evaluator = project
+        .module_evaluator(options)
+        .map_err(|error| output.usage_error(&error.to_string()))?;
+    warn_of_ignored_inputs(args, &evaluator, output);
+
+    let results = match evaluator.evaluate(&args.expression) {
+        Ok(results) => results,
+        Err(mistakes) => {
+            for mistake in &mistakes {
+                report_mistake(mistake, "", &args.expression, output);
+            }
+            return Ok(Status::Diagnostics);
+        }
+    };
+
+    match args.format {
+        TextOrJson::Text => print_values(&results, output),
+        TextOrJson::Json => output.print(logs::json(results_as_json(&results) + "\n")),
+    }
+    report_notes(&results, output);
+    report_mistakes(&results, &args.expression, output);
+
+    let is_valid = results.iter().all(RunResult::is_valid);
+    Ok(if is_valid { Status::Success } else { Status::Diagnostics })
+}
+
+fn open(args: &EvalArgs, output: &mut CommandOutput) -> Result<Project, Status> {
+    if !args.directory.is_dir() {
+        let message = format!("`{}` is not a directory", args.directory.display());
+        return Err(output.usage_error(&message));
+    }
+
+    let config = match &args.config {
+        Some(path) => ConfigChoice::File(path.clone()),
+        None => ConfigChoice::Nearest,
+    };
+    Project::open(slice::from_ref(&args.directory), Overrides { config, ..Overrides::default() })
+        .map_err(|errors| report_config_errors(&errors, output))
+}
+
+fn warn_of_ignored_inputs(
+    args: &EvalArgs,
+    evaluator: &ModuleEvaluator<'_>,
+    output: &mut CommandOutput,
+) {
+    if evaluator.omits_runs {
         output.warning(&format!(
             "only the first {MAX_RUNS} calls and environments of the module are evaluated"
         ));
     }
-    for name in args.inputs.variables().filter(|name| subject.lacks_variable(name)) {
-        output
-            .warning(&format!("`--var` has no effect, since the module has no variable `{name}`"));
+    for name in args.inputs.variable_names().filter(|name| evaluator.lacks_variable(name)) {
+        let message = format!("`--var` has no effect, since the module has no variable `{name}`");
+        output.warning(&message);
     }
-
-    let answers = ask(&args.expression, &subject, files).map_err(|mistakes| {
-        for mistake in &mistakes {
-            report_mistake(mistake, "", &args.expression, output);
-        }
-        Status::Diagnostics
-    })?;
-    let results: Vec<_> = subject.runs.iter().zip(&answers).collect();
-    let is_valid = |(_, answer): &&(&Run, &Answer)| answer.mistakes.is_empty();
-
-    match args.format {
-        TextOrJson::Text => {
-            let values = results
-                .iter()
-                .filter(is_valid)
-                .map(|(run, answer)| (answer.value.formatted(), *run));
-            print_values(&by_key(values), results.len(), output);
-        }
-        TextOrJson::Json => {
-            let results = results.iter().map(|(run, answer)| Entry::new(run, answer)).collect();
-            // This cannot fail, since all keys are strings.
-            output.print(logs::json(
-                serde_json::to_string_pretty(&Document { results }).unwrap_or_default() + "\n",
-            ));
-        }
-    }
-    report_notes_and_mistakes(&results, &args.expression, output);
-    Ok(if results.iter().all(|result| is_valid(&result)) {
-        Status::Success
-    } else {
-        Status::Diagnostics
-    })
 }
 
-fn open(args: &EvalArgs, matches: &ArgMatches, output: &mut Output) -> Result<Project, Status> {
-    let environment =
-        args.inputs.environment(matches).map_err(|error| output.usage_error(&error))?;
-    if !args.directory.is_dir() {
-        return Err(
-            output.usage_error(&format!("`{}` is not a directory", args.directory.display()))
-        );
+/// Prints each distinct value with the labels of its runs: beside them if everything is short, and otherwise below
+/// them. The value of the only run needs no label.
+fn print_values(results: &[RunResult<'_>], output: &mut CommandOutput) {
+    let mut labels_by_value: IndexMap<String, Vec<String>> = IndexMap::new();
+    for result in results.iter().filter(|result| result.is_valid()) {
+        labels_by_value.entry(result.formatted_value()).or_default().push(label_of(result));
     }
 
-    let config = args.config.clone().map_or(ConfigChoice::Nearest, ConfigChoice::File);
-    let options = RunOptions {
-        overrides: Overrides { config, ..Overrides::default() },
-        ..RunOptions::default()
-    };
-    let mut project = Project::open_with(std::slice::from_ref(&args.directory), options)
-        .map_err(|errors| report_config_errors(&errors, output))?;
+    let label_widths = labels_by_value.values().map(|labels| labels.join(", ").chars().count());
+    let width = label_widths.max().unwrap_or(0);
+    let has_multiline_value = labels_by_value.keys().any(|value| value.contains('\n'));
+    let is_table = width <= MAX_LABEL_WIDTH && !has_multiline_value;
 
-    // The user has just typed these values, and asks for the result.
-    let added =
-        environment.map(|environment| Environment { has_secret_variables: false, ..environment });
-    project.set_request(&args.directory, args.environment.clone(), added, args.show_files);
-    Ok(project)
-}
-
-/// Keeps the runs in an environment.
-fn select(
-    runs: &mut Vec<Run>,
-    environment: Option<&str>,
-    output: &mut Output,
-) -> Result<(), Status> {
-    let Some(name) = environment else { return Ok(()) };
-
-    if !runs.iter().any(|run| run.is_selected_by(name)) {
-        let known: IndexSet<_> = runs.iter().map(|run| &run.environment).collect();
-        let known = quoted(&Vec::from_iter(known));
-        return Err(
-            output.usage_error(&format!("unknown environment `{name}`; the module has {known}"))
-        );
-    }
-    runs.retain(|run| run.is_selected_by(name));
-    Ok(())
-}
-
-/// Returns the labels of the runs with each key.
-fn by_key<'r, K: Hash + Eq>(pairs: impl Iterator<Item = (K, &'r Run)>) -> IndexMap<K, Vec<String>> {
-    let mut labels: IndexMap<K, Vec<String>> = IndexMap::new();
-    for (key, run) in pairs {
-        labels.entry(key).or_default().push(on_one_line(run.label()));
-    }
-    labels
-}
-
-/// Prints each value with the labels of its runs: beside them if all is short, and otherwise below them.
-fn print_values(values: &IndexMap<String, Vec<String>>, run_count: usize, output: &mut Output) {
-    let width = values.values().map(|labels| labels.join(", ").chars().count()).max().unwrap_or(0);
-    let is_table = width <= 60 && values.keys().all(|value| !value.contains('\n'));
-
-    for (value, labels) in values {
-        let text = match run_count {
-            1 => value.clone(),
-            _ if is_table => format!("{:width$}  {value}", labels.join(", ")),
-            _ => format!("{}\n  {}", labels.join("\n"), value.replace('\n', "\n  ")),
+    for (value, labels) in labels_by_value {
+        let text = if results.len() == 1 {
+            value
+        } else if is_table {
+            format!("{:width$}  {value}", labels.join(", "))
+        } else {
+            format!("{}\n  {}", labels.join("\n"), value.replace('\n', "\n  "))
         };
-        text.lines().for_each(|line| output.print(logs::line(line) + "\n"));
+        for line in text.lines() {
+            output.print_line(line);
+        }
     }
 }
 
-fn report_notes_and_mistakes(results: &[(&Run, &Answer)], expression: &str, output: &mut Output) {
-    let only_in = |labels: &[String]| match labels {
-        _ if labels.len() == results.len() => None,
-        [first, rest @ ..] if rest.len() > 2 => {
-            Some(format!("in {first} and {} others", rest.len()))
+/// Prints each distinct note once, with the runs that have it.
+fn report_notes(results: &[RunResult<'_>], output: &mut CommandOutput) {
+    let mut labels_by_note: IndexMap<&str, Vec<String>> = IndexMap::new();
+    for result in results {
+        for note in result.notes() {
+            labels_by_note.entry(note).or_default().push(label_of(result));
         }
-        _ => Some(format!("in {}", labels.join(", "))),
-    };
-
-    let notes =
-        results.iter().flat_map(|(run, answer)| answer.notes.iter().map(|note| (note, *run)));
-    let notes = by_key(notes);
-    for (&note, labels) in notes.iter().take(MAX_NOTES) {
-        output
-            .note(&only_in(labels).map_or_else(|| note.clone(), |runs| format!("{runs}, {note}")));
     }
-    if notes.len() > MAX_NOTES {
+
+    for (note, labels) in labels_by_note.iter().take(MAX_NOTES) {
+        match describe_runs(labels, results.len()) {
+            Some(runs) => output.note(&format!("{runs}, {note}")),
+            None => output.note(note),
+        }
+    }
+    if labels_by_note.len() > MAX_NOTES {
         output.note("ask for a part of the value, or pass `--format json`, to see the other notes");
-    }
-
-    for MistakeInRuns { first, labels } in merge_mistakes(results) {
-        report_mistake(first, &only_in(&labels).unwrap_or_default(), expression, output);
     }
 }
 
 /// A mistake with the labels of the runs that have it.
 struct MistakeInRuns<'a> {
-    first: &'a Diagnostic,
+    mistake: &'a Diagnostic,
     labels: Vec<String>,
 }
 
-/// Merges the mistakes that would repeat the same message in the output.
-fn merge_mistakes<'a>(results: &[(&Run, &'a Answer)]) -> impl Iterator<Item = MistakeInRuns<'a>> {
-    let mut merged: IndexMap<&str, MistakeInRuns<'a>> = IndexMap::new();
-    for (run, answer) in results {
-        for mistake in &answer.mistakes {
-            let entry = merged
+/// Prints the mistakes of all runs. Mistakes that would repeat a message in the output are merged.
+fn report_mistakes(results: &[RunResult<'_>], expression: &str, output: &mut CommandOutput) {
+    let mut by_message: IndexMap<&str, MistakeInRuns<'_>> = IndexMap::new();
+    for result in results {
+        for mistake in result.mistakes() {
+            let merged = by_message
                 .entry(&mistake.message)
-                .or_insert_with(|| MistakeInRuns { first: mistake, labels: Vec::new() });
-            entry.labels.push(on_one_line(run.label()));
+                .or_insert_with(|| MistakeInRuns { mistake, labels: Vec::new() });
+            merged.labels.push(label_of(result));
         }
     }
-    merged.into_values()
+
+    for MistakeInRuns { mistake, labels } in by_message.into_values() {
+        let runs = describe_runs(&labels, results.len()).unwrap_or_default();
+        report_mistake(mistake, &runs, expression, output);
+    }
 }
 
-fn report_mistake(mistake: &Diagnostic, label: &str, expression: &str, output: &mut Output) {
-    let place = LabeledSpan { path: "<expression>", text: expression, span: mistake.span, label };
+fn report_mistake(mistake: &Diagnostic, label: &str, expression: &str, output: &mut CommandOutput) {
+    let excerpt = LabeledSpan { path: "<expression>", text: expression, span: mistake.span, label };
     let text = report::message_at(
         Level::Deny,
         &mistake.message,
-        &place,
+        &excerpt,
         mistake.help.as_deref(),
         output.error_style(),
     );
     output.print_error(&text);
 }
 
-#[derive(Serialize)]
-struct Document<'a> {
-    results: Vec<Entry<'a>>,
+/// Returns a phrase such as `in dev, prod` for the runs with these `labels`, unless these are all runs.
+fn describe_runs(labels: &[String], run_count: usize) -> Option<String> {
+    if labels.len() == run_count {
+        return None;
+    }
+    match labels {
+        [first, rest @ ..] if rest.len() > 2 => {
+            Some(format!("in {first} and {} others", rest.len()))
+        }
+        _ => Some(format!("in {}", labels.join(", "))),
+    }
 }
 
-/// The result in one run, for `--format json`.
-#[derive(Serialize)]
-struct Entry<'a> {
-    environment: &'a str,
-    caller: Option<String>,
-    value: Option<Box<RawValue>>,
-    /// The paths of the parts that are `null` in `value` because they are not known.
-    unknown: Vec<Vec<Value>>,
-    /// The same for secrets.
-    hidden: Vec<Vec<Value>>,
-    notes: &'a [String],
-    errors: Vec<&'a str>,
-}
-
-impl<'a> Entry<'a> {
-    fn new(run: &'a Run, answer: &'a Answer) -> Self {
-        let mut entry = Self {
-            environment: &run.environment,
-            caller: run.caller.as_ref().map(ToString::to_string),
-            value: None,
-            unknown: Vec::new(),
-            hidden: Vec::new(),
-            notes: &answer.notes,
-            errors: answer.mistakes.iter().map(|mistake| &*mistake.message).collect(),
-        };
-
-        let value = if answer.mistakes.is_empty() { answer.value.clone() } else { Type::UNKNOWN };
-        entry.value = RawValue::from_string(entry.encode(&value, &[])).ok();
-        entry
-    }
-
-    /// Writes the `value` at a `path` as `jsonencode` does. The result is text, so that numbers keep all digits.
-    fn encode(&mut self, value: &Type, path: &[Value]) -> String {
-        if value.shows_parts() {
-            let mut part = |step: Value, part: &Type| self.encode(part, &[path, &[step]].concat());
-            let Some(fields) = value.fields() else {
-                let items = value.parts().enumerate();
-                let items: Vec<_> = items.map(|(index, item)| part(json!(index), item)).collect();
-                return format!("[{}]", items.join(","));
-            };
-
-            let entry = |field: &Field| {
-                format!("{}:{}", json!(*field.name), part(json!(*field.name), &field.of))
-            };
-            let entries: Vec<_> = fields.iter().map(entry).collect();
-            return format!("{{{}}}", entries.join(","));
-        }
-
-        let written = value.written();
-        if value.mask().is_some() {
-            self.hidden.push(path.to_vec());
-        } else if let Some(text) = value.as_str() {
-            return json!(text).to_string();
-        } else if value.text().is_none() && RawValue::from_string(written.clone()).is_ok() {
-            return written;
-        } else {
-            self.unknown.push(path.to_vec());
-        }
-        "null".to_owned()
-    }
+fn label_of(result: &RunResult<'_>) -> String {
+    on_one_line(result.label())
 }

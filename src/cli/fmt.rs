@@ -1,29 +1,69 @@
 //! `rf fmt`: formats files, or shows what would change.
 
 use super::args::{Color, FmtArgs};
-use super::diff::{listed_name, unified};
-use super::files::{self, Input, Paths, report_problems, report_skipped, with_progress};
-use super::output::Output;
+use super::diff::unified;
+use super::files::{self, CommandInput, PathMeaning};
+use super::output::CommandOutput;
+use super::problems::{report_problems, report_skipped};
+use super::progress::with_progress;
 use super::status::Status;
 use super::terraform_flags::TerraformFlags;
 use crate::lint::Level;
-use crate::project::{FormatMode, FormatOutcome, Project, SkippedFile};
+use crate::project::{FormatMode, FormatOutcome, FormatResult, Project, SkippedFile};
 use crate::report::{FileReport, Format, Reporter, unformatted};
 use crate::source::raw_bytes::encode;
 use std::ffi::OsString;
 use std::path::Path;
+
+/// Runs the command. `arguments` is the command line without the flags of Terraform.
+pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsString]) -> Status {
+    let color = if terraform.no_color == Some(true) { Color::Never } else { args.files.color };
+    let mut output = CommandOutput::new(color);
+    let on_change = OnChange::new(args, terraform);
+
+    let options = files::options(&args.files);
+    let status = match files::open(&args.files, PathMeaning::Requested, options, &mut output) {
+        Ok(CommandInput::Files(mut project)) => {
+            let results = format_files(&mut project, on_change);
+            let change_count = count_changes(&results);
+            let status = report_results(results, on_change, &mut output);
+
+            let is_interactive = output.is_terminal() && !args.quiet;
+            if is_interactive && on_change.action == FmtAction::Check && change_count > 0 {
+                output.error(&unformatted::summary(change_count, &command_that_formats(arguments)));
+            }
+            if project.problems().is_empty() { status } else { Status::Io }
+        }
+        Ok(CommandInput::Stdin(project)) if on_change.prints_text() => {
+            format_stdin(&project, on_change, &mut output)
+        }
+        Ok(CommandInput::Stdin(project)) => {
+            report_results(project.format_files(on_change.mode()), on_change, &mut output)
+        }
+        Ok(CommandInput::Excluded(bytes)) => {
+            if on_change.prints_text() {
+                output.print_content(&bytes);
+            }
+            Status::Success
+        }
+        Ok(CommandInput::Unreadable(_)) => Status::Io,
+        Err(status) => status,
+    };
+    output.finish(status)
+}
 
 /// What happens to a file that is not formatted.
 #[derive(Clone, Copy)]
 struct OnChange {
     shows_name: bool,
     shows_diff: bool,
-    action: Action,
+    action: FmtAction,
+    /// The exit status if there is such a file.
     status: Status,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Action {
+enum FmtAction {
     /// Report the file, as with `--check` and `--diff`.
     Check,
     Write,
@@ -34,18 +74,20 @@ enum Action {
 impl OnChange {
     /// Combines the flags of `rf fmt` with those of `terraform fmt`.
     fn new(args: &FmtArgs, terraform: TerraformFlags) -> Self {
-        let checks = args.check || terraform.check == Some(true);
+        let has_check_flag = args.check || terraform.check == Some(true);
+
         // Unlike `--diff`, the `-diff` of Terraform also writes the files.
-        let only_checks = checks || args.diff;
-        let fails = only_checks || args.exit_non_zero_on_format;
-        let action = match terraform.write {
-            _ if only_checks => Action::Check,
-            Some(false) => Action::Keep,
-            Some(true) | None => Action::Write,
+        let action = if has_check_flag || args.diff {
+            FmtAction::Check
+        } else if terraform.write == Some(false) {
+            FmtAction::Keep
+        } else {
+            FmtAction::Write
         };
+        let fails = action == FmtAction::Check || args.exit_non_zero_on_format;
 
         Self {
-            shows_name: !args.quiet && terraform.list.unwrap_or(checks || !args.diff),
+            shows_name: !args.quiet && terraform.list.unwrap_or(has_check_flag || !args.diff),
             shows_diff: args.diff || terraform.diff == Some(true),
             action,
             status: if fails { Status::Diagnostics } else { Status::Success },
@@ -55,136 +97,81 @@ impl OnChange {
     fn mode(self) -> FormatMode {
         if self.shows_diff {
             FormatMode::Diff
-        } else if self.action == Action::Write {
+        } else if self.action == FmtAction::Write {
             FormatMode::Write
         } else {
             FormatMode::Check
         }
     }
 
-    /// Returns whether the output for standard input is its formatted text, and not a report.
+    /// Checks whether the output for standard input is its formatted text, and not a report.
     fn prints_text(self) -> bool {
-        !self.shows_diff && self.action != Action::Check
+        !self.shows_diff && self.action != FmtAction::Check
     }
 }
 
-/// Runs the command. `arguments` is the command line without the flags of Terraform.
-pub(super) fn run(args: &FmtArgs, terraform: TerraformFlags, arguments: &[OsString]) -> Status {
-    let color = if terraform.no_color == Some(true) { Color::Never } else { args.files.color };
-    let mut output = Output::new(color);
-    let on_change = OnChange::new(args, terraform);
+/// Formats or checks the files, and returns what has to be reported.
+fn format_files(project: &mut Project, on_change: OnChange) -> Vec<FormatResult> {
+    let mut results = with_progress(project, |project| project.format_files(on_change.mode()));
 
-    let options = files::options(&args.files);
-    let status = match files::open(&args.files, Paths::Requested, options, &mut output) {
-        Ok(Input::Files(mut project)) => {
-            let advises = output.is_terminal() && !args.quiet && on_change.action == Action::Check;
-            let command = advises.then(|| command_that_formats(arguments));
-            format_files(&mut project, on_change, command.as_deref(), &mut output)
-        }
-        Ok(Input::Stdin(project)) if on_change.prints_text() => {
-            format_stdin(&project, on_change, &mut output)
-        }
-        Ok(Input::Stdin(project)) => {
-            report(project.format_files(on_change.mode()), on_change, &mut output)
-        }
-        Ok(Input::Excluded(bytes)) => {
-            if on_change.prints_text() {
-                output.print_content(&bytes);
-            }
-            Status::Success
-        }
-        Ok(Input::Unreadable(_)) => Status::Io,
-        Err(status) => status,
-    };
-    output.finish(status)
-}
+    // The `-diff` of Terraform needs a second pass, which writes the files. Each file is reported once: changes by the
+    // first pass, and failures by the second.
+    if on_change.shows_diff && on_change.action == FmtAction::Write {
+        results.retain(|result| matches!(result, Ok(FormatOutcome::Diff(_))));
 
-/// Returns the command line without the flags that keep it from writing.
-fn command_that_formats(arguments: &[OsString]) -> String {
-    let mut words = vec!["rf".to_owned()];
-    for argument in arguments.iter().skip(1).map(|argument| argument.to_string_lossy()) {
-        let is_plain = argument.chars().all(|c| c.is_alphanumeric() || "-_./\\=:,".contains(c));
-        match &*argument {
-            "--check" | "--diff" => {}
-            plain if is_plain => words.push(plain.to_owned()),
-            special => words.push(format!("'{}'", special.replace('\'', r"'\''"))),
-        }
+        let mut failures = project.format_files(FormatMode::Write);
+        failures.retain(|result| !matches!(result, Ok(FormatOutcome::Changed(_))));
+        results.extend(failures);
     }
-
-    words.pop_if(|last| last == "--");
-    words.join(" ")
+    results
 }
 
-/// Formats or checks the files. If some are not formatted, the last line advises to run `command`.
-fn format_files(
-    project: &mut Project,
+fn count_changes(results: &[FormatResult]) -> usize {
+    results
+        .iter()
+        .filter(|result| matches!(result, Ok(FormatOutcome::Changed(_) | FormatOutcome::Diff(_))))
+        .count()
+}
+
+/// Prints the changed files as `on_change` says, and reports the skipped files and the failures.
+fn report_results(
+    results: Vec<FormatResult>,
     on_change: OnChange,
-    command: Option<&str>,
-    output: &mut Output,
+    output: &mut CommandOutput,
 ) -> Status {
-    let status = if project.problems().is_empty() { Status::Success } else { Status::Io };
-    let mut outcomes = with_progress(project, |project| project.format_files(on_change.mode()));
-
-    if on_change.shows_diff && on_change.action == Action::Write {
-        // Each file is reported once: changes by the first pass, and failures by the second.
-        outcomes.retain(|outcome| matches!(outcome, Ok(FormatOutcome::Diff(_))));
-        let written = project.format_files(FormatMode::Write).into_iter();
-        outcomes
-            .extend(written.filter(|outcome| !matches!(outcome, Ok(FormatOutcome::Changed(_)))));
-    }
-
-    let is_change = |outcome: &&FormatOutcome| {
-        matches!(outcome, FormatOutcome::Changed(_) | FormatOutcome::Diff(_))
-    };
-    let changes = outcomes.iter().flatten().filter(is_change).count();
-    let status = status.max(report(outcomes, on_change, output));
-    if let Some(command) = command
-        && changes > 0
-    {
-        output.error(&unformatted::summary(changes, command));
-    }
-    status
-}
-
-fn report(
-    outcomes: Vec<Result<FormatOutcome, SkippedFile>>,
-    on_change: OnChange,
-    output: &mut Output,
-) -> Status {
-    let name = |output: &mut Output, path: &Path| {
-        if on_change.shows_name {
-            output.print(listed_name(path));
-            output.print("\n");
-        }
-    };
-
-    let mut status = Status::Success;
     let mut reporter = Reporter::new(Format::Text, output.error_style());
-    for outcome in outcomes {
-        status = status.max(match outcome {
+    let mut status = Status::Success;
+
+    for result in results {
+        let file_status = match result {
             Ok(FormatOutcome::Changed(path)) => {
-                name(output, &path);
+                if on_change.shows_name {
+                    output.print_path(&path);
+                }
                 on_change.status
             }
             Ok(FormatOutcome::Diff(change)) => {
-                name(output, &change.path);
+                if on_change.shows_name {
+                    output.print_path(&change.path);
+                }
                 output.print(unified(&change, output.diff_style()));
                 on_change.status
             }
-            Ok(other) => report_failure(other, &mut reporter, output),
-            Err(skipped) => {
-                warn_of_skipped(skipped, output);
+            Ok(failure) => report_failure(failure, &mut reporter, output),
+            Err(file) => {
+                warn_of_skipped(file, output);
                 Status::Success
             }
-        });
+        };
+        status = status.max(file_status);
     }
     status
 }
 
-/// Writes the formatted text to standard output.
-fn format_stdin(project: &Project, on_change: OnChange, output: &mut Output) -> Status {
-    let path = project.paths().next().map(Path::to_owned).unwrap_or_default();
-    let text = project.text(&path);
+/// Writes the formatted text of standard input, which is the only file of the project, to standard output.
+fn format_stdin(project: &Project, on_change: OnChange, output: &mut CommandOutput) -> Status {
+    let path = project.paths().next().unwrap_or(Path::new(""));
+
     match project.format_files(FormatMode::Diff).pop() {
         Some(Ok(FormatOutcome::Diff(change))) => {
             output.print_content(&encode(&change.after.text));
@@ -194,29 +181,34 @@ fn format_stdin(project: &Project, on_change: OnChange, output: &mut Output) -> 
                     "`--exit-non-zero-on-format` is set, and `{path}` has changed"
                 ));
             }
-            on_change.status
+            return on_change.status;
         }
         Some(Ok(failure)) => {
             let mut reporter = Reporter::new(Format::Text, output.error_style());
-            report_failure(failure, &mut reporter, output)
+            return report_failure(failure, &mut reporter, output);
         }
-        unchanged => {
-            if let Some(Err(skipped)) = unchanged {
-                warn_of_skipped(skipped, output);
-            }
-            output.print_content(&encode(text.as_deref().unwrap_or_default()));
-            Status::Success
-        }
+        Some(Err(file)) => warn_of_skipped(file, output),
+        None => {}
     }
+
+    // The text is skipped or formatted already, and is passed on as it is.
+    let text = project.text(path);
+    output.print_content(&encode(text.as_deref().unwrap_or_default()));
+    Status::Success
 }
 
 /// Reports a skipped file. Only `rf lint` can fail on it.
-fn warn_of_skipped(mut file: SkippedFile, output: &mut Output) {
+fn warn_of_skipped(mut file: SkippedFile, output: &mut CommandOutput) {
     file.skip.level = file.skip.level.min(Level::Warn);
     report_skipped(&file, output);
 }
 
-fn report_failure(outcome: FormatOutcome, reporter: &mut Reporter, output: &mut Output) -> Status {
+/// Reports why a file could not be formatted, and returns the exit status for that.
+fn report_failure(
+    outcome: FormatOutcome,
+    reporter: &mut Reporter,
+    output: &mut CommandOutput,
+) -> Status {
     match outcome {
         FormatOutcome::Changed(_) | FormatOutcome::Diff(_) | FormatOutcome::Skipped(..) => {
             Status::Success
@@ -238,4 +230,22 @@ fn report_failure(outcome: FormatOutcome, reporter: &mut Reporter, output: &mut 
             Status::Diagnostics
         }
     }
+}
+
+/// Returns the command line without the flags that keep it from writing.
+fn command_that_formats(arguments: &[OsString]) -> String {
+    let mut words = vec!["rf".to_owned()];
+    for argument in arguments.iter().skip(1) {
+        if argument != "--check" && argument != "--diff" {
+            words.push(quote_for_shell(&argument.to_string_lossy()));
+        }
+    }
+
+    words.pop_if(|last| last == "--");
+    words.join(" ")
+}
+
+fn quote_for_shell(word: &str) -> String {
+    let is_plain = word.chars().all(|c| c.is_alphanumeric() || "-_./\\=:,".contains(c));
+    if is_plain { word.to_owned() } else { format!("'{}'", word.replace('\'', r"'\''")) }
 }

@@ -1,14 +1,13 @@
 //! `rf graph`: draws a Rootform dialect.
 
 use super::args::Color;
-use super::files::{report_config_errors, report_problems, with_progress};
-use super::output::Output;
+use super::output::CommandOutput;
+use super::problems::{report_config_errors, report_problems};
+use super::progress::with_progress;
 use super::status::Status;
+use crate::project::dialect_graph::DialectGraphError;
 use crate::project::{Overrides, Project};
-use crate::rootform::graph::{Graph, dot, mermaid};
-use crate::rootform::root::Root;
-use crate::rootform::typing::SymbolKind;
-use crate::suggest::{did_you_mean, similar_name};
+use crate::suggest::did_you_mean;
 use crate::text::quoted;
 use clap::{Args, ValueEnum};
 use std::path::PathBuf;
@@ -52,48 +51,53 @@ pub(super) enum GraphFormat {
 
 /// Runs the command.
 pub(super) fn run(args: &GraphArgs) -> Status {
-    let mut output = Output::new(args.color);
+    let mut output = CommandOutput::new(args.color);
     let status = match Project::open(&args.paths, Overrides::default()) {
-        Ok(mut project) => graph(&mut project, args, &mut output),
+        Ok(mut project) => print_graph(&mut project, args, &mut output),
         Err(errors) => report_config_errors(&errors, &mut output),
     };
     output.finish(status)
 }
 
-fn graph(project: &mut Project, args: &GraphArgs, output: &mut Output) -> Status {
+fn print_graph(project: &mut Project, args: &GraphArgs, output: &mut CommandOutput) -> Status {
     with_progress(project, Project::check);
     let status = report_problems(project.problems(), output);
 
-    let dialects = project.dialect_roots();
-    let [(_, root)] = dialects.as_slice() else {
-        let directories: Vec<_> =
-            dialects.iter().map(|(path, _)| path.display().to_string()).collect();
-        output.error(&if directories.is_empty() {
-            "no Rootform dialect found".to_owned()
-        } else {
-            format!("found several dialects; choose one of {}", quoted(&directories))
-        });
-        return status.max(Status::Usage);
+    let graph = match project.dialect_graph(args.rule.as_deref()) {
+        Ok(graph) => graph,
+        Err(error) => {
+            output.error(&error_message(&error));
+            return match error {
+                DialectGraphError::UnknownRule { .. } => Status::Usage,
+                _ => status.max(Status::Usage),
+            };
+        }
     };
-
-    let Some(graph) = Graph::new(root, args.rule.as_deref()) else {
-        return output.usage_error(&unknown_rule(args.rule.as_deref().unwrap_or_default(), root));
-    };
-    if !root.is_whole() {
+    if graph.may_be_incomplete {
         output.warning("the dialect has errors, so parts of it may be missing; run `rf lint`");
     }
 
     let text = match args.format {
-        GraphFormat::Dot => dot(&graph),
-        GraphFormat::Mermaid => mermaid(&graph),
+        GraphFormat::Dot => graph.to_dot(),
+        GraphFormat::Mermaid => graph.to_mermaid(),
     };
     output.print_content(text.as_bytes());
     status
 }
 
-fn unknown_rule(name: &str, root: &Root) -> String {
-    match similar_name(name, &root.names.of_kind(SymbolKind::Rule)) {
-        Some(suggestion) => format!("unknown rule `{name}`; {}", did_you_mean(suggestion)),
-        None => format!("unknown rule `{name}`"),
+fn error_message(error: &DialectGraphError) -> String {
+    match error {
+        DialectGraphError::NoDialect => "no Rootform dialect found".to_owned(),
+        DialectGraphError::SeveralDialects { directories } => {
+            let directories: Vec<_> =
+                directories.iter().map(|path| path.to_string_lossy()).collect();
+            format!("found several dialects; choose one of {}", quoted(&directories))
+        }
+        DialectGraphError::UnknownRule { name, suggestion: Some(suggestion) } => {
+            format!("unknown rule `{name}`; {}", did_you_mean(suggestion))
+        }
+        DialectGraphError::UnknownRule { name, suggestion: None } => {
+            format!("unknown rule `{name}`")
+        }
     }
 }

@@ -37,11 +37,13 @@ pub(super) fn move_flags_before_separator(arguments: &mut Vec<OsString>, program
     arguments.append(&mut paths);
 }
 
+/// Returns the command in the `arguments`, if it takes flags after the separator.
 fn command_like_cargo<'c>(arguments: &[OsString], program: &'c Command) -> Option<&'c Command> {
     let command = program.find_subcommand(arguments.get(1)?)?;
     LIKE_CARGO.contains(&command.get_name()).then_some(command)
 }
 
+/// Checks whether an argument starts with a dash, and is not the name of a file.
 fn is_flag(argument: &OsString) -> bool {
     let has_dash = matches!(argument.as_encoded_bytes(), [b'-', _, ..]);
     has_dash && Path::new(argument).symlink_metadata().is_err()
@@ -56,14 +58,15 @@ fn needs_value(flag: &str, command: &Command) -> bool {
         return options().any(|option| option.get_long() == Some(name) || has_alias(option));
     }
 
+    // Short flags can be combined. The rest of the argument after the first option is its value.
     let is_option = |letter| options().any(|option| option.get_short() == Some(letter));
     flag.split_once(is_option).is_some_and(|(_, value)| value.is_empty())
 }
 
 /// Adds the right spelling to an error about a command or a flag of another tool.
 pub(super) fn suggest_spelling(error: &mut Error, arguments: &[OsString], program: &Command) {
-    let unknown = error.get(ContextKind::InvalidSubcommand).or(error.get(ContextKind::InvalidArg));
-    let Some(unknown) = unknown.map(ToString::to_string) else { return };
+    let context = error.get(ContextKind::InvalidSubcommand).or(error.get(ContextKind::InvalidArg));
+    let Some(unknown) = context.map(ToString::to_string) else { return };
     let command = arguments.get(1).and_then(|name| program.find_subcommand(name));
 
     if let Some(tip) = tip_for(command.map(Command::get_name), &unknown) {
@@ -76,8 +79,9 @@ pub(super) fn suggest_spelling(error: &mut Error, arguments: &[OsString], progra
     }
 }
 
+/// Returns what to write instead of an `unknown` command or flag that another tool has.
 fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
-    Some(match (command, unknown) {
+    let tip = match (command, unknown) {
         (None, "fix") => "run `rf lint --fix` to apply fixes, or `rf check --fix` to also format",
         (None, "clippy") => "run `rf lint`",
         (_, "--explain") => "run `rf explain NAME` to explain a lint",
@@ -91,5 +95,6 @@ fn tip_for(command: Option<&str>, unknown: &str) -> Option<&'static str> {
             "run `rf check --format FORMAT` to report unformatted files in another format"
         }
         _ => return None,
-    })
+    };
+    Some(tip)
 }

@@ -2,18 +2,19 @@
 
 use super::args::TextOrJson;
 use super::diff::{listed_name, renamed, unified};
-use super::files::{report_config_errors, report_problems, with_progress};
-use super::output::Output;
+use super::output::CommandOutput;
+use super::problems::{report_config_errors, report_problems};
+use super::progress::with_progress;
 use super::status::Status;
-use super::upgrade::{Request, SharedArgs};
+use super::upgrade::{MigrationFlags, UpgradeRequest};
 use crate::languages::{FileType, Semantics};
 use crate::lint::Level;
+use crate::project::providers::Upgrade;
 use crate::project::upgrade::Constraints;
 use crate::project::{Conflict, Migrated, Overrides, Project};
-use crate::providers::Upgrade;
 use crate::report::{Counts, FileReport, Format, Reporter};
 use crate::text::counted;
-use clap::Args;
+use clap::{Arg, Args};
 use std::path::PathBuf;
 
 pub(super) const EXAMPLES: &str = "\
@@ -25,9 +26,7 @@ Examples:
 const FOR_PROVIDERS: [&str; 4] = ["exclude", "no_ignore", "config", "no_config"];
 
 #[derive(Args, Debug)]
-#[command(mut_args = |flag| {
-    if FOR_PROVIDERS.contains(&flag.get_id().as_str()) { flag.requires("provider_version").hide(true) } else { flag }
-})]
+#[command(mut_args = tie_to_provider_version)]
 pub(super) struct MigrateArgs {
     /// Files and directories [default: the current directory]
     ///
@@ -42,92 +41,117 @@ pub(super) struct MigrateArgs {
     provider_version: Vec<Upgrade>,
 
     #[command(flatten)]
-    shared: SharedArgs,
+    flags: MigrationFlags,
+}
+
+/// Hides a flag that only applies with `--provider-version`, and rejects it without that flag.
+fn tie_to_provider_version(flag: Arg) -> Arg {
+    if FOR_PROVIDERS.contains(&flag.get_id().as_str()) {
+        flag.requires("provider_version").hide(true)
+    } else {
+        flag
+    }
 }
 
 /// Runs the command.
 pub(super) fn run(args: &MigrateArgs) -> Status {
-    let mut output = Output::new(args.shared.color);
-    if !args.provider_version.is_empty() {
-        let request = Request {
+    let mut output = CommandOutput::new(args.flags.color);
+    let status = if args.provider_version.is_empty() {
+        migrate_rootform(args, &mut output)
+    } else {
+        let request = UpgradeRequest {
             upgrades: args.provider_version.clone(),
             paths: args.paths.clone(),
             constraints: Constraints::Keep,
             format: TextOrJson::Text,
-            flags: &args.shared,
+            flags: &args.flags,
         };
-        let status = request.run(&mut output);
-        return output.finish(status);
-    }
-
-    // Rootform also reads files that git ignores.
-    let overrides = Overrides { no_ignore: true, ..Overrides::default() };
-    let status = match Project::open(&args.paths, overrides) {
-        Ok(mut project) => migrate(&mut project, args, &mut output),
-        Err(errors) => report_config_errors(&errors, &mut output),
+        request.run(&mut output)
     };
     output.finish(status)
 }
 
-fn migrate(project: &mut Project, args: &MigrateArgs, output: &mut Output) -> Status {
-    let has = |semantics| project.paths().any(|path| FileType::of(path).semantics() == semantics);
-    if has(Semantics::Terraform) && !has(Semantics::Rootform) {
-        output.note(
-            "this only updates Rootform sources; for a new version of a provider, run `rf upgrade`",
-        );
-    }
+fn migrate_rootform(args: &MigrateArgs, output: &mut CommandOutput) -> Status {
+    // Rootform also reads files that git ignores.
+    let overrides = Overrides { no_ignore: true, ..Overrides::default() };
+    let mut project = match Project::open(&args.paths, overrides) {
+        Ok(project) => project,
+        Err(errors) => return report_config_errors(&errors, output),
+    };
+    note_if_only_terraform(&project, output);
 
-    let migration = with_progress(project, Project::migrate);
+    let migration = with_progress(&mut project, Project::migrate);
     let mut status = report_problems(project.problems(), output);
 
-    let mut migrated = 0;
-    for file in &migration.files {
-        let Migrated { renamed_from, change } = file;
-        if args.shared.diff {
-            status = status.max(Status::Diagnostics);
-            output.print(match renamed_from {
-                Some(from) => renamed(from, change, output.diff_style()),
-                None => unified(change, output.diff_style()),
-            });
-        } else if let Err(error) = project.write_migrated(file) {
-            output.error(&error.to_string());
+    let summary = if migration.files.is_empty() {
+        "no files to migrate".to_owned()
+    } else if args.flags.diff {
+        print_diffs(&migration.files, output);
+        status = status.max(Status::Diagnostics);
+        format!("{} would change", counted(migration.files.len(), "file"))
+    } else {
+        let written_count = write_files(&mut project, &migration.files, output);
+        if written_count < migration.files.len() {
             status = Status::Io;
-        } else {
-            migrated += 1;
-            print_name(file, output);
         }
-    }
+        format!("migrated {}", counted(written_count, "file"))
+    };
 
     for conflict in &migration.conflicts {
         report_conflict(conflict, output);
         status = status.max(Status::Diagnostics);
     }
 
-    let errors = report_errors(project, output);
-    let files = match migration.files.len() {
-        0 => "no files to migrate".to_owned(),
-        count if args.shared.diff => format!("{} would change", counted(count, "file")),
-        _ => format!("migrated {}", counted(migrated, "file")),
-    };
-    if errors == 0 {
-        output.print_error(&format!("{files}\n"));
+    let error_count = report_remaining_errors(&mut project, output);
+    if error_count == 0 {
+        output.print_error(&format!("{summary}\n"));
         return status;
     }
-    let errors = counted(errors, "error");
-    output.print_error(&format!("{files}; {errors} to fix by hand\n"));
+    output.print_error(&format!("{summary}; {} to fix by hand\n", counted(error_count, "error")));
     status.max(Status::Diagnostics)
 }
 
-fn print_name(Migrated { renamed_from, change }: &Migrated, output: &mut Output) {
-    if let Some(from) = renamed_from {
-        output.print(listed_name(from));
-        output.print(" -> ");
+/// Points a user who only has Terraform files to the command that migrates these.
+fn note_if_only_terraform(project: &Project, output: &mut CommandOutput) {
+    let has_files_of =
+        |semantics| project.paths().any(|path| FileType::of(path).semantics() == semantics);
+    if has_files_of(Semantics::Terraform) && !has_files_of(Semantics::Rootform) {
+        output.note(
+            "this only updates Rootform sources; for a new version of a provider, run `rf upgrade`",
+        );
     }
-    output.print(listed_name(&change.path));
-    output.print("\n");
 }
 
-fn report_conflict(Conflict { from, existing }: &Conflict, output: &mut Output) {
+fn print_diffs(files: &[Migrated], output: &mut CommandOutput) {
+    for Migrated { renamed_from, change } in files {
+        let diff = match renamed_from {
+            Some(from) => renamed(from, change, output.diff_style()),
+            None => unified(change, output.diff_style()),
+        };
+        output.print(diff);
+    }
+}
+
+/// Writes the migrated files and prints their names. Returns the number of files that could be written.
+fn write_files(project: &mut Project, files: &[Migrated], output: &mut CommandOutput) -> usize {
+    let mut written_count = 0;
+    for file in files {
+        if let Err(error) = project.write_migrated(file) {
+            output.error(&error.to_string());
+            continue;
+        }
+        written_count += 1;
+
+        if let Some(from) = &file.renamed_from {
+            output.print(listed_name(from));
+            output.print(" -> ");
+        }
+        output.print_path(&file.change.path);
+    }
+    written_count
+}
+
+fn report_conflict(Conflict { from, existing }: &Conflict, output: &mut CommandOutput) {
     let reason = match existing {
         Some(existing) => format!("`{}` exists; merge the two files", existing.display()),
         None => "a symlink refers to it; rename both by hand".to_owned(),
@@ -136,7 +160,7 @@ fn report_conflict(Conflict { from, existing }: &Conflict, output: &mut Output) 
 }
 
 /// Reports the errors that remain, and counts them.
-fn report_errors(project: &mut Project, output: &mut Output) -> usize {
+fn report_remaining_errors(project: &mut Project, output: &mut CommandOutput) -> usize {
     project.check();
 
     let mut reporter = Reporter::new(Format::Text, output.error_style());

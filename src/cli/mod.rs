@@ -1,4 +1,4 @@
-//! The command line: arguments, terminal output, and one module per command. The commands use
+//! The command line: arguments, terminal output, and one module per command. The work of a command is done by
 //! [`crate::project`].
 
 mod args;
@@ -19,9 +19,10 @@ mod lsp;
 mod migrate;
 mod output;
 mod packaging;
+mod problems;
 mod progress;
 mod providers;
-mod reports;
+mod report_files;
 mod save_schemas;
 mod schema;
 mod settings;
@@ -30,48 +31,43 @@ mod status;
 mod summary;
 mod table;
 mod terraform_flags;
-mod tflint;
 mod upgrade;
 
 pub use status::Status;
 
 use args::{Cli, Color, Command};
-use clap::{CommandFactory, FromArgMatches};
-use output::Output;
+use clap::{ArgMatches, CommandFactory, FromArgMatches};
+use lint::LintCommand;
+use output::CommandOutput;
 use std::ffi::OsString;
+use terraform_flags::TerraformFlags;
 
 /// Runs the program with these arguments. The first is the name of the program.
 pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Status {
     let mut program = Cli::command();
     let mut arguments = arguments.into_iter().collect();
     habits::move_flags_before_separator(&mut arguments, &program);
-    let terraform = terraform_flags::TerraformFlags::take(&mut arguments);
+    let terraform_flags = TerraformFlags::take(&mut arguments);
 
-    let parsed = program
-        .try_get_matches_from_mut(&arguments)
-        .and_then(|matches| Ok((Cli::from_arg_matches(&matches)?, matches)));
-    let (cli, matches) = match parsed {
+    let (cli, matches) = match parse(&mut program, &arguments) {
         Ok(parsed) => parsed,
         Err(mut error) => {
             habits::suggest_spelling(&mut error, &arguments, &program);
-
-            // Help and version are not errors.
-            let status = if error.use_stderr() { Status::Usage } else { Status::Success };
-            return match error.print() {
-                // If standard error cannot be written to, the error cannot be reported.
-                Ok(()) => status,
-                Err(_) if error.use_stderr() => status,
-                Err(failure) => Output::new(Color::Auto).unwritten(status, &failure),
-            };
+            return print_clap_error(&error);
         }
     };
 
-    let own_matches = matches.subcommand().map_or(&matches, |(_, own)| own);
+    // Only the matches know in which order the flags were given.
+    let matches = match matches.subcommand() {
+        Some((_, command_matches)) => command_matches,
+        None => &matches,
+    };
+
     match &cli.command {
-        Command::Fmt(args) => fmt::run(args, terraform, &arguments),
-        Command::Lint(args) => lint::run(args, own_matches, false),
-        Command::Check(args) => lint::run(args, own_matches, true),
-        Command::Eval(args) => eval::run(args, own_matches),
+        Command::Fmt(args) => fmt::run(args, terraform_flags, &arguments),
+        Command::Lint(args) => lint::run(LintCommand::Lint, args, matches),
+        Command::Check(args) => lint::run(LintCommand::Check, args, matches),
+        Command::Eval(args) => eval::run(args, matches),
         Command::Environments(args) => environments::run(args),
         Command::Explain(args) => explain::run(args),
         Command::Lints(args) => lints::run(args),
@@ -84,5 +80,29 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> Status {
         Command::Lsp { .. } => lsp::run(),
         Command::Completions { shell } => packaging::completions(*shell),
         Command::Man => packaging::man(),
+    }
+}
+
+fn parse(
+    program: &mut clap::Command,
+    arguments: &[OsString],
+) -> Result<(Cli, ArgMatches), clap::Error> {
+    let matches = program.try_get_matches_from_mut(arguments)?;
+    Ok((Cli::from_arg_matches(&matches)?, matches))
+}
+
+/// Prints an error in the arguments, or the help or the version, which clap also returns as errors.
+fn print_clap_error(error: &clap::Error) -> Status {
+    if error.use_stderr() {
+        // If standard error cannot be written to, the error cannot be reported.
+        let _ = error.print();
+        return Status::Usage;
+    }
+
+    match error.print() {
+        Ok(()) => Status::Success,
+        Err(failure) => {
+            CommandOutput::new(Color::Auto).report_write_failure(Status::Success, &failure)
+        }
     }
 }

@@ -4,15 +4,19 @@
 //! message.
 
 use super::args::Color;
-use super::diff::DiffStyle;
+use super::diff::{DiffStyle, listed_name};
 use super::status::Status;
 use crate::lint::Level;
 use crate::report::{self, Style, logs};
 use crate::source::sentence;
 use std::io::{self, ErrorKind, IsTerminal, Write};
+use std::path::Path;
+
+/// The width of the output if there is no terminal to ask.
+const DEFAULT_WIDTH: usize = 80;
 
 /// Standard output and standard error of one run.
-pub(super) struct Output {
+pub(super) struct CommandOutput {
     stdout: io::BufWriter<io::Stdout>,
     /// The style of standard output.
     pub(super) style: Style,
@@ -23,15 +27,19 @@ pub(super) struct Output {
     failure: Option<io::Error>,
 }
 
-impl Output {
+impl CommandOutput {
     /// Creates the output. `color` determines whether it has colors.
     pub(super) fn new(color: Color) -> Self {
-        let width = terminal_size::terminal_size().map_or(80, |(width, _)| usize::from(width.0));
-        let style = |is_terminal| Style { color: colored(color, is_terminal), width };
+        let width = match terminal_size::terminal_size() {
+            Some((width, _)) => usize::from(width.0),
+            None => DEFAULT_WIDTH,
+        };
+        let style = |stream: &dyn IsTerminal| Style { color: uses_color(color, stream), width };
+
         Self {
             stdout: io::BufWriter::new(io::stdout()),
-            style: style(io::stdout().is_terminal()),
-            error_style: style(io::stderr().is_terminal()),
+            style: style(&io::stdout()),
+            error_style: style(&io::stderr()),
             is_terminal: io::stdout().is_terminal(),
             failure: None,
         }
@@ -39,8 +47,19 @@ impl Output {
 
     /// Writes to standard output.
     pub(super) fn print(&mut self, text: impl AsRef<[u8]>) {
-        let written = self.stdout.write_all(text.as_ref());
-        self.note_failure(written);
+        let result = self.stdout.write_all(text.as_ref());
+        self.record_failure(result);
+    }
+
+    /// Writes one line to standard output, escaped so that no terminal or CI service acts on it.
+    pub(super) fn print_line(&mut self, line: &str) {
+        self.print(logs::line(line) + "\n");
+    }
+
+    /// Writes the path of a file to standard output, in a line of its own.
+    pub(super) fn print_path(&mut self, path: &Path) {
+        self.print(listed_name(path));
+        self.print("\n");
     }
 
     /// Writes the content of a file to standard output: exactly, unless that is a terminal.
@@ -115,11 +134,11 @@ impl Output {
     }
 
     fn flush(&mut self) {
-        let flushed = self.stdout.flush();
-        self.note_failure(flushed);
+        let result = self.stdout.flush();
+        self.record_failure(result);
     }
 
-    fn note_failure(&mut self, result: io::Result<()>) {
+    fn record_failure(&mut self, result: io::Result<()>) {
         if let Err(error) = result {
             self.failure.get_or_insert(error);
         }
@@ -130,13 +149,13 @@ impl Output {
         self.flush();
         match self.failure.take() {
             None => status,
-            Some(error) => self.unwritten(status, &error),
+            Some(error) => self.report_write_failure(status, &error),
         }
     }
 
     /// Reports that standard output could not be written to, unless its reader has closed it.
     /// Returns the new exit status of a run with this `status`.
-    pub(super) fn unwritten(&mut self, status: Status, error: &io::Error) -> Status {
+    pub(super) fn report_write_failure(&mut self, status: Status, error: &io::Error) -> Status {
         if error.kind() == ErrorKind::BrokenPipe {
             return status.max(Status::Diagnostics);
         }
@@ -146,13 +165,16 @@ impl Output {
 }
 
 /// Checks whether to use colors for an output stream.
-fn colored(color: Color, is_terminal: bool) -> bool {
-    let set = |name| std::env::var_os(name).is_some_and(|value| !value.is_empty());
+fn uses_color(color: Color, stream: &dyn IsTerminal) -> bool {
     match color {
         Color::Always => true,
         Color::Never => false,
-        Color::Auto => {
-            is_terminal && !set("NO_COLOR") && std::env::var_os("TERM").is_none_or(|t| t != "dumb")
-        }
+        Color::Auto => stream.is_terminal() && environment_allows_color(),
     }
+}
+
+fn environment_allows_color() -> bool {
+    let has_no_color = std::env::var_os("NO_COLOR").is_some_and(|value| !value.is_empty());
+    let is_dumb_terminal = std::env::var_os("TERM").is_some_and(|terminal| terminal == "dumb");
+    !has_no_color && !is_dumb_terminal
 }

@@ -1,7 +1,7 @@
 //! `rf completions` and `rf man`, for packages of the program.
 
 use super::args::{Cli, Color};
-use super::output::Output;
+use super::output::CommandOutput;
 use super::status::Status;
 use clap::CommandFactory;
 use clap_complete::Shell;
@@ -15,19 +15,20 @@ pub(super) fn completions(shell: Shell) -> Status {
 
 /// Prints the manual pages of the program and of each command.
 pub(super) fn man() -> Status {
+    let mut program = Cli::command();
+    program.build();
+    let commands = program.get_subcommands().filter(|command| command.get_name() != "help");
+
     let mut pages = Vec::new();
-    let mut command = Cli::command();
-    command.build();
-    let commands = command.get_subcommands().filter(|c| c.get_name() != "help").cloned();
-    for command in std::iter::once(command.clone()).chain(commands) {
+    for command in std::iter::once(&program).chain(commands) {
         // Rendering into memory does not fail.
-        let _ = clap_mangen::Man::new(command).render(&mut pages);
+        let _ = clap_mangen::Man::new(command.clone()).render(&mut pages);
     }
     print(&pages)
 }
 
 fn print(bytes: &[u8]) -> Status {
-    let mut output = Output::new(Color::Never);
+    let mut output = CommandOutput::new(Color::Never);
     output.print(bytes);
     output.finish(Status::Success)
 }

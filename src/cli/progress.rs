@@ -1,11 +1,12 @@
 //! Progress bar, which is drawn by a separate thread. It is only shown on a terminal, if a run
 //! takes longer than a second.
 
-use crate::db::lock;
+use crate::project::Project;
 use indicatif::{ProgressBar, ProgressStyle};
 use std::io::{IsTerminal, stderr};
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Condvar, Mutex, PoisonError};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
@@ -14,82 +15,73 @@ const DELAY: Duration = Duration::from_secs(1);
 /// Time between two updates.
 const TICK: Duration = Duration::from_millis(100);
 
-/// The progress bar of a run. It is removed on drop.
-pub(super) struct Progress(Option<(Arc<Shared>, JoinHandle<()>)>);
-
-struct Shared {
-    /// The number of files, or 0 during the search for files.
-    total: u64,
-    done: Arc<AtomicU64>,
-    state: Mutex<State>,
-    ended: Condvar,
+/// Runs `work` on a project, and shows a progress bar if it takes long.
+pub(super) fn with_progress<T>(project: &mut Project, work: impl FnOnce(&mut Project) -> T) -> T {
+    let _progress = Progress::start(project.paths().count(), project.progress());
+    work(project)
 }
 
-#[derive(Default)]
-struct State {
-    ended: bool,
-    bar: Option<ProgressBar>,
+/// The progress bar of a run. It is removed on drop.
+pub(super) struct Progress {
+    /// `None` if standard error is not a terminal.
+    thread: Option<DrawingThread>,
+}
+
+struct DrawingThread {
+    handle: JoinHandle<()>,
+    /// The thread ends when this is dropped.
+    keep_alive: Sender<()>,
 }
 
 impl Progress {
-    /// Starts the progress bar if standard error is a terminal. `total` is the number of files, or
-    /// 0 during the search for files, and `done` counts them.
-    pub(super) fn start(total: usize, done: &Arc<AtomicU64>) -> Self {
-        Self(stderr().is_terminal().then(|| {
-            let shared = Arc::new(Shared {
-                total: total as u64,
-                done: Arc::clone(done),
-                state: Mutex::default(),
-                ended: Condvar::new(),
-            });
-            let drawn = Arc::clone(&shared);
-            (shared, thread::spawn(move || draw(&drawn)))
-        }))
+    /// Starts a spinner for the search for files, whose number is not known yet.
+    pub(super) fn for_search() -> Self {
+        Self::start(0, Arc::default())
     }
-}
 
-impl State {
-    fn clear(&mut self) {
-        if let Some(bar) = self.bar.take() {
-            bar.finish_and_clear();
+    /// Starts a bar for `total` files, which `done` counts. Without files, it is a spinner.
+    fn start(total: usize, done: Arc<AtomicU64>) -> Self {
+        if !stderr().is_terminal() {
+            return Self { thread: None };
         }
+
+        let (keep_alive, receiver) = mpsc::channel();
+        let handle = thread::spawn(move || draw(total as u64, &done, &receiver));
+        Self { thread: Some(DrawingThread { handle, keep_alive }) }
     }
 }
 
 impl Drop for Progress {
     fn drop(&mut self) {
-        if let Some((shared, thread)) = self.0.take() {
-            lock(&shared.state).ended = true;
-            shared.ended.notify_one();
+        if let Some(DrawingThread { handle, keep_alive }) = self.thread.take() {
+            drop(keep_alive);
             // If the thread panicked, there is nothing to remove.
-            let _ = thread.join();
+            let _ = handle.join();
         }
     }
 }
 
-fn draw(shared: &Shared) {
-    let wait = |state, time| {
-        let waited = shared.ended.wait_timeout_while(state, time, |state: &mut State| !state.ended);
-        waited.unwrap_or_else(PoisonError::into_inner).0
-    };
-    let mut state = wait(lock(&shared.state), DELAY);
-    while !state.ended {
-        let template = if shared.total == 0 {
-            "{spinner} looking for files"
-        } else {
-            "{bar:30} {pos} of {len} files"
-        };
-        let bar = state.bar.get_or_insert_with(|| {
-            let bar = ProgressBar::new(shared.total);
-            // Both templates are valid.
-            if let Ok(style) = ProgressStyle::with_template(template) {
-                bar.set_style(style);
-            }
-            bar
-        });
-        bar.set_position(shared.done.load(Ordering::Relaxed));
-        bar.tick();
-        state = wait(state, TICK);
+/// Draws the progress bar until the sender of `keep_alive` is dropped.
+fn draw(total: u64, done: &AtomicU64, keep_alive: &Receiver<()>) {
+    let is_running_after = |time| keep_alive.recv_timeout(time) == Err(RecvTimeoutError::Timeout);
+    if !is_running_after(DELAY) {
+        return;
     }
-    state.clear();
+
+    let bar = ProgressBar::new(total);
+    let template =
+        if total == 0 { "{spinner} looking for files" } else { "{bar:30} {pos} of {len} files" };
+    // Both templates are valid.
+    if let Ok(style) = ProgressStyle::with_template(template) {
+        bar.set_style(style);
+    }
+
+    loop {
+        bar.set_position(done.load(Ordering::Relaxed));
+        bar.tick();
+        if !is_running_after(TICK) {
+            break;
+        }
+    }
+    bar.finish_and_clear();
 }

@@ -1,24 +1,20 @@
 //! `rf providers`: lists the providers in use, and the options that select their schemas.
 
 use super::args::{FileArgs, TextOrJson};
-use super::files::{self, Input};
-use super::output::Output;
+use super::files::{self, CommandInput, PathMeaning};
+use super::output::CommandOutput;
+use super::save_schemas;
 use super::status::Status;
 use super::table::{self, Align};
-use crate::diagnostic::omission::SchemaLabel;
-use crate::project::Project;
-use crate::providers::{CORE, Fit, Options, Upgrade, Use};
+use crate::project::providers::{ProviderOptions, ProviderRow, ProviderSetup, Upgrade};
 use crate::report::logs;
 use crate::text::on_one_line;
-use crate::version::{Clause, Constraint, Operator};
 use clap::Args;
-use serde::Serialize;
-use serde_json::{Value, json};
-use std::collections::BTreeMap;
+use serde_json::json;
 use std::path::PathBuf;
 
 #[derive(Args, Debug)]
-pub(super) struct SchemaOptions {
+pub(super) struct ProviderFlags {
     /// Check providers against the output of `terraform providers schema -json`; can be repeated
     #[arg(long, value_name = "FILE")]
     provider_schemas: Vec<PathBuf>,
@@ -32,18 +28,21 @@ pub(super) struct SchemaOptions {
     no_builtin_providers: bool,
 }
 
-impl SchemaOptions {
+impl ProviderFlags {
     /// Applies the options to the input. On failure, returns the exit status.
-    pub(super) fn apply(&self, mut input: Input, output: &mut Output) -> Result<Input, Status> {
-        let exports = self.provider_schemas.clone();
-        let upgrades = self.provider_version.clone();
-        let options = Options { exports, upgrades, no_builtin: self.no_builtin_providers };
-        if let Input::Files(project) | Input::Stdin(project) = &mut input
-            && let Err(error) = project.load_providers(options)
-        {
-            return Err(output.usage_error(&error));
-        }
-        Ok(input)
+    pub(super) fn apply(
+        &self,
+        input: &mut CommandInput,
+        output: &mut CommandOutput,
+    ) -> Result<(), Status> {
+        let Some(project) = input.project_mut() else { return Ok(()) };
+
+        let options = ProviderOptions {
+            exports: self.provider_schemas.clone(),
+            upgrades: self.provider_version.clone(),
+            no_builtin: self.no_builtin_providers,
+        };
+        project.load_providers(options).map_err(|error| output.usage_error(&error))
     }
 }
 
@@ -60,7 +59,7 @@ pub(super) struct ProvidersArgs {
     save: Option<PathBuf>,
 
     #[command(flatten)]
-    options: SchemaOptions,
+    options: ProviderFlags,
 
     #[command(flatten)]
     files: FileArgs,
@@ -68,136 +67,53 @@ pub(super) struct ProvidersArgs {
 
 /// Runs the command.
 pub(super) fn run(args: &ProvidersArgs) -> Status {
-    let mut output = Output::new(args.files.color);
-    if let Some(export) = &args.save {
-        let status = super::save_schemas::run(export, &args.files, &mut output);
-        return output.finish(status);
-    }
-
-    let input =
-        files::open(&args.files, files::Paths::Requested, files::options(&args.files), &mut output);
-    let status = match input.and_then(|input| args.options.apply(input, &mut output)) {
-        Ok(Input::Files(project) | Input::Stdin(project)) => {
-            list(&project, args.format, &mut output);
-            if project.problems().is_empty() { Status::Success } else { Status::Io }
-        }
-        Ok(Input::Excluded(_)) => Status::Success,
-        Ok(Input::Unreadable(_)) => Status::Io,
-        Err(status) => status,
-    };
+    let mut output = CommandOutput::new(args.files.color);
+    let (Ok(status) | Err(status)) = try_run(args, &mut output);
     output.finish(status)
 }
 
-/// What the units in one row have in common.
-#[derive(PartialEq, Eq, PartialOrd, Ord, Serialize)]
-struct Row {
-    provider: String,
-    versions: Vec<String>,
-    schema: Option<String>,
-    note: Option<String>,
-}
-
-impl From<Use> for Row {
-    fn from(Use { address, versions, schema }: Use) -> Self {
-        let mut versions: Vec<String> = versions.iter().map(written).collect();
-        versions.sort();
-        versions.dedup();
-
-        let note = match &schema {
-            Ok(schema) if schema.fit == Fit::Uncertain && address != CORE => {
-                Some("mostly warnings, since the version in use can differ".to_owned())
-            }
-            Ok(schema) if schema.is_from_bindings() => {
-                Some("from bindings, which lack new deprecations and rules".to_owned())
-            }
-            Ok(_) => None,
-            Err(reason) => Some(reason.to_string()),
-        };
-
-        let schema = schema.ok().map(|schema| schema_column(&schema.label, &address));
-        Self { provider: address, versions, schema, note }
-    }
-}
-
-/// Names a schema in the row of the provider with this `address`, without repeating the address.
-fn schema_column(label: &SchemaLabel, address: &str) -> String {
-    // A variant has the schema of another provider, whose name remains.
-    if label.address == address { label.source.to_string() } else { label.to_string() }
-}
-
-fn list(project: &Project, format: TextOrJson, output: &mut Output) {
-    let mut units: BTreeMap<Row, Vec<String>> = BTreeMap::new();
-    for (unit, used) in project.providers() {
-        let unit =
-            if unit.as_os_str().is_empty() { ".".into() } else { unit.display().to_string() };
-        units.entry(used.into()).or_default().push(unit);
+fn try_run(args: &ProvidersArgs, output: &mut CommandOutput) -> Result<Status, Status> {
+    if let Some(export) = &args.save {
+        return Ok(save_schemas::run(export, &args.files, output));
     }
 
-    match format {
-        TextOrJson::Json => {
-            let rows = units.into_iter().map(|(row, directories)| {
-                let mut row = json!(row);
-                row["directories"] = json!(directories);
-                row
-            });
-            output.print(logs::json(format!("{:#}\n", rows.collect::<Value>())));
+    let options = files::options(&args.files);
+    let mut input = files::open(&args.files, PathMeaning::Requested, options, output)?;
+    args.options.apply(&mut input, output)?;
+
+    if let Some(project) = input.project() {
+        let providers = project.provider_rows();
+        match args.format {
+            TextOrJson::Json => output.print(logs::json(format!("{:#}\n", json!(providers)))),
+            TextOrJson::Text if providers.is_empty() => output.note("no providers found"),
+            TextOrJson::Text => print_table(&providers, output),
         }
-        TextOrJson::Text if units.is_empty() => output.note("no providers found"),
-        TextOrJson::Text => print_table(units, output),
     }
+    Ok(input.read_status())
 }
 
-fn print_table(units: BTreeMap<Row, Vec<String>>, output: &mut Output) {
-    let is_complete = units.keys().all(|row| row.schema.is_some());
+fn print_table(providers: &[ProviderRow], output: &mut CommandOutput) {
     let mut rows = vec![["provider", "version", "modules", "schema"].map(str::to_owned)];
-    for (Row { provider, versions, schema, note }, directories) in units {
-        let note = note.map(|note| format!(": {note}")).unwrap_or_default();
-        let schema = schema.unwrap_or_else(|| "none".to_owned()) + &note;
-        rows.push(
-            [provider, versions.join(" or "), directories.len().to_string(), schema]
-                .map(on_one_line),
-        );
-    }
+    rows.extend(providers.iter().map(table_cells));
 
     let aligns = [Align::Left, Align::Left, Align::Right, Align::Left];
     for line in table::lines(&rows, aligns, output.terminal_width()) {
-        output.print(logs::line(&line) + "\n");
+        output.print_line(&line);
     }
-    if !is_complete {
+
+    if providers.iter().any(|row| row.setup.schema.is_none()) {
         output.note("to add schemas, run `terraform providers schema -json | rf providers --save -` in a root module");
     }
 }
 
-/// Formats a constraint without the lower bounds that its other clauses imply.
-fn written(constraint: &Constraint) -> String {
-    let all = &constraint.clauses;
-    let is_lower = |clause: &&Clause| {
-        !matches!(clause.operator, Operator::NotEqual | Operator::Less | Operator::LessOrEqual)
-    };
-    let floor = all.iter().filter(is_lower).map(|clause| &clause.version).max();
-    let needed = all.iter().filter(|clause| {
-        clause.operator != Operator::GreaterOrEqual || Some(&clause.version) == floor
-    });
+fn table_cells(row: &ProviderRow) -> [String; 4] {
+    let ProviderSetup { provider, versions, schema, note } = &row.setup;
 
-    if all.is_empty() {
-        "any".to_owned()
-    } else {
-        needed.map(written_clause).collect::<Vec<_>>().join(", ")
-    }
-}
-
-fn written_clause(Clause { operator, version, precision }: &Clause) -> String {
-    let sign = match operator {
-        Operator::Equal => return version.to_string(),
-        Operator::NotEqual => "!=",
-        Operator::Greater => ">",
-        Operator::GreaterOrEqual => ">=",
-        Operator::Less => "<",
-        Operator::LessOrEqual => "<=",
-        Operator::Pessimistic => "~>",
+    let schema = schema.as_deref().unwrap_or("none");
+    let schema = match note {
+        Some(note) => format!("{schema}: {note}"),
+        None => schema.to_owned(),
     };
-    format!(
-        "{sign} {}",
-        version.to_string().splitn(3, '.').take(*precision).collect::<Vec<_>>().join(".")
-    )
+    let modules = row.directories.len().to_string();
+    [provider.clone(), versions.join(" or "), modules, schema].map(on_one_line)
 }

@@ -1,135 +1,121 @@
 //! `rf schema`: checks schema documents, writes their reference, infers one from samples, and
 //! bundles one with its imports.
 
-use super::args::{Color, SchemaArgs, SchemaCommand};
-use super::files::{report_open_error, unchecked};
-use super::output::Output;
+use super::args::{Color, SchemaArgs, SchemaCheckArgs, SchemaCommand, SchemaInferArgs};
+use super::output::CommandOutput;
+use super::problems::{report_open_error, unreadable_entry};
 use super::status::Status;
 use crate::diagnostic::Diagnostic;
 use crate::lint::{Level, Levels};
-use crate::messages::unresolved_schema;
 use crate::project::OpenError;
-use crate::project::schemas::{
-    InferError, SchemaDocument, format_schema, infer_schema, schema_documents,
-};
+use crate::project::schemas::{InferError, SchemaDocument, infer_schema, schema_documents};
 use crate::report::{Counts, FileReport, Format, OutputFormat, Reporter};
-use crate::schema::{bundle, docs};
 use crate::source::Source;
+use crate::span::Span;
 use crate::text::{counted, listed};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 /// Runs the command.
 pub(super) fn run(args: &SchemaArgs) -> Status {
-    let mut output = Output::new(Color::Auto);
+    let mut output = CommandOutput::new(Color::Auto);
     let status = match &args.command {
-        SchemaCommand::Check { paths, strict_schemas, format } => {
-            check(paths, *strict_schemas, *format, &mut output)
-        }
-        SchemaCommand::Docs { path } => {
-            print(path, &mut output, |SchemaDocument { loaded, .. }| {
-                let title = loaded.schema.files.first().map(|file| title(&file.path));
-                Some(docs::markdown(&loaded.schema, loaded.root?, &title.unwrap_or_default()))
-            })
-        }
-        SchemaCommand::Bundle { path } => {
-            print(path, &mut output, |SchemaDocument { loaded, .. }| {
-                let text = bundle::bundle(&loaded.schema, loaded.root?, loaded.id.as_deref());
-                Some(format_schema(text))
-            })
-        }
         SchemaCommand::Show { language } => show(language, &mut output),
-        SchemaCommand::Infer { paths, required } => infer(paths, *required, &mut output),
+        SchemaCommand::Check(args) => check(args, &mut output),
+        SchemaCommand::Docs { path } => convert(path, SchemaDocument::to_markdown, &mut output),
+        SchemaCommand::Bundle { path } => convert(path, SchemaDocument::to_bundle, &mut output),
+        SchemaCommand::Infer(args) => infer(args, &mut output),
     };
     output.finish(status)
 }
 
-fn show(language: &str, output: &mut Output) -> Status {
-    let all = schema_documents();
-    if let Some((_, text)) = all.iter().find(|(name, _)| *name == language) {
+/// Prints the built-in schema of a language.
+fn show(language: &str, output: &mut CommandOutput) -> Status {
+    let documents = schema_documents();
+    if let Some((_, text)) = documents.iter().find(|(name, _)| *name == language) {
         output.print(text);
         return Status::Success;
     }
 
-    let names: Vec<_> = all.iter().map(|(name, _)| *name).collect();
+    let names: Vec<_> = documents.iter().map(|(name, _)| *name).collect();
     let expected = listed(&names, "or");
     output.usage_error(&format!("no built-in schema for `{language}`: expected {expected}"))
 }
 
-/// Returns the name of a schema, without its extensions.
-fn title(path: &Path) -> String {
-    let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let name = name.strip_suffix(".json").unwrap_or(&name);
-    let name = name.strip_suffix(".hcl").unwrap_or(name);
-    name.strip_suffix(".schema").unwrap_or(name).to_owned()
-}
-
-fn check(paths: &[PathBuf], strict: bool, format: OutputFormat, output: &mut Output) -> Status {
-    let mut reporter = Reporter::of(format, output.style);
-    let mut counts = Counts::default();
-    let mut unread = 0;
-    let mut status = Status::Success;
+/// Reports the errors in schema documents.
+fn check(args: &SchemaCheckArgs, output: &mut CommandOutput) -> Status {
+    let mut reporter = Reporter::of(args.format, output.style);
     output.print(reporter.begin().as_bytes());
 
-    let levels = Levels::default();
-    for path in paths {
-        let document = match SchemaDocument::open(path, strict) {
-            Ok(document) => document,
+    let mut status = Status::Success;
+    let mut counts = Counts::default();
+    let mut unreadable_count = 0;
+    for path in &args.paths {
+        match SchemaDocument::open(path, args.strict_schemas) {
+            Ok(document) => counts += print_diagnostics(path, &document, &mut reporter, output),
             Err(error) => {
                 status = status.max(report_open_error(&error, output));
-                let OpenError::Read(problem) = error else { return status };
-                unread += 1;
-                if format != OutputFormat::Text {
-                    output.print(reporter.file(&unchecked(&problem, Level::Deny).report()));
-                }
-                continue;
-            }
-        };
-        let errors = document.errors().into_iter().map(|error| (levels.of(&error), error));
-        let path = path.display().to_string();
-        let report = FileReport::new(&path, &document.source.text, errors.collect())
-            .hiding(document.loaded.secrets());
-        output.print(reporter.file(&report));
-        counts += report.counts();
-    }
 
-    output.print(reporter.end(&Counts { errors: counts.errors + unread, ..counts }));
+                // An invalid configuration ends the run.
+                let OpenError::Read(problem) = error else { return status };
+                unreadable_count += 1;
+
+                // In the text format, the same message is on standard error already.
+                if args.format != OutputFormat::Text {
+                    output.print(reporter.file(&unreadable_entry(&problem, Level::Deny).report()));
+                }
+            }
+        }
+    }
+    output.print(reporter.end(&Counts { errors: counts.errors + unreadable_count, ..counts }));
+
+    // Empty counts read "no problems found", which is only true if all documents were read.
     if counts != Counts::default() || status == Status::Success {
-        output.print_error(&format!(
-            "checked {}: {counts}\n",
-            counted(paths.len() - unread, "schema")
-        ));
+        let schemas = counted(args.paths.len() - unreadable_count, "schema");
+        output.print_error(&format!("checked {schemas}: {counts}\n"));
     }
     if counts.errors > 0 { status.max(Status::Diagnostics) } else { status }
 }
 
-/// Prints the result of `write` for a valid schema. `write` returns `None` if the schema has no
-/// body.
-fn print(
+/// Prints the diagnostics of the `document` at `path` with their default levels, and counts them.
+fn print_diagnostics(
     path: &Path,
-    output: &mut Output,
-    write: impl FnOnce(&SchemaDocument) -> Option<String>,
+    document: &SchemaDocument,
+    reporter: &mut Reporter,
+    output: &mut CommandOutput,
+) -> Counts {
+    let levels = Levels::default();
+    let diagnostics = document.errors().into_iter().map(|error| (levels.of(&error), error));
+
+    let path = path.display().to_string();
+    let report = FileReport::new(&path, &document.source.text, diagnostics.collect())
+        .hiding(document.loaded.secrets());
+    output.print(reporter.file(&report));
+    report.counts()
+}
+
+/// Prints the schema at `path` in another form. `render` returns `None` if the schema has errors.
+fn convert(
+    path: &Path,
+    render: fn(&SchemaDocument) -> Option<String>,
+    output: &mut CommandOutput,
 ) -> Status {
     let document = match SchemaDocument::open(path, false) {
         Ok(document) => document,
         Err(error) => return report_open_error(&error, output),
     };
 
-    let loaded = &document.loaded;
-    let broken = loaded.errors().next().is_some();
-    let missing = loaded.faults.iter().any(|(_, fault)| fault.lint == unresolved_schema::NAME);
-    let text = if broken || missing { None } else { write(&document) };
-    if let Some(text) = text {
-        output.print_content(text.as_bytes());
-        return Status::Success;
-    }
-
-    report_errors(&document.source, document.errors(), loaded.secrets(), output);
-    output.error(&format!("`{}` has errors, nothing was printed", path.display()));
-    Status::Diagnostics
+    let Some(text) = render(&document) else {
+        report_errors(&document.source, document.errors(), document.loaded.secrets(), output);
+        output.error(&format!("`{}` has errors, nothing was printed", path.display()));
+        return Status::Diagnostics;
+    };
+    output.print_content(text.as_bytes());
+    Status::Success
 }
 
-fn infer(paths: &[PathBuf], required: bool, output: &mut Output) -> Status {
-    match infer_schema(paths, required) {
+/// Prints a schema that all samples match.
+fn infer(args: &SchemaInferArgs, output: &mut CommandOutput) -> Status {
+    match infer_schema(&args.paths, args.required) {
         Ok(schema) => {
             output.print_content(schema.as_bytes());
             Status::Success
@@ -142,14 +128,15 @@ fn infer(paths: &[PathBuf], required: bool, output: &mut Output) -> Status {
     }
 }
 
+/// Prints the `errors` of a file to standard error, without its `secrets`.
 fn report_errors(
     source: &Source,
     errors: Vec<Diagnostic>,
-    sensitive: &[crate::span::Span],
-    output: &mut Output,
+    secrets: &[Span],
+    output: &mut CommandOutput,
 ) {
     let path = source.path.display().to_string();
     let errors = errors.into_iter().map(|error| (Level::Deny, error)).collect();
-    let report = FileReport::new(&path, &source.text, errors).hiding(sensitive);
+    let report = FileReport::new(&path, &source.text, errors).hiding(secrets);
     output.print_error(&Reporter::new(Format::Text, output.error_style()).file(&report));
 }

@@ -12,49 +12,71 @@ pub(super) enum Align {
     Right,
 }
 
-/// Returns the lines of a table. If it is wider than the `terminal`, the widest cells continue on further
+/// Returns the lines of a table. If it is wider than the terminal, the widest cells continue on further
 /// lines. A word is never split.
 pub(super) fn lines<const N: usize>(
     rows: &[[String; N]],
     aligns: [Align; N],
-    terminal: Option<usize>,
+    terminal_width: Option<usize>,
 ) -> Vec<String> {
-    let widths = widths(rows, terminal.unwrap_or(usize::MAX));
+    let widths = column_widths(rows, terminal_width.unwrap_or(usize::MAX));
+    rows.iter().flat_map(|row| row_lines(row, &widths, &aligns)).collect()
+}
+
+/// Returns the lines of one row, which has as many as its highest cell.
+fn row_lines(row: &[String], widths: &[usize], aligns: &[Align]) -> Vec<String> {
+    let cells: Vec<String> =
+        row.iter().zip(widths).map(|(cell, width)| fit(cell, *width)).collect();
+    let height = cells.iter().map(|cell| cell.lines().count()).max().unwrap_or(0);
+
     let mut lines = Vec::new();
-    for row in rows {
-        let fitted = |(cell, width): (&String, usize)| {
-            if cell.width() <= width { cell.clone() } else { wrapped(cell, width) }
-        };
-        let cells: Vec<String> = row.iter().zip(widths).map(fitted).collect();
-        for number in 0..cells.iter().map(|cell| cell.lines().count()).max().unwrap_or(0) {
-            let padded = cells.iter().zip(widths).zip(aligns).map(|((cell, width), align)| {
-                let text = cell.lines().nth(number).unwrap_or_default();
-                let padding = " ".repeat(width.saturating_sub(text.width()));
-                if align == Align::Left { text.to_owned() + &padding } else { padding + text }
-            });
-            lines.push(padded.collect::<Vec<_>>().join(GAP).trim_end().to_owned());
+    for line_index in 0..height {
+        let mut parts = Vec::new();
+        for (column, cell) in cells.iter().enumerate() {
+            let text = cell.lines().nth(line_index).unwrap_or_default();
+            parts.push(pad(text, widths[column], aligns[column]));
         }
+        lines.push(parts.join(GAP).trim_end().to_owned());
     }
     lines
 }
 
-/// Returns the width of each column. The widest one gives way first.
-fn widths<const N: usize>(rows: &[[String; N]], available: usize) -> [usize; N] {
-    let widest = |measure: fn(&str) -> usize| {
-        std::array::from_fn(|column| {
-            rows.iter().map(|row| measure(&row[column])).max().unwrap_or(0)
-        })
-    };
-    let mut widths: [usize; N] = widest(UnicodeWidthStr::width);
-    let least: [usize; N] =
-        widest(|cell| wrapped(cell, 0).lines().map(UnicodeWidthStr::width).max().unwrap_or(0));
+/// Wraps the text of a cell if it is wider than its column.
+fn fit(cell: &str, width: usize) -> String {
+    if cell.width() <= width { cell.to_owned() } else { wrapped(cell, width) }
+}
 
-    while widths.iter().sum::<usize>() + GAP.len() * (N - 1) > available {
-        let flexible = (0..N).filter(|column| widths[*column] > least[*column]);
-        let Some(column) = flexible.max_by_key(|column| widths[*column]) else { break };
-        widths[column] -= 1;
+fn pad(text: &str, width: usize, align: Align) -> String {
+    let padding = " ".repeat(width.saturating_sub(text.width()));
+    match align {
+        Align::Left => format!("{text}{padding}"),
+        Align::Right => format!("{padding}{text}"),
+    }
+}
+
+/// Returns the width of each column. While the table is wider than `available`, the widest column that can still be
+/// wrapped gives way.
+fn column_widths<const N: usize>(rows: &[[String; N]], available: usize) -> [usize; N] {
+    let mut widths = [0; N];
+    let mut min_widths = [0; N];
+    for row in rows {
+        for (column, cell) in row.iter().enumerate() {
+            widths[column] = widths[column].max(cell.width());
+            min_widths[column] = min_widths[column].max(longest_word_width(cell));
+        }
+    }
+
+    let gaps = GAP.len() * (N - 1);
+    while widths.iter().sum::<usize>() + gaps > available {
+        let shrinkable = (0..N).filter(|column| widths[*column] > min_widths[*column]);
+        let Some(widest) = shrinkable.max_by_key(|column| widths[*column]) else { break };
+        widths[widest] -= 1;
     }
     widths
+}
+
+fn longest_word_width(text: &str) -> usize {
+    wrapped(text, 0).lines().map(UnicodeWidthStr::width).max().unwrap_or(0)
 }
 
 #[cfg(test)]

@@ -6,15 +6,22 @@
 //! A unit is a set of files that are checked together, such as a Terraform module or a Rootform source root.
 
 mod analyzers;
+pub(crate) mod catalogue;
 mod check;
 mod diagnostics;
+pub(crate) mod dialect_graph;
 mod discovery;
 mod editor;
+mod emptied_files;
+pub(crate) mod environments;
+pub(crate) mod evaluation;
 mod file;
 mod fix;
 mod format;
 mod format_preview;
 pub(crate) mod graph;
+pub(crate) mod init;
+pub(crate) mod manual;
 #[cfg(test)]
 #[path = "../../tests/migrations/rows.rs"]
 mod migration_tests;
@@ -22,11 +29,14 @@ mod not_hcl;
 mod open;
 mod options;
 mod pinned;
+pub(crate) mod providers;
 pub mod schemas;
 mod secrets;
 mod settings;
 mod skipped;
+mod tflint;
 mod threads;
+mod totals;
 pub(crate) mod upgrade;
 
 pub use crate::lint::settings::LintOverrides;
@@ -38,6 +48,7 @@ pub use file::FileDiagnostics;
 pub(crate) use file::FullDiagnostics;
 pub use fix::migrate::{Conflict, Migrated, Migration};
 pub use fix::{Change, Fixes, Text};
+pub(crate) use format::FormatResult;
 pub use format::{FormatMode, FormatOutcome};
 pub use options::Overrides;
 pub(crate) use options::RunOptions;
@@ -100,7 +111,7 @@ impl Project {
         self.files.position(&self.workspace.key(path))
     }
 
-    /// Returns the means to change the list of files.
+    /// Returns the parts of the project that are needed to add and remove files.
     const fn discovery(&mut self) -> Discovery<'_> {
         Discovery { scope: &mut self.scope, workspace: &mut self.workspace, files: &mut self.files }
     }
@@ -123,8 +134,7 @@ impl Project {
     /// Returns the requested files that are named like HCL but are written in another format. They
     /// are detected by [`Project::check`].
     pub fn other_formats(&self) -> impl Iterator<Item = (&Path, OtherFormat)> {
-        let files = self.files.requested();
-        files.filter_map(|file| match file.state {
+        self.files.requested().filter_map(|file| match file.state {
             State::Skipped(skip) => Some((&*file.entry.path, not_hcl::closest_format(skip.cause))),
             _ => None,
         })
@@ -133,6 +143,11 @@ impl Project {
     /// Returns other files of the units that could not be read.
     pub fn root_problems(&self) -> &[Problem] {
         &self.files.root_problems
+    }
+
+    /// Returns the files that look like a configuration, but have no effect because of their names.
+    pub(crate) fn misnamed_configs(&self) -> Vec<PathBuf> {
+        self.workspace.finder.misnamed()
     }
 
     #[cfg(test)]
@@ -147,15 +162,17 @@ impl Project {
 
     /// Frees the memory in the background, so that a program that is about to end does not wait.
     pub(crate) fn close(self: Box<Self>) {
-        if self.files.len() > MAX_SEQUENTIAL_ITEMS {
-            // The thread waits first, or it would compete with the end of the program.
-            let free = || {
-                std::thread::sleep(Duration::from_millis(250));
-                drop(self);
-            };
-            // If no thread can be started, it is freed here.
-            let _ = std::thread::Builder::new().stack_size(STACK_SIZE).spawn(free);
+        if self.files.len() <= MAX_SEQUENTIAL_ITEMS {
+            return;
         }
+
+        // The thread waits first, or it would compete with the end of the program.
+        let free = || {
+            std::thread::sleep(Duration::from_millis(250));
+            drop(self);
+        };
+        // If no thread can be started, the project is freed here.
+        let _ = std::thread::Builder::new().stack_size(STACK_SIZE).spawn(free);
     }
 
     /// Applies `work` to all `items`, with the requested number of threads.

@@ -1,4 +1,4 @@
-//! Commands for single schema documents: loading a schema, and inferring one from samples.
+//! The engine of `rf schema`: loads, documents and bundles a schema, or infers one from samples.
 
 pub(crate) use super::analyzers::schema_documents;
 
@@ -8,10 +8,12 @@ use super::{OpenError, Problem};
 use crate::diagnostic::Diagnostic;
 use crate::fmt::{Formatted, Formatter, canonical};
 use crate::languages::FileType;
+use crate::messages::unresolved_schema;
 use crate::path::{current_directory, in_current_directory};
 use crate::schema::find::Schemas;
 use crate::schema::infer::SampleBody;
 use crate::schema::load::{Loaded, Options, load};
+use crate::schema::{BodyId, bundle, docs};
 use crate::source::{Documents, Source, repository_of};
 use crate::syntax::document::Document;
 use crate::syntax::json;
@@ -48,8 +50,13 @@ impl SchemaDocument {
     pub fn errors(&self) -> Vec<Diagnostic> {
         const MAIN_DOCUMENT: usize = 0;
 
-        let own = self.loaded.faults.iter().filter(|(file, _)| *file == MAIN_DOCUMENT);
-        let mut errors: Vec<Diagnostic> = own.map(|(_, diagnostic)| diagnostic.clone()).collect();
+        let mut errors: Vec<Diagnostic> = self
+            .loaded
+            .faults
+            .iter()
+            .filter(|(document, _)| *document == MAIN_DOCUMENT)
+            .map(|(_, diagnostic)| diagnostic.clone())
+            .collect();
 
         let path = in_current_directory(&self.source.path);
         let current = current_directory();
@@ -58,6 +65,40 @@ impl SchemaDocument {
         }
         errors
     }
+
+    /// Returns the reference of the schema as Markdown, unless the schema has errors.
+    pub(crate) fn to_markdown(&self) -> Option<String> {
+        let root = self.valid_root()?;
+        let schema = &self.loaded.schema;
+        let title = schema.files.first().map(|file| schema_name(&file.path)).unwrap_or_default();
+        Some(docs::markdown(schema, root, &title))
+    }
+
+    /// Returns the schema and its imports as one formatted document, unless the schema has errors.
+    pub(crate) fn to_bundle(&self) -> Option<String> {
+        let root = self.valid_root()?;
+        let text = bundle::bundle(&self.loaded.schema, root, self.loaded.id.as_deref());
+        Some(format_schema(text))
+    }
+
+    /// Returns the root body, if the schema has no errors and all of its imports are resolved.
+    fn valid_root(&self) -> Option<BodyId> {
+        let has_errors = self.loaded.errors().next().is_some();
+        let has_unresolved_import =
+            self.loaded.faults.iter().any(|(_, fault)| fault.lint == unresolved_schema::NAME);
+        if has_errors || has_unresolved_import {
+            return None;
+        }
+        self.loaded.root
+    }
+}
+
+/// Returns the name of a schema without its extensions: `service` for `service.schema.hcl`.
+fn schema_name(path: &Path) -> String {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    let name = name.strip_suffix(".json").unwrap_or(&name);
+    let name = name.strip_suffix(".hcl").unwrap_or(name);
+    name.strip_suffix(".schema").unwrap_or(name).to_owned()
 }
 
 /// Formats a generated schema.

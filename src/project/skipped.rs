@@ -2,6 +2,7 @@
 
 use super::discovery::Scope;
 use super::file::File;
+use super::{FullDiagnostics, Project};
 use crate::db::Workspace;
 use crate::diagnostic::omission::SkipCause;
 use crate::lint::settings::Settings;
@@ -42,10 +43,23 @@ impl Skip {
         }
 
         let settings = Settings::of(&file.key, &file.entry.config, workspace.files());
-        let (unsuppressed, _) = directives.suppress(vec![skipped_file::skipped(&cause)], |_| false);
-        let is_reported = settings.reported.has(skipped_file::NAME) && !unsuppressed.is_empty();
+        let (remaining, _) = directives.suppress(vec![skipped_file::skipped(&cause)], |_| false);
+        let is_suppressed = remaining.is_empty();
+
+        let is_reported = settings.reported.has(skipped_file::NAME) && !is_suppressed;
         let level =
             if is_reported { settings.levels.level(skipped_file::NAME) } else { Level::Allow };
         Some(Self { cause, level })
     }
+}
+
+impl Project {
+    /// Returns the diagnostics of the last check, without the skipped files.
+    pub(crate) fn diagnostics_of_checked_files(&self) -> Vec<FullDiagnostics<'_>> {
+        self.full_diagnostics().filter(|file| !is_skipped(file)).collect()
+    }
+}
+
+fn is_skipped(file: &FullDiagnostics<'_>) -> bool {
+    file.diagnostics.iter().any(|(_, diagnostic)| diagnostic.lint == skipped_file::NAME)
 }

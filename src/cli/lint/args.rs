@@ -2,13 +2,13 @@
 
 use crate::cli::args::FileArgs;
 use crate::cli::environment_flags::EnvironmentFlags;
-use crate::cli::providers;
-use crate::cli::reports::{self, Wanted};
+use crate::cli::providers::ProviderFlags;
+use crate::cli::report_files::ReportRequest;
 use crate::diagnostic::omission::OmissionKind;
 use crate::lint::Level;
 use crate::report::OutputFormat;
-use crate::sort;
 use clap::{ArgGroup, ArgMatches, Args, ValueEnum};
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 #[derive(Args, Debug)]
@@ -93,8 +93,8 @@ pub(in crate::cli) struct LintArgs {
     /// Also write the diagnostics to a file; can be repeated
     ///
     /// The file is replaced at the end of the run.
-    #[arg(help_heading = "Output", long, value_name = "FORMAT=FILE", value_parser = reports::wanted)]
-    pub(super) report: Vec<Wanted>,
+    #[arg(help_heading = "Output", long, value_name = "FORMAT=FILE", value_parser = ReportRequest::parse)]
+    pub(super) report: Vec<ReportRequest>,
 
     /// Print the number of diagnostics for each lint instead of the diagnostics
     #[arg(help_heading = "Output", long, conflicts_with = "format")]
@@ -119,7 +119,7 @@ pub(in crate::cli) struct LintArgs {
     pub(super) strict_schemas: bool,
 
     #[command(flatten, next_help_heading = "Schemas")]
-    pub(super) providers: providers::SchemaOptions,
+    pub(super) providers: ProviderFlags,
 
     #[command(flatten, next_help_heading = "Terraform environment")]
     pub(super) environment: EnvironmentFlags,
@@ -138,6 +138,13 @@ pub(in crate::cli) struct LintArgs {
 }
 
 impl LintArgs {
+    /// Returns the names in the flags that have to be lints or groups. `-A`, `-W` and `-D` also take `warnings`.
+    pub(super) fn lint_names(&self) -> impl Iterator<Item = &str> {
+        let selected = self.select.iter().chain(&self.ignore);
+        let with_level = self.allow.iter().chain(&self.warn).chain(&self.deny);
+        selected.chain(with_level.filter(|name| *name != "warnings")).map(String::as_str)
+    }
+
     /// Returns the kinds of omissions that make the run fail.
     pub(super) fn denied_omissions(&self) -> &[OmissionKind] {
         match self.deny_unchecked.as_deref() {
@@ -150,12 +157,13 @@ impl LintArgs {
 
 /// Returns the levels of -A, -W and -D in the order of the command line.
 pub(super) fn levels_in_order(matches: &ArgMatches) -> Vec<(String, Level)> {
-    let mut levels = Vec::new();
+    let mut by_position = BTreeMap::new();
     for (flag, level) in [("allow", Level::Allow), ("warn", Level::Warn), ("deny", Level::Deny)] {
         let names = matches.get_many::<String>(flag).unwrap_or_default();
-        let places = matches.indices_of(flag).unwrap_or_default();
-        levels.extend(places.zip(names).map(|(place, name)| (place, name.clone(), level)));
+        let positions = matches.indices_of(flag).unwrap_or_default();
+        for (position, name) in positions.zip(names) {
+            by_position.insert(position, (name.clone(), level));
+        }
     }
-    sort::by_key(&mut levels, |(place, ..)| *place);
-    levels.into_iter().map(|(_, name, level)| (name, level)).collect()
+    by_position.into_values().collect()
 }

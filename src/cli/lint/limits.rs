@@ -1,7 +1,7 @@
 //! The limits that apply at the end of a run: `--max-warnings`, `--deny-unchecked`, and those of GitHub.
 
-use super::causes::Causes;
-use crate::cli::output::Output;
+use super::causes::FailureCauses;
+use crate::cli::output::CommandOutput;
 use crate::cli::status::Status;
 use crate::lint::Level;
 use crate::report::omissions::{Notice, description};
@@ -14,21 +14,22 @@ const SARIF_RESULTS_KEPT: usize = 5_000;
 /// Maximum number of results in a SARIF report that GitHub accepts.
 const SARIF_RESULTS_ACCEPTED: usize = 25_000;
 
+/// Fails the run if it has more warnings than `--max-warnings` allows.
 pub(super) fn check_max_warnings(
     warnings: usize,
     max_warnings: Option<usize>,
-    causes: &Causes,
-    output: &mut Output,
+    causes: &FailureCauses,
+    output: &mut CommandOutput,
 ) -> Status {
     let Some(max) = max_warnings else { return Status::Success };
     if warnings <= max {
         return Status::Success;
     }
 
-    let with_warnings = causes.with_unseen_warnings();
-    if !with_warnings.is_empty() {
+    let paths = causes.files_with_unseen_warnings();
+    if !paths.is_empty() {
         output.note("the warnings that are not shown are in these files:");
-        output.list_paths(&with_warnings);
+        output.list_paths(&paths);
     }
 
     let warnings = counted(warnings, "warning");
@@ -37,7 +38,10 @@ pub(super) fn check_max_warnings(
 }
 
 /// Reports each omission that `--deny-unchecked` applies to.
-pub(super) fn report_denied_omissions(not_checked: NotChecked<'_>, output: &mut Output) -> Status {
+pub(super) fn report_denied_omissions(
+    not_checked: NotChecked<'_>,
+    output: &mut CommandOutput,
+) -> Status {
     let mut status = Status::Success;
     for Notice { path, omission, level } in not_checked.notices() {
         if level == Level::Deny {
@@ -52,7 +56,8 @@ pub(super) fn report_denied_omissions(not_checked: NotChecked<'_>, output: &mut 
     status
 }
 
-pub(super) fn warn_of_sarif_limits(counts: Counts, output: &mut Output) {
+/// Warns if GitHub would not show all results of a SARIF report with these `counts`.
+pub(super) fn warn_of_sarif_limits(counts: Counts, output: &mut CommandOutput) {
     let results = counts.errors + counts.warnings;
     let limit = if results > SARIF_RESULTS_ACCEPTED {
         format!("accepts at most {}", grouped(SARIF_RESULTS_ACCEPTED))

@@ -3,26 +3,35 @@
 mod args;
 mod causes;
 mod limits;
+mod project_run;
 mod report;
 
 pub(super) use args::LintArgs;
 
-use super::files::{self, Input, Paths};
-use super::output::Output;
-use super::reports::Reports;
+use super::files::{self, CommandInput, PathMeaning};
+use super::output::CommandOutput;
+use super::problems::{unreadable_entry, unused_tflint_config};
+use super::settings;
 use super::status::Status;
-use super::{checkout, settings, tflint};
 use crate::lint::{Level, Selection, known_names};
-use crate::project::{LintOverrides, RunOptions};
+use crate::project::{LintOverrides, Project, RunOptions};
 use crate::suggest::{did_you_mean, similar_name};
 use args::levels_in_order;
 use clap::ArgMatches;
-use report::Report;
-use std::path::PathBuf;
+use project_run::ProjectRun;
+use report::LintReport;
+
+/// The commands that take [`LintArgs`].
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum LintCommand {
+    Lint,
+    /// Also reports the files that are not formatted.
+    Check,
+}
 
 /// What to do with fixes.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Mode {
+enum FixMode {
     /// Only report them.
     Report,
     /// Write the fixed files.
@@ -33,153 +42,174 @@ enum Mode {
     Diff,
 }
 
-impl Mode {
+impl FixMode {
+    const fn new(args: &LintArgs, input: &CommandInput) -> Self {
+        if args.diff {
+            return Self::Diff;
+        }
+        if !args.fix {
+            return Self::Report;
+        }
+        match input {
+            CommandInput::Files(_) => Self::Write,
+            CommandInput::Stdin(_) | CommandInput::Unreadable(_) => Self::Print,
+            CommandInput::Excluded(_) => Self::Report,
+        }
+    }
+
     /// Checks whether standard output is the fixed text or a patch. Diagnostics then go to standard error.
     const fn owns_standard_output(self) -> bool {
         matches!(self, Self::Print | Self::Diff)
     }
 }
 
-/// Runs the command. `matches` has the order of its flags. `rf check` also `checks_format`.
-pub(super) fn run(args: &LintArgs, matches: &ArgMatches, checks_format: bool) -> Status {
-    let levels = levels_in_order(matches);
-    let mut output = Output::new(args.files.color);
-    let status = options(args, levels, checks_format, &mut output).and_then(|options| {
-        if let Some(path) = &args.show_settings {
-            return settings::show(path, options, &mut output);
-        }
-
-        let environment =
-            args.environment.environment(matches).map_err(|error| output.usage_error(&error))?;
-        let mut input = open(args, options, &mut output)?;
-        if let (Some(environment), Input::Files(project) | Input::Stdin(project)) =
-            (environment, &mut input)
-        {
-            project.set_environment(environment);
-        }
-        Ok(lint(args, input, &mut output))
-    });
-    output.finish(status.unwrap_or_else(|status| status))
+/// Runs the command. `matches` has the order of its flags.
+pub(super) fn run(command: LintCommand, args: &LintArgs, matches: &ArgMatches) -> Status {
+    let mut output = CommandOutput::new(args.files.color);
+    let (Ok(status) | Err(status)) = try_run(command, args, matches, &mut output);
+    output.finish(status)
 }
 
-fn options(
+fn try_run(
+    command: LintCommand,
     args: &LintArgs,
-    levels: Vec<(String, Level)>,
-    checks_format: bool,
-    output: &mut Output,
-) -> Result<RunOptions, Status> {
-    let mut options = RunOptions { checks_format, ..files::options(&args.files) };
+    matches: &ArgMatches,
+    output: &mut CommandOutput,
+) -> Result<Status, Status> {
+    let mut options = files::options(&args.files);
+    options.checks_format = command == LintCommand::Check;
+    options.overrides.schema.clone_from(&args.schema);
+    options.overrides.strict_schemas = args.strict_schemas;
+
+    let levels = levels_in_order(matches);
     options.overrides.lints =
         LintOverrides::with_custom(levels, args.select.clone(), args.ignore.clone())
             .map_err(|error| output.usage_error(&error.to_string()))?;
-    options.overrides.schema.clone_from(&args.schema);
-    options.overrides.strict_schemas = args.strict_schemas;
-    Ok(options)
-}
 
-/// Reports the first name on the command line that neither a built-in lint nor a custom one has.
-fn check_names(args: &LintArgs, input: &Input, output: &mut Output) -> Result<(), Status> {
-    let selected = args.select.iter().chain(&args.ignore).filter(|name| !Selection::is_known(name));
-    let leveled = args.allow.iter().chain(&args.warn).chain(&args.deny);
-    let mut others = selected
-        .chain(leveled.filter(|name| *name != "warnings" && !Selection::is_known(name)))
-        .peekable();
-    if others.peek().is_none() {
-        return Ok(());
+    if let Some(path) = &args.show_settings {
+        return Ok(settings::show(path, options, output));
     }
 
-    let mut custom = files::custom_lints(files::options(&args.files), output)?;
-    if let Input::Files(project) | Input::Stdin(project) = input {
-        custom.extend(project.custom_lints());
+    let environment =
+        args.environment.to_environment(matches).map_err(|error| output.usage_error(&error))?;
+    let mut input = open(args, options, output)?;
+    if let Some(environment) = environment
+        && let Some(project) = input.project_mut()
+    {
+        project.set_environment(environment);
     }
-    let Some(name) = others.find(|name| custom.iter().all(|lint| lint.name != *name)) else {
-        return Ok(());
-    };
 
-    let known = known_names().chain(custom.iter().map(|lint| lint.name));
-    let known: Vec<&str> = known.filter(|known| known != name).collect();
-    let help = similar_name(name, &known)
-        .map_or("run `rf lints` to list all of them".to_owned(), did_you_mean);
-    Err(output.usage_error(&format!("unknown lint or group `{name}`; {help}")))
+    lint(args, input, output)
 }
 
-fn open(args: &LintArgs, options: RunOptions, output: &mut Output) -> Result<Input, Status> {
-    let paths = if args.affected { Paths::Changed } else { Paths::Requested };
-    let input = files::open(&args.files, paths, options, output)?;
-    check_names(args, &input, output)?;
-    let mut input = args.providers.apply(input, output)?;
+/// Opens the input, with the schemas of its providers and its baselines.
+fn open(
+    args: &LintArgs,
+    options: RunOptions,
+    output: &mut CommandOutput,
+) -> Result<CommandInput, Status> {
+    let meaning = if args.affected { PathMeaning::Changed } else { PathMeaning::Requested };
+    let mut input = files::open(&args.files, meaning, options, output)?;
+    check_lint_names(args, input.project(), output)?;
+    args.providers.apply(&mut input, output)?;
 
-    if args.write_baseline && !matches!(input, Input::Files(_)) {
+    if args.write_baseline && !matches!(input, CommandInput::Files(_)) {
         return Err(output.usage_error("`--write-baseline` cannot be combined with standard input"));
     }
     if !args.no_baseline
-        && let Input::Files(project) | Input::Stdin(project) = &mut input
+        && let Some(project) = input.project_mut()
     {
-        if args.write_baseline {
-            project.read_or_start_baselines();
-        } else {
-            project.read_baselines();
-        }
-        if let Some(error) = project.baseline_errors().first() {
-            return Err(output.usage_error(error));
-        }
+        read_baselines(args, project, output)?;
     }
 
-    let uses_nearest = args.files.config.is_none() && !args.files.no_config;
-    if uses_nearest
-        && let Input::Files(project) = &input
-        && let Some(path) = tflint::only_config(project)
+    let uses_nearest_config = args.files.config.is_none() && !args.files.no_config;
+    if uses_nearest_config
+        && let CommandInput::Files(project) = &input
+        && let Some(path) = project.unreplaced_tflint_config()
     {
-        output.note(&tflint::not_used(&path));
+        output.note(&unused_tflint_config(&path));
     }
     Ok(input)
 }
 
-fn lint(args: &LintArgs, input: Input, output: &mut Output) -> Status {
-    let mut unreadable = None;
-    let (mode, mut project) = match input {
-        Input::Unreadable(problem) => {
-            unreadable = Some(files::unchecked(&problem, Level::Deny));
-            (if args.fix { Mode::Print } else { Mode::Report }, None)
-        }
-        Input::Excluded(bytes) => {
-            if args.fix && !args.diff {
-                output.print_content(&bytes);
-            }
-            (Mode::Report, None)
-        }
-        Input::Files(project) if args.fix => (Mode::Write, Some(project)),
-        Input::Stdin(project) if args.fix => (Mode::Print, Some(project)),
-        Input::Files(project) | Input::Stdin(project) => (Mode::Report, Some(project)),
-    };
-    let mode = if args.diff { Mode::Diff } else { mode };
-
-    let paths = || project.iter().flat_map(|project| project.paths());
-    let formats = args.report.iter().map(|report| report.format).chain([args.format]);
-    let root =
-        checkout::root(formats, paths().chain(args.files.paths.iter().map(PathBuf::as_path)));
-    let custom = project.as_ref().map(|project| project.custom_lints()).unwrap_or_default();
-    let mut report = match Reports::begin(&args.report, paths(), &root, &custom, output) {
-        Ok(files) => Report::new(args, mode, files, root, output),
-        Err(status) => return status,
-    };
-    report.begin(&custom, output);
-
-    let mut status = Status::Success;
-    if let Some(file) = unreadable {
-        report.unchecked(&file, output);
-        status = Status::Io;
-    }
-    if let Some(project) = &mut project {
-        if mode == Mode::Report && !args.affected {
-            project.expect_no_changes();
-        }
-        status = report.project(project, args, output);
+/// Reports the first name on the command line that neither a built-in lint nor a custom lint has.
+fn check_lint_names(
+    args: &LintArgs,
+    project: Option<&Project>,
+    output: &mut CommandOutput,
+) -> Result<(), Status> {
+    let mut unknown_names: Vec<&str> =
+        args.lint_names().filter(|name| !Selection::is_known(name)).collect();
+    if unknown_names.is_empty() {
+        return Ok(());
     }
 
-    let status = status.max(report.end(args, output));
+    let mut custom_lints = files::custom_lints(files::options(&args.files), output)?;
     if let Some(project) = project {
+        custom_lints.extend(project.custom_lints());
+    }
+    let custom_names: Vec<&str> = custom_lints.iter().map(|lint| lint.name).collect();
+
+    unknown_names.retain(|name| !custom_names.contains(name));
+    let Some(&name) = unknown_names.first() else { return Ok(()) };
+
+    // `--select warnings` is unknown, although `-D warnings` is valid.
+    let mut candidates: Vec<&str> = known_names().filter(|candidate| *candidate != name).collect();
+    candidates.extend(custom_names);
+    let help = match similar_name(name, &candidates) {
+        Some(suggestion) => did_you_mean(suggestion),
+        None => "run `rf lints` to list all of them".to_owned(),
+    };
+    Err(output.usage_error(&format!("unknown lint or group `{name}`; {help}")))
+}
+
+fn read_baselines(
+    args: &LintArgs,
+    project: &mut Project,
+    output: &mut CommandOutput,
+) -> Result<(), Status> {
+    if args.write_baseline {
+        project.read_or_start_baselines();
+    } else {
+        project.read_baselines();
+    }
+
+    match project.baseline_errors().first() {
+        Some(error) => Err(output.usage_error(error)),
+        None => Ok(()),
+    }
+}
+
+/// Checks and fixes the input, and writes all reports.
+fn lint(
+    args: &LintArgs,
+    mut input: CommandInput,
+    output: &mut CommandOutput,
+) -> Result<Status, Status> {
+    // The fixed text of excluded input is the text itself.
+    if let CommandInput::Excluded(bytes) = &input
+        && args.fix
+        && !args.diff
+    {
+        output.print_content(bytes);
+    }
+
+    let mode = FixMode::new(args, &input);
+    let mut report = LintReport::begin(args, mode, input.project(), output)?;
+    let status = match &mut input {
+        CommandInput::Files(project) | CommandInput::Stdin(project) => {
+            ProjectRun { args, mode, project, report: &mut report, output }.run()
+        }
+        CommandInput::Unreadable(problem) => {
+            report.add_unchecked(&unreadable_entry(problem, Level::Deny), output);
+            Status::Io
+        }
+        CommandInput::Excluded(_) => Status::Success,
+    };
+    let status = status.max(report.end(output));
+
+    if let CommandInput::Files(project) | CommandInput::Stdin(project) = input {
         project.close();
     }
-    status
+    Ok(status)
 }

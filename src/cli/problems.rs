@@ -1,0 +1,104 @@
+//! The messages that several commands print about their files and configurations.
+
+use super::output::CommandOutput;
+use super::status::Status;
+use crate::config::ConfigError;
+use crate::lint::Level;
+use crate::project::{Fixes, OpenError, Problem, Project, SkippedFile, secrets_in_configuration};
+use crate::report::unchecked::Unchecked;
+use crate::report::{self, LabeledSpan};
+use crate::text::quoted;
+use std::path::Path;
+
+/// Maximum number of errors in the configuration that are shown, each with its lines.
+const MAX_CONFIG_ERRORS: usize = 100;
+
+/// Reports why a project cannot be opened.
+pub(super) fn report_open_error(error: &OpenError, output: &mut CommandOutput) -> Status {
+    match error {
+        OpenError::Config(errors) => report_config_errors(errors, output),
+        OpenError::Read(problem) => {
+            output.error(&problem.to_string());
+            Status::Io
+        }
+    }
+}
+
+pub(super) fn report_config_errors(errors: &[ConfigError], output: &mut CommandOutput) -> Status {
+    for error in errors.iter().take(MAX_CONFIG_ERRORS) {
+        report_config_error(error, output);
+    }
+    if errors.len() > MAX_CONFIG_ERRORS {
+        output.note(&format!("{} more configuration errors", errors.len() - MAX_CONFIG_ERRORS));
+    }
+    Status::Usage
+}
+
+fn report_config_error(error: &ConfigError, output: &mut CommandOutput) {
+    let Some(span) = error.span else {
+        output.error(&error.message);
+        return;
+    };
+
+    let path = error.path.display().to_string();
+    let excerpt = LabeledSpan { path: &path, text: &error.text, span, label: "" };
+    let text = report::message_with_secrets(
+        Level::Deny,
+        &error.message,
+        Some(&excerpt),
+        &secrets_in_configuration(&error.text),
+        error.help.as_deref(),
+        output.error_style(),
+    );
+    output.print_error(&text);
+}
+
+/// Reports files and directories that could not be read.
+pub(super) fn report_problems(problems: &[Problem], output: &mut CommandOutput) -> Status {
+    for problem in problems {
+        match problem.code() {
+            Some(code) => output.error(&format!("{problem} ({code})")),
+            None => output.error(&problem.to_string()),
+        }
+    }
+    if problems.is_empty() { Status::Success } else { Status::Io }
+}
+
+/// Returns the entry in reports for a path that could not be read.
+pub(super) fn unreadable_entry(problem: &Problem, level: Level) -> Unchecked {
+    Unchecked::failed(&problem.path, level, problem.to_string(), problem.code())
+}
+
+/// Reports a file that was skipped because it is not HCL 2, at the level of `skipped-file`.
+pub(super) fn report_skipped(file: &SkippedFile, output: &mut CommandOutput) {
+    let message = format!("skipped `{}`: {}", file.path.display(), file.skip.cause);
+    match file.skip.level {
+        Level::Allow => {}
+        Level::Warn => output.warning(&message),
+        Level::Deny => output.error(&message),
+    }
+}
+
+/// Names the files that fixes have emptied, and the fixes that were left out because they caused errors.
+pub(super) fn report_leftovers(fixes: &Fixes, project: &Project, output: &mut CommandOutput) {
+    for path in fixes.emptied_files() {
+        let path = path.display();
+        output.note(&format!("the fixes leave no code in `{path}`, so you can delete it"));
+    }
+
+    for (path, lints) in &fixes.undone {
+        let lints = quoted(&Vec::from_iter(lints));
+        let errors = Vec::from_iter(project.errors_of_reverted_fixes(path)).join("; ");
+        output.warning(&format!(
+            "fixes for {lints} in `{}` were reverted because they caused new errors: {errors}",
+            path.display(),
+        ));
+    }
+}
+
+/// Returns the message that the configuration of `tflint` at `path` is ignored.
+pub(super) fn unused_tflint_config(path: &Path) -> String {
+    let is_in_current_directory = path.parent() == Some(Path::new(""));
+    let location = if is_in_current_directory { "" } else { " in its directory" };
+    format!("`{}` is not used; run `rf init`{location} to convert it", path.display())
+}

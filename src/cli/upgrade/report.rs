@@ -1,0 +1,205 @@
+//! The output of `rf upgrade`: what has changed, and what a person still has to do.
+
+use super::UpgradeRequest;
+use crate::cli::args::TextOrJson;
+use crate::cli::diff::unified;
+use crate::cli::output::CommandOutput;
+use crate::cli::problems::report_skipped;
+use crate::diagnostic::omission::{Omission, OmissionKind, OmissionReason, UncheckedUpgradeStep};
+use crate::project::Project;
+use crate::project::upgrade::{Constraints, Upgraded};
+use crate::report::{Counts, FileReport, OutputFormat, Reporter, omissions};
+use crate::sort;
+use crate::text::{counted, quoted};
+use indexmap::IndexMap;
+use std::path::PathBuf;
+
+/// Maximum number of directories or modules that a note names.
+const MAX_NAMED: usize = 10;
+
+/// A finished upgrade, whose project has been checked again.
+pub(super) struct UpgradeReport<'a> {
+    pub(super) request: &'a UpgradeRequest<'a>,
+    pub(super) upgraded: &'a Upgraded,
+    pub(super) project: &'a Project,
+}
+
+impl UpgradeReport<'_> {
+    /// Prints the changes and the remaining diagnostics. Returns the numbers of the diagnostics.
+    pub(super) fn print_changes_and_diagnostics(&self, output: &mut CommandOutput) -> Counts {
+        let mut reporter = match self.request.format {
+            TextOrJson::Text => Reporter::of(OutputFormat::Text, output.error_style()),
+            TextOrJson::Json => Reporter::of(OutputFormat::Json, output.style),
+        };
+
+        let mut diagnostics = reporter.begin().into_owned();
+        let mut counts = Counts::default();
+        for file in self.upgraded.remaining(self.project) {
+            let path = file.path.display().to_string();
+            let report = FileReport::of(&path, file.text, file.diagnostics).hiding(file.sensitive);
+            counts += report.counts();
+            diagnostics += &reporter.file(&report);
+        }
+
+        match self.request.format {
+            TextOrJson::Text => {
+                self.print_changes(output);
+                output.print_error(&diagnostics);
+            }
+            TextOrJson::Json => {
+                let changes = &self.upgraded.fixes.changes;
+                let changed_paths: Vec<_> = changes.iter().map(|change| &*change.path).collect();
+                let omissions = self.upgraded.omissions(self.project);
+                output.print(diagnostics);
+                output.print(reporter.end_with_changes(&counts, &omissions, &changed_paths));
+            }
+        }
+        counts
+    }
+
+    fn print_changes(&self, output: &mut CommandOutput) {
+        for change in &self.upgraded.fixes.changes {
+            if self.request.flags.diff {
+                output.print(unified(change, output.diff_style()));
+            } else {
+                output.print_path(&change.path);
+            }
+        }
+    }
+
+    /// Says which files, modules, defaults and providers the upgrade has not reached, and which old defaults it has
+    /// written.
+    pub(super) fn print_notes(&self, output: &mut CommandOutput) {
+        for file in self.project.skipped_files() {
+            report_skipped(&file, output);
+        }
+
+        let omissions = self.upgraded.omissions(self.project);
+        warn_of_unchecked_calls(&omissions, output);
+        if let Some(line) = omissions::summary(&omissions) {
+            output.print_error(&format!("{line}\n"));
+        }
+        note_unchecked_steps(&omissions, output);
+
+        let arguments = self.project.arguments_to_recheck_defaults(self.upgraded);
+        if !arguments.is_empty() {
+            output.note(&format!(
+                "a later run only checks these defaults if it gets the old version: `{}`",
+                arguments.join(" ")
+            ));
+        }
+        self.warn_of_missed_providers(output);
+
+        for note in &self.upgraded.notes {
+            output.note(note);
+        }
+    }
+
+    fn warn_of_missed_providers(&self, output: &mut CommandOutput) {
+        for upgrade in self.project.upgrades() {
+            if self.upgraded.is_beyond(upgrade) {
+                output.warning(&format!(
+                    "a root module already needs a later version of `{}` than {}",
+                    upgrade.address, upgrade.first.major
+                ));
+            }
+        }
+
+        let missed = self.project.missed_providers(self.upgraded);
+        for address in &missed.unused {
+            output.warning(&format!("no module uses the provider `{address}`"));
+        }
+        for address in &missed.variants {
+            output.warning(&format!("`{address}` is used too; name it as well to upgrade it"));
+        }
+    }
+
+    /// Prints the numbers of changed files and of `remaining` diagnostics, and the next steps.
+    pub(super) fn print_summary(&self, remaining: Counts, output: &mut CommandOutput) {
+        let files = match self.upgraded.fixes.changes.len() {
+            0 => "no files to migrate".to_owned(),
+            count if self.request.flags.diff => format!("{} would change", counted(count, "file")),
+            count => format!("migrated {}", counted(count, "file")),
+        };
+
+        let Counts { errors, warnings, .. } = remaining;
+        if errors + warnings == 0 {
+            output.print_error(&format!("{files}\n"));
+        } else {
+            let diagnostics = Counts { errors, warnings, ..Counts::default() };
+            output.print_error(&format!("{files}; {diagnostics} to fix by hand\n"));
+        }
+
+        match self.request.constraints {
+            Constraints::Keep => self.advise_to_raise_constraints(output),
+            Constraints::Raise => self.advise_to_initialize(remaining, output),
+        }
+    }
+
+    fn advise_to_raise_constraints(&self, output: &mut CommandOutput) {
+        let versions: Vec<_> = self
+            .project
+            .upgrades()
+            .iter()
+            .map(|upgrade| format!("{} {}", upgrade.address, upgrade.version))
+            .collect();
+        output.note(&format!(
+            "next, raise the constraints to {}, run `terraform init -upgrade`, and read the plan",
+            versions.join(", ")
+        ));
+    }
+
+    fn advise_to_initialize(&self, remaining: Counts, output: &mut CommandOutput) {
+        let roots = self.upgraded.roots_to_initialize(self.project);
+        if roots.is_empty() {
+            return;
+        }
+
+        let first_step = if remaining.errors > 0 { "fix the errors, " } else { "" };
+        let roots: Vec<_> = roots.iter().map(|root| root.to_string_lossy()).collect();
+        output.note(&format!(
+            "next, {first_step}run `terraform init -upgrade` and read the plan in {}",
+            quoted(&roots)
+        ));
+    }
+}
+
+/// Warns of the calls whose modules could not be checked.
+fn warn_of_unchecked_calls(omissions: &[(PathBuf, Omission)], output: &mut CommandOutput) {
+    let mut calls = Vec::new();
+    for (path, omission) in omissions {
+        if omission.kind == OmissionKind::ModuleCall {
+            let path = path.display();
+            calls.extend(omission.names.iter().map(|name| format!("`{name}` in `{path}`")));
+        }
+    }
+
+    if !calls.is_empty() {
+        let calls = abbreviated_list(&calls);
+        output.warning(&format!("these modules may not work with the new version: {calls}"));
+    }
+}
+
+/// Prints one note for each step of the upgrade that was not checked, with its root modules.
+fn note_unchecked_steps(omissions: &[(PathBuf, Omission)], output: &mut CommandOutput) {
+    let mut roots_by_step: IndexMap<&UncheckedUpgradeStep, Vec<String>> = IndexMap::new();
+    for (root, omission) in omissions {
+        if let OmissionReason::Upgrade(step) = &omission.reason {
+            roots_by_step.entry(step).or_default().push(format!("`{}`", root.display()));
+        }
+    }
+
+    let mut steps = Vec::from_iter(roots_by_step);
+    sort::by_key(&mut steps, |(step, _)| step.to_string());
+    for (step, roots) in steps {
+        output.note(&format!("in {}, {step}", abbreviated_list(&roots)));
+    }
+}
+
+/// Lists the first [`MAX_NAMED`] items, and counts the others.
+fn abbreviated_list(items: &[String]) -> String {
+    if items.len() <= MAX_NAMED {
+        return items.join(", ");
+    }
+    format!("{}, and {} more", items[..MAX_NAMED].join(", "), items.len() - MAX_NAMED)
+}

@@ -1,0 +1,94 @@
+//! The lints that a project can run: the built-in lints, and the custom lints of its configurations.
+
+pub(crate) use crate::lint_files::custom::CustomLint;
+
+use super::{Project, RunOptions};
+use crate::config::{ConfigError, FILE_NAME, LoadedConfig};
+use crate::languages::Family;
+use crate::lint::custom::CustomLints;
+use crate::lint::{Declaration, Scope};
+use crate::lints::{ALL, CATALOGUE};
+use crate::text::on_one_line;
+use serde::Serialize;
+use std::path::Path;
+use std::sync::Arc;
+
+impl Project {
+    /// Returns the custom lints of the current directory, or the errors in its configuration.
+    pub(crate) fn custom_lints_here(
+        options: RunOptions,
+    ) -> Result<Vec<Arc<CustomLint>>, Vec<ConfigError>> {
+        let project = Self::empty(&[], options);
+        let lints = project.custom_lints_of(Path::new(FILE_NAME));
+        project.check_config()?;
+        Ok(lints)
+    }
+
+    /// Returns the custom lints of the configuration of the file at `path`.
+    pub(crate) fn custom_lints_of(&self, path: &Path) -> Vec<Arc<CustomLint>> {
+        self.custom_lints_in(&self.workspace.finder.loaded_for_file(path))
+    }
+
+    /// Returns the custom lints of all configurations of the files. A name can occur several times.
+    pub(crate) fn custom_lints(&self) -> Vec<Arc<CustomLint>> {
+        let configs = self.workspace.finder.all();
+        configs.iter().flat_map(|config| self.custom_lints_in(config)).collect()
+    }
+
+    fn custom_lints_in(&self, config: &LoadedConfig) -> Vec<Arc<CustomLint>> {
+        CustomLints::of(config, self.workspace.files()).all.clone()
+    }
+}
+
+/// A lint as `rf lints` lists it.
+#[derive(Serialize)]
+pub(crate) struct LintRow<'a> {
+    pub(crate) name: &'a str,
+    pub(crate) group: &'a str,
+    pub(crate) level: &'a str,
+    codes: &'a [&'a str],
+    scope: &'a str,
+    /// The languages in which it reports something.
+    pub(crate) languages: Vec<&'a str>,
+    pub(crate) fix: &'a str,
+    pub(crate) summary: String,
+}
+
+/// Returns the rows of all built-in lints, followed by the rows of the `custom` lints.
+pub(crate) fn lint_rows(custom: &[Arc<CustomLint>]) -> Vec<LintRow<'_>> {
+    let built_in =
+        CATALOGUE.iter().zip(ALL).map(|(lint, public)| LintRow::built_in(lint, public.scope));
+    built_in.chain(custom.iter().map(|lint| LintRow::custom(lint))).collect()
+}
+
+impl<'a> LintRow<'a> {
+    fn built_in(lint: &'a Declaration, scope: Scope) -> Self {
+        Self {
+            name: lint.name,
+            group: lint.group.name(),
+            level: lint.group.default_level().name(),
+            codes: lint.codes,
+            scope: scope.name(),
+            languages: lint.languages.iter().map(|language| language.name()).collect(),
+            fix: lint.fix.name(),
+            summary: lint.summary.to_owned(),
+        }
+    }
+
+    fn custom(lint: &'a CustomLint) -> Self {
+        let languages = match &lint.languages {
+            Some(names) => names.iter().map(String::as_str).collect(),
+            None => vec![Family::All.name()],
+        };
+        Self {
+            name: lint.name,
+            group: CustomLint::GROUP,
+            level: lint.level.name(),
+            codes: &[],
+            scope: Scope::All.name(),
+            languages,
+            fix: "",
+            summary: on_one_line(lint.message.clone()),
+        }
+    }
+}

@@ -1,0 +1,102 @@
+//! The engine of `rf init`: the text of a new `rf-lint.toml`, and the JSON Schema of that file.
+
+use super::tflint::{self, ConvertedSettings, TflintError};
+use crate::config::{EXAMPLE, FILE_NAME, Leveled, json_schema};
+use crate::lint::{Declaration, Group, known_names};
+use crate::lints::renamed;
+use crate::source::temp_file::write_whole;
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
+
+/// A configuration for the current directory that is not written yet.
+///
+/// It has every setting with its default and a comment. Below another configuration, it only extends that file,
+/// since the defaults would replace the inherited settings.
+pub(crate) struct NewConfig {
+    /// The relative path of the configuration that it extends.
+    pub(crate) extends: Option<String>,
+    pub(crate) tflint: Option<TflintConversion>,
+}
+
+/// The configuration of `tflint` in the current directory, with the result of converting it.
+pub(crate) struct TflintConversion {
+    pub(crate) path: PathBuf,
+    pub(crate) result: Result<ConvertedSettings, TflintError>,
+}
+
+impl NewConfig {
+    pub(crate) fn for_current_directory() -> Self {
+        let tflint = tflint::config_in(Path::new(""))
+            .map(|path| TflintConversion { result: tflint::convert(&path), path });
+        Self { extends: find_config_above(), tflint }
+    }
+
+    /// Writes the file. Fails with [`io::ErrorKind::AlreadyExists`] if the directory has a configuration.
+    pub(crate) fn write(&self) -> io::Result<()> {
+        let text = self.text();
+        write_whole(Path::new(FILE_NAME), false, |file| file.write_all(text.as_bytes()))
+    }
+
+    fn text(&self) -> String {
+        let Some(TflintConversion { path, result: Ok(converted) }) = &self.tflint else {
+            return self.text_with_lints("");
+        };
+
+        let lint_lines =
+            format!("# Converted from `{}`.\n{}", path.display(), converted.lint_lines);
+        let environment_table = converted.environment_table.as_deref().unwrap_or_default();
+        self.text_with_lints(&lint_lines) + environment_table
+    }
+
+    /// Returns the settings, with `lint_lines` at the end of the table `[lints]`.
+    fn text_with_lints(&self, lint_lines: &str) -> String {
+        match &self.extends {
+            Some(path) => format!(
+                "# The settings of the following file apply here too, unless this one changes them.\n\
+                 extend = \"{path}\"\n\n[lints]\n{lint_lines}"
+            ),
+            None if lint_lines.is_empty() => EXAMPLE.to_owned(),
+            // In the example, `[link]` is the table after `[lints]`.
+            None => EXAMPLE.replacen("\n[link]", &format!("\n{lint_lines}\n[link]"), 1),
+        }
+    }
+}
+
+/// Returns the relative path of the nearest configuration above the current directory, within its repository.
+fn find_config_above() -> Option<String> {
+    let current = std::env::current_dir().ok()?;
+    for (depth, directory) in current.ancestors().enumerate() {
+        if depth > 0 && directory.join(FILE_NAME).exists() {
+            return Some("../".repeat(depth) + FILE_NAME);
+        }
+        if directory.join(".git").exists() {
+            break;
+        }
+    }
+    None
+}
+
+/// Returns the JSON Schema of `rf-lint.toml`.
+pub(crate) fn config_schema() -> serde_json::Value {
+    let keys: Vec<_> = known_names().chain(renamed::former()).map(describe_lint_key).collect();
+    json_schema(&keys)
+}
+
+/// Describes a key of `[lints]`: a lint, a group, `all` or `warnings`.
+fn describe_lint_key(name: &'static str) -> Leveled<'static> {
+    if let Some(lint) = Declaration::named(name) {
+        return Leveled {
+            name,
+            about: lint.summary,
+            fixed: lint.fixed_level,
+            options: lint.options,
+        };
+    }
+
+    let about = match Group::from_name(name) {
+        Some(group) => group.about(),
+        None if name == "all" => "all lints",
+        None => "all lints at level `warn`",
+    };
+    Leveled { name, about, fixed: false, options: &[] }
+}

@@ -1,0 +1,81 @@
+//! Reads the output of `terraform providers schema -json`, for `rf providers --save`.
+
+use crate::project::Project;
+use crate::providers::InvalidExport;
+use crate::providers::saved::split_export;
+use crate::source::{Source, sentence};
+use crate::terraform::providers::save::SchemaFile;
+use std::collections::BTreeMap;
+use std::path::Path;
+
+/// The paths under which a process finds its open files, such as the pipe of `<(COMMAND)`.
+const OPEN_FILES: [&str; 3] = ["/dev/fd", "/dev/stdin", "/proc/self/fd"];
+
+impl Project {
+    /// Returns the files in which to save the schemas in an `export`, which is `-` for standard input. The lock file
+    /// in `directory` has their versions.
+    pub(crate) fn schema_files(
+        &self,
+        export: &Path,
+        directory: &Path,
+    ) -> Result<Vec<SchemaFile>, String> {
+        let schemas = read_export(export)?;
+        SchemaFile::all(schemas, &self.workspace.key(directory), self.workspace.files())
+    }
+}
+
+/// Returns the text of each schema in an export, by the address of its provider.
+fn read_export(path: &Path) -> Result<BTreeMap<String, String>, String> {
+    let text = decode(&read_bytes(path)?);
+
+    let reason = match split_export(&text) {
+        Ok(schemas) if !schemas.is_empty() => return Ok(schemas),
+        Ok(_) => "it has no providers".to_owned(),
+        // The messages of these errors quote a part of the file.
+        Err(InvalidExport::UnexpectedString { .. } | InvalidExport::UnsupportedVersion { .. }) => {
+            "it has other values".to_owned()
+        }
+        Err(error) => error.to_string(),
+    };
+    Err(format!(
+        "`{}` is not an export: {reason}; run `terraform providers schema -json` after `terraform init`",
+        path.display()
+    ))
+}
+
+fn read_bytes(path: &Path) -> Result<Vec<u8>, String> {
+    if path == Path::new("-") {
+        return Source::read_stdin_bytes(path).map_err(|error| error.to_string());
+    }
+
+    let shown = path.display();
+    if may_block(path) {
+        return Err(format!(
+            "cannot read `{shown}`: it is not a regular file; use `--save -` to read standard input"
+        ));
+    }
+    std::fs::read(path).map_err(|error| format!("cannot read `{shown}`: {}", sentence(&error)))
+}
+
+/// Checks whether `path` is a named pipe or a device that is not open yet.
+fn may_block(path: &Path) -> bool {
+    if OPEN_FILES.iter().any(|prefix| path.starts_with(prefix)) {
+        return false;
+    }
+    path.metadata().is_ok_and(|metadata| !metadata.is_file() && !metadata.is_dir())
+}
+
+/// Decodes UTF-8, or the UTF-16 to which PowerShell redirects. Only descriptions have other characters than ASCII,
+/// so nothing is lost if some are invalid.
+fn decode(bytes: &[u8]) -> String {
+    // UTF-16 starts with a byte order mark, or with the two bytes of the opening brace.
+    let to_code_unit = match bytes {
+        [0xFF, 0xFE, ..] | [b'{', 0, ..] => u16::from_le_bytes,
+        [0xFE, 0xFF, ..] | [0, b'{', ..] => u16::from_be_bytes,
+        _ => return String::from_utf8_lossy(bytes).into_owned(),
+    };
+
+    let (pairs, _) = bytes.as_chunks();
+    let code_units: Vec<u16> = pairs.iter().copied().map(to_code_unit).collect();
+    String::from_utf16_lossy(&code_units)
+}

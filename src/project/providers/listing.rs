@@ -1,0 +1,116 @@
+//! The rows that `rf providers` prints.
+
+use crate::diagnostic::omission::SchemaLabel;
+use crate::project::Project;
+use crate::providers::{CORE, Fit, Provider, Use};
+use crate::version::{Clause, Constraint, Operator};
+use serde::Serialize;
+use std::collections::BTreeMap;
+
+/// The units that use a provider in the same way.
+#[derive(Serialize)]
+pub(crate) struct ProviderRow {
+    #[serde(flatten)]
+    pub(crate) setup: ProviderSetup,
+    pub(crate) directories: Vec<String>,
+}
+
+/// A provider with the versions that a unit allows, and the schema that checks the unit.
+#[derive(PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub(crate) struct ProviderSetup {
+    /// The address, such as `hashicorp/aws`.
+    pub(crate) provider: String,
+    /// The constraints with which the unit is run.
+    pub(crate) versions: Vec<String>,
+    pub(crate) schema: Option<String>,
+    /// The limits of the schema, or the reason why there is none.
+    pub(crate) note: Option<String>,
+}
+
+impl Project {
+    /// Returns the providers of the requested files, sorted by address.
+    pub(crate) fn provider_rows(&self) -> Vec<ProviderRow> {
+        let mut directories_by_setup: BTreeMap<ProviderSetup, Vec<String>> = BTreeMap::new();
+        for (unit, provider) in self.provider_uses() {
+            let directory =
+                if unit.as_os_str().is_empty() { ".".into() } else { unit.display().to_string() };
+            directories_by_setup.entry(provider.into()).or_default().push(directory);
+        }
+
+        directories_by_setup
+            .into_iter()
+            .map(|(setup, directories)| ProviderRow { setup, directories })
+            .collect()
+    }
+}
+
+impl From<Use> for ProviderSetup {
+    fn from(Use { address, versions, schema }: Use) -> Self {
+        let mut versions: Vec<String> = versions.iter().map(format_constraint).collect();
+        versions.sort();
+        versions.dedup();
+
+        let note = match &schema {
+            Ok(schema) => describe_limits(schema, &address).map(str::to_owned),
+            Err(reason) => Some(reason.to_string()),
+        };
+        let schema = schema.ok().map(|schema| name_schema(&schema.label, &address));
+        Self { provider: address, versions, schema, note }
+    }
+}
+
+/// Says why a `schema` cannot find all mistakes in the uses of the provider with this `address`.
+fn describe_limits(schema: &Provider, address: &str) -> Option<&'static str> {
+    if schema.fit == Fit::Uncertain && address != CORE {
+        Some("mostly warnings, since the version in use can differ")
+    } else if schema.is_from_bindings() {
+        Some("from bindings, which lack new deprecations and rules")
+    } else {
+        None
+    }
+}
+
+/// Names a schema in the row of the provider with this `address`, without repeating the address.
+fn name_schema(label: &SchemaLabel, address: &str) -> String {
+    // A variant has the schema of another provider, whose name remains.
+    if label.address == address { label.source.to_string() } else { label.to_string() }
+}
+
+/// Formats a constraint without the lower bounds that its other clauses imply: `>= 4.0, ~> 5.1` becomes `~> 5.1`.
+fn format_constraint(constraint: &Constraint) -> String {
+    let clauses = &constraint.clauses;
+    if clauses.is_empty() {
+        return "any".to_owned();
+    }
+
+    let greatest_lower_bound =
+        clauses.iter().filter(|clause| is_lower_bound(clause)).map(|clause| &clause.version).max();
+    let is_implied = |clause: &Clause| {
+        clause.operator == Operator::GreaterOrEqual && Some(&clause.version) != greatest_lower_bound
+    };
+
+    let needed: Vec<_> =
+        clauses.iter().filter(|clause| !is_implied(clause)).map(format_clause).collect();
+    needed.join(", ")
+}
+
+fn is_lower_bound(clause: &Clause) -> bool {
+    !matches!(clause.operator, Operator::NotEqual | Operator::Less | Operator::LessOrEqual)
+}
+
+/// Formats a clause with as many numbers as the user has written. An exact version has all three numbers.
+fn format_clause(Clause { operator, version, precision }: &Clause) -> String {
+    let version = version.to_string();
+    let sign = match operator {
+        Operator::Equal => return version,
+        Operator::NotEqual => "!=",
+        Operator::Greater => ">",
+        Operator::GreaterOrEqual => ">=",
+        Operator::Less => "<",
+        Operator::LessOrEqual => "<=",
+        Operator::Pessimistic => "~>",
+    };
+
+    let numbers: Vec<_> = version.splitn(3, '.').take(*precision).collect();
+    format!("{sign} {}", numbers.join("."))
+}

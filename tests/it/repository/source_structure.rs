@@ -7,6 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
+/// The directories that the command line may import. `docs/architecture.md` says what it needs them for.
+const CLI_IMPORTS: [&str; 8] =
+    ["config", "diagnostic", "languages", "lint", "project", "report", "server", "source"];
+
 /// Returns the source files below `directory`, without those of unit tests.
 fn sources(directory: &Path) -> Vec<PathBuf> {
     files_with_suffix(directory, ".rs")
@@ -101,6 +105,21 @@ fn imports_follow_the_order_of_the_layers() {
         wrong.extend(above.map(|used| format!("{module} imports {used}")));
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn command_line_leaves_the_work_to_the_engine() {
+    let layers = layers();
+    let imports = imports();
+
+    // The single files in `src` are helpers for all layers. `messages` is a part of `lints`.
+    let is_directory = |module: &str| layers.contains_key(module) || module == "messages";
+    let forbidden: Vec<&str> = imports["cli"]
+        .iter()
+        .map(String::as_str)
+        .filter(|module| is_directory(module) && !CLI_IMPORTS.contains(module))
+        .collect();
+    assert!(forbidden.is_empty(), "move the code that needs {forbidden:?} to `src/project`");
 }
 
 #[test]

@@ -1,12 +1,12 @@
 //! Schema documents that are compiled in, as the grammars of languages.
 //!
 //! A newer version of a tool can define more names. An unknown name is therefore only an error if it
-//! is similar to a known one or belongs elsewhere, and otherwise a warning.
+//! is similar to a declared name or belongs in another body. Otherwise, it is a warning.
 
-use super::load::{Author, Options, load_from};
-use super::match_body::{BodyContents, Fault, names};
-use super::validate::check_built_in;
-use super::{Body, BodyId, Schema};
+use super::load::{Options, SchemaAuthor, load_from};
+use super::match_body::{BodyContents, Fault};
+use super::validate::{check_built_in_block, check_built_in_file};
+use super::{Body, BodyId, Schema, SchemaItemKind};
 use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{
     invalid_label, invalid_value, non_constant_value, unknown_attribute, unknown_block,
@@ -29,13 +29,13 @@ pub(crate) struct BuiltIn {
 pub(crate) struct Visited<'a, 't> {
     /// The types of the blocks around the body, from the outside to the inside.
     pub(crate) path: &'a [&'a str],
-    /// The innermost of these blocks.
+    /// The block that the body belongs to, or `None` at the top level.
     pub(crate) block: Option<&'a Block<'t>>,
     pub(crate) contents: &'a BodyContents<'t, 'a>,
 }
 
 /// Function that checks in each body what a schema cannot express.
-pub(crate) type Rules<'a, 't> = &'a dyn Fn(&Visited<'_, 't>, &mut Vec<Diagnostic>);
+pub(crate) type BodyCallback<'a, 't> = &'a dyn Fn(&Visited<'_, 't>, &mut Vec<Diagnostic>);
 
 impl BuiltIn {
     pub(crate) const fn new(text: &'static str) -> Self {
@@ -44,19 +44,7 @@ impl BuiltIn {
 
     /// Returns the schema and its top level.
     pub(crate) fn root(&self) -> (&Schema, BodyId) {
-        let (schema, root) = self.loaded.get_or_init(|| {
-            let documents = &Documents::default();
-            let options = Options { strict: false, local: &|_| None, documents };
-            let mut loaded = load_from(Author::BuiltIn, Path::new(""), self.text, options);
-            assert!(loaded.faults.is_empty(), "{:?}", loaded.faults);
-
-            // Diagnostics must not point to a file that users do not have.
-            loaded.schema.files.clear();
-            let root = loaded.root.expect("a built-in schema has a body");
-            let top = Body { origin: None, ..loaded.schema.body(root).clone() };
-            loaded.schema.replace(root, top);
-            (loaded.schema, root)
-        });
+        let (schema, root) = self.loaded.get_or_init(|| self.load());
         (schema, *root)
     }
 
@@ -69,16 +57,17 @@ impl BuiltIn {
     /// Returns the types of the top-level blocks.
     pub(crate) fn names(&self) -> Vec<&str> {
         let (schema, root) = self.root();
-        names(schema.body(root), true)
+        schema.body(root).names(SchemaItemKind::Block)
     }
 
-    /// Checks a whole file.
+    /// Checks a whole file, and calls `check_body` for each of its bodies.
     pub(crate) fn check<'t>(
         &self,
         document: Document<'t>,
-        rules: Rules<'_, 't>,
+        check_body: BodyCallback<'_, 't>,
     ) -> Vec<Diagnostic> {
-        check_built_in(document, None, self.root(), rules)
+        let (schema, root) = self.root();
+        check_built_in_file(document, schema, root, check_body)
     }
 
     /// Checks a block against one of the bodies.
@@ -88,7 +77,8 @@ impl BuiltIn {
         document: Document<'t>,
         block: &Block<'t>,
     ) -> Vec<Diagnostic> {
-        check_built_in(document, Some(block), (self.root().0, body), &|_, _| {})
+        let (schema, _) = self.root();
+        check_built_in_block(document, block, schema, body)
     }
 
     /// Checks a block whose content depends on a label or an attribute, such as `backend "s3"`,
@@ -99,29 +89,61 @@ impl BuiltIn {
         document: Document<'t>,
         block: &Block<'t>,
     ) -> Option<Vec<Diagnostic>> {
-        Some(check_built_in(document, Some(block), self.named(name)?, &|_, _| {}))
+        let (schema, body) = self.named(name)?;
+        Some(check_built_in_block(document, block, schema, body))
+    }
+
+    fn load(&self) -> (Schema, BodyId) {
+        let options = Options { strict: false, local: &|_| None, documents: &Documents::default() };
+        let loaded = load_from(SchemaAuthor::BuiltIn, Path::new(""), self.text, options);
+        assert!(loaded.faults.is_empty(), "{:?}", loaded.faults);
+
+        let root = loaded.root.expect("a built-in schema has a body");
+        let mut schema = loaded.schema;
+
+        // Diagnostics must not point to a file that users do not have.
+        schema.files.clear();
+
+        // `Schema::top_declares` and `may_be_new` recognize the top level by its missing origin.
+        let top_level = Body { origin: None, ..schema.body(root).clone() };
+        schema.replace(root, top_level);
+
+        (schema, root)
     }
 }
 
 /// Checks whether `fault` is a name that a newer version may define in `body`. `grammar` is the schema
-/// of the whole file.
+/// of the whole file, or `None` if only one block is checked.
 pub(super) fn may_be_new(fault: &Fault<'_, '_>, body: &Body, grammar: Option<&Schema>) -> bool {
-    let Some((name, is_block)) = fault.unknown_name() else { return false };
+    let Some((kind, name)) = fault.unknown_item() else { return false };
     let name = &*name.text;
-    let known = names(body, is_block);
-    let is_misplaced = |schema: &Schema| {
-        let is_top_level = body.origin.is_none();
-        schema.blocks().any(|block| schema.body(block.body).find(is_block, name).is_some())
-            || if is_block { schema.top_declares(name) } else { is_top_level && known.is_empty() }
-    };
 
-    known.iter().all(|known| similar_name(name, &[known]).is_none())
-        && !grammar.is_some_and(is_misplaced)
+    let declared_names = body.names(kind);
+    let is_typo = declared_names.iter().any(|declared| similar_name(name, &[declared]).is_some());
+    if is_typo {
+        return false;
+    }
+
+    let Some(grammar) = grammar else { return true };
+    let belongs_in_other_block =
+        grammar.blocks().any(|block| grammar.body(block.body).find(kind, name).is_some());
+    if belongs_in_other_block {
+        return false;
+    }
+
+    match kind {
+        SchemaItemKind::Block => !grammar.top_declares(name),
+        // If the top level only has blocks, any attribute there is misplaced.
+        SchemaItemKind::Attribute => {
+            let is_top_level = body.origin.is_none();
+            !(is_top_level && declared_names.is_empty())
+        }
+    }
 }
 
 /// Marks a diagnostic that a newer release of the tool could make wrong, by adding a name or a value.
-pub(crate) fn from_table(found: Diagnostic) -> Diagnostic {
-    const OPEN_ENDED: [&str; 7] = [
+pub(crate) fn from_table(diagnostic: Diagnostic) -> Diagnostic {
+    const RELEASE_DEPENDENT_LINTS: [&str; 7] = [
         invalid_label::NAME,
         invalid_value::NAME,
         non_constant_value::NAME,
@@ -130,5 +152,10 @@ pub(crate) fn from_table(found: Diagnostic) -> Diagnostic {
         value_not_permitted::NAME,
         wrong_type::NAME,
     ];
-    if OPEN_ENDED.contains(&found.lint) { found.given(Assumptions::KNOWN_RELEASE) } else { found }
+
+    if RELEASE_DEPENDENT_LINTS.contains(&diagnostic.lint) {
+        diagnostic.given(Assumptions::KNOWN_RELEASE)
+    } else {
+        diagnostic
+    }
 }

@@ -5,308 +5,244 @@
 //! afterwards. Bodies that are implicitly open in an early draft are marked as open. Comments are
 //! not preserved.
 
-use super::rules::{AttributeRules, BlockRules, LabelRule};
+mod shared_bodies;
+mod writer;
+
+use super::rules::{AttributeRules, BlockRules, Group, LabelRule, Located, Validation, Variant};
 use super::types::Type;
 use super::{Attribute, Block, Body, BodyId, Item, Schema};
 use crate::eval::{Number, Value};
 use crate::syntax::escape::in_quotes;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::breaks_line;
+use shared_bodies::shared_body_ids;
 use std::collections::{HashMap, HashSet};
+use writer::BlockWriter;
 
 /// Value of `__schema` in generated documents.
 pub const META_SCHEMA: &str = "https://raw.githubusercontent.com/avestura/hcl-schema/refs/heads/main/schema/draft/2026-09/.schema.hcl";
 
 /// Returns `schema` with the body `root` as the text of a single document with the given `id`.
 pub fn bundle(schema: &Schema, root: BodyId, id: Option<&str>) -> String {
-    let mut writer = Writer {
+    let mut bundler = SchemaBundler {
         schema,
-        names: shared_body_names(schema, root),
-        written: HashSet::from([root]),
-        out: String::new(),
-        depth: 0,
+        shared_ids: shared_body_ids(schema, root),
+        written_bodies: HashSet::from([root]),
+        out: BlockWriter::new(),
     };
 
-    writer.line(&format!("__schema = {}", in_quotes(META_SCHEMA)));
+    bundler.out.set("__schema", &in_quotes(META_SCHEMA));
     // hcl-schema requires an ID.
-    writer.line(&format!("__id = {}", in_quotes(id.unwrap_or("local://bundle"))));
+    bundler.out.set("__id", &in_quotes(id.unwrap_or("local://bundle")));
+    bundler.write_body(root);
 
-    writer.line("");
-    writer.open("body");
-    writer.body(schema.body(root));
-    writer.close();
-    writer.out
+    bundler.out.finish()
 }
 
-/// Returns the value of `deprecated`. For hcl-schema, an empty text means that nothing is deprecated.
-fn deprecation(message: &str) -> String {
-    if message.is_empty() { "true".to_owned() } else { in_quotes(message) }
-}
-
-/// Returns unique names for the bodies that are shared by several blocks. The root body cannot be
-/// referenced and has no name.
-fn shared_body_names(schema: &Schema, root: BodyId) -> HashMap<BodyId, String> {
-    let mut uses: HashMap<BodyId, (usize, String)> = HashMap::new();
-    let mut order = Vec::new();
-    let mut seen = HashSet::from([root]);
-    let mut pending = vec![root];
-    while let Some(id) = pending.pop() {
-        let body = schema.body(id);
-        pending
-            .extend(body.variants.iter().map(|variant| variant.body).filter(|id| seen.insert(*id)));
-        for item in &body.items {
-            let Item::Block(block) = item else { continue };
-            let name = block.rules.as_ref().and_then(|rules| rules.id.clone());
-            let (count, _) = uses.entry(block.body).or_insert_with(|| {
-                order.push(block.body);
-                (0, name.clone().unwrap_or_else(|| block.block_type.to_string()))
-            });
-            *count += 1;
-            if seen.insert(block.body) {
-                pending.push(block.body);
-            }
-        }
-    }
-
-    let mut taken = HashSet::new();
-    let mut names = HashMap::new();
-    for id in order {
-        let Some((_, name)) = uses.get(&id).filter(|(count, _)| *count > 1) else { continue };
-        let name: String =
-            name.chars().map(|c| if c.is_alphanumeric() || c == '_' { c } else { '_' }).collect();
-        let name =
-            if name.starts_with(|c: char| c.is_alphabetic()) { name } else { format!("b{name}") };
-
-        let mut unique = name.clone();
-        let mut number = 2;
-        while !taken.insert(unique.clone()) {
-            unique = format!("{name}_{number}");
-            number += 1;
-        }
-        names.insert(id, unique);
-    }
-    names
-}
-
-struct Writer<'s> {
+/// Writer of a loaded schema as a schema document.
+struct SchemaBundler<'s> {
     schema: &'s Schema,
-    names: HashMap<BodyId, String>,
-    /// Bodies that have already been written.
-    written: HashSet<BodyId>,
-    out: String,
-    depth: usize,
+    /// The IDs of the bodies that several blocks use.
+    shared_ids: HashMap<BodyId, String>,
+    /// The shared bodies that later blocks refer to with `ref`.
+    written_bodies: HashSet<BodyId>,
+    out: BlockWriter,
 }
 
-impl Writer<'_> {
-    fn line(&mut self, text: &str) {
-        if !text.is_empty() {
-            self.out.push_str(&"  ".repeat(self.depth));
-        }
-        self.out.push_str(text);
-        self.out.push('\n');
-    }
+impl SchemaBundler<'_> {
+    /// Writes a `body` block.
+    fn write_body(&mut self, id: BodyId) {
+        let body = self.schema.body(id);
 
-    fn open(&mut self, header: &str) {
-        if !self.out.ends_with("{\n") && !self.out.ends_with("\n\n") {
-            self.out.push('\n');
-        }
-        self.line(&format!("{header} {{"));
-        self.depth += 1;
-    }
-
-    fn close(&mut self) {
-        self.depth -= 1;
-        if self.out.ends_with("{\n") {
-            self.out.pop();
-            self.out.push_str("}\n");
-        } else {
-            self.line("}");
-        }
-    }
-
-    fn set(&mut self, name: &str, value: &str) {
-        self.line(&format!("{name} = {value}"));
-    }
-
-    fn body(&mut self, body: &Body) {
+        self.out.open("body");
         if body.open {
-            self.set("open", "true");
+            self.out.set("open", "true");
         }
-
         for item in &body.items {
             match item {
-                Item::Attribute(attribute) => self.attribute(attribute, body),
-                Item::Block(block) => self.block(block),
+                Item::Attribute(attribute) => self.write_attribute(attribute, body),
+                Item::Block(block) => self.write_block(block),
             }
         }
-
-        if body.variants.is_empty() {
-            return;
+        if !body.variants.is_empty() {
+            self.write_variants(&body.variants);
         }
-
-        self.open("one_of");
-        for variant in &body.variants {
-            self.open(&format!("variant {}", in_quotes(&variant.name)));
-            if let Some(text) = &variant.description {
-                self.set("description", &in_quotes(text));
-            }
-            self.open("body");
-            self.body(self.schema.body(variant.body));
-            self.close();
-            self.close();
-        }
-        self.close();
+        self.out.close();
     }
 
-    fn attribute(&mut self, attribute: &Attribute, body: &Body) {
-        self.open(&format!("attribute {}", in_quotes(&attribute.name)));
+    /// Writes a `one_of` block.
+    fn write_variants(&mut self, variants: &[Variant]) {
+        self.out.open("one_of");
+        for variant in variants {
+            self.out.open(&format!("variant {}", in_quotes(&variant.name)));
+            self.write_description(variant.description.as_deref());
+            self.write_body(variant.body);
+            self.out.close();
+        }
+        self.out.close();
+    }
+
+    /// Writes an `attribute` block.
+    fn write_attribute(&mut self, attribute: &Attribute, parent: &Body) {
+        self.out.open(&format!("attribute {}", in_quotes(&attribute.name)));
+
         if let Some(rules) = &attribute.rules {
             if rules.of != Type::Any {
-                self.set("type", &rules.of.to_string());
+                self.out.set("type", &rules.of.to_string());
             }
             if attribute.required {
-                self.set("required", "true");
+                self.out.set("required", "true");
             }
-            self.rules(rules);
+            self.write_attribute_rules(rules);
 
-            for group in body
-                .groups
-                .iter()
-                .filter(|group| group.names.first().is_some_and(|name| *name == attribute.name))
+            for group in parent.groups.iter().filter(|group| group.is_declared_by(&attribute.name))
             {
-                let word = if group.exactly_one { "exactly_one_of" } else { "at_least_one_of" };
-                // A group with a single name refers to the attribute itself.
-                let others = if group.names.len() > 1 { &group.names[1..] } else { &group.names };
-                self.set(word, &list(others.iter()));
+                self.write_group(group);
             }
-
             for validation in &rules.validations {
-                self.open("validation");
-                let source = &validation.source;
-                if breaks_line(&lex(source)) {
-                    self.set("condition", &format!("({source}\n)"));
-                } else {
-                    self.set("condition", source);
-                }
-                self.set("error_message", &in_quotes(&validation.message));
-                self.close();
+                self.write_validation(validation);
             }
         }
-        self.close();
+
+        self.out.close();
     }
 
-    fn rules(&mut self, rules: &AttributeRules) {
+    fn write_attribute_rules(&mut self, rules: &AttributeRules) {
         if let Some(default) = &rules.default {
-            self.set("default", default);
+            self.out.set("default", default);
         }
-        if let Some(text) = &rules.description {
-            self.set("description", &in_quotes(text));
-        }
+        self.write_description(rules.description.as_deref());
         if rules.sensitive {
-            self.set("sensitive", "true");
+            self.out.set("sensitive", "true");
         }
-        if let Some(message) = &rules.deprecated {
-            self.set("deprecated", &deprecation(&message.value));
-        }
+        self.write_deprecation(rules.deprecated.as_ref());
+
         if let Some(permitted) = &rules.permitted {
-            let values: Vec<String> = permitted.value.iter().map(literal).collect();
-            self.set("enum", &format!("[{}]", values.join(", ")));
+            self.out.set("enum", &list_literal(&permitted.value));
         }
         if let Some(pattern) = &rules.pattern {
-            self.set("pattern", &in_quotes(&pattern.value.source));
+            self.out.set("pattern", &in_quotes(&pattern.value.source));
         }
-        for (name, bound) in [("min", &rules.min), ("max", &rules.max)] {
-            if let Some(bound) = bound {
-                self.set(name, &digits(&bound.value));
-            }
+        if let Some(min) = &rules.min {
+            self.out.set("min", &number_literal(&min.value));
         }
-        for (name, others) in
-            [("conflicts_with", &rules.conflicts_with), ("required_with", &rules.required_with)]
-        {
-            if !others.is_empty() {
-                self.set(name, &list(others.iter().map(|other| &other.value)));
-            }
+        if let Some(max) = &rules.max {
+            self.out.set("max", &number_literal(&max.value));
+        }
+
+        self.write_siblings("conflicts_with", &rules.conflicts_with);
+        self.write_siblings("required_with", &rules.required_with);
+    }
+
+    fn write_siblings(&mut self, setting: &str, siblings: &[Located<String>]) {
+        if !siblings.is_empty() {
+            self.out.set(setting, &string_list(siblings.iter().map(|sibling| &sibling.value)));
         }
     }
 
-    fn block(&mut self, block: &Block) {
-        self.open(&format!("block_header {}", in_quotes(&block.block_type)));
+    /// Writes a group as a setting of its first attribute.
+    fn write_group(&mut self, group: &Group) {
+        let setting = if group.exactly_one { "exactly_one_of" } else { "at_least_one_of" };
+
+        // A group with a single name refers to the attribute itself.
+        let names = if group.names.len() > 1 { &group.names[1..] } else { &group.names };
+        self.out.set(setting, &string_list(names.iter()));
+    }
+
+    fn write_validation(&mut self, validation: &Validation) {
+        let source = &validation.source;
+
+        self.out.open("validation");
+        if breaks_line(&lex(source)) {
+            self.out.set("condition", &format!("({source}\n)"));
+        } else {
+            self.out.set("condition", source);
+        }
+        self.out.set("error_message", &in_quotes(&validation.message));
+        self.out.close();
+    }
+
+    /// Writes a `block_header` block.
+    fn write_block(&mut self, block: &Block) {
+        self.out.open(&format!("block_header {}", in_quotes(&block.block_type)));
+
         if block.min > 0 {
-            self.set("min_items", &block.min.to_string());
+            self.out.set("min_items", &block.min.to_string());
         }
         if let Some(max) = block.max {
-            self.set("max_items", &max.to_string());
+            self.out.set("max_items", &max.to_string());
         }
         if let Some(rules) = &block.rules {
-            self.block_rules(rules);
+            self.write_block_rules(rules);
         }
+        self.write_body_or_reference(block.body);
 
-        let body = self.schema.body(block.body);
-        let name = self.names.get(&block.body).cloned();
-        match name {
-            Some(name) if !self.written.insert(block.body) => {
-                self.set("ref", &format!("block_header.{name}"));
-            }
-            name => {
-                if let Some(name) = name {
-                    self.set("id", &in_quotes(&name));
-                }
-                self.open("body");
-                self.body(body);
-                self.close();
-            }
-        }
-        self.close();
+        self.out.close();
     }
 
-    fn block_rules(&mut self, rules: &BlockRules) {
+    /// Writes the body of a block. A shared body gets an `id`, and later blocks get a `ref` to it.
+    fn write_body_or_reference(&mut self, body: BodyId) {
+        if let Some(id) = self.shared_ids.get(&body) {
+            let is_first_use = self.written_bodies.insert(body);
+            if !is_first_use {
+                self.out.set("ref", &format!("block_header.{id}"));
+                return;
+            }
+            self.out.set("id", &in_quotes(id));
+        }
+
+        self.write_body(body);
+    }
+
+    fn write_block_rules(&mut self, rules: &BlockRules) {
         if rules.unique_labels.is_some() {
-            self.set("unique_labels", "true");
+            self.out.set("unique_labels", "true");
         }
-        if let Some(message) = &rules.deprecated {
-            self.set("deprecated", &deprecation(&message.value));
-        }
-        if let Some(text) = &rules.description {
-            self.set("description", &in_quotes(text));
-        }
+        self.write_deprecation(rules.deprecated.as_ref());
+        self.write_description(rules.description.as_deref());
 
-        let has_only_name = |label: &LabelRule| {
-            label.pattern.is_none() && label.permitted.is_none() && label.description.is_none()
-        };
-        if rules.labels.iter().all(has_only_name) {
-            if !rules.labels.is_empty() {
-                self.set("label_names", &list(rules.labels.iter().map(|label| &label.name)));
+        if rules.labels.iter().any(needs_label_block) {
+            for label in &rules.labels {
+                self.write_label(label);
             }
-            return;
+        } else if !rules.labels.is_empty() {
+            self.out.set("label_names", &string_list(rules.labels.iter().map(|label| &label.name)));
         }
+    }
 
-        for label in &rules.labels {
-            self.open(&format!("label {}", in_quotes(&label.name)));
-            if let Some(pattern) = &label.pattern {
-                self.set("pattern", &in_quotes(&pattern.value.source));
-            }
-            if let Some(permitted) = &label.permitted {
-                self.set("enum", &list(permitted.value.iter()));
-            }
-            if let Some(text) = &label.description {
-                self.set("description", &in_quotes(text));
-            }
-            self.close();
+    fn write_label(&mut self, label: &LabelRule) {
+        self.out.open(&format!("label {}", in_quotes(&label.name)));
+        if let Some(pattern) = &label.pattern {
+            self.out.set("pattern", &in_quotes(&pattern.value.source));
+        }
+        if let Some(permitted) = &label.permitted {
+            self.out.set("enum", &string_list(permitted.value.iter()));
+        }
+        self.write_description(label.description.as_deref());
+        self.out.close();
+    }
+
+    fn write_description(&mut self, description: Option<&str>) {
+        if let Some(description) = description {
+            self.out.set("description", &in_quotes(description));
+        }
+    }
+
+    fn write_deprecation(&mut self, message: Option<&Located<String>>) {
+        let Some(message) = message else { return };
+
+        // For hcl-schema, an empty text means that nothing is deprecated.
+        if message.value.is_empty() {
+            self.out.set("deprecated", "true");
+        } else {
+            self.out.set("deprecated", &in_quotes(&message.value));
         }
     }
 }
 
-fn list<'a>(texts: impl Iterator<Item = &'a String>) -> String {
-    let texts: Vec<String> = texts.map(|text| in_quotes(text)).collect();
-    format!("[{}]", texts.join(", "))
-}
-
-/// Formats a number as an HCL expression. Numbers that hcl-edit cannot parse are written as `0 +
-/// "…"`.
-fn digits(number: &Number) -> String {
-    let text = number.text().unwrap_or_default();
-    let is_parsable = text.parse::<f64>().is_ok_and(f64::is_finite);
-    if is_parsable { text } else { format!("0 + {}", in_quotes(&text)) }
+/// Checks whether a label has rules that `label_names` cannot express.
+fn needs_label_block(label: &LabelRule) -> bool {
+    label.pattern.is_some() || label.permitted.is_some() || label.description.is_some()
 }
 
 /// Formats a value as an HCL expression.
@@ -318,18 +254,33 @@ pub fn literal(value: &Value) -> String {
         Value::Number(number) if number.is_infinite() => {
             if number.is_negative() { "-1 / 0" } else { "1 / 0" }.to_owned()
         }
-        Value::Number(number) => digits(number),
+        Value::Number(number) => number_literal(number),
         Value::String(text) => in_quotes(text),
-        Value::Tuple(items) | Value::List(_, items) => {
-            let items: Vec<String> = items.iter().map(literal).collect();
-            format!("[{}]", items.join(", "))
-        }
-        Value::Object(items) | Value::Map(_, items) => {
-            let items: Vec<String> = items
+        Value::Tuple(elements) | Value::List(_, elements) => list_literal(elements),
+        Value::Object(entries) | Value::Map(_, entries) => {
+            let entries: Vec<String> = entries
                 .iter()
-                .map(|(name, item)| format!("{} = {}", in_quotes(name), literal(item)))
+                .map(|(key, value)| format!("{} = {}", in_quotes(key), literal(value)))
                 .collect();
-            format!("{{ {} }}", items.join(", "))
+            format!("{{ {} }}", entries.join(", "))
         }
     }
+}
+
+/// Formats a number as an HCL expression. A number that hcl-edit cannot parse is written as
+/// `0 + "…"`.
+fn number_literal(number: &Number) -> String {
+    let text = number.text().unwrap_or_default();
+    let is_parsable = text.parse::<f64>().is_ok_and(f64::is_finite);
+    if is_parsable { text } else { format!("0 + {}", in_quotes(&text)) }
+}
+
+fn list_literal(elements: &[Value]) -> String {
+    let elements: Vec<String> = elements.iter().map(literal).collect();
+    format!("[{}]", elements.join(", "))
+}
+
+fn string_list<'a>(strings: impl Iterator<Item = &'a String>) -> String {
+    let elements: Vec<String> = strings.map(|string| in_quotes(string)).collect();
+    format!("[{}]", elements.join(", "))
 }

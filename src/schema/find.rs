@@ -1,50 +1,28 @@
-//! Selection of the schema for a file, and validation against it. The schema is set on the command
-//! line, in the configuration or in the file itself. Each document is loaded once per run and
-//! shared between threads. Nothing is downloaded.
+//! Selection of the schema for a file, and validation against it.
+//!
+//! The schema is set on the command line, in the configuration or in the file itself, in this order
+//! of precedence. Nothing is downloaded.
 
-mod own;
+mod cache;
+mod reference;
 
-use super::load::{self, Loaded, beside, digest};
+pub use cache::Schemas;
+
+use super::load::{Loaded, beside};
 use super::meta_schema::LANGUAGE;
 use super::rules::Origin;
-use super::validate::{Checked, check_document};
+use super::validate::{Checked, check_document, start_of_file};
 use super::{BodyId, Schema, recover};
 use crate::config::Config;
 use crate::diagnostic::Diagnostic;
 use crate::languages::{FileType, Semantics};
 use crate::messages::{invalid_schema, unresolved_schema};
 use crate::path::{current_directory, in_current_directory};
-use crate::source::raw_bytes::encode;
-use crate::source::{Documents, is_url};
+use crate::source::is_url;
 use crate::span::Span;
 use crate::syntax::document::Document;
-use own::SchemaReference;
-use std::collections::{HashMap, HashSet};
+use reference::{SchemaName, SchemaReference, name_in_invalid_json, name_in_invalid_native};
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, OnceLock, PoisonError};
-
-/// Schemas of a run.
-#[derive(Default)]
-pub struct Schemas {
-    /// Schema for all files except schema documents and Rootform sources.
-    given: Option<PathBuf>,
-    /// Whether every schema is read as one of the latest draft.
-    strict: bool,
-    documents: Arc<Documents>,
-    loaded: Mutex<HashMap<Key, Arc<OnceLock<Entry>>>>,
-}
-
-/// Path of a document, and directory of the configuration that maps URLs to local files.
-type Key = (PathBuf, PathBuf);
-
-enum Entry {
-    Loaded {
-        loaded: Box<Loaded>,
-        digest: String,
-    },
-    /// Reason why the document cannot be read.
-    Unreadable(String),
-}
 
 /// File that is checked in a run.
 #[derive(Clone, Copy)]
@@ -59,123 +37,48 @@ pub struct Subject<'a> {
     pub config: &'a Config,
 }
 
-impl Schemas {
-    /// Creates the schemas of a run. `given` is the schema for all files. If `strict` is set, every
-    /// schema is read as one of the latest draft.
-    pub fn new(given: Option<PathBuf>, strict: bool, documents: Arc<Documents>) -> Self {
-        Self { given, strict, documents, loaded: Mutex::default() }
-    }
-
-    /// Checks whether the file at `path` was loaded as a schema or imported by one.
-    pub fn has_loaded(&self, path: &Path) -> bool {
-        self.loaded_paths().contains(&in_current_directory(path))
-    }
-
-    /// Returns the absolute paths of the documents that were loaded or imported, or that were missing.
-    pub(crate) fn loaded_paths(&self) -> Vec<PathBuf> {
-        let loaded = self.loaded.lock().unwrap_or_else(PoisonError::into_inner);
-        let mut paths = Vec::new();
-        for ((document, _), entry) in loaded.iter() {
-            paths.push(in_current_directory(document));
-            if let Some(Entry::Loaded { loaded, .. }) = entry.get() {
-                paths.extend(
-                    loaded.schema.files.iter().map(|file| in_current_directory(&file.path)),
-                );
-            }
-        }
-        paths
-    }
-
-    /// Checks whether the file at `path` was loaded, or can be a document that was missing.
-    pub(crate) fn may_depend_on(&self, path: &Path) -> bool {
-        FileType::of(path).semantics() == Semantics::Schema || self.has_loaded(path)
-    }
-
-    /// Discards all loaded documents, so that they are loaded again when needed.
-    pub fn reload(&mut self) {
-        self.loaded = Mutex::default();
-    }
-
-    fn entry(&self, path: &Path, config: &Config) -> Arc<OnceLock<Entry>> {
-        self.entry_of(path, config, || {
-            let source = self.documents.read(path);
-            source.map(|source| source.text).map_err(|error| error.to_string())
-        })
-    }
-
-    /// Returns the document at `path`. Calls `read` for its text if it is not loaded yet.
-    fn entry_of(
-        &self,
-        path: &Path,
-        config: &Config,
-        read: impl FnOnce() -> Result<String, String>,
-    ) -> Arc<OnceLock<Entry>> {
-        let key = (path.to_owned(), config.directory.clone());
-        let slot = {
-            let mut loaded = self.loaded.lock().unwrap_or_else(PoisonError::into_inner);
-            Arc::clone(loaded.entry(key).or_default())
-        };
-
-        // Load outside of the lock, so that other threads can load other documents.
-        slot.get_or_init(|| match read() {
-            Ok(text) => Entry::Loaded {
-                loaded: Box::new(self.load(path, &text, config)),
-                digest: digest(&encode(&text)),
-            },
-            Err(reason) => Entry::Unreadable(reason),
-        });
-        slot
-    }
-
-    /// Loads the document `text`, whose path is `path`.
-    pub fn load(&self, path: &Path, text: &str, config: &Config) -> Loaded {
-        let local = |url: &str| config.local_schema(url);
-        load::load(
-            path,
-            text,
-            load::Options { strict: self.strict, local: &local, documents: &self.documents },
-        )
-    }
-}
-
-/// Schema that applies to a file, and the span in the file where it is set.
+/// Schema that applies to a file.
 struct SelectedSchema {
     path: PathBuf,
+    /// Span for diagnostics about the schema: its name in the file, or else the start of the file.
     span: Span,
-    /// Whether the schema is set in the file itself.
-    by_file: bool,
+    is_set_by_file: bool,
 }
 
 impl Subject<'_> {
     /// Checks a document without syntax errors against the schema that applies to it, if there is
     /// one. Schema documents are checked against the schema language.
     pub fn check(&self, document: Document<'_>) -> Checked {
-        if self.file_type.semantics() == Semantics::Schema {
-            return self.check_schema(document.text());
+        if self.is_schema_document() {
+            return self.check_schema_document(document.text());
         }
 
-        let mut out = Checked::default();
-        let own = SchemaReference::of(document);
-        for selected in self.select(document, &own, &mut out.diagnostics) {
-            out.has_schema = true;
-            let trusted = self.is_trusted(document, &own, &selected, &mut out.diagnostics);
-            self.check_against(document, &selected, trusted, &mut out);
+        let reference = SchemaReference::of(document);
+        let mut result = Checked::default();
+        for selected in self.select(&reference, &mut result.diagnostics) {
+            result.has_schema = true;
+            self.check_against(&selected, &reference, &mut result);
         }
-        out
+        result
     }
 
     /// Checks whether a schema of the document is the file at the absolute `path`, or imports it.
     pub(crate) fn uses(&self, document: Document<'_>, path: &Path) -> bool {
-        let own = SchemaReference::of(document);
-        self.select(document, &own, &mut Vec::new()).into_iter().any(|selected| {
-            let entry = self.schemas.entry(&selected.path, self.config);
-            let imported = match entry.get() {
-                Some(Entry::Loaded { loaded, .. }) => &loaded.schema.files[..],
-                _ => &[],
-            };
-            let mut documents = imported.iter().map(|file| &file.path).chain([&selected.path]);
-            documents.any(|document| in_current_directory(document) == path)
-        })
+        let is_path = |candidate: &Path| in_current_directory(candidate) == path;
+
+        for selected in self.select(&SchemaReference::of(document), &mut Vec::new()) {
+            if let Ok(cached) = self.schemas.get(&selected.path, self.config)
+                && cached.loaded.schema.files.iter().any(|file| is_path(&file.path))
+            {
+                return true;
+            }
+
+            // A schema that cannot be read has no files.
+            if is_path(&selected.path) {
+                return true;
+            }
+        }
+        false
     }
 
     /// Calls `read` with the schema that applies to the document, if there is one, and its top level.
@@ -184,203 +87,266 @@ impl Subject<'_> {
         document: Document<'_>,
         read: impl FnOnce(&Schema, BodyId) -> T,
     ) -> Option<T> {
-        if self.file_type.semantics() == Semantics::Schema {
+        if self.is_schema_document() {
             return Some(read(&LANGUAGE.schema, LANGUAGE.document));
         }
 
-        let own = SchemaReference::of(document);
-        let selected = self.select(document, &own, &mut Vec::new()).into_iter().next()?;
-        match self.schemas.entry(&selected.path, self.config).get()? {
-            Entry::Loaded { loaded, .. } => Some(read(&loaded.schema, loaded.root?)),
-            Entry::Unreadable(_) => None,
-        }
+        let selected = self.select(&SchemaReference::of(document), &mut Vec::new());
+        let cached = self.schemas.get(&selected.first()?.path, self.config).ok()?;
+        Some(read(&cached.loaded.schema, cached.loaded.root?))
     }
 
     /// Checks whether the command line or the configuration gives the file a schema.
     pub(crate) fn has_given_schema(&self) -> bool {
-        self.given().next().is_some()
+        !self.given_locations().is_empty()
     }
 
     /// Returns the path of the schema that the document itself refers to, and the span of the
     /// reference.
     pub fn schema_link(&self, document: Document<'_>) -> Option<(Span, PathBuf)> {
-        let (name, span) = SchemaReference::of(document).name(document)?;
-        Some((span, self.path_of(&name?)?))
+        let name = SchemaReference::of(document).name()?;
+        let path = self.resolve(&name.text?)?;
+        Some((name.span, path))
     }
 
     /// Returns the spans of possibly sensitive values in `text`, which has syntax errors, in order.
     /// These are all values if the schema of the file has sensitive attributes.
     pub fn secrets_of_unread(&self, text: &str) -> Vec<Span> {
-        let json = self.file_type.is_json;
-        let has_secrets = if self.file_type.semantics() == Semantics::Schema {
-            text.contains("sensitive")
+        let may_have_secrets = if self.is_schema_document() {
+            recover::may_declare_secrets(text)
         } else {
-            let given: Vec<_> = self.given().collect();
-            let is_set_by_file = given.is_empty();
-            let mut paths: Vec<PathBuf> = given.into_iter().filter_map(Result::ok).collect();
-            if is_set_by_file {
-                paths.extend(own::name_in(text, json).and_then(|name| self.path_of(&name)));
-            }
-            paths.iter().any(|path| match self.schemas.entry(path, self.config).get() {
-                Some(Entry::Loaded { loaded, .. }) => loaded.schema.has_secrets(),
-                _ => false,
-            })
+            self.schemas_of_invalid_file(text).iter().any(|path| self.declares_secrets(path))
         };
-        if has_secrets { recover::values(text, json) } else { Vec::new() }
+
+        if may_have_secrets { recover::values(text, self.file_type.is_json) } else { Vec::new() }
     }
 
-    fn check_schema(&self, text: &str) -> Checked {
-        let entry = self.schemas.entry_of(self.path, self.config, || Ok(text.to_owned()));
-        match entry.get() {
-            Some(Entry::Loaded { loaded, .. }) if loaded.text() == Some(text) => own_faults(loaded),
-            // The text differs from the loaded one while fixes are applied, or if the file was
-            // changed.
-            _ => own_faults(&self.schemas.load(self.path, text, self.config)),
-        }
+    fn is_schema_document(&self) -> bool {
+        self.file_type.semantics() == Semantics::Schema
     }
 
-    /// Returns the schemas that the command line or the configuration sets for the file. URLs
-    /// without a local copy are returned as errors.
-    fn given(&self) -> impl Iterator<Item = Result<PathBuf, String>> {
-        let is_rootform = self.file_type.semantics() == Semantics::Rootform;
-        let by_flag = self.schemas.given.clone().filter(|_| !is_rootform);
-        let mut by_config = Vec::new();
-        if by_flag.is_none() && !self.config.settings.schemas.is_empty() {
-            let path = in_current_directory(self.path);
-            by_config.extend(self.config.schemas_for(&path).map(|path| shown(&path.value)));
-        }
-
-        let local = |path: PathBuf| match path.to_str() {
-            Some(url) if is_url(url) => self.path_of(url).ok_or_else(|| url.to_owned()),
-            _ => Ok(path),
-        };
-        // Several entries can select the same schema.
-        let mut seen = HashSet::new();
-        let paths = by_flag.into_iter().chain(by_config).map(local);
-        paths.filter(move |path| seen.insert(path.clone()))
+    fn declares_secrets(&self, schema_path: &Path) -> bool {
+        let cached = self.schemas.get(schema_path, self.config);
+        cached.is_ok_and(|cached| cached.loaded.schema.has_secrets())
     }
 
-    /// Returns the schemas that the document must be checked against.
+    /// Returns the schemas that the document must be checked against, and reports the schemas that
+    /// have no path.
     fn select(
         &self,
-        document: Document<'_>,
-        own: &SchemaReference<'_>,
-        out: &mut Vec<Diagnostic>,
+        reference: &SchemaReference<'_>,
+        diagnostics: &mut Vec<Diagnostic>,
     ) -> Vec<SelectedSchema> {
-        let start = Span::new(0, document.text().chars().next().map_or(0, char::len_utf8));
-        let mut selected = Vec::new();
-        let given: Vec<_> = self.given().collect();
-        if given.is_empty()
-            && let Some((name, span)) = own.name(document)
-        {
-            match name.map(|name| self.path_of(&name).ok_or(name)) {
-                Some(Ok(path)) => selected.push(SelectedSchema { path, span, by_file: true }),
-                Some(Err(name)) => out.push(unresolved_schema::no_copy(span, &name)),
-                None => out.push(unresolved_schema::not_constant(span)),
-            }
+        let given_schemas = self.given_schemas();
+        if given_schemas.is_empty() {
+            return Vec::from_iter(self.select_by_reference(reference, diagnostics));
         }
 
-        for path in given {
-            match path {
-                Ok(path) => selected.push(SelectedSchema { path, span: start, by_file: false }),
-                Err(url) => out.push(unresolved_schema::no_copy(start, &url)),
+        let span = start_of_file(reference.document);
+        let mut selected = Vec::new();
+        for schema in given_schemas {
+            match schema {
+                Ok(path) => selected.push(SelectedSchema { path, span, is_set_by_file: false }),
+                Err(url) => diagnostics.push(unresolved_schema::no_copy(span, &url)),
             }
         }
         selected
     }
 
-    /// Returns the path of the schema that a file refers to as `name`.
-    fn path_of(&self, name: &str) -> Option<PathBuf> {
-        if is_url(name) {
-            return self.config.local_schema(name).filter(|path| path.is_file()).map(|p| shown(&p));
-        }
-        Some(beside(self.path.parent().unwrap_or(Path::new("")), name))
-    }
-
-    /// Checks whether the schema matches the digest in the file, if there is one. If the file also
-    /// sets a schema, the digest only applies to that schema.
-    fn is_trusted(
+    /// Returns the schema that the file itself names.
+    fn select_by_reference(
         &self,
-        document: Document<'_>,
-        own: &SchemaReference<'_>,
-        selected: &SelectedSchema,
-        out: &mut Vec<Diagnostic>,
-    ) -> bool {
-        let Some((wanted, span)) = own.digest(document) else { return true };
-        if !selected.by_file && own.name(document).is_some() {
-            return true;
-        }
+        reference: &SchemaReference<'_>,
+        diagnostics: &mut Vec<Diagnostic>,
+    ) -> Option<SelectedSchema> {
+        let SchemaName { text, span } = reference.name()?;
 
-        let entry = self.schemas.entry(&selected.path, self.config);
-        let Some(Entry::Loaded { digest, .. }) = entry.get() else { return true };
-        if wanted.trim().eq_ignore_ascii_case(digest) {
-            return true;
-        }
-
-        out.push(unresolved_schema::wrong_digest(span, &selected.path.to_string_lossy(), digest));
-        false
+        let Some(name) = text else {
+            diagnostics.push(unresolved_schema::not_constant(span));
+            return None;
+        };
+        let Some(path) = self.resolve(&name) else {
+            diagnostics.push(unresolved_schema::no_copy(span, &name));
+            return None;
+        };
+        Some(SelectedSchema { path, span, is_set_by_file: true })
     }
 
+    /// Returns the paths of the schemas for a `text` with syntax errors.
+    fn schemas_of_invalid_file(&self, text: &str) -> Vec<PathBuf> {
+        let given_schemas = self.given_schemas();
+        if !given_schemas.is_empty() {
+            return given_schemas.into_iter().filter_map(Result::ok).collect();
+        }
+
+        let name = if self.file_type.is_json {
+            name_in_invalid_json(text)
+        } else {
+            name_in_invalid_native(text)
+        };
+        Vec::from_iter(name.and_then(|name| self.resolve(&name)))
+    }
+
+    /// Returns the paths of the schemas that the command line or the configuration sets for the
+    /// file. URLs without a local copy are returned as errors.
+    fn given_schemas(&self) -> Vec<Result<PathBuf, String>> {
+        let mut schemas = Vec::new();
+        for location in self.given_locations() {
+            let schema = match location.to_str() {
+                Some(url) if is_url(url) => self.resolve(url).ok_or_else(|| url.to_owned()),
+                _ => Ok(location),
+            };
+
+            // Several entries can select the same schema.
+            if !schemas.contains(&schema) {
+                schemas.push(schema);
+            }
+        }
+        schemas
+    }
+
+    /// Returns the paths and URLs that the command line, or else the configuration, sets for the file.
+    fn given_locations(&self) -> Vec<PathBuf> {
+        if let Some(location) = &self.schemas.given
+            && self.file_type.semantics() != Semantics::Rootform
+        {
+            return vec![location.clone()];
+        }
+
+        // Most configurations have no schemas, and then the absolute path is not needed.
+        if self.config.settings.schemas.is_empty() {
+            return Vec::new();
+        }
+
+        let path = in_current_directory(self.path);
+        self.config.schemas_for(&path).map(|location| displayed_path(&location.value)).collect()
+    }
+
+    /// Returns the path of the schema that the file refers to as `name`, or `None` if it is a URL
+    /// without a local copy.
+    fn resolve(&self, name: &str) -> Option<PathBuf> {
+        if is_url(name) {
+            let copy = self.config.local_schema(name).filter(|path| path.is_file())?;
+            return Some(displayed_path(&copy));
+        }
+
+        let directory = self.path.parent().unwrap_or(Path::new(""));
+        Some(beside(directory, name))
+    }
+
+    fn check_schema_document(&self, text: &str) -> Checked {
+        let cached = self.schemas.get_or_load(self.path, self.config, || Ok(text.to_owned()));
+        if let Ok(cached) = cached
+            && cached.loaded.text() == Some(text)
+        {
+            return results_for_main_document(&cached.loaded);
+        }
+
+        // The text differs from the cached text while fixes are applied, or if the file was changed.
+        results_for_main_document(&self.schemas.load(self.path, text, self.config))
+    }
+
+    /// Checks the document of `reference` against one schema, and adds to `result`.
     fn check_against(
         &self,
-        document: Document<'_>,
         selected: &SelectedSchema,
-        trusted: bool,
-        out: &mut Checked,
+        reference: &SchemaReference<'_>,
+        result: &mut Checked,
     ) {
-        let entry = self.schemas.entry(&selected.path, self.config);
-        let path = selected.path.to_string_lossy();
-        let loaded = match entry.get() {
-            Some(Entry::Loaded { loaded, .. }) => loaded,
-            Some(Entry::Unreadable(reason)) => {
-                return out.diagnostics.push(unresolved_schema::unreadable(selected.span, reason));
+        let cached = match self.schemas.get(&selected.path, self.config) {
+            Ok(cached) => cached,
+            Err(reason) => {
+                result.diagnostics.push(unresolved_schema::unreadable(selected.span, &reason));
+                return;
             }
-            None => return,
         };
+        let loaded = &cached.loaded;
 
-        let checked = loaded.root.map(|root| check_document(document, &loaded.schema, root));
-        let Checked { diagnostics, sensitive, .. } = checked.unwrap_or_default();
-        // Hide sensitive values even if no other diagnostics are reported.
-        out.sensitive.extend(sensitive);
-        if !trusted {
+        // Sensitive values are hidden even if the schema cannot be used otherwise.
+        let checked = match loaded.root {
+            Some(root) => check_document(reference.document, &loaded.schema, root),
+            None => Checked::default(),
+        };
+        result.sensitive.extend(checked.sensitive);
+
+        if let Some(wrong_digest) = selected.check_digest(reference, &cached.digest) {
+            result.diagnostics.push(wrong_digest);
+            return;
+        }
+        if let Some(not_checked) = selected.report_errors(loaded) {
+            result.diagnostics.push(not_checked);
             return;
         }
 
-        let is_unresolved =
-            |(_, diagnostic): &&(usize, Diagnostic)| diagnostic.lint == unresolved_schema::NAME;
-        if let Some(first) = loaded.errors().next() {
-            let diagnostic = if loaded.errors().all(|error| is_unresolved(&error)) {
-                unresolved_schema::not_checked(selected.span, &path)
-            } else {
-                invalid_schema::not_checked(selected.span, &path)
-            };
-            out.diagnostics.push(with_cause(diagnostic, &loaded.schema, first));
-            return;
-        }
-
-        if let Some(cause @ (_, fault)) = loaded.faults.iter().find(is_unresolved) {
-            let help = fault.help.as_deref();
-            let diagnostic = unresolved_schema::partly_checked(selected.span, &path, help);
-            out.diagnostics.push(with_cause(diagnostic, &loaded.schema, cause));
-        }
-        out.diagnostics.extend(diagnostics);
+        result.diagnostics.extend(selected.report_unresolved_parts(loaded));
+        result.diagnostics.extend(checked.diagnostics);
     }
 }
 
-/// Returns `diagnostic` with a reference to its cause, which is one of [`Loaded::faults`].
-fn with_cause(diagnostic: Diagnostic, schema: &Schema, cause: &(usize, Diagnostic)) -> Diagnostic {
-    let (file, fault) = cause;
-    schema.pointed(diagnostic, Some(Origin { file: *file, span: fault.span }), &fault.message)
+impl SelectedSchema {
+    /// Compares the digest of the schema with `__schema_sha256`, if the file sets it.
+    fn check_digest(&self, reference: &SchemaReference<'_>, actual: &str) -> Option<Diagnostic> {
+        let expected = reference.digest()?;
+
+        // If the file names a schema, its digest does not apply to the schemas that replace it.
+        if !self.is_set_by_file && reference.name().is_some() {
+            return None;
+        }
+        if expected.text.trim().eq_ignore_ascii_case(actual) {
+            return None;
+        }
+
+        Some(unresolved_schema::wrong_digest(expected.span, &self.path.to_string_lossy(), actual))
+    }
+
+    /// Reports that the file is not checked, if the schema has errors.
+    fn report_errors(&self, loaded: &Loaded) -> Option<Diagnostic> {
+        let (file, first_error) = loaded.errors().next()?;
+
+        let path = self.path.to_string_lossy();
+        let diagnostic = if loaded.errors().all(|(_, error)| is_unresolved(error)) {
+            unresolved_schema::not_checked(self.span, &path)
+        } else {
+            invalid_schema::not_checked(self.span, &path)
+        };
+        Some(with_cause(diagnostic, &loaded.schema, *file, first_error))
+    }
+
+    /// Reports that the file is only partly checked, if an import of the schema is not available.
+    fn report_unresolved_parts(&self, loaded: &Loaded) -> Option<Diagnostic> {
+        let (file, cause) = loaded.faults.iter().find(|(_, fault)| is_unresolved(fault))?;
+
+        let path = self.path.to_string_lossy();
+        let diagnostic = unresolved_schema::partly_checked(self.span, &path, cause.help.as_deref());
+        Some(with_cause(diagnostic, &loaded.schema, *file, cause))
+    }
 }
 
-/// Returns the diagnostics about a schema document itself.
-fn own_faults(loaded: &Loaded) -> Checked {
-    let own = loaded.faults.iter().filter(|(file, _)| *file == 0);
-    let diagnostics = own.map(|(_, diagnostic)| diagnostic.clone()).collect();
-    Checked { diagnostics, sensitive: loaded.secrets().to_vec(), has_schema: true }
+fn is_unresolved(diagnostic: &Diagnostic) -> bool {
+    diagnostic.lint == unresolved_schema::NAME
+}
+
+/// Returns `diagnostic` with a reference to its `cause` in the document with the index `file`.
+fn with_cause(
+    diagnostic: Diagnostic,
+    schema: &Schema,
+    file: usize,
+    cause: &Diagnostic,
+) -> Diagnostic {
+    schema.pointed(diagnostic, Some(Origin { file, span: cause.span }), &cause.message)
+}
+
+/// Returns the diagnostics about a schema document itself, without the diagnostics in its imports.
+fn results_for_main_document(loaded: &Loaded) -> Checked {
+    let faults = loaded.faults.iter().filter(|(file, _)| *file == 0);
+    Checked {
+        diagnostics: faults.map(|(_, diagnostic)| diagnostic.clone()).collect(),
+        sensitive: loaded.secrets().to_vec(),
+        has_schema: true,
+    }
 }
 
 /// Returns the absolute `path` as displayed: relative if it is inside of the current directory.
-fn shown(path: &Path) -> PathBuf {
-    path.strip_prefix(current_directory()).map_or_else(|_| path.to_owned(), Path::to_owned)
+fn displayed_path(path: &Path) -> PathBuf {
+    path.strip_prefix(current_directory()).unwrap_or(path).to_owned()
 }

@@ -1,238 +1,198 @@
 //! Generation of a schema from sample files. It contains the attributes and blocks of the samples,
 //! with the types that all samples have in common. Everything else is left unrestricted.
 
-use super::bundle::META_SCHEMA;
+mod writer;
+
 use super::evaluate::value_of;
 use super::types::Type;
+use super::validate::OWN_ATTRIBUTES;
 use super::{Body, BodyId, Schema};
 use crate::eval::Value;
-use crate::syntax::document::{BodyRef, Document, Item};
-use crate::syntax::escape::in_quotes;
+use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item};
 use indexmap::{IndexMap, IndexSet};
-use std::fmt::Write as _;
+use writer::SampleWriter;
+
+/// Maximum nesting depth of analyzed bodies; deeper bodies can contain anything. Schemas nest twice
+/// as deep as the files they describe, and the depth of schemas is limited too.
+const MAX_DEPTH: usize = 90;
 
 /// Contents of a body in all samples. Samples are added by [`SampleBody::add`]; [`SampleBody::schema`]
 /// generates the schema.
 #[derive(Clone, Debug, Default)]
 pub struct SampleBody {
     /// Number of bodies in the samples.
-    bodies: usize,
+    body_count: usize,
     /// Whether any of the bodies was nested too deeply to be analyzed.
-    deep: bool,
-    attributes: IndexMap<String, Values>,
-    blocks: IndexMap<String, Blocks>,
+    is_too_deep: bool,
+    attributes: IndexMap<String, SampleAttribute>,
+    blocks: IndexMap<String, SampleBlocks>,
 }
 
-/// Values of an attribute.
+/// An attribute in all samples.
 #[derive(Clone, Debug, Default)]
-struct Values {
+struct SampleAttribute {
     /// Number of bodies that set the attribute.
     count: usize,
-    /// Common type of the known values, or `None` if they have different types.
-    pub(crate) of: Option<Type>,
-    /// Whether any value is known.
-    known: bool,
+    value_type: CommonType,
 }
 
-/// Blocks of one type.
-#[derive(Clone, Debug, Default)]
-struct Blocks {
+/// The blocks of one type in all samples.
+#[derive(Clone, Debug)]
+struct SampleBlocks {
     /// Number of bodies that contain such a block.
-    count: usize,
+    parent_count: usize,
     /// Number of labels, or `None` if it differs between blocks.
-    labels: Option<usize>,
-    inside: SampleBody,
+    label_count: Option<usize>,
+    body: SampleBody,
 }
 
-/// Maximum nesting depth of analyzed bodies; deeper ones can contain anything. Schemas nest twice
-/// as deep as the files they describe, and the depth of schemas is limited too.
-const MAX_DEPTH: usize = 90;
+/// The type that all values of an attribute have, apart from `null` and values that are not constant.
+#[derive(Clone, Debug, Default)]
+enum CommonType {
+    /// There has been no such value yet.
+    #[default]
+    Undetermined,
+    Exactly(Type),
+    /// No type describes all values.
+    Mixed,
+}
 
 impl SampleBody {
-    /// Adds a sample. `known` is a schema inferred from the native samples, which distinguishes
+    /// Adds a sample. `native_schema` is a schema inferred from the native samples, which distinguishes
     /// blocks from objects in JSON. Without it, the shape of a value decides.
-    pub fn add(&mut self, document: Document<'_>, known: Option<(&Schema, BodyId)>) {
-        self.body(document, document.root(), known, 0);
-    }
-
-    fn body(
-        &mut self,
-        document: Document<'_>,
-        body: BodyRef<'_>,
-        known: Option<(&Schema, BodyId)>,
-        depth: usize,
-    ) {
-        self.bodies += 1;
-        if depth > MAX_DEPTH {
-            self.deep = true;
-            return;
-        }
-
-        let nothing = (Schema::default(), Body::default());
-        let (schema, of) = match known {
-            Some((schema, id)) => (schema, schema.body(id)),
-            None => (&nothing.0, &nothing.1),
-        };
-
-        let mut block_types = IndexSet::new();
-        for item in document.items(body, schema, of) {
-            match item {
-                Item::Attribute(attribute) => {
-                    let name = attribute.name.text.to_string();
-                    if depth == 0 && super::validate::OWN_ATTRIBUTES.contains(&name.as_str()) {
-                        continue;
-                    }
-                    let value = value_of(document.text(), attribute.value);
-                    self.attributes.entry(name).or_default().add(value.as_ref());
-                }
-                Item::Block(block) => {
-                    let name = block.block_type.text.to_string();
-                    block_types.insert(name.clone());
-                    let inside =
-                        known.and_then(|(schema, _)| Some((schema, of.block(&name)?.body)));
-
-                    let seen = self.blocks.entry(name).or_default();
-                    let labels = block.labels.len();
-                    if seen.inside.bodies == 0 {
-                        seen.labels = Some(labels);
-                    } else if seen.labels != Some(labels) {
-                        seen.labels = None;
-                    }
-                    seen.inside.body(document, block.body, inside, depth + 1);
-                }
-            }
-        }
-
-        for name in block_types {
-            self.blocks.entry(name).or_default().count += 1;
-        }
+    pub fn add(&mut self, document: Document<'_>, native_schema: Option<(&Schema, BodyId)>) {
+        self.add_body(document, document.root(), native_schema, 0);
     }
 
     /// Returns the text of a schema document that all samples match. If `required` is set,
     /// attributes and blocks that are in every body of a kind are required.
     pub fn schema(&self, required: bool) -> String {
-        let mut out = format!(
-            "__schema = {}\n__id     = \"local://inferred\"\n\nbody {{\n",
-            in_quotes(META_SCHEMA)
-        );
-        self.write(required, 1, &mut out);
-        out.push_str("}\n");
-        out
+        SampleWriter { out: String::new(), infers_required: required }.write_document(self)
     }
 
-    fn write(&self, required: bool, depth: usize, out: &mut String) {
-        let indent = "  ".repeat(depth);
-        // Block types with different numbers of labels cannot be declared.
-        let is_ambiguous = |name: &str, blocks: &Blocks| {
-            blocks.labels.is_none() || self.attributes.contains_key(name)
-        };
-        if self.deep || self.blocks.iter().any(|(name, blocks)| is_ambiguous(name, blocks)) {
-            let _ = writeln!(out, "{indent}open = true\n");
-        }
-
-        let mut first = true;
-        let mut gap = |out: &mut String| {
-            if !std::mem::take(&mut first) {
-                out.push('\n');
-            }
-        };
-
-        for (name, values) in &self.attributes {
-            if self.blocks.contains_key(name) {
-                continue;
-            }
-            gap(out);
-            values.write(name, required && values.count == self.bodies, &indent, out);
-        }
-
-        for (name, blocks) in &self.blocks {
-            if is_ambiguous(name, blocks) {
-                continue;
-            }
-
-            gap(out);
-            let _ = writeln!(out, "{indent}block_header {} {{", in_quotes(name));
-            let labels = match blocks.labels.unwrap_or(0) {
-                0 => Vec::new(),
-                1 => vec!["\"name\"".to_owned()],
-                count => (1..=count).map(|n| format!("\"label{n}\"")).collect(),
-            };
-            if !labels.is_empty() {
-                let _ = writeln!(out, "{indent}  label_names = [{}]", labels.join(", "));
-            }
-            if required && blocks.count == self.bodies {
-                let _ = writeln!(out, "{indent}  required = true");
-            }
-
-            let gap = if out.ends_with("{\n") { "" } else { "\n" };
-            let _ = writeln!(out, "{gap}{indent}  body {{");
-            blocks.inside.write(required, depth + 2, out);
-            let _ = writeln!(out, "{indent}  }}\n{indent}}}");
-        }
-    }
-}
-
-impl Values {
-    fn add(&mut self, value: Option<&Value>) {
-        self.count += 1;
-        let Some(value) = value.filter(|value| !value.is_null()) else { return };
-
-        let of = type_of(value);
-        if !std::mem::replace(&mut self.known, true) {
-            self.of = of;
-        } else if self.of != of {
-            self.of = match (self.of.take(), of) {
-                // An empty list does not determine the type of its elements.
-                (Some(Type::List(a)), Some(Type::List(b)))
-                    if *a == Type::Any || *b == Type::Any =>
-                {
-                    Some(Type::List(if *a == Type::Any { b } else { a }))
-                }
-                _ => None,
-            };
-        }
-    }
-
-    /// Writes the `attribute` block that declares these values.
-    fn write(&self, name: &str, is_required: bool, indent: &str, out: &mut String) {
-        let of = self.of.as_ref().filter(|_| self.known);
-        if of.is_none() && !is_required {
-            let _ = writeln!(out, "{indent}attribute {} {{}}", in_quotes(name));
+    fn add_body(
+        &mut self,
+        document: Document<'_>,
+        body: BodyRef<'_>,
+        native_schema: Option<(&Schema, BodyId)>,
+        depth: usize,
+    ) {
+        self.body_count += 1;
+        if depth > MAX_DEPTH {
+            self.is_too_deep = true;
             return;
         }
 
-        let _ = writeln!(out, "{indent}attribute {} {{", in_quotes(name));
-        if let Some(of) = of {
-            let _ = writeln!(out, "{indent}  type = {of}");
+        let items = match native_schema {
+            Some((schema, id)) => document.items(body, schema, schema.body(id)),
+            None => document.items(body, &Schema::default(), &Body::default()),
+        };
+
+        let mut block_types = IndexSet::new();
+        for item in &items {
+            match item {
+                Item::Attribute(attribute) => self.add_attribute(document, attribute, depth),
+                Item::Block(block) => {
+                    self.add_block(document, block, native_schema, depth);
+                    block_types.insert(&*block.block_type.text);
+                }
+            }
         }
-        if is_required {
-            let _ = writeln!(out, "{indent}  required = true");
+
+        for block_type in block_types {
+            self.blocks[block_type].parent_count += 1;
         }
-        let _ = writeln!(out, "{indent}}}");
+    }
+
+    fn add_attribute(&mut self, document: Document<'_>, attribute: &Attribute<'_>, depth: usize) {
+        let name = &*attribute.name.text;
+        if depth == 0 && OWN_ATTRIBUTES.contains(&name) {
+            return;
+        }
+
+        let sample = self.attributes.entry(name.to_owned()).or_default();
+        sample.count += 1;
+
+        if let Some(value) = value_of(document.text(), attribute.value)
+            && !value.is_null()
+        {
+            sample.value_type = sample.value_type.including(&value);
+        }
+    }
+
+    fn add_block(
+        &mut self,
+        document: Document<'_>,
+        block: &Block<'_>,
+        native_schema: Option<(&Schema, BodyId)>,
+        depth: usize,
+    ) {
+        let block_type = &*block.block_type.text;
+        let label_count = Some(block.labels.len());
+
+        let sample = self.blocks.entry(block_type.to_owned()).or_insert_with(|| SampleBlocks {
+            parent_count: 0,
+            label_count,
+            body: Self::default(),
+        });
+        if sample.label_count != label_count {
+            sample.label_count = None;
+        }
+
+        let nested_schema = native_schema.and_then(|(schema, id)| {
+            let declared = schema.body(id).block(block_type)?;
+            Some((schema, declared.body))
+        });
+        sample.body.add_body(document, block.body, nested_schema, depth + 1);
+    }
+}
+
+impl CommonType {
+    /// Returns the common type after a further `value`.
+    fn including(&self, value: &Value) -> Self {
+        let Some(value_type) = general_type(value) else { return Self::Mixed };
+
+        match self {
+            Self::Undetermined => Self::Exactly(value_type),
+            Self::Exactly(earlier) => match (earlier, &value_type) {
+                // An empty list does not determine the type of its elements.
+                (Type::List(element), Type::List(_)) if **element == Type::Any => {
+                    Self::Exactly(value_type)
+                }
+                (Type::List(_), Type::List(element)) if **element == Type::Any => self.clone(),
+                _ if *earlier == value_type => Self::Exactly(value_type),
+                _ => Self::Mixed,
+            },
+            Self::Mixed => Self::Mixed,
+        }
     }
 }
 
 /// Returns the type of a value, or `None` if the type cannot be generalized to other values.
-fn type_of(value: &Value) -> Option<Type> {
-    let common_type = |types: &mut dyn Iterator<Item = Option<Type>>| {
-        let mut types = types.map(Option::unwrap_or_default);
-        let first = types.next().unwrap_or_default();
-        if types.all(|of| of == first) { first } else { Type::Any }
-    };
-
+fn general_type(value: &Value) -> Option<Type> {
     match value {
         Value::Null(_) => None,
         Value::Bool(_) => Some(Type::Bool),
         Value::Number(_) => Some(Type::Number),
         Value::String(_) => Some(Type::String),
-        Value::Tuple(items) | Value::List(_, items) => {
-            let of = common_type(&mut items.iter().map(type_of));
-            let same = of != Type::Any || items.is_empty();
-            same.then(|| Type::List(Box::new(of)))
+        Value::Tuple(elements) | Value::List(_, elements) => {
+            let element_type =
+                if elements.is_empty() { Type::Any } else { element_type(&mut elements.iter())? };
+            Some(Type::List(Box::new(element_type)))
         }
-        Value::Object(items) | Value::Map(_, items) => {
-            let of = common_type(&mut items.values().map(type_of));
-            (of != Type::Any).then(|| Type::Map(Box::new(of)))
+        Value::Object(entries) | Value::Map(_, entries) => {
+            Some(Type::Map(Box::new(element_type(&mut entries.values())?)))
         }
     }
+}
+
+/// Returns the type of the elements, if there are any and all have the same type.
+fn element_type(elements: &mut dyn Iterator<Item = &Value>) -> Option<Type> {
+    let first_type = general_type(elements.next()?)?;
+    for element in elements {
+        if general_type(element)? != first_type {
+            return None;
+        }
+    }
+    Some(first_type)
 }

@@ -1,23 +1,34 @@
 //! The items of a body with a schema, which JSON needs to tell attributes from blocks.
 //!
-//! A block is a property named after its type, containing one level of objects for each label. An
-//! array of objects at the level of a label or a body contains several blocks. Properties can be
-//! repeated, and `"//"` in a body is a comment, but not next to labels. The schema of the body determines
-//! which names are blocks; for unknown names, the shape of the value decides.
+//! In JSON, a block is a property that is named after its type. It contains one level of objects
+//! for each label, and an array of objects at any level contains several blocks:
+//!
+//! ```json
+//! { "listener": { "http": [{ "port": 80 }, { "port": 8080 }] } }
+//! ```
+//!
+//! ```hcl
+//! listener "http" { port = 80 }
+//! listener "http" { port = 8080 }
+//! ```
+//!
+//! Properties can be repeated, and `"//"` is a comment in a body, but not next to labels. The schema
+//! of the body determines which names are blocks; for unknown names, the shape of the value decides.
 
 use super::{Block as BlockSchema, Body, Labels, Schema};
 use crate::span::{Name, Span};
 use crate::syntax::document::json::{self, is_bodies, properties};
 use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item, ValueRef, native_item};
 use crate::syntax::json::{Kind, Property, Value};
+use std::{ptr, slice};
 
 impl<'t> Document<'t> {
-    /// Returns the items of a body of this document, in order. JSON needs `schema` to distinguish
-    /// attributes from blocks.
-    pub fn items(self, body: BodyRef<'t>, schema: &Schema, of: &Body) -> Vec<Item<'t>> {
-        let (attributes, blocks) = self.size_hint(body);
-        let mut items = Vec::with_capacity(attributes + blocks);
-        self.for_each_item(body, schema, of, |item| items.push(item));
+    /// Returns the items of a body of this document, in order. `declared` is the schema of the body,
+    /// which JSON needs to distinguish attributes from blocks.
+    pub fn items(self, body: BodyRef<'t>, schema: &Schema, declared: &Body) -> Vec<Item<'t>> {
+        let (attribute_count, block_count) = self.size_hint(body);
+        let mut items = Vec::with_capacity(attribute_count + block_count);
+        self.for_each_item(body, schema, declared, |item| items.push(item));
         items
     }
 
@@ -27,248 +38,284 @@ impl<'t> Document<'t> {
         self,
         body: BodyRef<'t>,
         schema: &Schema,
-        of: &Body,
+        declared: &Body,
         mut visit: impl FnMut(Item<'t>),
     ) {
         match (self, body) {
             (Self::Native { text, tokens, outline }, BodyRef::Native(block)) => {
-                for at in outline.body(block) {
-                    visit(native_item(text, tokens, outline, at));
+                for index in outline.body(block) {
+                    visit(native_item(text, tokens, outline, index));
                 }
             }
             (Self::Json { text, .. }, BodyRef::Json(value)) => {
-                json_items(text, value, schema, of).into_iter().for_each(visit);
+                json_items(text, value, schema, declared).into_iter().for_each(visit);
             }
             _ => {}
         }
     }
 }
 
-/// Returns the items of the body `value`.
-fn json_items<'t>(text: &'t str, value: &'t Value, schema: &Schema, of: &Body) -> Vec<Item<'t>> {
+/// Returns the items of a JSON `body`.
+fn json_items<'t>(
+    text: &'t str,
+    body: &'t Value,
+    schema: &Schema,
+    declared: &Body,
+) -> Vec<Item<'t>> {
     let mut items = Vec::new();
-    for property in json::items(text, value) {
-        let name = Name { text: property.name.value(text), span: property.name.span };
-        let attribute = |name| {
+
+    for property in json::items(text, body) {
+        let name = name_of(text, property);
+
+        if is_attribute(&name.text, &property.value, declared) {
             let value = ValueRef::Json(&property.value);
-            Item::Attribute(Attribute { name, span: property.span(), value })
-        };
-        if of.attribute(&name.text).is_some() {
-            items.push(attribute(name));
-            continue;
-        }
-
-        let declared = of.block(&name.text);
-        let is_attribute = if is_nothing(&property.value) {
-            declared.is_none()
+            items.push(Item::Attribute(Attribute { name, span: property.span(), value }));
         } else {
-            !is_bodies(&property.value)
-        };
-        if is_attribute {
-            items.push(attribute(name));
-            continue;
+            let block_schema = declared.block(&name.text);
+            let mut reader = JsonBlockReader {
+                text,
+                block_type: name,
+                body_schemas: body_schemas(schema, block_schema),
+                items: &mut items,
+            };
+            reader.read(property, block_schema);
         }
-
-        let reader = Reader { text, schema, declared, property, block_type: name };
-        reader.blocks(&mut items);
     }
+
     items
 }
 
+/// Checks whether the property `name` of a body is an attribute, and not a block.
+fn is_attribute(name: &str, value: &Value, declared: &Body) -> bool {
+    if declared.attribute(name).is_some() {
+        return true;
+    }
+    if is_null_or_empty_array(value) {
+        return declared.block(name).is_none();
+    }
+    !is_bodies(value)
+}
+
 /// Checks for `null` or `[]`. In place of a body, these stand for no block. In place of labels, they are invalid.
-fn is_nothing(value: &Value) -> bool {
+fn is_null_or_empty_array(value: &Value) -> bool {
     matches!(value.kind, Kind::Null) || value.as_array().is_some_and(<[Value]>::is_empty)
 }
 
-struct Reader<'t, 's> {
-    text: &'t str,
-    schema: &'s Schema,
-    declared: Option<&'s BlockSchema>,
-    property: &'t Property,
-    block_type: Name<'t>,
+/// Returns the elements of an array, or else the value itself.
+fn elements_or_self(value: &Value) -> &[Value] {
+    value.as_array().unwrap_or(slice::from_ref(value))
 }
 
-impl<'t> Reader<'t, '_> {
-    /// Adds the blocks that the property contains to `items`.
-    fn blocks(&self, items: &mut Vec<Item<'t>>) {
-        let labels = match self.declared.map(|declared| declared.labels) {
-            Some(Labels::Exactly(labels)) => labels,
-            Some(Labels::Optional) => return self.optional_label(items),
+fn name_of<'t>(text: &'t str, property: &'t Property) -> Name<'t> {
+    Name { text: property.name.value(text), span: property.name.span }
+}
+
+/// Returns the schema of the body of a block, followed by the schemas of its variants at any depth.
+fn body_schemas<'s>(schema: &'s Schema, block: Option<&BlockSchema>) -> Vec<&'s Body> {
+    let Some(block) = block else { return Vec::new() };
+
+    let mut bodies = vec![schema.body(block.body)];
+    let mut next = 0;
+    while let Some(&body) = bodies.get(next) {
+        bodies.extend(body.variants.iter().map(|variant| schema.body(variant.body)));
+        next += 1;
+    }
+    bodies
+}
+
+/// Reader of the blocks in one JSON property.
+///
+/// It also recognizes missing and extra labels, so that a block with a wrong number of labels is
+/// reported as such. In its methods, `parent` is the innermost property around `value`.
+struct JsonBlockReader<'a, 't> {
+    text: &'t str,
+    block_type: Name<'t>,
+    /// The schemas that the body of a block can have. There are none if the type is not declared.
+    body_schemas: Vec<&'a Body>,
+    /// The list to which the blocks are added.
+    items: &'a mut Vec<Item<'t>>,
+}
+
+impl<'t> JsonBlockReader<'_, 't> {
+    /// Adds all blocks in the property that is named after their type.
+    fn read(&mut self, property: &'t Property, declared: Option<&BlockSchema>) {
+        let Some(declared) = declared else {
             // The number of labels is unknown, so the whole value is treated as one body.
-            None => return items.push(self.block(&self.property.value, self.property, &[])),
+            self.add_block(&property.value, property, &[]);
+            return;
         };
-        self.level(&self.property.value, self.property, &mut Vec::new(), labels, items);
-    }
 
-    /// Adds the blocks in `value`, which have `left` more labels. `value` is the value of the
-    /// property `outer`.
-    fn level(
-        &self,
-        value: &'t Value,
-        outer: &'t Property,
-        labels: &mut Vec<Name<'t>>,
-        left: usize,
-        items: &mut Vec<Item<'t>>,
-    ) {
-        if left == 0 || self.is_unlabelled(value) {
-            return self.bodies(value, outer, labels, items);
-        }
-
-        if is_nothing(value) {
-            return items.push(self.block(value, outer, labels));
-        }
-
-        let mut found = false;
-        for property in properties(value) {
-            found = true;
-            labels.push(Name { text: property.name.value(self.text), span: property.name.span });
-            self.level(&property.value, property, labels, left - 1, items);
-            labels.pop();
-        }
-        if !found {
-            self.bodies(value, outer, labels, items);
-        }
-    }
-
-    /// Adds the blocks of a type with an optional label. Each object in the property is either a
-    /// body or contains labels; [`Self::is_label_level`] decides which.
-    fn optional_label(&self, items: &mut Vec<Item<'t>>) {
-        let value = &self.property.value;
-        let one = std::slice::from_ref(value);
-        for value in value.as_array().unwrap_or(one) {
-            if self.is_label_level(value) {
-                self.level(value, self.property, &mut Vec::new(), 1, items);
-            } else {
-                self.bodies(value, self.property, &[], items);
+        match declared.labels {
+            Labels::Exactly(count) => {
+                self.read_labels(&property.value, property, &mut Vec::new(), count);
+            }
+            Labels::Optional => {
+                for value in elements_or_self(&property.value) {
+                    if self.has_optional_labels(value) {
+                        self.read_labels(value, property, &mut Vec::new(), 1);
+                    } else {
+                        self.read_bodies(value, property, &[]);
+                    }
+                }
             }
         }
     }
 
-    /// Checks whether the names in `value` are labels, and not the items of a body.
-    fn is_label_level(&self, value: &Value) -> bool {
-        let forms = self.forms();
-        if forms.is_empty() {
-            return false;
+    /// Adds the blocks in `value`, which need `label_count` labels in total. `labels` contains the
+    /// labels that have been read on the way to `value`.
+    fn read_labels(
+        &mut self,
+        value: &'t Value,
+        parent: &'t Property,
+        labels: &mut Vec<Name<'t>>,
+        label_count: usize,
+    ) {
+        if labels.len() == label_count || self.is_body_without_label(value) {
+            self.read_bodies(value, parent, labels);
+            return;
         }
 
+        // "listener": null
+        if is_null_or_empty_array(value) {
+            self.add_block(value, parent, labels);
+            return;
+        }
+
+        // "listener": {}
+        if properties(value).next().is_none() {
+            self.read_bodies(value, parent, labels);
+            return;
+        }
+
+        for property in properties(value) {
+            labels.push(name_of(self.text, property));
+            self.read_labels(&property.value, property, labels, label_count);
+            labels.pop();
+        }
+    }
+
+    /// Adds the blocks whose bodies are in `value`, after all labels have been read.
+    fn read_bodies(&mut self, value: &'t Value, parent: &'t Property, labels: &[Name<'t>]) {
+        if matches!(value.kind, Kind::Null) {
+            return;
+        }
+
+        // Invalid bodies are kept without items, and are reported when bodies are checked.
+        if !is_bodies(value) {
+            self.add_block(value, parent, labels);
+            return;
+        }
+
+        for body in elements_or_self(value) {
+            if self.has_extra_labels(body) {
+                for property in json::items(self.text, body) {
+                    let mut all_labels = labels.to_vec();
+                    all_labels.push(name_of(self.text, property));
+                    self.add_block(&property.value, property, &all_labels);
+                }
+            } else {
+                self.add_block(body, parent, labels);
+            }
+        }
+    }
+
+    fn add_block(&mut self, body: &'t Value, parent: &'t Property, labels: &[Name<'t>]) {
+        let is_whole_property = ptr::eq(body, &raw const parent.value);
+        let span = if is_whole_property { parent.span() } else { body.span };
+
+        // The blocks in an array share their name, so each one is identified by its opening brace.
+        let is_one_of_several = !is_whole_property && elements_or_self(&parent.value).len() > 1;
+        let header = if is_one_of_several {
+            Span { start: body.span.start, end: body.span.start + 1 }
+        } else {
+            parent.name.span
+        };
+
+        self.items.push(Item::Block(Block {
+            block_type: self.block_type.clone(),
+            labels: labels.to_vec(),
+            header,
+            span,
+            body: BodyRef::Json(body),
+        }));
+    }
+
+    /// Checks whether the names in `value` are labels, and not the items of a body, for a block
+    /// type with an optional label.
+    fn has_optional_labels(&self, value: &Value) -> bool {
         let mut has_labelled_body = false;
         let mut has_invalid_body = false;
         let mut has_declared_name = false;
+
         for property in json::items(self.text, value) {
-            let is_declared = self.declares(&forms, property);
-            if !is_bodies(&property.value) {
-                if self.is_attribute(&forms, property) {
-                    return false;
-                }
-                has_invalid_body = true;
-            } else if !is_declared || self.sets_any(&forms, &property.value) {
-                has_labelled_body = true;
-            }
+            let is_declared = self.is_declared(property);
             has_declared_name |= is_declared;
+
+            if is_bodies(&property.value) {
+                // { "http": { "port": 80 } }, where the label can also be a declared name.
+                has_labelled_body |= !is_declared || self.sets_declared_attribute(&property.value);
+            } else if self.is_declared_attribute(property) {
+                // { "port": 80 }
+                return false;
+            } else {
+                // { "http": 80 }
+                has_invalid_body = true;
+            }
         }
 
         has_labelled_body || (has_invalid_body && !has_declared_name)
     }
 
-    /// Adds the blocks whose bodies are in `value`, after all labels have been read.
-    fn bodies(
-        &self,
-        value: &'t Value,
-        outer: &'t Property,
-        labels: &[Name<'t>],
-        items: &mut Vec<Item<'t>>,
-    ) {
-        if !is_bodies(value) {
-            // Invalid bodies are kept without items, and are reported when bodies are checked.
-            if !matches!(value.kind, Kind::Null) {
-                items.push(self.block(value, outer, labels));
-            }
-            return;
-        }
-
-        let one = std::slice::from_ref(value);
-        for body in value.as_array().unwrap_or(one) {
-            if !self.is_spare_label(body) {
-                items.push(self.block(body, outer, labels));
-                continue;
-            }
-
-            for property in json::items(self.text, body) {
-                let mut labels = labels.to_vec();
-                let name = property.name.value(self.text);
-                labels.push(Name { text: name, span: property.name.span });
-                items.push(self.block(&property.value, property, &labels));
-            }
-        }
-    }
-
     /// Checks whether `value` is a body although a label is expected: it sets an attribute of the
     /// body to a value that cannot be a body, and contains no property that could be a label.
-    fn is_unlabelled(&self, value: &Value) -> bool {
-        let forms = self.forms();
-        let is_label =
-            |property: &Property| is_bodies(&property.value) && !self.declares(&forms, property);
-        properties(value)
-            .any(|property| !is_bodies(&property.value) && self.is_attribute(&forms, property))
-            && !json::items(self.text, value).any(is_label)
-    }
-
-    /// Checks whether `value` contains additional labels although a body is expected: none of its
-    /// names is declared, and each property sets attributes of the body.
-    fn is_spare_label(&self, value: &Value) -> bool {
-        let forms = self.forms();
-        let mut any = false;
-        for property in json::items(self.text, value) {
-            any = true;
-            if self.declares(&forms, property) || !self.sets_any(&forms, &property.value) {
-                return false;
-            }
+    ///
+    /// ```json
+    /// "listener": { "port": 80 }
+    /// ```
+    fn is_body_without_label(&self, value: &Value) -> bool {
+        let sets_attribute = properties(value)
+            .any(|property| !is_bodies(&property.value) && self.is_declared_attribute(property));
+        if !sets_attribute {
+            return false;
         }
-        any && !forms.iter().any(|form| form.open)
+
+        let has_label = json::items(self.text, value)
+            .any(|property| is_bodies(&property.value) && !self.is_declared(property));
+        !has_label
     }
 
-    /// Returns the schema of the block body and all its variants, or nothing if the block is not
-    /// declared.
-    fn forms(&self) -> Vec<&Body> {
-        let body = |id| self.schema.body(id);
-        let mut forms: Vec<&Body> = self.declared.iter().map(|block| body(block.body)).collect();
-        let mut at = 0;
-        while let Some(form) = forms.get(at) {
-            forms.extend(form.variants.iter().map(|variant| body(variant.body)));
-            at += 1;
+    /// Checks whether `value` contains labels although a body is expected: none of its names is
+    /// declared, and each property sets attributes of the body.
+    ///
+    /// ```json
+    /// "listener": { "http": { "extra": { "port": 80 } } }
+    /// ```
+    fn has_extra_labels(&self, value: &Value) -> bool {
+        // An open body can contain blocks of any type.
+        if self.body_schemas.iter().any(|body| body.open) {
+            return false;
         }
-        forms
+
+        let mut items = json::items(self.text, value).peekable();
+        items.peek().is_some()
+            && items
+                .all(|item| !self.is_declared(item) && self.sets_declared_attribute(&item.value))
     }
 
-    /// Checks whether a property has the name of an item in any of these bodies.
-    fn declares(&self, forms: &[&Body], property: &Property) -> bool {
+    /// Checks whether a property has the name of an attribute or a block type of the body.
+    fn is_declared(&self, property: &Property) -> bool {
         let name = property.name.value(self.text);
-        self.is_attribute(forms, property) || forms.iter().any(|form| form.block(&name).is_some())
+        self.body_schemas
+            .iter()
+            .any(|body| body.attribute(&name).is_some() || body.block(&name).is_some())
     }
 
-    /// Checks whether a property has the name of an attribute in any of these bodies.
-    fn is_attribute(&self, forms: &[&Body], property: &Property) -> bool {
+    fn is_declared_attribute(&self, property: &Property) -> bool {
         let name = property.name.value(self.text);
-        forms.iter().any(|form| form.attribute(&name).is_some())
+        self.body_schemas.iter().any(|body| body.attribute(&name).is_some())
     }
 
-    /// Checks whether `value` sets an attribute of any of these bodies.
-    fn sets_any(&self, forms: &[&Body], value: &Value) -> bool {
-        properties(value).any(|property| self.is_attribute(forms, property))
-    }
-
-    fn block(&self, body: &'t Value, outer: &'t Property, labels: &[Name<'t>]) -> Item<'t> {
-        let whole = std::ptr::eq(body, &raw const outer.value);
-        let many = outer.value.as_array().is_some_and(|elements| elements.len() > 1);
-        let start = body.span.start;
-        let header = if whole || !many { outer.name.span } else { Span { start, end: start + 1 } };
-
-        Item::Block(Block {
-            block_type: self.block_type.clone(),
-            labels: labels.to_vec(),
-            header,
-            span: if whole { outer.span() } else { body.span },
-            body: BodyRef::Json(body),
-        })
+    fn sets_declared_attribute(&self, value: &Value) -> bool {
+        properties(value).any(|property| self.is_declared_attribute(property))
     }
 }

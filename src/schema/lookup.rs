@@ -3,14 +3,15 @@
 use super::{Block, BodyId, Item, Schema};
 
 impl Schema {
-    /// Returns all items that a body can contain, in canonical order. Those of its variants are
-    /// included, since it is not known which one is meant while a file is written.
+    /// Returns all items that a body can contain, in canonical order. The items of all variants
+    /// are included, since it is not known which variant is meant while a file is written.
     pub fn all_items(&self, body: BodyId) -> Vec<&Item> {
         let body = self.body(body);
-        let variants = body.variants.iter().flat_map(|variant| &self.body(variant.body).items);
+        let variant_items = body.variants.iter().flat_map(|variant| &self.body(variant.body).items);
+
         let mut items: Vec<&Item> = Vec::new();
-        for item in body.items.iter().chain(variants) {
-            if !items.iter().any(|known| known.key() == item.key()) {
+        for item in body.items.iter().chain(variant_items) {
+            if !items.iter().any(|earlier| earlier.is(item.kind(), item.name())) {
                 items.push(item);
             }
         }
@@ -18,18 +19,20 @@ impl Schema {
     }
 
     /// Returns the innermost of nested blocks, whose types are given from the outside to the
-    /// inside. Returns `None` if there are none or one is not declared.
+    /// inside. Returns `None` if `block_types` is empty or contains a type that is not declared.
     pub fn nested_block<'a>(
         &self,
         root: BodyId,
         block_types: impl IntoIterator<Item = &'a str>,
     ) -> Option<&Block> {
-        let mut found: Option<&Block> = None;
+        let mut body = root;
+        let mut innermost = None;
         for block_type in block_types {
-            let items = self.all_items(found.map_or(root, |block| block.body)).into_iter();
-            let mut blocks = items.filter_map(Item::as_block);
-            found = Some(blocks.find(|block| block.block_type == block_type)?);
+            let mut blocks = self.all_items(body).into_iter().filter_map(Item::as_block);
+            let block = blocks.find(|block| block.block_type == block_type)?;
+            body = block.body;
+            innermost = Some(block);
         }
-        found
+        innermost
     }
 }

@@ -37,19 +37,69 @@ pub struct Language {
 /// Language of schema documents.
 pub static LANGUAGE: LazyLock<Language> = LazyLock::new(language);
 
+/// How many blocks of one type a body can contain.
+#[derive(Clone, Copy)]
+struct AllowedCount {
+    min: usize,
+    max: Option<usize>,
+}
+
+const ANY_NUMBER: AllowedCount = AllowedCount { min: 0, max: None };
+const AT_LEAST_ONE: AllowedCount = AllowedCount { min: 1, max: None };
+const AT_MOST_ONE: AllowedCount = AllowedCount { min: 0, max: Some(1) };
+const EXACTLY_ONE: AllowedCount = AllowedCount { min: 1, max: Some(1) };
+
 #[rustfmt::skip]
 fn language() -> Language {
     let mut schema = Schema::default();
     // The definition is recursive, so the body is filled in at the end.
     let body = schema.add(Body::default());
     let mut add = |items: Vec<Item>| schema.add(Body { items, ..Body::default() });
-    let names = || Type::List(Box::new(Type::String));
 
     let validation = add(vec![
         required("condition", Type::Any),
         required("error_message", Type::String),
     ]);
-    let attribute = add(vec![
+    let attribute = add(items_of_attribute(validation));
+    let label = add(vec![
+        optional("pattern", Type::String),
+        optional("enum", list_of_strings()),
+        optional("description", Type::String),
+    ]);
+    let block_header = add(items_of_block_header(label, body));
+    let variant = add(vec![
+        optional("description", Type::String),
+        block("body", &[], AT_MOST_ONE, body),
+    ]);
+    let one_of = add(vec![
+        block("variant", &["name"], AT_LEAST_ONE, variant),
+    ]);
+    let import = add(vec![
+        required("source", Type::String),
+        optional("sha256", Type::String),
+    ]);
+    let document = add(vec![
+        optional("__schema", Type::String),
+        optional("__id", Type::String),
+        block("import", &["alias"], ANY_NUMBER, import),
+        block("body", &[], EXACTLY_ONE, body),
+    ]);
+
+    let items = vec![
+        optional("open", Type::Bool),
+        block("attribute", &["name"], ANY_NUMBER, attribute),
+        block("block_header", &["type"], ANY_NUMBER, block_header),
+        block("one_of", &[], ANY_NUMBER, one_of),
+    ];
+    schema.replace(body, Body { items, ..Body::default() });
+
+    Language {
+        schema, document, body, attribute, block_header, label, one_of, variant, validation, import,
+    }
+}
+
+fn items_of_attribute(validation: BodyId) -> Vec<Item> {
+    vec![
         optional("type", Type::Any),
         optional("required", Type::Bool),
         optional("default", Type::Any),
@@ -60,19 +110,17 @@ fn language() -> Language {
         optional("pattern", Type::String),
         optional("min", Type::Number),
         optional("max", Type::Number),
-        optional("conflicts_with", names()),
-        optional("required_with", names()),
-        optional("exactly_one_of", names()),
-        optional("at_least_one_of", names()),
-        block("validation", &[], (0, None), validation),
-    ]);
-    let label = add(vec![
-        optional("pattern", Type::String),
-        optional("enum", names()),
-        optional("description", Type::String),
-    ]);
-    let block_header = add(vec![
-        optional("label_names", names()),
+        optional("conflicts_with", list_of_strings()),
+        optional("required_with", list_of_strings()),
+        optional("exactly_one_of", list_of_strings()),
+        optional("at_least_one_of", list_of_strings()),
+        block("validation", &[], ANY_NUMBER, validation),
+    ]
+}
+
+fn items_of_block_header(label: BodyId, body: BodyId) -> Vec<Item> {
+    vec![
+        optional("label_names", list_of_strings()),
         optional("id", Type::Any),
         optional("ref", Type::Any),
         optional("open", Type::Bool),
@@ -82,80 +130,64 @@ fn language() -> Language {
         optional("unique_labels", Type::Bool),
         optional("deprecated", Type::String),
         optional("description", Type::String),
-        block("label", &["name"], (0, None), label),
-        block("body", &[], (0, Some(1)), body),
-    ]);
-    let variant = add(vec![
-        optional("description", Type::String),
-        block("body", &[], (0, Some(1)), body),
-    ]);
-    let one_of = add(vec![
-        block("variant", &["name"], (1, None), variant),
-    ]);
-    let import = add(vec![
-        required("source", Type::String),
-        optional("sha256", Type::String),
-    ]);
-    let document = add(vec![
-        optional("__schema", Type::String),
-        optional("__id", Type::String),
-        block("import", &["alias"], (0, None), import),
-        block("body", &[], (1, Some(1)), body),
-    ]);
-    schema.replace(body, Body {
-        items: vec![
-            optional("open", Type::Bool),
-            block("attribute", &["name"], (0, None), attribute),
-            block("block_header", &["type"], (0, None), block_header),
-            block("one_of", &[], (0, None), one_of),
-        ],
-        ..Body::default()
-    });
-    Language {
-        schema, document, body, attribute, block_header, label, one_of, variant, validation, import,
+        block("label", &["name"], ANY_NUMBER, label),
+        block("body", &[], AT_MOST_ONE, body),
+    ]
+}
+
+fn list_of_strings() -> Type {
+    Type::List(Box::new(Type::String))
+}
+
+fn optional(name: &'static str, value_type: Type) -> Item {
+    Item::Attribute(attribute(name, rules_for(value_type)))
+}
+
+fn required(name: &'static str, value_type: Type) -> Item {
+    Item::Attribute(Attribute { required: true, ..attribute(name, rules_for(value_type)) })
+}
+
+/// Returns an optional attribute that accepts a number of blocks.
+fn count(name: &'static str) -> Item {
+    let min = Some(Located { value: Number::from(0), origin: None });
+    Item::Attribute(attribute(name, AttributeRules { min, ..rules_for(Type::Number) }))
+}
+
+fn attribute(name: &'static str, rules: AttributeRules) -> Attribute {
+    Attribute {
+        name: name.into(),
+        required: false,
+        value: Value::Any,
+        rules: Some(Box::new(rules)),
     }
 }
 
-/// Returns rules for an attribute. Attributes with a type must be constant; others are read by the
-/// loader.
-fn rules(of: Type) -> AttributeRules {
-    AttributeRules { constant: of != Type::Any, of, ..AttributeRules::default() }
-}
-
-fn optional(name: &'static str, of: Type) -> Item {
-    attribute(name, false, rules(of))
-}
-
-fn required(name: &'static str, of: Type) -> Item {
-    attribute(name, true, rules(of))
-}
-
-/// Returns an attribute that accepts a number of blocks.
-fn count(name: &'static str) -> Item {
-    let min = Some(Located { value: Number::from(0), origin: None });
-    attribute(name, false, AttributeRules { min, ..rules(Type::Number) })
-}
-
-fn attribute(name: &'static str, required: bool, rules: AttributeRules) -> Item {
-    let rules = Some(Box::new(rules));
-    Item::Attribute(Attribute { name: name.into(), required, value: Value::Any, rules })
+/// Returns the rules for an attribute. It must be constant, unless its type is `any`: the loader
+/// checks such attributes itself.
+fn rules_for(value_type: Type) -> AttributeRules {
+    AttributeRules {
+        constant: value_type != Type::Any,
+        of: value_type,
+        ..AttributeRules::default()
+    }
 }
 
 fn block(
     block_type: &'static str,
-    labels: &[&str],
-    (min, max): (usize, Option<usize>),
+    label_names: &[&str],
+    allowed: AllowedCount,
     body: BodyId,
 ) -> Item {
-    let rule = |name: &&str| LabelRule::unconstrained((*name).to_owned());
-    let rules = BlockRules { labels: labels.iter().map(rule).collect(), ..BlockRules::default() };
+    let labels =
+        label_names.iter().map(|&name| LabelRule::unconstrained(name.to_owned())).collect();
+
     Item::Block(Block {
         block_type: block_type.into(),
-        labels: Labels::Exactly(labels.len()),
-        min,
-        max,
+        labels: Labels::Exactly(label_names.len()),
+        min: allowed.min,
+        max: allowed.max,
         mixed_with_previous: false,
         body,
-        rules: Some(Box::new(rules)),
+        rules: Some(Box::new(BlockRules { labels, ..BlockRules::default() })),
     })
 }

@@ -1,4 +1,10 @@
-//! Slips in a value that HCL accepts: a misspelled optional key, and a bare word that is read as a variable.
+//! Mistakes in a value that HCL accepts: a misspelled optional key, which the conversion drops, and
+//! a bare word, which is read as a variable.
+//!
+//! ```hcl
+//! retry   = { atempts = 3 }
+//! enabled = yes
+//! ```
 
 use super::evaluate::place;
 use super::types::fit::Step;
@@ -11,7 +17,7 @@ use crate::syntax::literal::is_trivia;
 use crate::syntax::parse::key_name;
 use crate::syntax::token::{Token, TokenKind};
 use crate::types::{Key, Type};
-use hcl_edit::expr::Expression;
+use hcl_edit::expr::{Expression, ObjectKey};
 
 /// Reports the key at a `path` in the value of the attribute `name`, which its type drops.
 pub(crate) fn dropped_key(
@@ -21,34 +27,38 @@ pub(crate) fn dropped_key(
     path: &[Key],
     suggestion: &str,
 ) -> Diagnostic {
+    let full_name = format!("{name}{}", Key::written(path));
     let part = place(text, value, &Step::path(path));
-    let key = path
-        .last()
-        .and_then(|key| last_key(text, Span { start: value.span().start, end: part.start }, key));
-    unknown_attribute::dropped(
-        key.unwrap_or(part),
-        &format!("{name}{}", Key::written(path)),
-        suggestion,
-        key.is_some(),
-    )
+
+    let before_part = Span { start: value.span().start, end: part.start };
+    let key_span = path.last().and_then(|key| find_trailing_key(text, before_part, key));
+
+    let is_name = key_span.is_some();
+    unknown_attribute::dropped(key_span.unwrap_or(part), &full_name, suggestion, is_name)
 }
 
-/// Returns the span of `key`, without quotes, if the code at `span` ends with it and its separator.
-fn last_key(text: &str, span: Span, key: &Key) -> Option<Span> {
+/// Returns the span of `key`, without quotes, if the code at `span` ends with `key =` or `"key":`.
+fn find_trailing_key(text: &str, span: Span, key: &Key) -> Option<Span> {
     let Key::Name(name) = key else { return None };
     let source = text.get(span.range())?;
 
     // Both syntaxes have the same tokens here.
-    let is_word = |token: &Token| {
+    let is_significant = |token: &Token| {
         !is_trivia(token.kind)
             && !matches!(token.kind, TokenKind::CloseQuote | TokenKind::CloseParen)
     };
-    let mut before = lex(source).into_iter().rev().filter(is_word);
-    let (separator, written) = (before.next()?, before.next()?);
+    let mut tokens_from_end = lex(source).into_iter().rev().filter(is_significant);
 
-    let is_key = matches!(separator.kind, TokenKind::Equal | TokenKind::Colon)
-        && written.text(source) == &**name;
-    is_key.then(|| written.span.shifted(span.start))
+    let separator = tokens_from_end.next()?;
+    if !matches!(separator.kind, TokenKind::Equal | TokenKind::Colon) {
+        return None;
+    }
+
+    let key_token = tokens_from_end.next()?;
+    if key_token.text(source) != &**name {
+        return None;
+    }
+    Some(key_token.span.shifted(span.start))
 }
 
 /// Reports the names in a value that are meant as a literal of the type `target`, or as one of the `permitted` strings.
@@ -58,50 +68,61 @@ pub(super) fn bare_words(
     target: &Type,
     permitted: &[&str],
 ) -> Vec<Diagnostic> {
-    let span = value.span();
-    let tree = if matches!(value, ValueRef::Native(_)) {
-        ValueTree::of_text(&text[span.range()])
-    } else {
-        None
-    };
-    let Some(tree) = tree else { return Vec::new() };
+    if matches!(value, ValueRef::Json(_)) {
+        return Vec::new();
+    }
+    let value_span = value.span();
+    let Some(tree) = ValueTree::of_text(&text[value_span.range()]) else { return Vec::new() };
 
-    let mut found = Vec::new();
+    let mut diagnostics = Vec::new();
     let mut pending = vec![(tree.expression(), target.clone())];
-    while let Some((part, target)) = pending.pop() {
+    while let Some((part, part_type)) = pending.pop() {
         match part {
-            Expression::Array(items) => {
-                pending.extend(items.iter().map(|item| (item, target.element())));
+            Expression::Array(elements) => {
+                pending.extend(elements.iter().map(|element| (element, part_type.element())));
             }
-            Expression::Object(items) => pending.extend(items.iter().map(|(key, item)| {
-                let field = key_name(key).and_then(|name| target.field(name));
-                (item.expr(), field.map_or_else(|| target.element(), Type::clone))
-            })),
+            Expression::Object(entries) => {
+                for (key, entry) in entries {
+                    pending.push((entry.expr(), type_of_entry(&part_type, key)));
+                }
+            }
             Expression::Variable(word) => {
-                let literal = intended_literal(word, &target, permitted);
-                found.extend(literal.map(|literal| {
-                    wrong_type::bare_word(tree.span_of(part).shifted(span.start), word, &literal)
-                }));
+                if let Some(literal) = intended_literal(word, &part_type, permitted) {
+                    let span = tree.span_of(part).shifted(value_span.start);
+                    diagnostics.push(wrong_type::bare_word(span, word, &literal));
+                }
             }
             _ => {}
         }
     }
-    found
+    diagnostics
 }
 
+/// Returns the type that an object type or a map type requires for the value at `key`.
+fn type_of_entry(container: &Type, key: &ObjectKey) -> Type {
+    match key_name(key).and_then(|name| container.field(name)) {
+        Some(field_type) => field_type.clone(),
+        None => container.element(),
+    }
+}
+
+/// Returns the literal that a bare word probably stands for, such as `true` for `yes`.
 fn intended_literal(word: &str, target: &Type, permitted: &[&str]) -> Option<String> {
-    let same = permitted.iter().find(|text| **text == word);
-    let in_other_case = || permitted.iter().find(|text| text.eq_ignore_ascii_case(word));
-    if let Some(text) = same.or_else(in_other_case) {
-        return Some(format!("\"{text}\""));
+    if permitted.contains(&word) {
+        return Some(format!("\"{word}\""));
+    }
+    if let Some(string) = permitted.iter().find(|string| string.eq_ignore_ascii_case(word)) {
+        return Some(format!("\"{string}\""));
     }
 
-    let literal = match (&*word.to_lowercase(), *target == Type::BOOL) {
-        ("true", _) | ("yes" | "on", true) => "true",
-        ("false", _) | ("no" | "off", true) => "false",
+    let literal = match word.to_lowercase().as_str() {
+        "true" => "true",
+        "false" => "false",
+        "yes" | "on" if *target == Type::BOOL => "true",
+        "no" | "off" if *target == Type::BOOL => "false",
         // As a string, `None` is a usual value, as in the `SameSite` of a cookie.
-        ("none", _) if *target == Type::STRING => return Some(format!("\"{word}\"")),
-        ("null" | "nil" | "none", _) => "null",
+        "none" if *target == Type::STRING => return Some(format!("\"{word}\"")),
+        "null" | "nil" | "none" => "null",
         _ => return None,
     };
     Some(literal.to_owned())

@@ -85,15 +85,27 @@ impl AttributeRules {
             || !self.validations.is_empty()
     }
 
+    /// Returns the permitted values that are strings.
+    pub(super) fn permitted_strings(&self) -> Vec<&str> {
+        let values = self.permitted.iter().flat_map(|permitted| &permitted.value);
+        values
+            .filter_map(|value| match value {
+                Value::String(text) => Some(text.as_str()),
+                _ => None,
+            })
+            .collect()
+    }
+
     /// Returns a text representation of the rules for the value. It is the same for attributes with
     /// the same rules.
     pub fn asked(&self) -> String {
-        let bound = |bound: &Option<Located<Number>>| bound.as_ref().map(|rule| rule.value.text());
-        let permitted = self.permitted.as_ref().map(|rule| &rule.value);
-        let pattern = self.pattern.as_ref().map(|rule| &rule.value.source);
-        let conditions: Vec<&str> = self.validations.iter().map(|v| v.source.as_str()).collect();
-        let min = bound(&self.min);
-        let max = bound(&self.max);
+        let permitted = self.permitted.as_ref().map(|permitted| &permitted.value);
+        let pattern = self.pattern.as_ref().map(|pattern| &pattern.value.source);
+        let min = self.min.as_ref().map(|min| min.value.text());
+        let max = self.max.as_ref().map(|max| max.value.text());
+        let conditions: Vec<&str> =
+            self.validations.iter().map(|validation| validation.source.as_str()).collect();
+
         format!("{} {permitted:?} {pattern:?} {min:?} {max:?} {conditions:?}", self.of)
     }
 }
@@ -194,6 +206,20 @@ pub struct Group {
     pub exactly_one: bool,
     /// Location of the first declaration of the group.
     pub origin: Option<Origin>,
+}
+
+impl Group {
+    /// Checks whether the group is a setting of this attribute, which is then its first name.
+    pub(super) fn is_declared_by(&self, attribute: &str) -> bool {
+        self.names.first().is_some_and(|name| name == attribute)
+    }
+
+    /// Checks whether two groups have the same rule and the same names, in any order.
+    pub(super) fn is_equivalent_to(&self, other: &Self) -> bool {
+        self.exactly_one == other.exactly_one
+            && self.names.len() == other.names.len()
+            && self.names.iter().all(|name| other.names.contains(name))
+    }
 }
 
 /// Variant of a body.

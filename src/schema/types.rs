@@ -55,25 +55,27 @@ impl Type {
             return Self::read(inner.inner());
         }
 
-        let constructor = match expr.as_func_call().filter(|call| call.args.expand_final()) {
-            Some(call) => Err(invalid_type::word(span_of(expr), &call.name.name, true).into()),
-            None => Constructor::of(expr, span_of(expr)),
-        };
-        Ok(match constructor.map_err(|found| invalid_schema::of_type(*found))? {
+        let parsed = match read_constructor(expr)? {
             Constructor::Keyword(keyword) => match keyword.shape() {
                 Shape::String(_) => Self::String,
                 Shape::Number(_) => Self::Number,
                 Shape::Bool(_) => Self::Bool,
                 _ => Self::Any,
             },
-            Constructor::Collection(Collection::Set, of) => Self::Set(Self::read(of)?.into()),
-            Constructor::Collection(Collection::Map, of) => Self::Map(Self::read(of)?.into()),
-            Constructor::Collection(_, of) => Self::List(Self::read(of)?.into()),
-            Constructor::Tuple(items) => {
-                Self::Tuple(items.iter().map(Self::read).collect::<Result<_, _>>()?)
+            Constructor::Collection(collection, element) => {
+                let element = Box::new(Self::read(element)?);
+                match collection {
+                    Collection::Set => Self::Set(element),
+                    Collection::Map => Self::Map(element),
+                    _ => Self::List(element),
+                }
             }
-            Constructor::Object(object) => Self::Object(fields(object)?),
-        })
+            Constructor::Tuple(elements) => {
+                Self::Tuple(elements.iter().map(Self::read).collect::<Result<_, _>>()?)
+            }
+            Constructor::Object(object) => Self::Object(read_fields(object)?),
+        };
+        Ok(parsed)
     }
 
     /// Returns the type as a noun phrase for messages.
@@ -92,15 +94,27 @@ impl Type {
     }
 }
 
-fn span_of(node: &impl hcl_edit::Span) -> Span {
-    node.span().map(Span::from).unwrap_or_default()
+/// Returns the outermost keyword or call of a type expression.
+fn read_constructor(expr: &Expression) -> Result<Constructor<'_>, Box<Diagnostic>> {
+    let span = span_of(expr);
+
+    // list(string...)
+    if let Some(call) = expr.as_func_call()
+        && call.args.expand_final()
+    {
+        let diagnostic = invalid_type::word(span, &call.name.name, true);
+        return Err(invalid_schema::of_type(diagnostic).into());
+    }
+
+    Constructor::of(expr, span).map_err(|diagnostic| invalid_schema::of_type(*diagnostic).into())
 }
 
-fn fields(object: &Object) -> Result<Vec<Field>, Box<Diagnostic>> {
+/// Reads the argument of `object({ … })`.
+fn read_fields(object: &Object) -> Result<Vec<Field>, Box<Diagnostic>> {
     let mut fields: Vec<Field> = Vec::new();
     for (key, value) in object {
-        let field = field(key, value.expr())?;
-        if fields.iter().any(|other| other.name == field.name) {
+        let field = read_field(key, value.expr())?;
+        if fields.iter().any(|earlier| earlier.name == field.name) {
             return Err(invalid_schema::duplicate_in_type(span_of(key), &field.name).into());
         }
         fields.push(field);
@@ -108,7 +122,8 @@ fn fields(object: &Object) -> Result<Vec<Field>, Box<Diagnostic>> {
     Ok(fields)
 }
 
-fn field(key: &ObjectKey, value: &Expression) -> Result<Field, Box<Diagnostic>> {
+/// Reads `port = number` or `port = optional(number)`.
+fn read_field(key: &ObjectKey, value: &Expression) -> Result<Field, Box<Diagnostic>> {
     let name = match key {
         ObjectKey::Ident(name) => name.as_str().to_owned(),
         ObjectKey::Expression(Expression::Variable(name)) => name.value().as_str().to_owned(),
@@ -118,17 +133,24 @@ fn field(key: &ObjectKey, value: &Expression) -> Result<Field, Box<Diagnostic>> 
         }
     };
 
-    let optional = value
-        .as_func_call()
-        .filter(|call| !call.name.is_namespaced() && call.name.name.as_str() == "optional");
-    let of = match optional {
-        Some(call) => {
-            let only_argument = call.args.get(0).filter(|_| call.args.len() == 1);
-            only_argument.ok_or_else(|| invalid_schema::optional_argument(span_of(value)))?
-        }
-        None => value,
-    };
-    Ok(Field { name, of: Type::read(of)?, optional: optional.is_some() })
+    if let Some(call) = value.as_func_call()
+        && !call.name.is_namespaced()
+        && call.name.name.as_str() == "optional"
+    {
+        // Unlike in Terraform, there is no second argument for a default.
+        return match call.args.get(0) {
+            Some(argument) if call.args.len() == 1 => {
+                Ok(Field { name, of: Type::read(argument)?, optional: true })
+            }
+            _ => Err(invalid_schema::optional_argument(span_of(value)).into()),
+        };
+    }
+
+    Ok(Field { name, of: Type::read(value)?, optional: false })
+}
+
+fn span_of(node: &impl hcl_edit::Span) -> Span {
+    node.span().map(Span::from).unwrap_or_default()
 }
 
 impl fmt::Display for Type {
@@ -139,9 +161,9 @@ impl fmt::Display for Type {
             Self::String => f.write_str("string"),
             Self::Number => f.write_str("number"),
             Self::Bool => f.write_str("bool"),
-            Self::List(of) => write!(f, "list({of})"),
-            Self::Set(of) => write!(f, "set({of})"),
-            Self::Map(of) => write!(f, "map({of})"),
+            Self::List(element) => write!(f, "list({element})"),
+            Self::Set(element) => write!(f, "set({element})"),
+            Self::Map(element) => write!(f, "map({element})"),
             Self::Tuple(items) => {
                 let items: Vec<String> = items.iter().map(Self::to_string).collect();
                 write!(f, "tuple([{}])", items.join(", "))
@@ -157,8 +179,8 @@ impl fmt::Display for Type {
 
 impl fmt::Display for Field {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let plain = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
-        if self.name.chars().all(plain) {
+        let is_name_character = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
+        if self.name.chars().all(is_name_character) {
             write!(f, "{} = ", self.name)?;
         } else {
             write!(f, "{:?} = ", self.name)?;

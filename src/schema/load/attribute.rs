@@ -1,338 +1,283 @@
 //! Loading of `attribute` blocks: types and rules for values.
+//!
+//! ```hcl
+//! attribute "protocol" {
+//!   type           = string
+//!   default        = "https"
+//!   enum           = ["http", "https"]
+//!   conflicts_with = ["url"]
+//! }
+//! ```
 
-use super::Loader;
-use super::body::{RawBody, same_group};
-use super::reading::Reading;
+use super::SchemaLoader;
+use super::body::RawBody;
+use super::settings::{ParsedSchemaFile, SchemaSettings};
 use crate::diagnostic::Diagnostic;
-use crate::eval::{Number, Value};
+use crate::eval::Value;
 use crate::messages::{invalid_schema, invalid_type};
-use crate::schema::evaluate::{ExpressionText, place};
-use crate::schema::match_body::{BodyContents, Fault, check};
+use crate::schema::evaluate::place;
+use crate::schema::match_body::{BodyContents, Fault};
 use crate::schema::meta_schema::LANGUAGE;
 use crate::schema::rules::{AttributeRules, Group, Located};
 use crate::schema::types::Type;
-use crate::schema::types::fit::Step;
-use crate::schema::{Attribute, Item};
+use crate::schema::types::fit::{Misfit, Step};
+use crate::schema::{self, Attribute as AttributeSchema};
 use crate::span::Span;
 use crate::suggest::similar_name;
-use crate::syntax::document::{Attribute as Written, Block};
-use crate::text::counted;
+use crate::syntax::document::{Attribute, Block};
 
-impl Loader<'_> {
-    pub(super) fn attribute<'t>(
+/// The settings that contain possible values of an attribute.
+const REVEALING_SETTINGS: [&str; 2] = ["default", "enum"];
+
+impl SchemaLoader<'_> {
+    /// Reads an `attribute` block. The rules that involve its siblings are added to `parent`.
+    pub(super) fn read_attribute<'t>(
         &mut self,
-        reading: &Reading<'t>,
+        file: ParsedSchemaFile<'t>,
         block: &Block<'t>,
-        body: &mut RawBody,
-    ) -> Item {
-        let language = &*LANGUAGE;
-        let found = check(reading.document, block.body, &language.schema, language.attribute);
-        let name = block.labels.first().map(|label| label.text.to_string()).unwrap_or_default();
+        name: &str,
+        parent: &mut RawBody,
+    ) -> AttributeSchema {
+        let settings = file.settings(block.body, LANGUAGE.attribute);
+        let required = settings.flag("required");
 
         let mut rules = AttributeRules {
-            origin: Some(reading.origin(block.header)),
-            description: reading.text(&found, "description").map(|text| text.value),
-            sensitive: reading.flag(&found, "sensitive").is_some(),
-            deprecated: reading.deprecation(&found),
+            origin: Some(file.origin(block.header)),
+            description: settings.description(),
+            sensitive: settings.flag("sensitive").is_some(),
+            deprecated: settings.deprecation(),
+            conflicts_with: sibling_names(&settings, "conflicts_with"),
+            required_with: sibling_names(&settings, "required_with"),
             ..AttributeRules::default()
         };
         if rules.sensitive {
-            let spans = revealing_values(&found).into_iter().map(|span| (reading.file, span));
-            self.secrets.extend(spans);
+            self.documents[file.index].secrets.extend(revealing_values(&settings.contents));
         }
 
-        self.type_of(reading, &found, &mut rules);
-        let required = reading.flag(&found, "required");
-        self.default(reading, &found, required, &mut rules);
-        self.permitted(reading, &found, &mut rules);
-        self.bounds(reading, &found, &mut rules);
-        self.string_pattern(reading, &found, &mut rules);
-        for validation in found.blocks("validation") {
-            let made = self.validation(reading, validation, &rules.of);
-            rules.validations.extend(made);
+        // The type comes first, since the other rules are checked against it.
+        self.read_type(&settings, &mut rules);
+        self.read_default(&settings, required, &mut rules);
+        self.read_enum(&settings, &mut rules);
+        self.read_bounds(&settings, &mut rules);
+        self.read_value_pattern(&settings, &mut rules);
+        for block in settings.contents.blocks("validation") {
+            let validation = self.read_validation(file, block, &rules.of);
+            rules.validations.extend(validation);
         }
 
-        rules.conflicts_with = siblings(reading, &found, "conflicts_with");
-        rules.required_with = siblings(reading, &found, "required_with");
-        body.sibling_names.extend(rules.conflicts_with.iter().chain(&rules.required_with).cloned());
-        for (word, exactly_one) in [("exactly_one_of", true), ("at_least_one_of", false)] {
-            group(reading, &found, &name, word, exactly_one, body);
-        }
+        parent.sibling_names.extend(rules.conflicts_with.iter().cloned());
+        parent.sibling_names.extend(rules.required_with.iter().cloned());
+        add_group(&settings, name, GroupSetting::ExactlyOneOf, parent);
+        add_group(&settings, name, GroupSetting::AtLeastOneOf, parent);
 
-        let rules = Some(Box::new(rules));
-        Item::Attribute(Attribute {
-            name: name.into(),
+        AttributeSchema {
+            name: name.to_owned().into(),
             required: required.is_some(),
             // The type is checked with the rules.
-            value: crate::schema::Value::Any,
-            rules,
-        })
-    }
-
-    fn type_of(
-        &mut self,
-        reading: &Reading<'_>,
-        found: &BodyContents<'_, '_>,
-        rules: &mut AttributeRules,
-    ) {
-        let Some(attribute) = found.attribute("type") else { return };
-        let span = attribute.value.span();
-        rules.type_origin = Some(reading.origin(span));
-
-        let source = ExpressionText::of(reading.document.text(), attribute.value);
-        let tree = source.as_ref().and_then(ExpressionText::tree);
-        let Some((source, tree)) = source.as_ref().zip(tree) else {
-            let twice = source.and_then(|source| source.duplicate_key());
-            let diagnostic = match &twice {
-                Some((name, place)) => invalid_schema::duplicate_in_type(*place, name),
-                None => invalid_schema::of_type(invalid_type::not_a_type(span)),
-            };
-            return self.fault(reading.file, diagnostic);
-        };
-
-        match Type::read(&tree) {
-            Ok(of) => rules.of = of,
-            Err(mut diagnostic) => {
-                diagnostic.span = source.place(Some(diagnostic.span));
-                self.fault(reading.file, *diagnostic);
-            }
+            value: schema::Value::Any,
+            rules: Some(Box::new(rules)),
         }
     }
 
-    fn default(
+    fn read_type(&mut self, settings: &SchemaSettings<'_>, rules: &mut AttributeRules) {
+        let file = settings.file;
+        let Some(setting) = settings.contents.attribute("type") else { return };
+        rules.type_origin = Some(file.origin(setting.value.span()));
+
+        match parse_type(file, setting) {
+            Ok(value_type) => rules.of = value_type,
+            Err(diagnostic) => self.report(file.index, *diagnostic),
+        }
+    }
+
+    /// Reads `default`. `required` is the span of the value in `required = true`.
+    fn read_default(
         &mut self,
-        reading: &Reading<'_>,
-        found: &BodyContents<'_, '_>,
+        settings: &SchemaSettings<'_>,
         required: Option<Span>,
         rules: &mut AttributeRules,
     ) {
-        let Some(attribute) = found.attribute("default") else { return };
-        rules.default = reading.spelling(found, "default");
+        let file = settings.file;
+        let Some(setting) = settings.contents.attribute("default") else { return };
+        rules.default = file.spelling(setting);
+
         if let Some(required) = required {
-            let diagnostic = invalid_schema::default_of_required(attribute.name.span, required);
-            self.fault(reading.file, diagnostic);
+            let diagnostic = invalid_schema::default_of_required(setting.name.span, required);
+            self.report(file.index, diagnostic);
         }
 
-        let span = attribute.value.span();
-        match reading.value_of(attribute) {
-            Some(value) => {
-                if let Err(mismatches) = rules.of.fit(value)
-                    && let Some(mismatch) = mismatches.first()
-                {
-                    let place = place(reading.document.text(), attribute.value, &mismatch.path);
-                    self.wrong_value(reading.file, rules, (attribute, place), &mismatch.reason);
-                }
-            }
-            None => self.fault(reading.file, invalid_schema::not_constant(span, "default")),
-        }
-    }
-
-    /// Reports the part of the value of `attribute` at `place`, which does not match the type.
-    fn wrong_value(
-        &mut self,
-        file: usize,
-        rules: &AttributeRules,
-        (attribute, place): (&Written<'_>, Span),
-        reason: &str,
-    ) {
-        let name = &attribute.name.text;
-        let diagnostic = if rules.sensitive {
-            invalid_schema::wrong_value(attribute.value.span(), name, None)
-        } else {
-            invalid_schema::wrong_value(place, name, Some(reason))
-        };
-        self.fault(file, with_type(diagnostic, rules));
-    }
-
-    fn permitted(
-        &mut self,
-        reading: &Reading<'_>,
-        found: &BodyContents<'_, '_>,
-        rules: &mut AttributeRules,
-    ) {
-        let Some(attribute) = found.attribute("enum") else { return };
-        let span = attribute.value.span();
-        let Some(value) = reading.value_of(attribute) else {
-            return self.fault(reading.file, invalid_schema::not_constant(span, "enum"));
-        };
-        let (Value::Tuple(items) | Value::List(_, items)) = value else {
-            return self.fault(reading.file, invalid_schema::enum_not_a_list(span));
-        };
-        if items.is_empty() {
-            self.fault(reading.file, invalid_schema::empty_enum(span));
-        }
-
-        let mut permitted = Vec::with_capacity(items.len());
-        for (at, item) in items.into_iter().enumerate() {
-            match rules.of.fit(item) {
-                Ok(item) => permitted.push(item),
-                Err(mismatches) => {
-                    let Some(mismatch) = mismatches.first() else { continue };
-                    let mut path = vec![Step::Index(at)];
-                    path.extend(mismatch.path.iter().cloned());
-                    let place = place(reading.document.text(), attribute.value, &path);
-                    let part = (attribute, place);
-                    return self.wrong_value(reading.file, rules, part, &mismatch.reason);
-                }
-            }
-        }
-
-        let origin = Some(reading.origin(attribute.span));
-        rules.permitted = Some(Located { value: permitted, origin });
-    }
-
-    fn bounds(
-        &mut self,
-        reading: &Reading<'_>,
-        found: &BodyContents<'_, '_>,
-        rules: &mut AttributeRules,
-    ) {
-        rules.min = self.bound(reading, found, "min");
-        rules.max = self.bound(reading, found, "max");
-        let Some(limit) = ["min", "max"].into_iter().find_map(|name| found.attribute(name)) else {
+        let Some(value) = file.evaluate(setting) else {
+            self.report(file.index, invalid_schema::not_constant(setting.value.span(), "default"));
             return;
         };
-
-        if rules.of == Type::Bool {
-            let diagnostic =
-                invalid_schema::not_for_type(limit.span, "`min` and `max`", rules.of.noun());
-            self.fault(reading.file, diagnostic);
-            (rules.min, rules.max) = (None, None);
-        }
-        self.check_satisfiable(reading.file, rules);
-
-        if let (Some(min), Some(max)) = (&rules.min, &rules.max)
-            && min.value > max.value
+        if let Err(mismatches) = rules.of.fit(value)
+            && let Some(mismatch) = mismatches.first()
         {
-            let [low, high] = [min, max].map(|limit| limit.value.text().unwrap_or_default());
-            let [first, second] = [min, max].map(Located::span);
-            let diagnostic =
-                invalid_schema::reversed_limits(("min", &low, first), ("max", &high, second));
-            self.fault(reading.file, diagnostic);
+            self.report_wrong_type(file, setting, mismatch, rules);
         }
     }
 
-    /// Reports limits that no value of the type can satisfy, because of its length or element
-    /// count.
-    fn check_satisfiable(&mut self, file: usize, rules: &AttributeRules) {
-        let (least, most) = match &rules.of {
-            Type::String | Type::List(_) | Type::Set(_) | Type::Map(_) => (0, None),
-            Type::Tuple(types) => (types.len(), Some(types.len())),
-            Type::Object(fields) => (fields.len(), Some(fields.len())),
-            Type::Any | Type::Number | Type::Bool => return,
+    fn read_enum(&mut self, settings: &SchemaSettings<'_>, rules: &mut AttributeRules) {
+        let file = settings.file;
+        let Some(setting) = settings.contents.attribute("enum") else { return };
+        let span = setting.value.span();
+
+        let Some(value) = file.evaluate(setting) else {
+            self.report(file.index, invalid_schema::not_constant(span, "enum"));
+            return;
         };
+        let (Value::Tuple(elements) | Value::List(_, elements)) = value else {
+            self.report(file.index, invalid_schema::enum_not_a_list(span));
+            return;
+        };
+        if elements.is_empty() {
+            self.report(file.index, invalid_schema::empty_enum(span));
+        }
 
-        let number = |count: usize| Number::from(count as u64);
-        let short = rules.max.as_ref().filter(|max| max.value < number(least));
-        let long = most.and_then(|most| rules.min.as_ref().filter(|min| min.value > number(most)));
+        let mut permitted = Vec::with_capacity(elements.len());
+        for (index, element) in elements.into_iter().enumerate() {
+            match rules.of.fit(element) {
+                Ok(converted) => permitted.push(converted),
+                Err(mismatches) => {
+                    let Some(mut mismatch) = mismatches.into_iter().next() else { continue };
+                    mismatch.path.insert(0, Step::Index(index));
+                    self.report_wrong_type(file, setting, &mismatch, rules);
+                    return;
+                }
+            }
+        }
+        rules.permitted = Some(file.locate(permitted, setting.span));
+    }
 
-        let noun = rules.of.noun();
-        let unit = if rules.of == Type::String { "character" } else { "element" };
-        let facts =
-            [(short, "max", "at least", least), (long, "min", "at most", most.unwrap_or(0))];
-        for (limit, name, side, count) in facts {
-            let Some(origin) = limit.and_then(|limit| limit.origin) else { continue };
-            let fact = format!("{noun} has {side} {}", counted(count, unit));
-            self.fault(file, invalid_schema::impossible_limit(origin.span, name, &fact));
+    fn read_value_pattern(&mut self, settings: &SchemaSettings<'_>, rules: &mut AttributeRules) {
+        let file = settings.file.index;
+        let Some(source) = settings.string("pattern") else { return };
+
+        if matches!(rules.of, Type::String | Type::Number | Type::Bool | Type::Any) {
+            rules.pattern = self.compile_pattern(file, source);
+        } else {
+            let diagnostic =
+                invalid_schema::not_for_type(source.span(), "`pattern`", rules.of.noun());
+            self.report(file, pointing_to_type(diagnostic, rules));
         }
     }
 
-    /// Returns the value of `min` or `max`. It must be a finite number that can be shown in
-    /// messages.
-    fn bound(
+    /// Reports a part of `default` or `enum` that does not have the type of the attribute.
+    fn report_wrong_type(
         &mut self,
-        reading: &Reading<'_>,
-        found: &BodyContents<'_, '_>,
-        name: &str,
-    ) -> Option<Located<Number>> {
-        let span = found.attribute(name)?.value.span();
-        let number = reading.number(found, name)?;
-        if number.value.is_infinite() || !number.value.has_text() {
-            self.fault(reading.file, invalid_schema::infinite_limit(span, name));
-            return None;
-        }
-        Some(number)
-    }
-
-    fn string_pattern(
-        &mut self,
-        reading: &Reading<'_>,
-        found: &BodyContents<'_, '_>,
-        rules: &mut AttributeRules,
+        file: ParsedSchemaFile<'_>,
+        setting: &Attribute<'_>,
+        mismatch: &Misfit,
+        rules: &AttributeRules,
     ) {
-        let Some(source) = reading.text(found, "pattern") else { return };
-        if !matches!(rules.of, Type::String | Type::Number | Type::Bool | Type::Any) {
-            let span = source.span();
-            let diagnostic = invalid_schema::not_for_type(span, "`pattern`", rules.of.noun());
-            return self.fault(reading.file, with_type(diagnostic, rules));
-        }
+        let name = &setting.name.text;
 
-        if let Some(value) = self.pattern(reading, &source) {
-            rules.pattern = Some(Located { value, origin: source.origin });
-        }
+        // The reason and the position of the part could reveal a sensitive value.
+        let diagnostic = if rules.sensitive {
+            invalid_schema::wrong_value(setting.value.span(), name, None)
+        } else {
+            let span = place(file.document.text(), setting.value, &mismatch.path);
+            invalid_schema::wrong_value(span, name, Some(&mismatch.reason))
+        };
+        self.report(file.index, pointing_to_type(diagnostic, rules));
     }
 }
 
+/// Parses the value of `type`.
+fn parse_type<'t>(
+    file: ParsedSchemaFile<'t>,
+    setting: &Attribute<'t>,
+) -> Result<Type, Box<Diagnostic>> {
+    let not_a_type = || invalid_schema::of_type(invalid_type::not_a_type(setting.value.span()));
+
+    let source = file.expression_text(setting).ok_or_else(not_a_type)?;
+    let Some(expression) = source.parse() else {
+        let diagnostic = match source.duplicate_key() {
+            // object({ a = string, a = number })
+            Some((name, span)) => invalid_schema::duplicate_in_type(span, name),
+            None => not_a_type(),
+        };
+        return Err(diagnostic.into());
+    };
+
+    Type::read(&expression).map_err(|mut diagnostic| {
+        diagnostic.span = source.span_in_document(Some(diagnostic.span));
+        diagnostic
+    })
+}
+
 /// Returns `diagnostic` with a reference to the type of the attribute.
-fn with_type(diagnostic: Diagnostic, rules: &AttributeRules) -> Diagnostic {
+fn pointing_to_type(diagnostic: Diagnostic, rules: &AttributeRules) -> Diagnostic {
     match rules.type_origin {
         Some(origin) => diagnostic.related(origin.span, "type defined here"),
         None => diagnostic,
     }
 }
 
-/// Returns the spans of values that can reveal the value of a sensitive attribute, including those
-/// of misspelled and duplicate attributes.
-fn revealing_values(found: &BodyContents<'_, '_>) -> Vec<Span> {
-    const REVEALING: [&str; 2] = ["default", "enum"];
-    let wrong = found.faults.iter().filter_map(|fault| match fault {
-        Fault::UnknownAttribute(attribute) | Fault::DuplicateAttribute { again: attribute, .. } => {
-            Some(attribute)
+/// Returns the spans of values that can reveal the value of a sensitive attribute, including the
+/// values of misspelled and duplicate settings.
+fn revealing_values(contents: &BodyContents<'_, '_>) -> Vec<Span> {
+    let valid = contents.attributes.iter().map(|(_, setting)| setting);
+    let invalid = contents.faults.iter().filter_map(|fault| match fault {
+        Fault::UnknownAttribute(setting) | Fault::DuplicateAttribute { again: setting, .. } => {
+            Some(setting)
         }
         _ => None,
     });
 
-    let all = found.attributes.iter().map(|(_, attribute)| attribute).chain(wrong);
-    let is_revealing =
-        |name: &str| REVEALING.contains(&name) || similar_name(name, &REVEALING).is_some();
-    all.filter(|attribute| is_revealing(&attribute.name.text)).map(|a| a.value.span()).collect()
+    valid
+        .chain(invalid)
+        .filter(|setting| is_revealing(&setting.name.text))
+        .map(|setting| setting.value.span())
+        .collect()
 }
 
-/// Returns the names of siblings that the attribute `word` contains.
-fn siblings(
-    reading: &Reading<'_>,
-    found: &BodyContents<'_, '_>,
-    word: &str,
-) -> Vec<Located<String>> {
-    let Some(names) = reading.texts(found, word) else { return Vec::new() };
-    let origin = names.origin;
-    names.value.into_iter().map(|value| Located { value, origin }).collect()
+fn is_revealing(setting: &str) -> bool {
+    REVEALING_SETTINGS.contains(&setting) || similar_name(setting, &REVEALING_SETTINGS).is_some()
 }
 
-/// Adds the group that the attribute `name` declares with `word`, unless the same group has already
-/// been declared.
-fn group(
-    reading: &Reading<'_>,
-    found: &BodyContents<'_, '_>,
-    name: &str,
-    word: &str,
-    exactly_one: bool,
-    body: &mut RawBody,
-) {
-    let others = siblings(reading, found, word);
-    let Some(first) = others.first() else { return };
-    let origin = first.origin;
+/// Returns the names in a setting such as `conflicts_with`, each with the location of the list.
+fn sibling_names(settings: &SchemaSettings<'_>, setting: &str) -> Vec<Located<String>> {
+    let Some(Located { value: names, origin }) = settings.strings(setting) else {
+        return Vec::new();
+    };
+    names.into_iter().map(|value| Located { value, origin }).collect()
+}
 
-    let mut names = vec![name.to_owned()];
-    for other in &others {
-        if !names.contains(&other.value) {
-            names.push(other.value.clone());
+/// A setting that declares a [`Group`].
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum GroupSetting {
+    ExactlyOneOf,
+    AtLeastOneOf,
+}
+
+impl GroupSetting {
+    const fn name(self) -> &'static str {
+        match self {
+            Self::ExactlyOneOf => "exactly_one_of",
+            Self::AtLeastOneOf => "at_least_one_of",
         }
     }
-    body.sibling_names.extend(others);
+}
 
-    let group = Group { names, exactly_one, origin };
-    if !body.groups.iter().any(|other| same_group(other, &group)) {
-        body.groups.push(group);
+/// Adds the group of an `attribute` and the siblings in its `setting` to `parent`.
+fn add_group(
+    settings: &SchemaSettings<'_>,
+    attribute: &str,
+    setting: GroupSetting,
+    parent: &mut RawBody,
+) {
+    let siblings = sibling_names(settings, setting.name());
+    let Some(first_sibling) = siblings.first() else { return };
+
+    let mut names = vec![attribute.to_owned()];
+    for sibling in &siblings {
+        if !names.contains(&sibling.value) {
+            names.push(sibling.value.clone());
+        }
     }
+
+    let exactly_one = setting == GroupSetting::ExactlyOneOf;
+    parent.add_group(Group { names, exactly_one, origin: first_sibling.origin });
+    parent.sibling_names.extend(siblings);
 }

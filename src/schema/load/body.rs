@@ -1,20 +1,19 @@
-//! Loading of bodies and their variants.
+//! Loading of `body` blocks, which declare attributes, blocks and variants.
 
-use super::reading::Reading;
-use super::{Draft, Loader};
+use super::settings::ParsedSchemaFile;
+use super::variants::RawVariant;
+use super::{Draft, SchemaLoader};
+use crate::diagnostic::Diagnostic;
 use crate::messages::invalid_schema;
-use crate::schema::match_body::check;
 use crate::schema::meta_schema::LANGUAGE;
-use crate::schema::rules::{Group, Located, Origin, Variant};
-use crate::schema::{Body, BodyId, Item};
+use crate::schema::rules::{Group, Located, Origin};
+use crate::schema::{BodyId, Item, SchemaItemKind};
 use crate::span::Span;
-use crate::syntax::document::{Block, BodyRef};
+use crate::syntax::document::BodyRef;
 use std::collections::HashMap;
 
 /// Maximum nesting depth of bodies that are read.
 const MAX_DEPTH: usize = 200;
-/// Maximum number of merged variants in all bodies of a schema.
-const MAX_MERGED: usize = 4096;
 
 /// Body as declared, before its variants are merged.
 #[derive(Clone, Default)]
@@ -23,219 +22,128 @@ pub(super) struct RawBody {
     pub(super) open: bool,
     pub(super) groups: Vec<Group>,
     /// Variants of each `one_of` block.
-    one_ofs: Vec<Vec<RawVariant>>,
+    pub(super) one_ofs: Vec<Vec<RawVariant>>,
     /// Names of siblings that rules refer to. They are checked after all items have been read.
     pub(super) sibling_names: Vec<Located<String>>,
     pub(super) origin: Option<Origin>,
 }
 
-#[derive(Clone)]
-struct RawVariant {
-    name: String,
-    description: Option<String>,
-    origin: Origin,
-    body: RawBody,
+impl RawBody {
+    pub(super) fn new(origin: Origin) -> Self {
+        Self { origin: Some(origin), ..Self::default() }
+    }
+
+    /// Adds a group, unless another of its attributes has already declared it.
+    pub(super) fn add_group(&mut self, group: Group) {
+        if !self.groups.iter().any(|earlier| earlier.is_equivalent_to(&group)) {
+            self.groups.push(group);
+        }
+    }
 }
 
-/// Combination of one variant from each `one_of` block, merged into the body.
-struct Form<'v> {
-    variants: Vec<&'v RawVariant>,
-    body: RawBody,
-}
-
-impl Loader<'_> {
-    /// Reads a `body` block.
-    pub(super) fn raw_body<'t>(
+impl SchemaLoader<'_> {
+    /// Reads the contents of a `body` block.
+    pub(super) fn read_body<'t>(
         &mut self,
-        reading: &Reading<'t>,
-        body: BodyRef<'t>,
+        file: ParsedSchemaFile<'t>,
+        contents: BodyRef<'t>,
         origin: Origin,
         depth: usize,
     ) -> RawBody {
-        let mut raw = RawBody { origin: Some(origin), ..RawBody::default() };
+        let mut body = RawBody::new(origin);
         if depth > MAX_DEPTH {
             // The check of the document has already reported the nesting depth.
-            raw.open = true;
-            return raw;
+            body.open = true;
+            return body;
         }
 
-        let language = &*LANGUAGE;
-        let found = check(reading.document, body, &language.schema, language.body);
-        raw.open = reading.flag(&found, "open").is_some();
+        let settings = file.settings(contents, LANGUAGE.body);
+        body.open = settings.flag("open").is_some();
 
-        let mut seen: HashMap<(bool, String), Span> = HashMap::new();
-        for (declared, block) in &found.blocks {
-            let kind = declared.block_type.as_ref();
-            if kind == "one_of" {
-                raw.one_ofs.extend(self.one_of(reading, block, depth));
+        let mut first_headers: HashMap<(SchemaItemKind, &str), Span> = HashMap::new();
+        for (declared, block) in &settings.contents.blocks {
+            if declared.body == LANGUAGE.one_of {
+                let variants = self.read_one_of(file, block, depth);
+                if !variants.is_empty() {
+                    body.one_ofs.push(variants);
+                }
                 continue;
             }
 
             let Some(label) = block.labels.first() else { continue };
-            let key = (kind == "block_header", label.text.to_string());
-            if let Some(first) = seen.get(&key) {
-                self.declared_twice(reading, kind, block, *first);
+            let name = &*label.text;
+            let kind = SchemaItemKind::block_if(declared.body == LANGUAGE.block_header);
+
+            if let Some(&first) = first_headers.get(&(kind, name)) {
+                let diagnostic = duplicate_item(file.draft, kind, name, first, block.header);
+                self.report(file.index, diagnostic);
                 continue;
             }
-            seen.insert(key, block.header);
+            first_headers.insert((kind, name), block.header);
 
-            let item = if kind == "attribute" {
-                self.attribute(reading, block, &mut raw)
-            } else {
-                self.block_header(reading, block, depth)
+            let item = match kind {
+                SchemaItemKind::Attribute => {
+                    Item::Attribute(self.read_attribute(file, block, name, &mut body))
+                }
+                SchemaItemKind::Block => {
+                    Item::Block(self.read_block_header(file, block, name, depth))
+                }
             };
-            raw.items.push(item);
+            body.items.push(item);
         }
-        raw
-    }
-
-    fn declared_twice(&mut self, reading: &Reading, kind: &str, block: &Block, first: Span) {
-        let name = block.labels.first().map_or("", |label| &label.text);
-        let kind = if kind == "attribute" { "attribute" } else { "block type" };
-        let span = block.header;
-        let diagnostic = if reading.draft == Draft::D2025 {
-            invalid_schema::ignored_duplicate(span, kind, name, first)
-        } else {
-            invalid_schema::duplicate(span, kind, name, Some(first))
-        };
-        self.fault(reading.file, diagnostic);
-    }
-
-    fn one_of<'t>(
-        &mut self,
-        reading: &Reading<'t>,
-        block: &Block<'t>,
-        depth: usize,
-    ) -> Option<Vec<RawVariant>> {
-        let language = &*LANGUAGE;
-        let found = check(reading.document, block.body, &language.schema, language.one_of);
-
-        let mut variants: Vec<RawVariant> = Vec::new();
-        for block in found.blocks("variant") {
-            let Some(label) = block.labels.first() else { continue };
-            let origin = reading.origin(block.header);
-            if let Some(first) = variants.iter().find(|variant| variant.name == label.text) {
-                let span = block.header;
-                let first = first.origin.span;
-                let diagnostic =
-                    invalid_schema::duplicate(span, "variant", &label.text, Some(first));
-                self.fault(reading.file, diagnostic);
-                continue;
-            }
-
-            let inside = check(reading.document, block.body, &language.schema, language.variant);
-            let body = match inside.blocks("body").next() {
-                Some(body) => self.raw_body(reading, body.body, origin, depth + 1),
-                None => RawBody { origin: Some(origin), ..RawBody::default() },
-            };
-            let description = reading.text(&inside, "description").map(|text| text.value);
-            let name = label.text.to_string();
-            variants.push(RawVariant { name, description, origin, body });
-        }
-        (!variants.is_empty()).then_some(variants)
+        body
     }
 
     /// Adds a body to the schema, together with a merged body for each of its variants.
-    pub(super) fn finish(&mut self, file: usize, raw: RawBody) -> BodyId {
-        self.look_up_siblings(file, &raw);
-        self.merge(file, raw)
+    pub(super) fn add_body(&mut self, file: usize, body: RawBody) -> BodyId {
+        self.check_sibling_names(file, &body);
+        self.add_with_variants(file, body)
     }
 
-    fn merge(&mut self, file: usize, mut raw: RawBody) -> BodyId {
-        let one_ofs = std::mem::take(&mut raw.one_ofs);
-        let mut forms: Vec<Form> = Vec::new();
-        if !one_ofs.is_empty() {
-            forms.push(Form { variants: Vec::new(), body: raw.clone() });
-        }
-        for variants in &one_ofs {
-            let mut next = Vec::new();
-            for form in &forms {
-                for variant in variants {
-                    self.merged += 1;
-                    if self.merged > MAX_MERGED {
-                        let span = variant.origin.span;
-                        self.fault(file, invalid_schema::too_many_variants(span, MAX_MERGED));
-                        return self.placeholder();
-                    }
-                    let mut chosen = form.variants.clone();
-                    chosen.push(variant);
-                    next.push(Form { variants: chosen, body: overlaid(&form.body, &variant.body) });
-                }
-            }
-            forms = next;
-        }
-
-        let variants = forms.into_iter().map(|form| self.add_variant(file, form)).collect();
-        let RawBody { items, open, groups, origin, .. } = raw;
-        self.schema.add(Body { items, open, variants, groups, origin, ..Body::default() })
-    }
-
-    /// Adds the body of `form` to the schema, and returns it as a single variant.
-    fn add_variant(&mut self, file: usize, form: Form<'_>) -> Variant {
-        let Form { variants, body } = form;
-        let names: Vec<&str> = variants.iter().map(|v| v.name.as_str()).collect();
-        let descriptions: Vec<_> = variants.iter().filter_map(|v| v.description.clone()).collect();
-        Variant {
-            name: names.join(" + ").into(),
-            description: (!descriptions.is_empty()).then(|| descriptions.join(" ")),
-            origin: variants.first().map(|variant| variant.origin),
-            body: self.merge(file, body),
-        }
-    }
-
-    /// Reports references to unknown siblings.
-    fn look_up_siblings(&mut self, file: usize, raw: &RawBody) {
+    /// Reports the siblings in rules such as `conflicts_with` that neither the body nor any of its
+    /// variants declares.
+    fn check_sibling_names(&mut self, file: usize, body: &RawBody) {
         let mut sibling_names = Vec::new();
-        let mut known: Vec<String> = Vec::new();
-        let mut open = false;
-        let mut pending = vec![raw];
+        let mut declared_names: Vec<&str> = Vec::new();
+
+        let mut pending = vec![body];
         while let Some(body) = pending.pop() {
-            open |= body.open;
+            // An open body can contain an item with any name.
+            if body.open {
+                return;
+            }
+
             sibling_names.extend(&body.sibling_names);
-            known.extend(body.items.iter().map(|item| item.key().1.to_string()));
+            declared_names.extend(body.items.iter().map(|item| item.name().as_ref()));
             pending.extend(body.one_ofs.iter().flatten().map(|variant| &variant.body));
         }
-        if open {
-            return;
-        }
 
-        let siblings: Vec<&str> = known.iter().map(String::as_str).collect();
         for sibling in sibling_names {
-            let (name, Some(origin)) = (sibling.value.as_str(), sibling.origin) else { continue };
-            if siblings.contains(&name) {
-                continue;
+            let name = sibling.value.as_str();
+            if !declared_names.contains(&name) {
+                let diagnostic =
+                    invalid_schema::unknown_sibling(sibling.span(), name, &declared_names);
+                self.report(file, diagnostic);
             }
-            self.fault(file, invalid_schema::unknown_sibling(origin.span, name, &siblings));
         }
     }
 }
 
-/// Merges `variant` into `body`. Declarations of the variant take precedence.
-fn overlaid(body: &RawBody, variant: &RawBody) -> RawBody {
-    let mut merged = body.clone();
-    merged.items.retain(|item| variant.items.iter().all(|other| other.key() != item.key()));
-    merged.items.extend(variant.items.iter().cloned());
-    merged.open |= variant.open;
-
-    // A group is replaced together with the attribute that declares it.
-    let redeclared = |group: &Group| {
-        let Some(declaring) = group.names.first() else { return false };
-        variant.items.iter().filter_map(Item::as_attribute).any(|other| other.name == *declaring)
+/// Reports the declaration at `again`, which repeats the declaration at `first`.
+fn duplicate_item(
+    draft: Draft,
+    kind: SchemaItemKind,
+    name: &str,
+    first: Span,
+    again: Span,
+) -> Diagnostic {
+    let noun = match kind {
+        SchemaItemKind::Attribute => "attribute",
+        SchemaItemKind::Block => "block type",
     };
-    merged.groups.retain(|group| !redeclared(group));
-    for group in &variant.groups {
-        if !merged.groups.iter().any(|other| same_group(other, group)) {
-            merged.groups.push(group.clone());
-        }
+
+    match draft {
+        Draft::D2025 => invalid_schema::ignored_duplicate(again, noun, name, first),
+        Draft::D2026 => invalid_schema::duplicate(again, noun, name, Some(first)),
     }
-
-    merged.one_ofs.extend(variant.one_ofs.iter().cloned());
-    merged
-}
-
-/// Checks whether two groups have the same names and rule, regardless of their order.
-pub(super) fn same_group(a: &Group, b: &Group) -> bool {
-    a.exactly_one == b.exactly_one
-        && a.names.len() == b.names.len()
-        && a.names.iter().all(|name| b.names.contains(name))
 }

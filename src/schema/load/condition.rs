@@ -1,169 +1,223 @@
 //! Loading of `validation` blocks, and checks that their conditions can be true.
+//!
+//! ```hcl
+//! validation {
+//!   condition     = self % 2 == 0
+//!   error_message = "The number must be even."
+//! }
+//! ```
 
-use super::Loader;
-use super::reading::Reading;
+use super::SchemaLoader;
+use super::expression_text::ExpressionText;
+use super::settings::ParsedSchemaFile;
 use crate::diagnostic::Diagnostic;
-use crate::eval::{Constant, EvalError, Value, evaluate_with};
+use crate::eval::{Constant, Value, evaluate_with};
 use crate::messages::invalid_schema;
-use crate::schema::evaluate::ExpressionText;
-use crate::schema::match_body::check;
 use crate::schema::meta_schema::LANGUAGE;
-use crate::schema::rules::{Located, Validation};
+use crate::schema::rules::Validation;
 use crate::schema::types::Type;
 use crate::span::Span;
-use crate::syntax::document::Block as Written;
+use crate::syntax::document::Block;
 use crate::syntax::reach::visit_parts;
 use crate::types::{STANDARD_FUNCTIONS, Signature};
 use hcl_edit::Span as _;
 use hcl_edit::expr::{BinaryOperator, Expression, UnaryOperator};
 
-impl Loader<'_> {
-    /// Reads the condition and the message of a `validation` block. `of` is the type of the
-    /// attribute.
-    pub(super) fn validation<'t>(
+impl SchemaLoader<'_> {
+    /// Reads the condition and the message of a `validation` block. `self_type` is the type of the
+    /// attribute. Returns `None` if the block is invalid.
+    pub(super) fn read_validation<'t>(
         &mut self,
-        reading: &Reading<'t>,
-        block: &Written<'t>,
-        of: &Type,
+        file: ParsedSchemaFile<'t>,
+        block: &Block<'t>,
+        self_type: &Type,
     ) -> Option<Validation> {
-        let language = &*LANGUAGE;
-        let found = check(reading.document, block.body, &language.schema, language.validation);
-        let attribute = found.attribute("condition")?;
-        let Located { value: message, .. } = reading.text(&found, "error_message")?;
+        let settings = file.settings(block.body, LANGUAGE.validation);
+        let setting = settings.contents.attribute("condition")?;
+        let message = settings.string("error_message")?.value;
+        let span = setting.value.span();
 
-        let span = attribute.value.span();
-        let source = ExpressionText::of(reading.document.text(), attribute.value);
-        let tree = source.as_ref().and_then(ExpressionText::tree);
-        let Some((source, condition)) = source.zip(tree) else {
-            self.fault(reading.file, invalid_schema::not_an_expression(span));
+        let source = file.expression_text(setting);
+        let condition = source.as_ref().and_then(ExpressionText::parse);
+        let (Some(source), Some(condition)) = (source, condition) else {
+            self.report(file.index, invalid_schema::not_an_expression(span));
             return None;
         };
 
-        let names = Names::of(&condition);
-        if let Some((name, part)) = names.unknown_variable() {
-            self.fault(reading.file, invalid_schema::unknown_variable(source.place(part), name));
+        if let Err(error) = self.check_condition(file.index, &condition, &source, self_type) {
+            self.report(file.index, *error);
             return None;
         }
 
-        let is_evaluated =
-            |name: &str| STANDARD_FUNCTIONS.get(name).is_some_and(Signature::is_evaluated);
-        if let Some((name, part)) = names.functions.iter().find(|(name, _)| !is_evaluated(name)) {
-            // The condition can be valid in other programs, but it cannot be evaluated here.
-            let diagnostic = invalid_schema::function_in_condition(source.place(*part), name);
-            self.fault(reading.file, diagnostic);
-        } else if !names.uses_self {
-            if let Some(diagnostic) = check_constant(&condition, &source.text, span) {
-                self.fault(reading.file, diagnostic);
-                return None;
-            }
-            self.fault(reading.file, invalid_schema::without_self(span));
-        }
-
-        if let Some((reason, part)) = mismatch(&condition, &source.text, of) {
-            let diagnostic = invalid_schema::not_a_condition(source.place(part), Some(&reason));
-            self.fault(reading.file, diagnostic);
-            return None;
-        }
-
-        let origin = Some(reading.origin(span));
+        let origin = Some(file.origin(span));
         Some(Validation { condition, source: source.text.into_owned(), message, origin })
     }
-}
 
-/// Checks that a condition which does not use `self` gives a boolean. `source` is its text.
-fn check_constant(condition: &Expression, source: &str, span: Span) -> Option<Diagnostic> {
-    match evaluate_with(condition, source, &[]) {
-        Constant::Known(value) if !is_bool(&value) => {
-            Some(invalid_schema::not_a_condition(span, None))
+    /// Returns an error if a condition cannot be used. Lesser problems are reported directly.
+    fn check_condition(
+        &mut self,
+        file: usize,
+        condition: &Expression,
+        source: &ExpressionText<'_>,
+        self_type: &Type,
+    ) -> Result<(), Box<Diagnostic>> {
+        let names = ConditionNames::of(condition);
+        if let Some(variable) = names.first_unknown_variable() {
+            let span = source.span_in_document(variable.span);
+            return Err(invalid_schema::unknown_variable(span, &variable.name).into());
         }
-        Constant::Error(EvalError { reason, .. }) => {
-            Some(invalid_schema::not_a_condition(span, Some(&reason)))
+
+        if let Some(function) = names.first_unsupported_function() {
+            // The condition can be valid in other programs, but it cannot be evaluated here.
+            let span = source.span_in_document(function.span);
+            self.report(file, invalid_schema::function_in_condition(span, &function.name));
+        } else if !names.uses_self {
+            check_constant_condition(condition, source)?;
+            self.report(file, invalid_schema::without_self(source.value_span));
         }
-        Constant::Known(_) | Constant::NotConstant(_) => None,
+
+        OperandChecker { source, self_type }.check(condition)
     }
 }
 
-fn is_bool(value: &Value) -> bool {
-    matches!(value.clone().to_bool(), Ok(Value::Bool(_)))
+/// Checks that a condition which does not use `self` gives a boolean.
+fn check_constant_condition(
+    condition: &Expression,
+    source: &ExpressionText<'_>,
+) -> Result<(), Box<Diagnostic>> {
+    let reason = match evaluate_with(condition, &source.text, &[]) {
+        Constant::NotConstant(_) => return Ok(()),
+        Constant::Known(value) => match value.to_bool() {
+            Ok(Value::Bool(_)) => return Ok(()),
+            _ => None,
+        },
+        Constant::Error(error) => Some(error.reason),
+    };
+    Err(invalid_schema::not_a_condition(source.value_span, reason.as_deref()).into())
 }
 
 /// The type that an operator requires.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Operand {
+enum OperandType {
     Number,
     Bool,
 }
 
-/// Finds an operand that is always evaluated and always has the wrong type for its operator.
-/// Returns the reason and the span of the operand.
-fn mismatch(expr: &Expression, source: &str, of: &Type) -> Option<(String, Option<Span>)> {
-    let operand = |expr: &Expression, expected: Operand| {
-        let inside = mismatch(expr, source, of);
-        inside.or_else(|| Some((unfit(expr, source, of, expected)?, expr.span().map(Span::from))))
-    };
-
-    match expr {
-        Expression::Parenthesis(inner) => mismatch(inner.inner(), source, of),
-        Expression::UnaryOp(unary) => match unary.operator.value() {
-            UnaryOperator::Neg => operand(&unary.expr, Operand::Number),
-            UnaryOperator::Not => operand(&unary.expr, Operand::Bool),
-        },
-        Expression::BinaryOp(binary) => match binary.operator.value() {
-            BinaryOperator::Eq | BinaryOperator::NotEq => {
-                let sides = [&binary.lhs_expr, &binary.rhs_expr];
-                sides.into_iter().find_map(|side| mismatch(side, source, of))
-            }
-            // The right operand is not always evaluated.
-            BinaryOperator::And | BinaryOperator::Or => operand(&binary.lhs_expr, Operand::Bool),
-            _ => operand(&binary.lhs_expr, Operand::Number)
-                .or_else(|| operand(&binary.rhs_expr, Operand::Number)),
-        },
-        Expression::Conditional(conditional) => operand(&conditional.cond_expr, Operand::Bool),
-        _ => None,
-    }
+/// Search for an operand that is always evaluated and always has the wrong type for its operator,
+/// such as `self` in `self > 0` for a list.
+struct OperandChecker<'a> {
+    source: &'a ExpressionText<'a>,
+    self_type: &'a Type,
 }
 
-/// Returns why `expr` can never have the `expected` type.
-fn unfit(mut expr: &Expression, source: &str, of: &Type, expected: Operand) -> Option<String> {
-    while let Expression::Parenthesis(inner) = expr {
-        expr = inner.inner();
+impl OperandChecker<'_> {
+    /// Returns a diagnostic for the first wrong operand in `expr`.
+    fn check(&self, expr: &Expression) -> Result<(), Box<Diagnostic>> {
+        match expr {
+            Expression::Parenthesis(inner) => self.check(inner.inner()),
+            Expression::UnaryOp(unary) => match unary.operator.value() {
+                UnaryOperator::Neg => self.check_operand(&unary.expr, OperandType::Number),
+                UnaryOperator::Not => self.check_operand(&unary.expr, OperandType::Bool),
+            },
+            Expression::BinaryOp(binary) => match binary.operator.value() {
+                BinaryOperator::Eq | BinaryOperator::NotEq => {
+                    self.check(&binary.lhs_expr)?;
+                    self.check(&binary.rhs_expr)
+                }
+                // The right operand is not always evaluated.
+                BinaryOperator::And | BinaryOperator::Or => {
+                    self.check_operand(&binary.lhs_expr, OperandType::Bool)
+                }
+                _ => {
+                    self.check_operand(&binary.lhs_expr, OperandType::Number)?;
+                    self.check_operand(&binary.rhs_expr, OperandType::Number)
+                }
+            },
+            Expression::Conditional(conditional) => {
+                self.check_operand(&conditional.cond_expr, OperandType::Bool)
+            }
+            _ => Ok(()),
+        }
     }
 
-    if let Expression::Variable(name) = expr
-        && name.as_str() == "self"
-    {
-        let never = match of {
-            Type::Any | Type::String => false,
-            Type::Number => expected != Operand::Number,
-            Type::Bool => expected != Operand::Bool,
-            _ => true,
+    fn check_operand(
+        &self,
+        operand: &Expression,
+        expected: OperandType,
+    ) -> Result<(), Box<Diagnostic>> {
+        self.check(operand)?;
+
+        let Some(reason) = self.conversion_error(operand, expected) else { return Ok(()) };
+        let span = self.source.span_in_document(operand.span().map(Span::from));
+        Err(invalid_schema::not_a_condition(span, Some(&reason)).into())
+    }
+
+    /// Returns why `operand` can never have the `expected` type, if it is `self` or a constant.
+    fn conversion_error(&self, operand: &Expression, expected: OperandType) -> Option<String> {
+        match operand {
+            Expression::Parenthesis(inner) => self.conversion_error(inner.inner(), expected),
+            Expression::Variable(name) if name.as_str() == "self" => {
+                self.conversion_error_of_self(expected)
+            }
+            _ => self.conversion_error_of_constant(operand, expected),
+        }
+    }
+
+    fn conversion_error_of_self(&self, expected: OperandType) -> Option<String> {
+        let may_be_convertible = match self.self_type {
+            Type::Any | Type::String => true,
+            Type::Number => expected == OperandType::Number,
+            Type::Bool => expected == OperandType::Bool,
+            _ => false,
         };
-        let expected = if expected == Operand::Number { "a number" } else { "a boolean" };
-        return never.then(|| format!("expected {expected}, but `self` is {}", of.noun()));
+        if may_be_convertible {
+            return None;
+        }
+
+        let expected_noun = match expected {
+            OperandType::Number => "a number",
+            OperandType::Bool => "a boolean",
+        };
+        Some(format!("expected {expected_noun}, but `self` is {}", self.self_type.noun()))
     }
 
-    let names = Names::of(expr);
-    if names.uses_self || !names.variables.is_empty() || !names.functions.is_empty() {
-        return None;
-    }
-    match evaluate_with(expr, source, &[]) {
-        Constant::Known(value) if expected == Operand::Number => value.to_number().err(),
-        Constant::Known(value) => value.to_bool().err(),
-        Constant::NotConstant(_) | Constant::Error(_) => None,
+    fn conversion_error_of_constant(
+        &self,
+        operand: &Expression,
+        expected: OperandType,
+    ) -> Option<String> {
+        if !ConditionNames::of(operand).is_empty() {
+            return None;
+        }
+
+        let Constant::Known(value) = evaluate_with(operand, &self.source.text, &[]) else {
+            return None;
+        };
+        match expected {
+            OperandType::Number => value.to_number().err(),
+            OperandType::Bool => value.to_bool().err(),
+        }
     }
 }
 
 /// Names that a condition uses.
 #[derive(Default)]
-struct Names {
-    variables: Vec<(String, Option<Span>)>,
-    functions: Vec<(String, Option<Span>)>,
-    /// Variables of all `for` expressions in the condition.
-    bound: Vec<String>,
+struct ConditionNames {
+    /// The variables other than `self`.
+    variables: Vec<NameInCondition>,
+    functions: Vec<NameInCondition>,
+    /// The variables that any `for` expression in the condition defines.
+    loop_variables: Vec<String>,
     uses_self: bool,
 }
 
-impl Names {
+struct NameInCondition {
+    name: String,
+    /// Span of the variable or the call, relative to the condition.
+    span: Option<Span>,
+}
+
+impl ConditionNames {
     fn of(expr: &Expression) -> Self {
         let mut names = Self::default();
         visit_parts(expr, &mut |part, _| names.add(part));
@@ -174,23 +228,35 @@ impl Names {
         let span = part.span().map(Span::from);
         match part {
             Expression::Variable(name) if name.as_str() == "self" => self.uses_self = true,
-            Expression::Variable(name) => self.variables.push((name.as_str().to_owned(), span)),
-            Expression::FuncCall(call) => {
-                let parts = call.name.namespace.iter().chain([&call.name.name]);
-                let parts: Vec<&str> = parts.map(|part| part.as_str()).collect();
-                self.functions.push((parts.join("::"), span));
+            Expression::Variable(name) => {
+                self.variables.push(NameInCondition { name: name.as_str().to_owned(), span });
             }
-            Expression::ForExpr(each) => {
-                let variables = each.intro.key_var.iter().chain([&each.intro.value_var]);
-                self.bound.extend(variables.map(|name| name.as_str().to_owned()));
+            Expression::FuncCall(call) => {
+                let segments = call.name.namespace.iter().chain([&call.name.name]);
+                let segments: Vec<&str> = segments.map(|segment| segment.as_str()).collect();
+                self.functions.push(NameInCondition { name: segments.join("::"), span });
+            }
+            Expression::ForExpr(for_expr) => {
+                let variables = for_expr.intro.key_var.iter().chain([&for_expr.intro.value_var]);
+                self.loop_variables.extend(variables.map(|name| name.as_str().to_owned()));
             }
             _ => {}
         }
     }
 
-    /// Returns the first undefined variable.
-    fn unknown_variable(&self) -> Option<(&str, Option<Span>)> {
-        let unbound = |(name, _): &&(String, _)| !self.bound.contains(name);
-        self.variables.iter().find(unbound).map(|(name, span)| (name.as_str(), *span))
+    /// Checks whether the expression uses neither variables nor functions.
+    fn is_empty(&self) -> bool {
+        !self.uses_self && self.variables.is_empty() && self.functions.is_empty()
+    }
+
+    fn first_unknown_variable(&self) -> Option<&NameInCondition> {
+        self.variables.iter().find(|variable| !self.loop_variables.contains(&variable.name))
+    }
+
+    /// Returns the first function whose result `rf` cannot compute.
+    fn first_unsupported_function(&self) -> Option<&NameInCondition> {
+        self.functions.iter().find(|function| {
+            !STANDARD_FUNCTIONS.get(&function.name).is_some_and(Signature::is_evaluated)
+        })
     }
 }

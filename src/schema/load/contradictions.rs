@@ -1,117 +1,185 @@
 //! Finds the rules of a loaded schema that no file can satisfy, and the defaults that break their own rules.
 
-use super::Loader;
+use super::SchemaLoader;
 use crate::diagnostic::Diagnostic;
-use crate::eval::{Constant, evaluate};
 use crate::messages::contradictory_schema::{impossible, invalid_default};
-use crate::schema::rules::{LabelRule, Origin};
+use crate::schema::evaluate::evaluate_source;
+use crate::schema::rules::{AttributeRules, BlockRules, LabelRule, Origin};
 use crate::schema::validate::broken_rule;
 use crate::schema::{Attribute, Block, Body, BodyId, Item, Schema};
-use crate::syntax::parse::expression;
 use std::collections::HashSet;
 
-impl Loader<'_> {
+/// A diagnostic about the declaration at `origin`.
+struct Contradiction {
+    origin: Origin,
+    diagnostic: Diagnostic,
+}
+
+impl SchemaLoader<'_> {
     pub(super) fn report_contradictions(&mut self) {
-        let mut found: Vec<(Origin, Diagnostic)> = Vec::new();
+        let mut contradictions = Vec::new();
         for body in self.schema.all_bodies() {
-            for item in &body.items {
-                found.extend(match item {
-                    Item::Attribute(attribute) => of_attribute(attribute, body),
-                    Item::Block(block) => of_block(block, body, &self.schema),
-                });
-            }
+            contradictions.extend(body.items.iter().filter_map(|item| match item {
+                Item::Attribute(attribute) => check_attribute(attribute, body),
+                Item::Block(block) => check_block(block, body, &self.schema),
+            }));
         }
 
         // Each variant has a copy of the items around it.
-        let mut seen = HashSet::new();
-        for (origin, diagnostic) in
-            found.into_iter().filter(|(origin, _)| seen.insert((origin.file, origin.span)))
-        {
-            self.fault(origin.file, diagnostic);
+        let mut reported = HashSet::new();
+        for Contradiction { origin, diagnostic } in contradictions {
+            if reported.insert((origin.file, origin.span)) {
+                self.report(origin.file, diagnostic);
+            }
         }
     }
 }
 
-fn of_attribute(attribute: &Attribute, body: &Body) -> Option<(Origin, Diagnostic)> {
-    let (name, rules) = (&*attribute.name, attribute.rules.as_deref()?);
+fn check_attribute(attribute: &Attribute, parent: &Body) -> Option<Contradiction> {
+    let rules = attribute.rules.as_deref()?;
     let origin = rules.origin?;
+    let name = &*attribute.name;
 
-    let default =
-        rules.default.as_deref().and_then(|text| match evaluate(&expression(text)?, text) {
-            Constant::Known(value) if !value.is_null() => rules.of.fit(value).ok(),
-            _ => None,
-        });
-    if let Some(rule) = default.and_then(|value| broken_rule(rules, &value)) {
-        return Some((origin, invalid_default(origin.span, name, rule)));
-    }
-
-    let is_required = |other: &str| {
-        let mut siblings = body.items.iter().filter_map(Item::as_attribute);
-        siblings.any(|sibling| sibling.required && sibling.name == other)
-    };
-    let is_needed = |other: &str| {
-        (attribute.required && is_required(other))
-            || rules.required_with.iter().any(|needed| needed.value == other)
-    };
-    let mut groups = body.groups.iter().filter(|group| group.exactly_one && group.names[0] == name);
-    let permitted = rules.permitted.as_ref().map_or(&[][..], |permitted| &permitted.value);
-
-    let reason = if !permitted.is_empty()
-        && permitted.iter().all(|value| !value.is_null() && broken_rule(rules, value).is_some())
-    {
-        "each value of its `enum` breaks another rule".to_owned()
-    } else if let Some(other) =
-        rules.conflicts_with.iter().find(|other| other.value != name && is_needed(&other.value))
-    {
-        format!("it conflicts with `{}`, which has to be set with it", other.value)
-    } else if groups.any(|group| group.names.iter().filter(|other| is_required(other)).count() > 1)
-    {
-        "`exactly_one_of` has several attributes that are required".to_owned()
+    let diagnostic = if let Some(rule) = rule_broken_by_default(rules) {
+        invalid_default(origin.span, name, rule)
+    } else if has_only_invalid_enum_values(rules) {
+        impossible(origin.span, name, "each value of its `enum` breaks another rule")
+    } else if let Some(sibling) = unavoidable_conflict(attribute, rules, parent) {
+        let reason = format!("it conflicts with `{sibling}`, which has to be set with it");
+        impossible(origin.span, name, &reason)
+    } else if declares_overfull_group(name, parent) {
+        impossible(origin.span, name, "`exactly_one_of` has several attributes that are required")
     } else {
         return None;
     };
-    Some((origin, impossible(origin.span, name, &reason)))
+    Some(Contradiction { origin, diagnostic })
 }
 
-fn of_block(block: &Block, parent: &Body, schema: &Schema) -> Option<(Origin, Diagnostic)> {
+/// Returns the name of a rule that the default breaks, as with `default = 0` and `min = 1`.
+fn rule_broken_by_default(rules: &AttributeRules) -> Option<&'static str> {
+    let default = evaluate_source(rules.default.as_deref()?)?;
+    if default.is_null() {
+        return None;
+    }
+
+    // A default of the wrong type has already been reported.
+    let converted = rules.of.fit(default).ok()?;
+    broken_rule(rules, &converted)
+}
+
+/// Checks for rules such as `enum = [1, 2]` with `min = 3`.
+fn has_only_invalid_enum_values(rules: &AttributeRules) -> bool {
+    let Some(permitted) = &rules.permitted else { return false };
+
+    !permitted.value.is_empty()
+        && permitted
+            .value
+            .iter()
+            .all(|value| !value.is_null() && broken_rule(rules, value).is_some())
+}
+
+/// Returns a sibling in `conflicts_with` that is also in `required_with`, or that is required as
+/// the attribute itself is.
+fn unavoidable_conflict<'r>(
+    attribute: &Attribute,
+    rules: &'r AttributeRules,
+    parent: &Body,
+) -> Option<&'r str> {
+    for conflict in &rules.conflicts_with {
+        let sibling = conflict.value.as_str();
+        if sibling == attribute.name {
+            continue;
+        }
+
+        let are_both_required = attribute.required && is_required(sibling, parent);
+        let is_companion = rules.required_with.iter().any(|companion| companion.value == sibling);
+        if are_both_required || is_companion {
+            return Some(sibling);
+        }
+    }
+    None
+}
+
+/// Checks whether an attribute has an `exactly_one_of` with several required attributes.
+fn declares_overfull_group(attribute: &str, parent: &Body) -> bool {
+    for group in &parent.groups {
+        if group.exactly_one && group.is_declared_by(attribute) {
+            let required_count =
+                group.names.iter().filter(|name| is_required(name, parent)).count();
+            if required_count > 1 {
+                return true;
+            }
+        }
+    }
+    false
+}
+
+fn is_required(attribute: &str, parent: &Body) -> bool {
+    parent.attribute(attribute).is_some_and(|declared| declared.required)
+}
+
+fn check_block(block: &Block, parent: &Body, schema: &Schema) -> Option<Contradiction> {
     let rules = block.rules.as_deref()?;
     let origin = rules.origin?;
 
-    let counts: Vec<_> = rules.labels.iter().map(count_of_labels).collect();
-    let combinations =
-        counts.iter().try_fold(1_usize, |product, count| product.checked_mul((*count)?));
-    let reason = if counts.contains(&Some(0)) {
+    let reason = if rules.labels.iter().any(|label| valid_value_count(label) == Some(0)) {
         "no value of the `enum` of a label matches its `pattern`"
-    } else if rules.unique_labels.is_some() && combinations.is_some_and(|count| count < block.min) {
+    } else if rules.unique_labels.is_some()
+        && label_combinations(rules).is_some_and(|count| count < block.min)
+    {
         "it needs more blocks than there are different labels"
-    } else if block.min > 0 && requires(block.body, parent, schema) {
+    } else if block.min > 0 && must_contain(block.body, parent, schema) {
         "each of these blocks has to contain another one"
     } else {
         return None;
     };
-    Some((origin, impossible(origin.span, &block.block_type, reason)))
+    Some(Contradiction { origin, diagnostic: impossible(origin.span, &block.block_type, reason) })
 }
 
 /// Returns the number of values that a label can have, if it is limited.
-fn count_of_labels(label: &LabelRule) -> Option<usize> {
-    let permitted = label.permitted.as_ref().filter(|permitted| !permitted.value.is_empty())?;
-    let matches =
-        |text: &&String| label.pattern.as_ref().is_none_or(|pattern| pattern.value.is_match(text));
-    Some(permitted.value.iter().filter(matches).count())
+fn valid_value_count(label: &LabelRule) -> Option<usize> {
+    let permitted = &label.permitted.as_ref()?.value;
+    if permitted.is_empty() {
+        return None;
+    }
+
+    match &label.pattern {
+        Some(pattern) => {
+            Some(permitted.iter().filter(|value| pattern.value.is_match(value)).count())
+        }
+        None => Some(permitted.len()),
+    }
 }
 
-/// Checks whether the body `start` is the `wanted` one, or has to contain it. A variant can replace a required block.
-fn requires(start: BodyId, wanted: &Body, schema: &Schema) -> bool {
+/// Returns the number of different lists of labels that blocks can have, if it is limited.
+fn label_combinations(rules: &BlockRules) -> Option<usize> {
+    let mut combinations = 1_usize;
+    for label in &rules.labels {
+        combinations = combinations.checked_mul(valid_value_count(label)?)?;
+    }
+    Some(combinations)
+}
+
+/// Checks whether the body `start` is `target`, or contains it through required blocks.
+fn must_contain(start: BodyId, target: &Body, schema: &Schema) -> bool {
     let mut seen = HashSet::from([start]);
     let mut pending = vec![start];
-    while let Some(body) = pending.pop().map(|id| schema.body(id)) {
-        if body.variants.is_empty() {
-            if std::ptr::eq(body, wanted) {
-                return true;
+
+    while let Some(id) = pending.pop() {
+        let body = schema.body(id);
+
+        // A variant can replace a required block.
+        if !body.variants.is_empty() {
+            continue;
+        }
+        if std::ptr::eq(body, target) {
+            return true;
+        }
+
+        for block in body.blocks() {
+            if block.min > 0 && seen.insert(block.body) {
+                pending.push(block.body);
             }
-            let required =
-                body.items.iter().filter_map(Item::as_block).filter(|block| block.min > 0);
-            pending.extend(required.map(|block| block.body).filter(|id| seen.insert(*id)));
         }
     }
     false

@@ -8,34 +8,31 @@
 mod attribute;
 mod block;
 mod body;
+mod bounds;
 mod condition;
 mod contradictions;
+mod document;
+mod expression_text;
 mod imports;
-mod reading;
+mod labels;
+mod pattern;
 mod refs;
-
-use super::match_body::check;
-use super::meta_schema::{LANGUAGE, Language};
-use super::rules::Origin;
-use super::validate::check_document;
-use super::{BodyId, Schema, recover};
-use crate::diagnostic::redact::SecretSource;
-use crate::diagnostic::{Diagnostic, RelatedFile, Severity};
-use crate::languages::FileType;
-use crate::messages::{duplicate_attribute, invalid_schema};
-use crate::source::Documents;
-use crate::span::Span;
-use crate::syntax::document::Document;
-use crate::syntax::json;
-use crate::syntax::native::Reader;
-use std::collections::HashMap;
-use std::path::{Path, PathBuf};
-use std::sync::Arc;
+mod settings;
+mod variants;
 
 pub use imports::{beside, digest};
 
-/// Maximum depth of nested imports.
-const MAX_DEPTH: usize = 16;
+use super::{BodyId, Schema};
+use crate::diagnostic::redact::SecretSource;
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::source::Documents;
+use crate::span::Span;
+use document::DocumentState;
+use imports::ImportFailure;
+use refs::PendingRef;
+use std::collections::HashMap;
+use std::mem;
+use std::path::{Path, PathBuf};
 
 /// Loaded schema, which is incomplete if there are errors.
 #[derive(Debug)]
@@ -107,214 +104,100 @@ pub struct Options<'a> {
 /// Loads the document `text`. Imports are resolved relative to `path`, which does not have to
 /// exist.
 pub fn load(path: &Path, text: &str, options: Options<'_>) -> Loaded {
-    load_from(Author::User, path, text, options)
+    load_from(SchemaAuthor::User, path, text, options)
 }
 
 /// The source of a document.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Author {
+pub(super) enum SchemaAuthor {
     User,
     /// A test checks such a document against the schema language, so that no run has to.
     BuiltIn,
 }
 
-pub(super) fn load_from(author: Author, path: &Path, text: &str, options: Options<'_>) -> Loaded {
-    let mut loader = Loader {
-        author,
-        options,
-        schema: Schema::default(),
-        faults: Vec::new(),
-        documents: Vec::new(),
-        known: HashMap::new(),
-        stack: Vec::new(),
-        pending: Vec::new(),
-        merged: 0,
-        pattern_budget: block::PATTERN_BUDGET,
-        imports: Vec::new(),
-        secrets: Vec::new(),
-        import_failures: HashMap::new(),
-    };
+/// Like [`load`], for a document of any author.
+pub(super) fn load_from(
+    author: SchemaAuthor,
+    path: &Path,
+    text: &str,
+    options: Options<'_>,
+) -> Loaded {
+    let mut loader = SchemaLoader::new(author, options);
 
-    let first = loader.document(path, text);
+    let main_file = loader.load_document(path, text);
     loader.resolve_refs();
-    if author == Author::User {
+    if author == SchemaAuthor::User {
         loader.report_contradictions();
     }
-    loader.drop_unused(first);
-
-    for (at, file) in loader.schema.files.iter().enumerate() {
-        let of_file = loader.secrets.iter().filter(|(of, _)| *of == at);
-        file.hide(of_file.map(|(_, span)| *span).collect());
+    if let Some(root) = loader.documents[main_file].root {
+        loader.clear_unreachable_bodies(root);
     }
-    for (file, diagnostic) in &mut loader.faults {
-        SecretSource::of(&loader.schema.files[*file]).hide_in(diagnostic);
-    }
+    loader.hide_secrets();
 
-    let document = loader.documents.swap_remove(first);
+    let main_document = loader.documents.swap_remove(main_file);
     Loaded {
         schema: loader.schema,
-        root: document.root,
+        root: main_document.root,
         faults: loader.faults,
-        draft: document.draft,
-        id: document.id,
+        draft: main_document.draft,
+        id: main_document.id,
         imports: loader.imports,
     }
 }
 
-/// State of a document that is being loaded.
-struct Loading {
-    draft: Draft,
-    /// ID of the document.
-    id: Option<String>,
-    root: Option<BodyId>,
-    /// Bodies that can be shared, by ID, with the span of the ID.
-    ids: HashMap<String, (BodyId, Span)>,
-    /// Indexes of imported documents by alias, or `None` if the import failed.
-    aliases: HashMap<String, Option<usize>>,
-}
-
-/// Block that refers to the body of another block.
-struct Pending {
-    /// Placeholder until the reference is resolved.
-    body: BodyId,
-    document: usize,
-    /// Reference as written, such as `block_header.node`.
-    names: String,
-    span: Span,
-}
-
-struct Loader<'a> {
-    author: Author,
+/// State of loading one document and its imports.
+///
+/// A `file` is the index of a document, both in [`Schema::files`] and in `documents`.
+struct SchemaLoader<'a> {
+    author: SchemaAuthor,
     options: Options<'a>,
     schema: Schema,
+    /// The diagnostics, each with its file.
     faults: Vec<(usize, Diagnostic)>,
-    documents: Vec<Loading>,
-    /// Indexes of documents by canonical path.
-    known: HashMap<PathBuf, usize>,
-    /// Canonical paths of the current document and those that import it.
-    stack: Vec<PathBuf>,
-    pending: Vec<Pending>,
+    documents: Vec<DocumentState>,
+    imports: Vec<Import>,
+    /// The files that have been read, by canonical path.
+    files_by_path: HashMap<PathBuf, usize>,
+    /// Canonical paths of the current document and of the documents that import it.
+    import_stack: Vec<PathBuf>,
+    /// The reasons for the diagnostics about failed imports, by their positions in `faults`.
+    import_failures: HashMap<usize, ImportFailure>,
+    pending_refs: Vec<PendingRef>,
     /// Number of bodies created by merging variants.
-    merged: usize,
+    merged_variant_count: usize,
     /// The bytes that are left for large patterns.
     pattern_budget: usize,
-    imports: Vec<Import>,
-    /// Spans that can reveal values of sensitive attributes, with the index of the document.
-    secrets: Vec<(usize, Span)>,
-    /// The reasons for those of `faults` that are at an `import` block, by their positions.
-    import_failures: HashMap<usize, imports::Failure>,
 }
 
-impl Loader<'_> {
-    /// Loads a document with its imports, and returns its index.
-    fn document(&mut self, path: &Path, text: &str) -> usize {
-        let file = self.schema.files.len();
-        let related = RelatedFile::new(path, text);
-        self.schema.files.push(Arc::new(related));
-        self.documents.push(Loading {
-            draft: Draft::D2025,
-            id: None,
-            root: None,
-            ids: HashMap::new(),
-            aliases: HashMap::new(),
-        });
-
-        let canonical = std::fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
-        self.known.insert(canonical.clone(), file);
-        self.stack.push(canonical);
-
-        if FileType::of(path).is_json {
-            match json::parse(text) {
-                Ok(tree) => {
-                    self.report_duplicates(file, json::duplicates(text, &tree, json::Dialect::Hcl));
-                    self.read(file, Document::Json { text, value: &tree.value });
-                }
-                Err(diagnostics) => self.unreadable(file, text, diagnostics),
-            }
-        } else {
-            let mut reader = Reader::default();
-            let errors = reader.read(text);
-            if errors.is_empty() {
-                self.report_duplicates(file, reader.duplicate_attributes(text));
-                let Reader { tokens, outline } = &reader;
-                self.read(file, Document::Native { text, tokens, outline });
-            } else {
-                self.unreadable(file, text, errors);
-            }
-        }
-        self.stack.pop();
-        file
-    }
-
-    /// Reports the syntax errors of a document, and hides its values if any could be sensitive.
-    fn unreadable(&mut self, file: usize, text: &str, diagnostics: Vec<Diagnostic>) {
-        if text.contains("sensitive") {
-            let json = FileType::of(&self.schema.files[file].path).is_json;
-            let values = recover::values(text, json);
-            self.secrets.extend(values.into_iter().map(|span| (file, span)));
-        }
-        self.faults.extend(diagnostics.into_iter().map(|diagnostic| (file, diagnostic)));
-    }
-
-    /// Reports attributes and keys that are set more than once.
-    fn report_duplicates(&mut self, file: usize, diagnostics: Vec<Diagnostic>) {
-        let twice = diagnostics
-            .into_iter()
-            .filter(|diagnostic| diagnostic.lint == duplicate_attribute::NAME);
-        self.faults.extend(twice.map(|diagnostic| (file, diagnostic)));
-    }
-
-    /// Reports where a document does not match the schema language.
-    fn check_language(&mut self, file: usize, document: Document<'_>, language: &Language) {
-        let checked = check_document(document, &language.schema, language.document);
-        for mut diagnostic in checked.diagnostics {
-            if diagnostic.lint == duplicate_attribute::NAME {
-                let same = |(of, other): &(usize, Diagnostic)| {
-                    *of == file
-                        && other.lint == duplicate_attribute::NAME
-                        && other.span == diagnostic.span
-                };
-                if self.faults.iter().any(same) {
-                    continue;
-                }
-            } else {
-                diagnostic.lint = invalid_schema::NAME;
-                diagnostic.code = None;
-            }
-            self.faults.push((file, diagnostic));
+impl<'a> SchemaLoader<'a> {
+    fn new(author: SchemaAuthor, options: Options<'a>) -> Self {
+        Self {
+            author,
+            options,
+            schema: Schema::default(),
+            faults: Vec::new(),
+            documents: Vec::new(),
+            imports: Vec::new(),
+            files_by_path: HashMap::new(),
+            import_stack: Vec::new(),
+            import_failures: HashMap::new(),
+            pending_refs: Vec::new(),
+            merged_variant_count: 0,
+            pattern_budget: pattern::PATTERN_BUDGET,
         }
     }
 
-    fn read(&mut self, file: usize, document: Document<'_>) {
-        let language = &*LANGUAGE;
-        if self.author == Author::User {
-            self.check_language(file, document, language);
-        }
-
-        let found = check(document, document.root(), &language.schema, language.document);
-        let mut reading = reading::Reading { document, file, draft: Draft::D2025 };
-        let newest = reading
-            .text(&found, "__schema")
-            .is_some_and(|text| format!("/{}", text.value).contains("/draft/2026-09/"));
-        if newest || self.options.strict {
-            reading.draft = Draft::D2026;
-        }
-        self.documents[file].draft = reading.draft;
-        self.documents[file].id = reading.text(&found, "__id").map(|text| text.value);
-
-        for block in found.blocks("import") {
-            self.import(&reading, block);
-        }
-        if let Some(block) = found.blocks("body").next() {
-            let origin = Origin { file, span: block.header };
-            let raw = self.raw_body(&reading, block.body, origin, 0);
-            let root = self.finish(file, raw);
-            self.documents[file].root = Some(root);
-        }
-    }
-
-    /// Adds a diagnostic for the document with the index `file`.
-    fn fault(&mut self, file: usize, diagnostic: Diagnostic) {
+    fn report(&mut self, file: usize, diagnostic: Diagnostic) {
         self.faults.push((file, diagnostic));
+    }
+
+    /// Hides the values of sensitive attributes in the documents and in the diagnostics.
+    fn hide_secrets(&mut self) {
+        for (file, document) in self.schema.files.iter().zip(&mut self.documents) {
+            file.hide(mem::take(&mut document.secrets));
+        }
+        for (file, diagnostic) in &mut self.faults {
+            SecretSource::of(&self.schema.files[*file]).hide_in(diagnostic);
+        }
     }
 }

@@ -1,7 +1,7 @@
 //! The items of a body with their declarations, and what its faulty items were meant to be.
 
-use super::{Fault, names};
-use crate::schema::{Attribute as AttributeSchema, Block as BlockSchema, Body};
+use super::Fault;
+use crate::schema::{Attribute as AttributeSchema, Block as BlockSchema, Body, SchemaItemKind};
 use crate::span::Name;
 use crate::suggest::similar_name;
 use crate::syntax::document::{Attribute, Block};
@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use std::ptr;
 
 /// Maximum number of attributes or blocks that are searched linearly, without an index.
-const FEW: usize = 16;
+const MAX_UNINDEXED_ITEMS: usize = 16;
 
 /// Contents of a body.
 #[derive(Clone, Debug)]
@@ -25,46 +25,51 @@ pub struct BodyContents<'t, 's> {
     pub faults: Vec<Fault<'t, 's>>,
     /// Schema of the body.
     pub declared: &'s Body,
-    attribute_index: Index<'s>,
-    block_index: Index<'s>,
+    attribute_index: PositionsByName<'s>,
+    block_index: PositionsByName<'s>,
     /// Names of misspelled or wrongly used items, computed on first use.
     intended_names: OnceCell<BTreeSet<String>>,
 }
 
-/// The positions in a list of items by their names. It is empty until the list has more than [`FEW`].
-/// It is boxed, since contents are moved often.
+/// The positions in a list of items, by name.
+///
+/// The index is only built once the list has more than [`MAX_UNINDEXED_ITEMS`]. It is boxed, since
+/// [`BodyContents`] is moved often.
 #[derive(Clone, Default, Debug)]
-struct Index<'s>(Option<Box<HashMap<&'s str, Vec<usize>>>>);
+struct PositionsByName<'s>(Option<Box<HashMap<&'s str, Vec<usize>>>>);
 
-impl<'s> Index<'s> {
+impl<'s> PositionsByName<'s> {
     /// Records the item that was just added to a list, which now has this `length`.
     fn update(&mut self, length: usize, name_at: impl Fn(usize) -> &'s str) {
-        if length <= FEW {
+        if length <= MAX_UNINDEXED_ITEMS {
             return;
         }
 
-        let first_new = if self.0.is_some() { length - 1 } else { 0 };
+        let first_unindexed = if self.0.is_some() { length - 1 } else { 0 };
         let positions = self.0.get_or_insert_default();
-        for position in first_new..length {
+        for position in first_unindexed..length {
             positions.entry(name_at(position)).or_default().push(position);
         }
     }
 
-    /// Returns `None` if the list has to be searched.
+    /// Returns the positions of the items with this name, or `None` if the list has no index.
     fn positions(&self, name: &str) -> Option<&[usize]> {
-        Some(self.0.as_ref()?.get(name).map_or(&[], Vec::as_slice))
+        let index = self.0.as_ref()?;
+        Some(index.get(name).map_or(&[], Vec::as_slice))
     }
 }
 
 impl<'t, 's> BodyContents<'t, 's> {
-    pub(super) fn new(declared: &'s Body, (attributes, blocks): (usize, usize)) -> Self {
+    /// Creates empty contents. `size_hint` is the expected number of attributes and of blocks.
+    pub(super) fn new(declared: &'s Body, size_hint: (usize, usize)) -> Self {
+        let (attribute_count, block_count) = size_hint;
         Self {
-            attributes: Vec::with_capacity(attributes),
-            blocks: Vec::with_capacity(blocks),
+            attributes: Vec::with_capacity(attribute_count),
+            blocks: Vec::with_capacity(block_count),
             faults: Vec::new(),
             declared,
-            attribute_index: Index::default(),
-            block_index: Index::default(),
+            attribute_index: PositionsByName::default(),
+            block_index: PositionsByName::default(),
             intended_names: OnceCell::new(),
         }
     }
@@ -114,34 +119,48 @@ impl<'t, 's> BodyContents<'t, 's> {
         self.blocks
             .iter()
             .filter(move |(declared, _)| declared.block_type == block_type)
-            .map(|(_, found)| found)
+            .map(|(_, block)| block)
     }
 
-    /// Returns the number of blocks of this type, and the first of them.
-    pub(super) fn count(&self, block_type: &str) -> (usize, Option<&Block<'t>>) {
+    pub(super) fn block_count(&self, block_type: &str) -> usize {
         match self.block_index.positions(block_type) {
-            Some(positions) => {
-                (positions.len(), positions.first().map(|first| &self.blocks[*first].1))
-            }
-            None => (self.blocks(block_type).count(), self.blocks(block_type).next()),
+            Some(positions) => positions.len(),
+            None => self.blocks(block_type).count(),
         }
+    }
+
+    pub(in crate::schema) fn first_block(&self, block_type: &str) -> Option<&Block<'t>> {
+        let Some(positions) = self.block_index.positions(block_type) else {
+            return self.blocks(block_type).next();
+        };
+        let (_, block) = &self.blocks[*positions.first()?];
+        Some(block)
+    }
+
+    /// Checks whether a further block of this type would exceed the maximum.
+    #[inline]
+    pub(super) fn is_at_maximum(&self, declared: &BlockSchema) -> bool {
+        declared.max.is_some_and(|max| self.block_count(&declared.block_type) >= max)
     }
 
     /// Checks whether the body contains an item with this name, including misspelled items and
     /// items of the wrong kind. Such an item is not reported as missing.
     pub fn mentions(&self, name: &str) -> bool {
-        self.attribute(name).is_some() || self.count(name).0 > 0 || self.is_misread(name)
+        self.attribute(name).is_some() || self.block_count(name) > 0 || self.is_misread(name)
     }
 
     /// Checks whether the body contains a misspelled or wrongly used item that is meant to have
     /// this name.
     #[inline]
     pub fn is_misread(&self, name: &str) -> bool {
-        let find_all = || {
-            let intended = self.faults.iter().filter_map(|fault| self.intended_name(fault));
-            intended.map(str::to_owned).collect()
-        };
-        !self.faults.is_empty() && self.intended_names.get_or_init(find_all).contains(name)
+        !self.faults.is_empty() && self.intended_names().contains(name)
+    }
+
+    fn intended_names(&self) -> &BTreeSet<String> {
+        self.intended_names.get_or_init(|| {
+            let names = self.faults.iter().filter_map(|fault| self.intended_name(fault));
+            names.map(str::to_owned).collect()
+        })
     }
 
     /// Returns the declared name that the item with a fault is meant to have.
@@ -152,50 +171,62 @@ impl<'t, 's> BodyContents<'t, 's> {
             Fault::NotABlock(block, _) | Fault::NotABody(block) | Fault::WrongLabels(block, _) => {
                 Some(&block.block_type.text)
             }
-            _ => fault.unknown_name().and_then(|(name, is_block)| self.correction(name, is_block)),
+            _ => {
+                let (kind, name) = fault.unknown_item()?;
+                self.correction(kind, name)
+            }
         }
     }
 
     /// Returns the declared attribute or type of blocks that is similar to an unknown name.
-    fn correction(&self, name: &Name<'_>, is_block: bool) -> Option<&'s str> {
-        similar_name(&name.text, &names(self.declared, is_block))
+    fn correction(&self, kind: SchemaItemKind, name: &Name<'_>) -> Option<&'s str> {
+        similar_name(&name.text, &self.declared.names(kind))
     }
 
     /// Returns the undeclared attributes (or blocks if `of_blocks` is set) that are not similar to
     /// a declared name.
     pub fn foreign_names(&self, of_blocks: bool) -> impl Iterator<Item = &Name<'t>> {
-        let unknown = self.faults.iter().filter_map(Fault::unknown_name);
-        unknown
-            .filter(move |(name, is_block)| {
-                *is_block == of_blocks && self.correction(name, of_blocks).is_none()
+        let wanted_kind = SchemaItemKind::block_if(of_blocks);
+        self.faults
+            .iter()
+            .filter_map(Fault::unknown_item)
+            .filter(move |&(kind, name)| {
+                kind == wanted_kind && self.correction(kind, name).is_none()
             })
-            .map(|(name, _)| name)
+            .map(|(_, name)| name)
     }
 
     /// Returns the names that must not be suggested for misspelled items: attributes that are
     /// already set, block types that have reached their maximum, and names that several misspelled
     /// items are similar to.
     pub fn taken_names(&self) -> Vec<&'s str> {
-        let attributes = self.attributes.iter().map(|(declared, _)| &*declared.name);
-        let is_at_maximum = |declared: &&BlockSchema| {
-            declared.max.is_some_and(|max| self.count(&declared.block_type).0 >= max)
-        };
-        let full = self.blocks.iter().map(|(declared, _)| *declared).filter(is_at_maximum);
-        let block_types = full.map(|declared| &*declared.block_type);
-        let mut taken: IndexSet<&str> = attributes.chain(block_types).collect();
+        let mut taken: IndexSet<&str> =
+            self.attributes.iter().map(|(declared, _)| &*declared.name).collect();
+
+        for (declared, _) in &self.blocks {
+            if self.is_at_maximum(declared) {
+                taken.insert(&declared.block_type);
+            }
+        }
 
         // Two typos cannot both be corrected to a name that may only be used once.
-        let mut claimed = BTreeSet::new();
-        for (name, is_block) in self.faults.iter().filter_map(Fault::unknown_name) {
-            let is_single = |name: &&str| {
-                !is_block || self.declared.block(name).is_some_and(|block| block.max == Some(1))
-            };
-            taken.extend(
-                self.correction(name, is_block)
-                    .filter(is_single)
-                    .filter(|intended| !claimed.insert(*intended)),
-            );
+        let mut corrections = BTreeSet::new();
+        for (kind, name) in self.faults.iter().filter_map(Fault::unknown_item) {
+            let Some(correction) = self.correction(kind, name) else { continue };
+            if self.is_allowed_once(kind, correction) && !corrections.insert(correction) {
+                taken.insert(correction);
+            }
         }
+
         taken.into_iter().collect()
+    }
+
+    fn is_allowed_once(&self, kind: SchemaItemKind, name: &str) -> bool {
+        match kind {
+            SchemaItemKind::Attribute => true,
+            SchemaItemKind::Block => {
+                self.declared.block(name).is_some_and(|block| block.max == Some(1))
+            }
+        }
     }
 }

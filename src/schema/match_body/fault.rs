@@ -1,6 +1,6 @@
 //! The ways in which a body can differ from its schema.
 
-use crate::schema::{Attribute as AttributeSchema, Block as BlockSchema};
+use crate::schema::{Attribute as AttributeSchema, Block as BlockSchema, SchemaItemKind};
 use crate::span::{Name, Span};
 use crate::syntax::document::{Attribute, Block};
 
@@ -55,9 +55,15 @@ impl<'t> Fault<'t, '_> {
 
     /// Returns the undeclared name, and whether it is a block type.
     pub fn unknown_name(&self) -> Option<(&Name<'t>, bool)> {
+        let (kind, name) = self.unknown_item()?;
+        Some((name, kind == SchemaItemKind::Block))
+    }
+
+    /// Returns the kind and the name of an item that is not declared.
+    pub(in crate::schema) fn unknown_item(&self) -> Option<(SchemaItemKind, &Name<'t>)> {
         match self {
-            Self::UnknownAttribute(attribute) => Some((&attribute.name, false)),
-            Self::UnknownBlock(block) => Some((&block.block_type, true)),
+            Self::UnknownAttribute(attribute) => Some((SchemaItemKind::Attribute, &attribute.name)),
+            Self::UnknownBlock(block) => Some((SchemaItemKind::Block, &block.block_type)),
             _ => None,
         }
     }

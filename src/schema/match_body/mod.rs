@@ -3,13 +3,17 @@
 //! their own lints.
 
 mod contents;
+mod diagnostics;
 mod fault;
 
-pub use super::diagnostics::FaultContext;
 pub use contents::BodyContents;
+pub use diagnostics::FaultContext;
 pub use fault::Fault;
 
-use super::{Body, BodyId, Item as DeclaredItem, Schema};
+use super::{
+    Attribute as AttributeSchema, Block as BlockSchema, Body, BodyId, Item as ItemSchema, Schema,
+    SchemaItemKind,
+};
 use crate::syntax::document::{Attribute, Block, BodyRef, Document, Item};
 
 /// Checks one body of `document` against the body `id` of `schema`.
@@ -26,23 +30,25 @@ pub fn check<'t, 's>(
         Item::Attribute(attribute) => match_attribute(attribute, &mut contents),
         Item::Block(block) => match_block(block, document.text(), &mut contents),
     });
-    find_missing(&mut contents);
+    add_missing_items(&mut contents);
     contents
 }
 
 /// Returns the names of the attributes (or blocks if `of_blocks` is set) that a body declares.
 pub fn names(body: &Body, of_blocks: bool) -> Vec<&str> {
-    let keys = body.items.iter().map(DeclaredItem::key);
-    keys.filter(|(is_block, _)| *is_block == of_blocks).map(|(_, name)| name.as_ref()).collect()
+    body.names(SchemaItemKind::block_if(of_blocks))
 }
 
+/// Adds an attribute to `contents`, either with its declaration or as a fault.
 fn match_attribute<'t>(attribute: Attribute<'t>, contents: &mut BodyContents<'t, '_>) {
-    let (body, name) = (contents.declared, &attribute.name.text);
+    let body = contents.declared;
+    let name = &attribute.name.text;
+
     let Some(declared) = body.attribute(name) else {
-        match body.block(name) {
-            Some(declared) => contents.faults.push(Fault::NotAnAttribute(attribute, declared)),
-            None if body.open => {}
-            None => contents.faults.push(Fault::UnknownAttribute(attribute)),
+        if let Some(declared) = body.block(name) {
+            contents.faults.push(Fault::NotAnAttribute(attribute, declared));
+        } else if !body.open {
+            contents.faults.push(Fault::UnknownAttribute(attribute));
         }
         return;
     };
@@ -53,13 +59,16 @@ fn match_attribute<'t>(attribute: Attribute<'t>, contents: &mut BodyContents<'t,
     }
 }
 
+/// Adds a block to `contents`, with its declaration, as a fault, or both.
 fn match_block<'t>(block: Block<'t>, text: &str, contents: &mut BodyContents<'t, '_>) {
-    let (body, name) = (contents.declared, &block.block_type.text);
-    let Some(declared) = body.block(name) else {
-        match body.attribute(name) {
-            Some(declared) => contents.faults.push(Fault::NotABlock(block, declared)),
-            None if body.open => {}
-            None => contents.faults.push(Fault::UnknownBlock(block)),
+    let body = contents.declared;
+    let block_type = &block.block_type.text;
+
+    let Some(declared) = body.block(block_type) else {
+        if let Some(declared) = body.attribute(block_type) {
+            contents.faults.push(Fault::NotABlock(block, declared));
+        } else if !body.open {
+            contents.faults.push(Fault::UnknownBlock(block));
         }
         return;
     };
@@ -78,37 +87,47 @@ fn match_block<'t>(block: Block<'t>, text: &str, contents: &mut BodyContents<'t,
         && value.as_object().is_none()
         && (has_right_labels || value.as_array().is_none())
     {
-        return contents.faults.push(Fault::NotABody(block));
+        contents.faults.push(Fault::NotABody(block));
+        return;
     }
 
-    if let Some(max) = declared.max
-        && let (count, first) = contents.count(name)
-        && count >= max
-    {
-        let first = first.unwrap_or(&block).header;
+    if contents.is_at_maximum(declared) {
+        let first = contents.first_block(block_type).unwrap_or(&block).header;
         contents.faults.push(Fault::TooManyBlocks { declared, first, again: block.clone() });
     }
     contents.push_block(declared, block);
 }
 
-/// Adds the required items that are missing. One that is only misspelled has its fault already.
-fn find_missing(contents: &mut BodyContents<'_, '_>) {
+/// Adds a fault for each required item that is missing. A misspelled item already has a fault.
+fn add_missing_items(contents: &mut BodyContents<'_, '_>) {
     for item in &contents.declared.items {
         match item {
-            DeclaredItem::Attribute(declared)
-                if declared.required
-                    && contents.attribute_of(declared).is_none()
-                    && !contents.mentions(&declared.name) =>
-            {
+            ItemSchema::Attribute(declared) if lacks_attribute(contents, declared) => {
                 contents.faults.push(Fault::MissingAttribute(declared));
             }
-            DeclaredItem::Block(declared) if declared.min > 0 => {
-                let (count, _) = contents.count(&declared.block_type);
-                if count < declared.min && (count > 0 || !contents.mentions(&declared.block_type)) {
-                    contents.faults.push(Fault::TooFewBlocks(declared));
-                }
+            ItemSchema::Block(declared) if lacks_blocks(contents, declared) => {
+                contents.faults.push(Fault::TooFewBlocks(declared));
             }
             _ => {}
         }
+    }
+}
+
+#[inline]
+fn lacks_attribute(contents: &BodyContents<'_, '_>, declared: &AttributeSchema) -> bool {
+    declared.required
+        && contents.attribute_of(declared).is_none()
+        && !contents.mentions(&declared.name)
+}
+
+#[inline]
+fn lacks_blocks(contents: &BodyContents<'_, '_>, declared: &BlockSchema) -> bool {
+    if declared.min == 0 {
+        return false;
+    }
+
+    match contents.block_count(&declared.block_type) {
+        0 => !contents.mentions(&declared.block_type),
+        count => count < declared.min,
     }
 }

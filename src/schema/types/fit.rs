@@ -16,9 +16,6 @@ pub struct Misfit {
     pub missing: Option<String>,
 }
 
-/// The name that the crate itself uses.
-pub(crate) use Misfit as Mismatch;
-
 /// Step from a value to one of its parts.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Step {
@@ -28,7 +25,7 @@ pub enum Step {
     Name(String),
 }
 
-impl Mismatch {
+impl Misfit {
     /// Converts a mismatch of inference. The path ends before a step to all elements.
     pub(crate) fn new(mismatch: types::Mismatch) -> Self {
         let missing = mismatch.missing.map(|name| name.to_string());
@@ -37,23 +34,30 @@ impl Mismatch {
 
     /// Returns the path to the part as written in an expression, such as `[0].port`.
     pub fn steps(&self) -> String {
-        let key = |step: &Step| match step {
-            Step::Index(at) => Key::Index(*at),
-            Step::Name(name) => Key::Name(name.as_str().into()),
-        };
-        Key::written(&self.path.iter().map(key).collect::<Vec<_>>())
+        let keys: Vec<Key> = self.path.iter().map(Step::to_key).collect();
+        Key::written(&keys)
     }
 }
 
 impl Step {
     /// Returns the steps of a path, as far as it leads to a single part.
     pub(crate) fn path(keys: &[Key]) -> Vec<Self> {
-        let step = |key: &Key| match key {
-            Key::Index(at) => Some(Self::Index(*at)),
+        keys.iter().map_while(Self::from_key).collect()
+    }
+
+    fn from_key(key: &Key) -> Option<Self> {
+        match key {
+            Key::Index(index) => Some(Self::Index(*index)),
             Key::Name(name) => Some(Self::Name(name.to_string())),
             Key::All => None,
-        };
-        keys.iter().map_while(step).collect()
+        }
+    }
+
+    fn to_key(&self) -> Key {
+        match self {
+            Self::Index(index) => Key::Index(*index),
+            Self::Name(name) => Key::Name(name.as_str().into()),
+        }
     }
 }
 
@@ -61,36 +65,46 @@ impl Type {
     /// Converts `value` to this type, or returns a mismatch for each part that cannot be converted.
     /// `null` matches every type.
     pub fn fit(&self, value: Value) -> Result<Value, Vec<Misfit>> {
-        match (self, &value) {
+        let needs_no_conversion = matches!(
+            (self, &value),
             (Self::Any, _)
-            | (_, Value::Null(_))
-            | (Self::String, Value::String(_))
-            | (Self::Number, Value::Number(_)) => Ok(value),
-            _ => match convert(&(&value).into(), &self.constraint()) {
-                Ok(converted) => Ok(converted.to_value().unwrap_or(value)),
-                Err(mismatches) => Err(mismatches.into_iter().map(Mismatch::new).collect()),
-            },
+                | (_, Value::Null(_))
+                | (Self::String, Value::String(_))
+                | (Self::Number, Value::Number(_))
+        );
+        if needs_no_conversion {
+            return Ok(value);
+        }
+
+        match convert(&types::Type::from(&value), &self.constraint()) {
+            Ok(converted) => Ok(converted.to_value().unwrap_or(value)),
+            Err(mismatches) => Err(mismatches.into_iter().map(Misfit::new).collect()),
         }
     }
 
     /// Returns the type as the target of a conversion.
     pub(crate) fn constraint(&self) -> types::Type {
-        let field = |field: &Field| {
-            let of = field.of.constraint();
-            let default = field.optional.then(|| Arc::new(of.null()));
-            types::Field { name: field.name.as_str().into(), of, default }
-        };
-
         match self {
             Self::Any => types::Type::UNKNOWN,
             Self::String => types::Type::STRING,
             Self::Number => types::Type::NUMBER,
             Self::Bool => types::Type::BOOL,
-            Self::List(of) => types::Type::collection(Collection::List, of.constraint()),
-            Self::Set(of) => types::Type::collection(Collection::Set, of.constraint()),
-            Self::Map(of) => types::Type::collection(Collection::Map, of.constraint()),
+            Self::List(element) => types::Type::collection(Collection::List, element.constraint()),
+            Self::Set(element) => types::Type::collection(Collection::Set, element.constraint()),
+            Self::Map(element) => types::Type::collection(Collection::Map, element.constraint()),
             Self::Tuple(items) => types::Type::tuple(items.iter().map(Self::constraint)).or_null(),
-            Self::Object(fields) => types::Type::object(fields.iter().map(field)).or_null(),
+            Self::Object(fields) => {
+                types::Type::object(fields.iter().map(Field::constraint)).or_null()
+            }
         }
+    }
+}
+
+impl Field {
+    /// Returns the field as the target of a conversion, in which an optional field defaults to `null`.
+    fn constraint(&self) -> types::Field {
+        let field_type = self.of.constraint();
+        let default = if self.optional { Some(Arc::new(field_type.null())) } else { None };
+        types::Field { name: self.name.as_str().into(), of: field_type, default }
     }
 }

@@ -6,19 +6,24 @@ fn read(text: &str) -> Result<Type, Box<Diagnostic>> {
     Type::read(&expression(text).expect("an expression"))
 }
 
-fn fits(of: &str, value: &str) -> Result<(), String> {
-    let Constant::Known(value) = evaluate(&expression(value).unwrap(), value) else {
-        panic!("{value} is constant")
-    };
-    match read(of).unwrap().fit(value) {
-        Ok(_) => Ok(()),
-        Err(mismatches) => {
-            let said = mismatches
-                .iter()
-                .map(|mismatch| format!("{}: {}", mismatch.steps(), mismatch.reason));
-            Err(said.collect::<Vec<_>>().join("; "))
-        }
+fn constant(text: &str) -> Value {
+    match evaluate(&expression(text).expect("an expression"), text) {
+        Constant::Known(value) => value,
+        _ => panic!("{text} is not constant"),
     }
+}
+
+/// Converts a value to a type, and describes each mismatch as `PATH: REASON`.
+fn fits(type_text: &str, value_text: &str) -> Result<(), String> {
+    let Err(mismatches) = read(type_text).unwrap().fit(constant(value_text)) else {
+        return Ok(());
+    };
+
+    let descriptions: Vec<String> = mismatches
+        .iter()
+        .map(|mismatch| format!("{}: {}", mismatch.steps(), mismatch.reason))
+        .collect();
+    Err(descriptions.join("; "))
 }
 
 #[test]
@@ -53,7 +58,7 @@ fn invalid_types_are_reported() {
 
 #[test]
 fn values_are_converted_as_in_hcl() {
-    for (of, value) in [
+    for (type_text, value) in [
         ("number", "\"8080\""),
         ("string", "1"),
         ("bool", "\"true\""),
@@ -65,13 +70,13 @@ fn values_are_converted_as_in_hcl() {
         ("object({ a = number, b = optional(string) })", "{ a = 1, c = 2 }"),
         ("list(number)", "null"),
     ] {
-        assert_eq!(fits(of, value), Ok(()), "{of} {value}");
+        assert_eq!(fits(type_text, value), Ok(()), "{type_text} {value}");
     }
 }
 
 #[test]
 fn type_error_contains_the_path() {
-    for (of, value, fault) in [
+    for (type_text, value, fault) in [
         ("number", "\"x\"", ": expected a number, found `x`"),
         ("bool", "1", ": expected a boolean, found a number"),
         ("list(number)", "[1, [2]]", "[1]: expected a number, found a list"),
@@ -88,41 +93,35 @@ fn type_error_contains_the_path() {
         ("string", "[]", ": expected a string, found a list"),
         ("map(string)", "[]", ": expected a map, found a list"),
     ] {
-        assert_eq!(fits(of, value), Err(fault.to_owned()), "{of} {value}");
+        assert_eq!(fits(type_text, value), Err(fault.to_owned()), "{type_text} {value}");
     }
 }
 
 #[test]
 fn elements_of_sets_are_sorted() {
-    let set = |of: Type, items: &str| {
-        let Constant::Known(value) = evaluate(&expression(items).unwrap(), items) else {
-            panic!("{items} is constant")
-        };
-        Type::Set(Box::new(of)).fit(value).unwrap()
-    };
-    for (of, items, ordered) in [
+    for (element_type, items, ordered) in [
         (Type::String, "[\"b\", null, \"a\", \"b\"]", "[\"a\", \"b\", null]"),
         (Type::Number, "[10, 9, \"1\"]", "[1, 9, 10]"),
         (Type::Bool, "[true, false]", "[false, true]"),
         (Type::List(Box::new(Type::Number)), "[[2], [1, 3], [1]]", "[[1, 3], [1], [2]]"),
         (Type::Map(Box::new(Type::Number)), "[{ b = 1 }, { a = 2 }]", "[{ a = 2 }, { b = 1 }]"),
     ] {
-        assert_eq!(set(of.clone(), items), set(of.clone(), ordered), "{items}");
-        let Value::List(_, items) = set(of, items) else { panic!("a list") };
-        let Constant::Known(expected) = evaluate(&expression(ordered).unwrap(), ordered) else {
-            panic!("{ordered} is constant")
-        };
-        assert_eq!(crate::types::Type::from(&Value::Tuple(items)), (&expected).into());
+        let set_type = Type::Set(Box::new(element_type));
+        let set = set_type.fit(constant(items)).unwrap();
+        assert_eq!(set, set_type.fit(constant(ordered)).unwrap(), "{items}");
+
+        let Value::List(_, elements) = set else { panic!("{items} is not a list") };
+        assert_eq!(crate::types::Type::from(&Value::Tuple(elements)), (&constant(ordered)).into());
     }
 }
 
 #[test]
 fn duplicate_elements_of_large_sets_are_counted_once() {
-    let of = Type::Set(Box::new(Type::String));
+    let set_type = Type::Set(Box::new(Type::String));
     let items = |count: usize| (0..count).map(|n| Value::String((n % 50).to_string()));
-    for (count, once) in [(30, 30), (60, 50), (1_000, 50)] {
-        match of.fit(Value::Tuple(items(count).collect())) {
-            Ok(Value::List(_, items)) => assert_eq!(items.len(), once),
+    for (count, distinct_count) in [(30, 30), (60, 50), (1_000, 50)] {
+        match set_type.fit(Value::Tuple(items(count).collect())) {
+            Ok(Value::List(_, items)) => assert_eq!(items.len(), distinct_count),
             other => panic!("{other:?}"),
         }
     }

@@ -6,22 +6,29 @@
 
 mod attribute;
 mod block;
+mod copies;
 mod deprecated;
-mod edits;
+mod faults;
+mod limits;
+mod missing_attributes;
+mod notes;
 mod secrets;
 mod siblings;
+mod successors;
 mod variants;
 
-pub(super) use attribute::broken_rule;
+pub(super) use limits::broken_rule;
 
-use super::built_in::{Rules, Visited, may_be_new};
-use super::match_body::{self, BodyContents, Fault, FaultContext};
-use super::{BodyId, Schema};
-use crate::diagnostic::{Diagnostic, Severity};
+use super::built_in::{BodyCallback, Visited};
+use super::match_body::{self, BodyContents};
+use super::{Block as BlockSchema, BodyId, Schema};
+use crate::diagnostic::Diagnostic;
 use crate::messages::nesting_too_deep;
 use crate::span::Span;
 use crate::syntax::document::{Block, BodyRef, Document};
-use foldhash::HashSet;
+use deprecated::PropertyRename;
+use foldhash::{HashMap, HashSet};
+use notes::ValidationNotes;
 use std::rc::Rc;
 
 /// Maximum nesting depth of blocks that are checked, because the check is recursive.
@@ -43,44 +50,80 @@ pub struct Checked {
 
 /// Checks `document` against the body `root` of `schema`.
 pub fn check_document(document: Document<'_>, schema: &Schema, root: BodyId) -> Checked {
-    let mut walk = Walk::new(document, schema);
-    let diagnostics = walk.body(document.root(), root, BodyPosition::top_level(document));
-    let mut sensitive = walk.notes.sensitive;
+    let mut validator = SchemaValidator::new(document, schema, SchemaRole::User);
+    let diagnostics =
+        validator.check_body(document.root(), root, BodyPosition::top_level(document));
+
+    let mut sensitive = validator.notes.sensitive;
     sensitive.sort_unstable();
     sensitive.dedup();
+
     Checked { diagnostics: Rc::unwrap_or_clone(diagnostics), sensitive, has_schema: true }
 }
 
-/// Checks `block`, or else the whole document, against a body of a built-in schema.
-pub(super) fn check_built_in<'t>(
+/// Checks a whole document against the body `root` of a built-in schema, and calls `callback` for
+/// each of its bodies.
+pub(super) fn check_built_in_file<'t>(
     document: Document<'t>,
-    block: Option<&Block<'t>>,
-    (schema, id): (&Schema, BodyId),
-    rules: Rules<'_, 't>,
+    schema: &Schema,
+    root: BodyId,
+    callback: BodyCallback<'_, 't>,
 ) -> Vec<Diagnostic> {
-    let language = Language {
-        rules,
-        grammar: block.is_none().then_some(schema),
-        path: Vec::new(),
-        blocks: Vec::new(),
-    };
-    let mut walk = Walk { language: Some(language), ..Walk::new(document, schema) };
+    let visitor = BodyVisitor { callback, block_types: Vec::new(), blocks: Vec::new() };
+    let mut validator = SchemaValidator::new(document, schema, SchemaRole::BuiltInFile(visitor));
 
-    Rc::unwrap_or_clone(match block {
-        Some(block) => {
-            walk.body(block.body, id, BodyPosition::in_block(&block.block_type.text, block, 1))
-        }
-        None => walk.body(document.root(), id, BodyPosition::top_level(document)),
-    })
+    let position = BodyPosition::top_level(document);
+    Rc::unwrap_or_clone(validator.check_body(document.root(), root, position))
 }
 
-/// State of a check against a built-in schema.
-struct Language<'t, 's> {
-    rules: Rules<'s, 't>,
-    /// The schema, if it describes the whole file.
-    grammar: Option<&'s Schema>,
+/// Checks the contents of `block` against the body `id` of a built-in schema.
+pub(super) fn check_built_in_block<'t>(
+    document: Document<'t>,
+    block: &Block<'t>,
+    schema: &Schema,
+    id: BodyId,
+) -> Vec<Diagnostic> {
+    let mut validator = SchemaValidator::new(document, schema, SchemaRole::BuiltInBlock);
+
+    let position =
+        BodyPosition { block_type: Some(&block.block_type.text), header: block.header, depth: 1 };
+    Rc::unwrap_or_clone(validator.check_body(block.body, id, position))
+}
+
+/// Returns the span for diagnostics about a whole file, which is its first character.
+pub(super) fn start_of_file(document: Document<'_>) -> Span {
+    Span::new(0, document.text().chars().next().map_or(0, char::len_utf8))
+}
+
+/// State of the check of one document against one schema.
+struct SchemaValidator<'t, 's> {
+    document: Document<'t>,
+    schema: &'s Schema,
+    role: SchemaRole<'t, 's>,
+    notes: ValidationNotes,
+    /// Number of enclosing bodies with variants that are being checked.
+    variant_depth: usize,
+    /// Results for the bodies inside of variants, since several variants can check the same body.
+    checked_bodies: HashMap<BodyCheckKey, BodyCheckResult>,
+    /// Whether each rename that has been tried gives valid blocks.
+    checked_renames: HashMap<PropertyRename, bool>,
+}
+
+/// What the schema of a check describes.
+enum SchemaRole<'t, 's> {
+    /// A file of a user, or a schema document.
+    User,
+    /// A whole file in a built-in language.
+    BuiltInFile(BodyVisitor<'t, 's>),
+    /// A single block in a built-in language, such as `backend "s3"`.
+    BuiltInBlock,
+}
+
+/// The callback of a built-in language, and the path to the current body.
+struct BodyVisitor<'t, 's> {
+    callback: BodyCallback<'s, 't>,
     /// The types of the blocks around the current body.
-    path: Vec<&'s str>,
+    block_types: Vec<&'s str>,
     /// The blocks around the current body.
     blocks: Vec<Block<'t>>,
 }
@@ -90,234 +133,159 @@ struct Language<'t, 's> {
 struct BodyPosition<'a> {
     /// Type of the enclosing block, or `None` for the top level of a file.
     block_type: Option<&'a str>,
+    /// Span for diagnostics about the whole body.
     header: Span,
+    /// Number of enclosing blocks.
     depth: usize,
 }
 
-impl<'a> BodyPosition<'a> {
+impl BodyPosition<'_> {
     fn top_level(document: Document<'_>) -> Self {
-        let header = Span::new(0, document.text().chars().next().map_or(0, char::len_utf8));
-        Self { block_type: None, header, depth: 0 }
+        Self { block_type: None, header: start_of_file(document), depth: 0 }
     }
 
-    fn in_block(block_type: &'a str, block: &Block, depth: usize) -> Self {
-        Self { block_type: Some(block_type), header: block.header, depth }
+    /// Returns the position of the body of a `block` in this body, which is checked as `declared`.
+    fn nested<'s>(self, declared: &'s BlockSchema, block: &Block) -> BodyPosition<'s> {
+        BodyPosition {
+            block_type: Some(&declared.block_type),
+            header: block.header,
+            depth: self.depth + 1,
+        }
     }
 }
 
-/// Body of the document, and the schema that it is checked against.
-type Key = (usize, BodyId);
-
-struct Walk<'t, 's> {
-    document: Document<'t>,
-    schema: &'s Schema,
-    language: Option<Language<'t, 's>>,
-    notes: Notes,
-    /// Results for bodies that have been checked, since several variants can check the same body.
-    done: foldhash::HashMap<Key, (Rc<Vec<Diagnostic>>, Notes)>,
-    /// Number of enclosing bodies with variants that are being checked.
-    variant_depth: usize,
-    /// Whether the name of a JSON property, given by its span, can be changed to another block
-    /// type.
-    renames: foldhash::HashMap<(Span, usize), bool>,
+/// A body of the document, and the schema that it is checked against.
+#[derive(PartialEq, Eq, Hash)]
+struct BodyCheckKey {
+    /// A number that no other body in the document has.
+    body: usize,
+    declared: BodyId,
 }
 
-/// Additional results of a check.
-#[derive(Default)]
-struct Notes {
-    /// Spans of sensitive values.
-    sensitive: Vec<Span>,
-    /// Rules that could not be checked in variants, because a value is unknown.
-    undecided: Vec<UndecidedRules>,
-}
-
-/// The rules for an attribute that could not be checked.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
-struct UndecidedRules {
-    attribute: Span,
-    /// Variants with the same rules have the same text.
-    text: String,
-}
-
-/// The numbers of results in [`Notes`] at some time.
-#[derive(Clone, Copy)]
-struct Checkpoint {
-    sensitive: usize,
-    undecided: usize,
-}
-
-impl Notes {
-    fn checkpoint(&self) -> Checkpoint {
-        Checkpoint { sensitive: self.sensitive.len(), undecided: self.undecided.len() }
+impl BodyCheckKey {
+    fn new(body: BodyRef<'_>, declared: BodyId) -> Self {
+        let body = match body {
+            BodyRef::Native(None) => 0,
+            BodyRef::Native(Some(index)) => index + 1,
+            BodyRef::Json(value) => std::ptr::from_ref(value).addr(),
+        };
+        Self { body, declared }
     }
+}
 
-    /// Returns the results that were added after `checkpoint`.
-    fn since(&self, checkpoint: Checkpoint) -> Self {
+struct BodyCheckResult {
+    diagnostics: Rc<Vec<Diagnostic>>,
+    notes: ValidationNotes,
+}
+
+impl<'t, 's> SchemaValidator<'t, 's> {
+    fn new(document: Document<'t>, schema: &'s Schema, role: SchemaRole<'t, 's>) -> Self {
         Self {
-            sensitive: self.sensitive[checkpoint.sensitive..].to_vec(),
-            undecided: self.undecided[checkpoint.undecided..].to_vec(),
+            document,
+            schema,
+            role,
+            notes: ValidationNotes::default(),
+            variant_depth: 0,
+            checked_bodies: HashMap::default(),
+            checked_renames: HashMap::default(),
         }
     }
 
-    fn extend(&mut self, other: &Self) {
-        self.sensitive.extend_from_slice(&other.sensitive);
-        self.undecided.extend_from_slice(&other.undecided);
-    }
-}
-
-impl<'t, 's> Walk<'t, 's> {
-    fn new(document: Document<'t>, schema: &'s Schema) -> Self {
-        let (notes, done, renames) = Default::default();
-        Self { document, schema, language: None, notes, done, variant_depth: 0, renames }
-    }
-
-    /// Checks a body and all nested blocks.
-    fn body(
+    /// Checks a body and all nested blocks against the body `id` of the schema.
+    fn check_body(
         &mut self,
         body: BodyRef<'t>,
         id: BodyId,
         position: BodyPosition<'_>,
     ) -> Rc<Vec<Diagnostic>> {
-        let key = match body {
-            BodyRef::Native(index) => (index.map_or(0, |index| index + 1), id),
-            BodyRef::Json(value) => (std::ptr::from_ref(value).addr(), id),
-        };
-        if let Some((known, notes)) = self.done.get(&key) {
-            self.notes.extend(notes);
-            return Rc::clone(known);
+        let key = BodyCheckKey::new(body, id);
+        if let Some(result) = self.checked_bodies.get(&key) {
+            self.notes.extend(&result.notes);
+            return Rc::clone(&result.diagnostics);
         }
 
-        let from = self.notes.checkpoint();
+        let checkpoint = self.notes.checkpoint();
         let declared = self.schema.body(id);
-        let found = if position.depth > MAX_DEPTH {
-            self.hide_body(body);
+        let diagnostics = Rc::new(if position.depth > MAX_DEPTH {
+            self.hide_unchecked_body(body);
             vec![nesting_too_deep::too_deep(position.header, MAX_DEPTH)]
         } else if declared.variants.is_empty() {
-            self.plain_body(body, id, position)
+            self.check_items(body, id, position)
         } else {
-            self.variants(body, declared, position)
-        };
+            self.check_variants(body, declared, position)
+        });
 
-        let found = Rc::new(found);
-        if position.depth > 0 && self.variant_depth > 0 {
-            self.done.insert(key, (Rc::clone(&found), self.notes.since(from)));
+        let may_be_checked_again = position.depth > 0 && self.variant_depth > 0;
+        if may_be_checked_again {
+            let notes = self.notes.since(checkpoint);
+            self.checked_bodies
+                .insert(key, BodyCheckResult { diagnostics: Rc::clone(&diagnostics), notes });
         }
-        found
+        diagnostics
     }
 
-    fn plain_body(
+    /// Checks a body whose schema has no variants.
+    fn check_items(
         &mut self,
         body: BodyRef<'t>,
         id: BodyId,
         position: BodyPosition<'_>,
     ) -> Vec<Diagnostic> {
-        let found = match_body::check(self.document, body, self.schema, id);
-        let mut out = Vec::new();
-        self.hide(&found);
+        let contents = match_body::check(self.document, body, self.schema, id);
+        self.hide_secrets(&contents);
 
-        let unknown = |f: &Fault| matches!(f, Fault::UnknownAttribute(_) | Fault::UnknownBlock(_));
-        let full = if found.faults.iter().any(unknown) { found.taken_names() } else { Vec::new() };
-        for fault in &found.faults {
-            out.extend(self.fault(fault, body, (&found, &full), position));
+        let mut diagnostics = self.report_faults(body, &contents, position);
+        for (declared, attribute) in &contents.attributes {
+            self.check_attribute(declared, attribute, &mut diagnostics);
+            self.check_deprecated_attribute(declared, attribute, &contents, &mut diagnostics);
+        }
+        self.check_siblings(&contents, position, &mut diagnostics);
+        self.check_unique_labels(&contents, &mut diagnostics);
+
+        if let SchemaRole::BuiltInFile(visitor) = &self.role {
+            let visited = Visited {
+                path: &visitor.block_types,
+                block: visitor.blocks.last(),
+                contents: &contents,
+            };
+            (visitor.callback)(&visited, &mut diagnostics);
         }
 
-        for (declared, attribute) in &found.attributes {
-            self.attribute(declared, attribute, &mut out);
-            self.deprecated_attribute(declared, attribute, &found, &mut out);
-        }
-        self.siblings(&found, position, &mut out);
-        self.duplicates(&found, &mut out);
-        if let Some(Language { rules, path, blocks, .. }) = &self.language {
-            rules(&Visited { path, block: blocks.last(), contents: &found }, &mut out);
-        }
-
-        // Several JSON blocks can share a label.
-        let mut reported: HashSet<Span> = HashSet::default();
-        for (declared, block) in &found.blocks {
-            let mut labels = Vec::new();
-            self.labels(declared, block, &mut labels);
-            out.extend(labels.into_iter().filter(|diagnostic| reported.insert(diagnostic.span)));
-            self.deprecated_block(declared, block, &found, position, &mut out);
-
-            let inside = BodyPosition::in_block(&declared.block_type, block, position.depth + 1);
-            if let Some(language) = &mut self.language {
-                language.path.push(&declared.block_type);
-                language.blocks.push(block.clone());
-            }
-            out.extend(self.body(block.body, declared.body, inside).iter().cloned());
-            if let Some(language) = &mut self.language {
-                language.path.pop();
-                language.blocks.pop();
-            }
-        }
-        out
+        self.check_blocks(&contents, position, &mut diagnostics);
+        diagnostics
     }
 
-    /// Returns the diagnostic for a fault in a body, unless it is reported elsewhere.
-    fn fault(
-        &self,
-        fault: &Fault<'t, 's>,
-        body: BodyRef<'t>,
-        (found, full): (&BodyContents<'t, 's>, &[&'s str]),
+    /// Checks the labels and the bodies of the declared blocks in a body.
+    fn check_blocks(
+        &mut self,
+        contents: &BodyContents<'t, 's>,
         position: BodyPosition<'_>,
-    ) -> Option<Diagnostic> {
-        let BodyPosition { block_type, header, depth } = position;
-        let quoted = self.document.is_json();
-        let body_schema = found.declared;
-        let schema = self.schema;
-        let place = FaultContext { block_type, header, body: body_schema, schema, full, quoted };
+        diagnostics: &mut Vec<Diagnostic>,
+    ) {
+        // Several JSON blocks can share a label.
+        let mut reported_labels: HashSet<Span> = HashSet::default();
 
-        let (diagnostic, rule, label) = match fault {
-            Fault::UnknownAttribute(attribute)
-                if depth == 0 && OWN_ATTRIBUTES.contains(&&*attribute.name.text) =>
-            {
-                return None;
-            }
-            // Duplicate attributes in native syntax are reported by the syntax check. In JSON, the
-            // schema is needed to distinguish them from blocks.
-            Fault::DuplicateAttribute { .. } if !quoted => return None,
-            Fault::DuplicateAttribute { .. } => return Some(fault.diagnostic(place)),
-            Fault::TooManyBlocks { declared, first, again } => {
-                return self.too_many(declared, *first, again, found, position);
-            }
-            Fault::TooFewBlocks(declared) => {
-                let rule = declared.rules.as_ref().and_then(|rules| rules.min_origin);
-                (self.too_few(declared, found, position), rule, "required here")
-            }
-            Fault::MissingAttribute(declared) => {
-                let rule = declared.rules.as_ref().and_then(|rules| rules.origin);
-                let mut diagnostic = fault.diagnostic(place);
-                if let Some(fix) = self.insertion(declared, body, depth) {
-                    diagnostic = diagnostic.fix(fix);
+        for (declared, block) in &contents.blocks {
+            for diagnostic in self.check_labels(declared, block) {
+                if reported_labels.insert(diagnostic.span) {
+                    diagnostics.push(diagnostic);
                 }
-                (diagnostic, rule, "attribute defined here")
             }
-            // Values that are not objects are reported as such, not as missing labels.
-            Fault::WrongLabels(Block { body: BodyRef::Json(value), .. }, _)
-                if value.is_scalar() =>
-            {
-                return None;
-            }
-            Fault::WrongLabels(_, declared) | Fault::NotAnAttribute(_, declared) => {
-                let rule = declared.rules.as_ref().and_then(|rules| rules.origin);
-                (fault.diagnostic(place), rule, "block defined here")
-            }
-            Fault::NotABlock(_, declared) => {
-                let rule = declared.rules.as_ref().and_then(|rules| rules.origin);
-                (fault.diagnostic(place), rule, "attribute defined here")
-            }
-            Fault::UnknownAttribute(_) | Fault::UnknownBlock(_) | Fault::NotABody(_) => {
-                let label = block_type.map_or("body defined here", |_| "block defined here");
-                (fault.diagnostic(place), found.declared.origin, label)
-            }
-        };
+            self.check_deprecated_block(declared, block, contents, position, diagnostics);
 
-        let mut diagnostic = self.schema.pointed(diagnostic, rule, label);
-        diagnostic.code = None;
-        let is_excused = self
-            .language
-            .as_ref()
-            .is_some_and(|language| may_be_new(fault, body_schema, language.grammar));
-        Some(diagnostic.at_most(Severity::warning_if(is_excused)))
+            if let SchemaRole::BuiltInFile(visitor) = &mut self.role {
+                visitor.block_types.push(&declared.block_type);
+                visitor.blocks.push(block.clone());
+            }
+
+            let nested =
+                self.check_body(block.body, declared.body, position.nested(declared, block));
+            diagnostics.extend(nested.iter().cloned());
+
+            if let SchemaRole::BuiltInFile(visitor) = &mut self.role {
+                visitor.block_types.pop();
+                visitor.blocks.pop();
+            }
+        }
     }
 }

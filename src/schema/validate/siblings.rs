@@ -1,78 +1,108 @@
-//! Checks of attributes that depend on each other.
+//! Checks of attributes that depend on each other: `conflicts_with`, `required_with`,
+//! `exactly_one_of` and `at_least_one_of`.
 
-use super::{BodyPosition, Walk};
+use super::{BodyPosition, SchemaValidator};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{attribute_group, conflicting_attributes, missing_companion};
 use crate::schema::match_body::BodyContents;
-use crate::sort;
+use crate::schema::rules::Group;
 use crate::span::{Name, Span};
+use crate::syntax::document::Attribute;
 use foldhash::HashSet;
 
-impl<'t, 's> Walk<'t, 's> {
+impl<'t, 's> SchemaValidator<'t, 's> {
     /// Reports conflicting attributes, and missing attributes that others require.
-    pub(super) fn siblings(
+    pub(super) fn check_siblings(
         &self,
-        found: &BodyContents<'t, 's>,
+        contents: &BodyContents<'t, 's>,
         position: BodyPosition<'_>,
-        out: &mut Vec<Diagnostic>,
+        diagnostics: &mut Vec<Diagnostic>,
     ) {
-        let mut reported: HashSet<(&str, &str)> = HashSet::default();
-        for (declared, attribute) in &found.attributes {
+        // Both attributes can declare a conflict, which is only reported once.
+        let mut reported_conflicts: HashSet<(&str, &str)> = HashSet::default();
+
+        for (declared, attribute) in &contents.attributes {
             let Some(rules) = &declared.rules else { continue };
             let name = declared.name.as_ref();
-            let span = attribute.name.span;
 
-            for other in &rules.conflicts_with {
-                let other_name = other.value.as_str();
-                let Some(place) = name_span(found, other_name) else { continue };
-                if other_name == name || reported.contains(&(other_name, name)) {
+            for conflict in &rules.conflicts_with {
+                let sibling_name = conflict.value.as_str();
+                let Some(sibling) = find_name(contents, sibling_name) else { continue };
+                if sibling_name == name || reported_conflicts.contains(&(sibling_name, name)) {
                     continue;
                 }
-                reported.insert((name, other_name));
+                reported_conflicts.insert((name, sibling_name));
 
-                let mut names = [(name, span), (other_name, place)]
-                    .map(|(name, span)| Name { text: name.into(), span });
-                sort::by_key(&mut names, |name| name.span);
-                let diagnostic = conflicting_attributes::conflict(&names[0], &names[1]);
-                out.push(self.schema.pointed(diagnostic, other.origin, "conflict defined here"));
+                let diagnostic = report_conflict(attribute, sibling);
+                diagnostics.push(self.schema.pointed(
+                    diagnostic,
+                    conflict.origin,
+                    "conflict defined here",
+                ));
             }
 
-            for other in &rules.required_with {
-                if found.mentions(&other.value) {
-                    continue;
+            for companion in &rules.required_with {
+                if !contents.mentions(&companion.value) {
+                    let diagnostic =
+                        missing_companion::missing(attribute.name.span, name, &companion.value);
+                    diagnostics.push(self.schema.pointed(
+                        diagnostic,
+                        companion.origin,
+                        "required here",
+                    ));
                 }
-                let diagnostic = missing_companion::missing(span, name, &other.value);
-                out.push(self.schema.pointed(diagnostic, other.origin, "required here"));
             }
         }
 
-        self.groups(found, position, out);
-    }
-
-    fn groups(
-        &self,
-        found: &BodyContents<'t, 's>,
-        position: BodyPosition<'_>,
-        out: &mut Vec<Diagnostic>,
-    ) {
-        for group in &found.declared.groups {
-            let places: Vec<Span> =
-                group.names.iter().filter_map(|name| name_span(found, name)).collect();
-            let diagnostic = match &places[..] {
-                [] if group.names.iter().any(|name| found.mentions(name)) => continue,
-                [] => attribute_group::missing(position.header, &group.names, position.block_type),
-                [one, .., other] if group.exactly_one => {
-                    attribute_group::several(*one.min(other), *one.max(other), &group.names)
-                }
-                _ => continue,
-            };
-            out.push(self.schema.pointed(diagnostic, group.origin, "group defined here"));
+        for group in &contents.declared.groups {
+            if let Some(diagnostic) = check_group(group, contents, position) {
+                diagnostics.push(self.schema.pointed(
+                    diagnostic,
+                    group.origin,
+                    "group defined here",
+                ));
+            }
         }
     }
 }
 
-/// Returns the span of the name of an attribute or block, if it is set.
-fn name_span(found: &BodyContents<'_, '_>, name: &str) -> Option<Span> {
-    let attribute = found.attribute(name).map(|attribute| attribute.name.span);
-    attribute.or_else(|| found.blocks(name).next().map(|block| block.block_type.span))
+/// Reports two conflicting items, in their written order.
+fn report_conflict(attribute: &Attribute<'_>, sibling: &Name<'_>) -> Diagnostic {
+    if attribute.name.span <= sibling.span {
+        conflicting_attributes::conflict(&attribute.name, sibling)
+    } else {
+        conflicting_attributes::conflict(sibling, &attribute.name)
+    }
+}
+
+/// Reports a group of which no item is set, or of which too many items are set.
+fn check_group(
+    group: &Group,
+    contents: &BodyContents<'_, '_>,
+    position: BodyPosition<'_>,
+) -> Option<Diagnostic> {
+    let spans: Vec<Span> = group
+        .names
+        .iter()
+        .filter_map(|name| find_name(contents, name))
+        .map(|name| name.span)
+        .collect();
+
+    match spans[..] {
+        // A misspelled item already has a diagnostic.
+        [] if group.names.iter().any(|name| contents.mentions(name)) => None,
+        [] => Some(attribute_group::missing(position.header, &group.names, position.block_type)),
+        [first, .., last] if group.exactly_one => {
+            Some(attribute_group::several(first.min(last), first.max(last), &group.names))
+        }
+        _ => None,
+    }
+}
+
+/// Returns the name of the attribute `name`, or else the type of the first such block, as written.
+fn find_name<'c, 't>(contents: &'c BodyContents<'t, '_>, name: &str) -> Option<&'c Name<'t>> {
+    match contents.attribute(name) {
+        Some(attribute) => Some(&attribute.name),
+        None => Some(&contents.first_block(name)?.block_type),
+    }
 }

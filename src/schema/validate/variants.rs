@@ -1,118 +1,139 @@
 //! Checks of bodies with variants, of which exactly one must match.
 
-use super::{BodyPosition, UndecidedRules, Walk};
+use super::notes::UndecidedRules;
+use super::{BodyPosition, SchemaValidator};
 use crate::diagnostic::Diagnostic;
 use crate::messages::{deprecated_attribute, deprecated_block, no_matching_variant};
 use crate::schema::Body;
+use crate::schema::rules::Variant;
 use crate::syntax::document::BodyRef;
 use std::collections::HashSet;
 use std::rc::Rc;
 
-impl<'t, 's> Walk<'t, 's> {
-    /// Returns the diagnostics for a body that must match exactly one of the declared variants.
-    pub(super) fn variants(
-        &mut self,
-        body: BodyRef<'t>,
-        declared: &'s Body,
-        position: BodyPosition<'_>,
-    ) -> Vec<Diagnostic> {
-        let tried = self.try_variants(body, declared, position);
-        let fitting: Vec<&Attempt> =
-            tried.iter().filter(|tried| tried.diagnostics.iter().all(is_warning)).collect();
-
-        let BodyPosition { block_type, header, .. } = position;
-        match &fitting[..] {
-            [only] => only.diagnostics.to_vec(),
-            [] => self.no_variant_fits(&tried, declared, position),
-            [first, others @ ..] if !are_ambiguous(&fitting) => {
-                // An unknown value could decide between the variants. Report only what applies to
-                // all of them.
-                let own = first.diagnostics.iter();
-                own.filter_map(|diagnostic| common_diagnostic(diagnostic, others)).collect()
-            }
-            several => {
-                let names: Vec<_> = several.iter().map(|tried| tried.name).collect();
-                let diagnostic = no_matching_variant::several(header, block_type, &names);
-                let rule = declared.variants.iter().find(|variant| names.contains(&&*variant.name));
-                let rule = rule.and_then(|variant| variant.origin);
-                vec![self.schema.pointed(diagnostic, rule, "first matching variant")]
-            }
-        }
-    }
-
-    /// Checks a body against each of its variants.
-    fn try_variants(
-        &mut self,
-        body: BodyRef<'t>,
-        declared: &'s Body,
-        position: BodyPosition<'_>,
-    ) -> Vec<Attempt<'s>> {
-        let mut tried = Vec::new();
-        for variant in &declared.variants {
-            let from = self.notes.undecided.len();
-            self.variant_depth += 1;
-            let diagnostics = self.body(body, variant.body, position);
-            self.variant_depth -= 1;
-
-            let mut undecided = self.notes.undecided[from..].to_vec();
-            undecided.sort_unstable();
-            tried.push(Attempt { name: &variant.name, diagnostics, undecided });
-        }
-        tried
-    }
-
-    /// Reports that no variant fits, followed by the mistakes for the one with the fewest.
-    fn no_variant_fits(
-        &self,
-        tried: &[Attempt<'s>],
-        declared: &Body,
-        position: BodyPosition<'_>,
-    ) -> Vec<Diagnostic> {
-        let error_count =
-            |tried: &&Attempt| tried.diagnostics.iter().filter(|found| !is_warning(found)).count();
-        let closest = tried.iter().min_by_key(error_count);
-
-        let names: Vec<_> = tried.iter().map(|tried| tried.name).collect();
-        let closest_name = closest.map(|closest| closest.name);
-        let diagnostic =
-            no_matching_variant::none(position.header, position.block_type, &names, closest_name);
-
-        let rule = declared.variants.first().and_then(|variant| variant.origin);
-        let mut out = vec![self.schema.pointed(diagnostic, rule, "first variant")];
-        out.extend(closest.iter().flat_map(|closest| closest.diagnostics.iter().cloned()));
-        out
-    }
-}
-
-/// Result of checking a variant.
-struct Attempt<'s> {
-    name: &'s str,
+/// Result of checking a body against one variant.
+struct VariantResult<'s> {
+    variant: &'s Variant,
     diagnostics: Rc<Vec<Diagnostic>>,
     /// Rules that could not be checked because a value is unknown, sorted.
     undecided: Vec<UndecidedRules>,
 }
 
+impl VariantResult<'_> {
+    /// Returns the number of diagnostics that make the body invalid for this variant.
+    fn error_count(&self) -> usize {
+        self.diagnostics.iter().filter(|diagnostic| !is_warning(diagnostic)).count()
+    }
+}
+
+impl<'t, 's> SchemaValidator<'t, 's> {
+    /// Returns the diagnostics for a body that must match exactly one of the declared variants.
+    pub(super) fn check_variants(
+        &mut self,
+        body: BodyRef<'t>,
+        declared: &'s Body,
+        position: BodyPosition<'_>,
+    ) -> Vec<Diagnostic> {
+        let results: Vec<VariantResult> = declared
+            .variants
+            .iter()
+            .map(|variant| self.check_variant(body, variant, position))
+            .collect();
+        let matches: Vec<&VariantResult> =
+            results.iter().filter(|result| result.error_count() == 0).collect();
+
+        match &matches[..] {
+            [] => self.report_no_match(&results, position),
+            [only] => only.diagnostics.to_vec(),
+            _ if are_ambiguous(&matches) => {
+                vec![self.report_ambiguity(&matches, declared, position)]
+            }
+            // An unknown value could decide between the variants. Report only what applies to all
+            // of them.
+            [first, others @ ..] => first
+                .diagnostics
+                .iter()
+                .filter_map(|diagnostic| common_diagnostic(diagnostic, others))
+                .collect(),
+        }
+    }
+
+    fn check_variant(
+        &mut self,
+        body: BodyRef<'t>,
+        variant: &'s Variant,
+        position: BodyPosition<'_>,
+    ) -> VariantResult<'s> {
+        let checkpoint = self.notes.checkpoint();
+
+        self.variant_depth += 1;
+        let diagnostics = self.check_body(body, variant.body, position);
+        self.variant_depth -= 1;
+
+        let mut undecided = self.notes.undecided_since(checkpoint).to_vec();
+        undecided.sort_unstable();
+        VariantResult { variant, diagnostics, undecided }
+    }
+
+    fn report_ambiguity(
+        &self,
+        matches: &[&VariantResult<'s>],
+        declared: &Body,
+        position: BodyPosition<'_>,
+    ) -> Diagnostic {
+        let names: Vec<&str> = matches.iter().map(|result| &*result.variant.name).collect();
+        let diagnostic = no_matching_variant::several(position.header, position.block_type, &names);
+
+        let first_match = declared.variants.iter().find(|variant| names.contains(&&*variant.name));
+        let origin = first_match.and_then(|variant| variant.origin);
+        self.schema.pointed(diagnostic, origin, "first matching variant")
+    }
+
+    /// Reports that no variant matches, followed by the diagnostics for the variant with the fewest
+    /// errors.
+    fn report_no_match(
+        &self,
+        results: &[VariantResult<'s>],
+        position: BodyPosition<'_>,
+    ) -> Vec<Diagnostic> {
+        let names: Vec<&str> = results.iter().map(|result| &*result.variant.name).collect();
+        let closest = results.iter().min_by_key(|result| result.error_count());
+        let closest_name = closest.map(|result| &*result.variant.name);
+
+        let summary =
+            no_matching_variant::none(position.header, position.block_type, &names, closest_name);
+        let origin = results.first().and_then(|result| result.variant.origin);
+
+        let mut diagnostics = vec![self.schema.pointed(summary, origin, "first variant")];
+        if let Some(closest) = closest {
+            diagnostics.extend(closest.diagnostics.iter().cloned());
+        }
+        diagnostics
+    }
+}
+
 /// Checks whether two matching variants have the same unchecked rules. Such variants either both
 /// match or both fail, whatever the unknown values are.
-fn are_ambiguous(fitting: &[&Attempt<'_>]) -> bool {
-    let mut seen = HashSet::new();
-    fitting.iter().any(|tried| !seen.insert(&tried.undecided))
+fn are_ambiguous(matches: &[&VariantResult<'_>]) -> bool {
+    let distinct_rules: HashSet<_> = matches.iter().map(|result| &result.undecided).collect();
+    distinct_rules.len() < matches.len()
 }
 
 /// Returns the diagnostic if all `others` report it too, regardless of the schema rule that it
 /// refers to. The fix is only kept if it is the same for all.
-fn common_diagnostic(diagnostic: &Diagnostic, others: &[&Attempt<'_>]) -> Option<Diagnostic> {
+fn common_diagnostic(diagnostic: &Diagnostic, others: &[&VariantResult<'_>]) -> Option<Diagnostic> {
     let mut common = diagnostic.clone();
     for other in others {
-        let is_same = |of: &&Diagnostic| {
-            (of.lint, of.span, &of.message)
-                == (diagnostic.lint, diagnostic.span, &diagnostic.message)
-        };
-        if other.diagnostics.iter().find(is_same)?.fix != diagnostic.fix {
+        let counterpart =
+            other.diagnostics.iter().find(|candidate| is_same_problem(candidate, diagnostic))?;
+        if counterpart.fix != diagnostic.fix {
             common.fix = None;
         }
     }
     Some(common)
+}
+
+fn is_same_problem(left: &Diagnostic, right: &Diagnostic) -> bool {
+    left.lint == right.lint && left.span == right.span && left.message == right.message
 }
 
 /// Checks whether a diagnostic leaves the file valid.

@@ -1,0 +1,319 @@
+//! The schema of a single body, and the attributes and blocks that it declares.
+
+use super::rules::{AttributeRules, BlockRules, Group, Located, Origin, Variant};
+use super::{BodyId, Name};
+use foldhash::HashMap;
+
+/// Maximum number of items that are searched linearly, without an index.
+const MAX_UNINDEXED_ITEMS: usize = 10;
+
+/// Attributes and blocks that a body can contain.
+#[derive(Clone, Default, Debug)]
+pub struct Body {
+    /// Items in canonical order.
+    pub items: Vec<Item>,
+    /// Whether undeclared items are allowed.
+    pub open: bool,
+    /// Variants of the body. If there are any, exactly one of them must match.
+    pub variants: Vec<Variant>,
+    /// Groups of attributes of which at least one must be set.
+    pub groups: Vec<Group>,
+    /// Location of the declaration.
+    pub origin: Option<Origin>,
+    /// Positions of the items by name. Only filled if there are more than [`MAX_UNINDEXED_ITEMS`].
+    pub(crate) index: ItemsByName,
+}
+
+/// Positions in [`Body::items`], by name.
+#[derive(Clone, Default, Debug)]
+pub(crate) struct ItemsByName {
+    attributes: HashMap<Name, usize>,
+    blocks: HashMap<Name, usize>,
+}
+
+/// Attribute or block of a body.
+#[derive(Clone, Debug)]
+pub enum Item {
+    /// Attribute.
+    Attribute(Attribute),
+    /// Blocks of one type.
+    Block(Block),
+}
+
+/// Kind of an item. An attribute and a block type can have the same name.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(super) enum SchemaItemKind {
+    Attribute,
+    Block,
+}
+
+/// Attribute of a body.
+#[derive(Clone, Debug)]
+pub struct Attribute {
+    /// Name of the attribute.
+    pub name: Name,
+    /// Whether the attribute must be set.
+    pub required: bool,
+    /// Kind of value that the attribute accepts.
+    pub value: Value,
+    /// Additional rules from a schema document.
+    pub rules: Option<Box<AttributeRules>>,
+}
+
+/// Blocks of one type in a body.
+#[derive(Clone, Debug)]
+pub struct Block {
+    /// Type of the blocks.
+    pub block_type: Name,
+    /// Number of labels.
+    pub labels: Labels,
+    /// Minimum number of blocks.
+    pub min: usize,
+    /// Maximum number of blocks, if there is one.
+    pub max: Option<usize>,
+    /// Whether the formatter leaves blocks of this type between the blocks of the previously
+    /// declared type. Otherwise, it moves them below these blocks.
+    pub mixed_with_previous: bool,
+    /// Schema of the block body.
+    pub body: BodyId,
+    /// Additional rules from a schema document.
+    pub rules: Option<Box<BlockRules>>,
+}
+
+/// Number of labels of a block.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Labels {
+    /// Exactly this number of labels.
+    Exactly(usize),
+    /// At most one label.
+    Optional,
+}
+
+/// Kind of value that an attribute accepts. Each position of a Rootform expression has its own
+/// grammar and therefore its own variant.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Value {
+    /// Any expression.
+    Any,
+    /// Constant expression that evaluates to a string.
+    Static,
+    /// Constant expression that evaluates to one of these strings.
+    Enum(&'static [&'static str]),
+    /// Predicate on a single resource instance.
+    Predicate,
+    /// Assertion about facts.
+    Assertion,
+    /// Name of a symbol.
+    Reference,
+    /// Traversal into evidence.
+    Traversal,
+    /// List of values of this kind.
+    List(Box<Value>),
+    /// Single value of this kind or a list of them.
+    OneOrList(Box<Value>),
+}
+
+impl Body {
+    /// Returns the attribute with this name.
+    pub fn attribute(&self, name: &str) -> Option<&Attribute> {
+        self.find(SchemaItemKind::Attribute, name)?.as_attribute()
+    }
+
+    /// Returns the blocks of this type.
+    pub fn block(&self, block_type: &str) -> Option<&Block> {
+        self.find(SchemaItemKind::Block, block_type)?.as_block()
+    }
+
+    /// Returns the position of an attribute (or of blocks if `block` is set) in the canonical
+    /// order, or `None` if it is not declared. Items with the same rank keep their written order.
+    pub fn rank(&self, name: &str, block: bool) -> Option<usize> {
+        let kind = SchemaItemKind::block_if(block);
+
+        let mut rank = 0;
+        for item in &self.items {
+            let shares_rank = item.as_block().is_some_and(|block| block.mixed_with_previous);
+            if !shares_rank {
+                rank += 1;
+            }
+            if item.is(kind, name) {
+                return Some(rank);
+            }
+        }
+        None
+    }
+
+    pub(super) fn attributes(&self) -> impl Iterator<Item = &Attribute> {
+        self.items.iter().filter_map(Item::as_attribute)
+    }
+
+    pub(super) fn blocks(&self) -> impl Iterator<Item = &Block> {
+        self.items.iter().filter_map(Item::as_block)
+    }
+
+    /// Returns the names of the items of one kind, in canonical order.
+    pub(super) fn names(&self, kind: SchemaItemKind) -> Vec<&str> {
+        let items = self.items.iter().filter(|item| item.kind() == kind);
+        items.map(|item| item.name().as_ref()).collect()
+    }
+
+    #[inline]
+    pub(super) fn find(&self, kind: SchemaItemKind, name: &str) -> Option<&Item> {
+        if self.items.len() <= MAX_UNINDEXED_ITEMS {
+            return self.items.iter().find(|item| item.is(kind, name));
+        }
+        self.find_in_index(kind, name)
+    }
+
+    #[inline(never)]
+    fn find_in_index(&self, kind: SchemaItemKind, name: &str) -> Option<&Item> {
+        let positions = match kind {
+            SchemaItemKind::Attribute => &self.index.attributes,
+            SchemaItemKind::Block => &self.index.blocks,
+        };
+        positions.get(name).map(|&position| &self.items[position])
+    }
+
+    pub(super) fn rebuild_index(&mut self) {
+        self.index = ItemsByName::default();
+        if self.items.len() <= MAX_UNINDEXED_ITEMS {
+            return;
+        }
+
+        for (position, item) in self.items.iter().enumerate() {
+            let positions = match item {
+                Item::Attribute(_) => &mut self.index.attributes,
+                Item::Block(_) => &mut self.index.blocks,
+            };
+            positions.entry(item.name().clone()).or_insert(position);
+        }
+    }
+}
+
+impl Item {
+    /// Returns whether the item is a block, and its name.
+    pub(crate) fn key(&self) -> (bool, &Name) {
+        (self.kind() == SchemaItemKind::Block, self.name())
+    }
+
+    pub(super) fn kind(&self) -> SchemaItemKind {
+        match self {
+            Self::Attribute(_) => SchemaItemKind::Attribute,
+            Self::Block(_) => SchemaItemKind::Block,
+        }
+    }
+
+    /// Returns the name of an attribute or the type of a block.
+    pub(super) fn name(&self) -> &Name {
+        match self {
+            Self::Attribute(attribute) => &attribute.name,
+            Self::Block(block) => &block.block_type,
+        }
+    }
+
+    /// Checks whether the item has this kind and this name.
+    #[inline]
+    pub(super) fn is(&self, kind: SchemaItemKind, name: &str) -> bool {
+        self.kind() == kind && self.name() == name
+    }
+
+    pub(super) fn as_attribute(&self) -> Option<&Attribute> {
+        if let Self::Attribute(attribute) = self { Some(attribute) } else { None }
+    }
+
+    pub(super) fn as_block(&self) -> Option<&Block> {
+        if let Self::Block(block) = self { Some(block) } else { None }
+    }
+}
+
+impl SchemaItemKind {
+    /// Converts the flag with which the public functions select a kind.
+    pub(super) fn block_if(is_block: bool) -> Self {
+        if is_block { Self::Block } else { Self::Attribute }
+    }
+}
+
+impl Attribute {
+    /// Returns an example of the attribute in JSON or native syntax, with `…` as its value.
+    pub fn written(&self, json: bool) -> String {
+        example_assignment(&self.name, json)
+    }
+
+    /// Returns the location of the declaration.
+    pub(super) fn origin(&self) -> Option<Origin> {
+        self.rules.as_ref()?.origin
+    }
+
+    /// Returns the message of `deprecated`, if the attribute is deprecated.
+    pub(super) fn deprecation(&self) -> Option<&Located<String>> {
+        self.rules.as_ref()?.deprecated.as_ref()
+    }
+
+    pub(super) fn is_sensitive(&self) -> bool {
+        self.rules.as_ref().is_some_and(|rules| rules.sensitive)
+    }
+}
+
+/// Returns `"name": …` for JSON, and `name = …` for native syntax.
+pub(super) fn example_assignment(name: &str, is_json: bool) -> String {
+    if is_json { format!("\"{name}\": …") } else { format!("{name} = …") }
+}
+
+impl Block {
+    /// Returns an example of a block of this type in JSON or native syntax, with the label names as
+    /// labels and `…` as its content.
+    pub fn written(&self, json: bool) -> String {
+        if json { self.json_example() } else { self.native_example() }
+    }
+
+    /// Returns an example such as `service "name" { … }`.
+    fn native_example(&self) -> String {
+        let mut example = self.block_type.to_string();
+        for label in self.example_labels() {
+            example.extend([" \"", label, "\""]);
+        }
+        example + " { … }"
+    }
+
+    /// Returns an example such as `"service": { "name": { … } }`.
+    pub(super) fn json_example(&self) -> String {
+        let mut value = "{ … }".to_owned();
+        for label in self.example_labels().into_iter().rev() {
+            value = format!("{{ \"{label}\": {value} }}");
+        }
+        format!("\"{}\": {value}", self.block_type)
+    }
+
+    /// Returns the names of the labels, with placeholders for the labels that have no name.
+    fn example_labels(&self) -> Vec<&str> {
+        let label_rules = self.rules.iter().flat_map(|rules| &rules.labels);
+        let mut names: Vec<&str> = label_rules.map(|label| label.name.as_str()).collect();
+
+        if let Labels::Exactly(count) = self.labels {
+            // resource "type" "name" { … }
+            if names.is_empty() && count == 2 {
+                names.push("type");
+            }
+            names.resize(count, "name");
+        }
+        names
+    }
+
+    /// Returns the location of the declaration.
+    pub(super) fn origin(&self) -> Option<Origin> {
+        self.rules.as_ref()?.origin
+    }
+
+    /// Returns the message of `deprecated`, if the block type is deprecated.
+    pub(super) fn deprecation(&self) -> Option<&Located<String>> {
+        self.rules.as_ref()?.deprecated.as_ref()
+    }
+}
+
+impl Labels {
+    pub(super) fn accepts(self, count: usize) -> bool {
+        match self {
+            Self::Exactly(expected) => count == expected,
+            Self::Optional => count <= 1,
+        }
+    }
+}

@@ -1,0 +1,111 @@
+//! The rules for an attribute or a block as sentences in Markdown, for the reference and for editors.
+
+use super::markup::{code, code_list, escape_angle_brackets, sentence};
+use crate::diagnostic::HIDDEN;
+use crate::schema::Block;
+use crate::schema::bundle::literal;
+use crate::schema::rules::{AttributeRules, LabelRule, Located};
+use crate::schema::types::Type;
+
+/// Returns the description of an attribute and the rules for its value.
+pub fn description(rules: &AttributeRules) -> String {
+    let mut sentences = introduction(rules.deprecated.as_ref(), rules.description.as_deref());
+
+    if let Some(default) = &rules.default {
+        let default = if rules.sensitive { HIDDEN } else { default };
+        sentences.push(format!("Default: {}.", code(default)));
+    }
+    if let Some(permitted) = &rules.permitted
+        && !rules.sensitive
+    {
+        sentences.push(format!("One of {}.", code_list(permitted.value.iter().map(literal))));
+    }
+    if let Some(pattern) = &rules.pattern {
+        sentences.push(format!("Matches {}.", code(&pattern.value.source)));
+    }
+    sentences.extend(describe_bounds(rules));
+    sentences.extend(rules.validations.iter().map(|validation| sentence(&validation.message)));
+
+    if !rules.conflicts_with.is_empty() {
+        sentences.push(format!("Not beside {}.", sibling_list(&rules.conflicts_with)));
+    }
+    if !rules.required_with.is_empty() {
+        sentences.push(format!("Together with {}.", sibling_list(&rules.required_with)));
+    }
+    if rules.sensitive {
+        sentences.push("Sensitive.".to_owned());
+    }
+
+    sentences.join(" ")
+}
+
+/// Returns the description of a block and the rules for its labels, as sentences.
+pub fn sentences(block: &Block) -> Vec<String> {
+    let Some(rules) = block.rules.as_deref() else { return Vec::new() };
+
+    let mut sentences = introduction(rules.deprecated.as_ref(), rules.description.as_deref());
+    sentences.extend(rules.labels.iter().filter_map(describe_label));
+    if rules.unique_labels.is_some() {
+        sentences.push("No two have the same labels.".to_owned());
+    }
+    sentences
+}
+
+/// Returns the sentences that the author of the schema has written about an item.
+fn introduction(deprecation: Option<&Located<String>>, description: Option<&str>) -> Vec<String> {
+    let mut sentences = Vec::new();
+    if let Some(message) = deprecation {
+        sentences.push(format!("**Deprecated**: {}", sentence(&message.value)));
+    }
+    if let Some(description) = description {
+        sentences.push(sentence(description));
+    }
+    sentences
+}
+
+/// Describes `min` and `max`, as in "From 1 to 63 characters."
+fn describe_bounds(rules: &AttributeRules) -> Option<String> {
+    let min = rules.min.as_ref().and_then(|min| min.value.text());
+    let max = rules.max.as_ref().and_then(|max| max.value.text());
+
+    match (min, max) {
+        (Some(min), Some(max)) => Some(format!("From {min} to {}.", with_unit(&max, &rules.of))),
+        (Some(min), None) => Some(format!("At least {}.", with_unit(&min, &rules.of))),
+        (None, Some(max)) => Some(format!("At most {}.", with_unit(&max, &rules.of))),
+        (None, None) => None,
+    }
+}
+
+/// Returns a limit with the unit that it has for values of a type, such as "63 characters".
+fn with_unit(limit: &str, value_type: &Type) -> String {
+    let unit = match value_type {
+        Type::String => "character",
+        Type::List(_) | Type::Set(_) | Type::Map(_) | Type::Tuple(_) | Type::Object(_) => "element",
+        Type::Any | Type::Number | Type::Bool => return limit.to_owned(),
+    };
+    let plural = if limit == "1" { "" } else { "s" };
+    format!("{limit} {unit}{plural}")
+}
+
+fn sibling_list(siblings: &[Located<String>]) -> String {
+    code_list(siblings.iter().map(|sibling| &sibling.value))
+}
+
+/// Describes a label, unless it only has a name.
+fn describe_label(label: &LabelRule) -> Option<String> {
+    let mut clauses = Vec::new();
+    if let Some(description) = &label.description {
+        clauses.push(escape_angle_brackets(description.trim().trim_end_matches('.')));
+    }
+    if let Some(permitted) = &label.permitted {
+        clauses.push(format!("one of {}", code_list(&permitted.value)));
+    }
+    if let Some(pattern) = &label.pattern {
+        clauses.push(format!("matches {}", code(&pattern.value.source)));
+    }
+
+    if clauses.is_empty() {
+        return None;
+    }
+    Some(format!("{}: {}.", code(&label.name), clauses.join("; ")))
+}

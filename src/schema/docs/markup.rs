@@ -1,0 +1,76 @@
+//! Formatting and escaping of text in Markdown.
+
+/// Formats a text from a schema as a sentence, which ends with a punctuation mark.
+pub(super) fn sentence(text: &str) -> String {
+    let text = text.trim();
+    let mut sentence = escape_angle_brackets(text);
+    if !text.ends_with(['.', '!', '?']) {
+        sentence.push('.');
+    }
+    sentence
+}
+
+/// Escapes `<` and `>`, which would be read as HTML, except in code between backticks.
+pub(super) fn escape_angle_brackets(text: &str) -> String {
+    let mut escaped = String::with_capacity(text.len());
+    let mut rest = text;
+
+    while let Some(offset) = rest.find(['<', '>', '`']) {
+        let (plain, special) = rest.split_at(offset);
+        escaped.push_str(plain);
+
+        let length = if special.starts_with('`') {
+            code_span_length(special)
+        } else {
+            escaped.push('\\');
+            1
+        };
+        escaped.push_str(&special[..length]);
+        rest = &special[length..];
+    }
+
+    escaped + rest
+}
+
+/// Returns the length of the inline code at the start of `text`, including its backticks. If the
+/// code is not closed, returns the number of opening backticks.
+fn code_span_length(text: &str) -> usize {
+    let after_fence = text.trim_start_matches('`');
+    let fence = &text[..text.len() - after_fence.len()];
+
+    match after_fence.find(fence) {
+        Some(code_length) => code_length + 2 * fence.len(),
+        None => fence.len(),
+    }
+}
+
+/// Formats `text` as inline code, with as many backticks as necessary.
+pub(super) fn code(text: &str) -> String {
+    let longest_backtick_run = text.split(|c| c != '`').map(str::len).max().unwrap_or_default();
+    let fence = "`".repeat(longest_backtick_run + 1);
+    let padding = if text.starts_with('`') || text.ends_with('`') { " " } else { "" };
+    format!("{fence}{padding}{text}{padding}{fence}")
+}
+
+/// Formats each text as inline code, with commas between them.
+pub(super) fn code_list(texts: impl IntoIterator<Item = impl AsRef<str>>) -> String {
+    let formatted: Vec<String> = texts.into_iter().map(|text| code(text.as_ref())).collect();
+    formatted.join(", ")
+}
+
+/// Escapes text for a table cell.
+pub(super) fn table_cell(text: &str) -> String {
+    single_line(&text.replace('|', "\\|"))
+}
+
+/// Replaces each run of whitespace with one space.
+pub(super) fn single_line(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the anchor that Markdown renderers generate for a heading.
+pub(super) fn anchor(heading: &str) -> String {
+    let mut anchor = heading.to_lowercase().replace(' ', "-");
+    anchor.retain(|c| c.is_alphanumeric() || matches!(c, '-' | '_'));
+    anchor
+}

@@ -1,0 +1,56 @@
+//! The results of a check other than its diagnostics.
+
+use crate::span::Span;
+
+/// What a check has recorded about the values in a document.
+#[derive(Default)]
+pub(super) struct ValidationNotes {
+    /// Spans of sensitive values.
+    pub(super) sensitive: Vec<Span>,
+    /// Rules that could not be checked in variants, because a value is unknown.
+    pub(super) undecided: Vec<UndecidedRules>,
+}
+
+/// The rules for an attribute that could not be checked.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct UndecidedRules {
+    /// Span of the name of the attribute.
+    pub(super) attribute: Span,
+    /// A text that is equal for variants with the same rules. It is only compared, and never shown.
+    pub(super) fingerprint: String,
+}
+
+/// The lengths of the lists in [`ValidationNotes`] at some time.
+#[derive(Clone, Copy)]
+pub(super) struct NotesCheckpoint {
+    sensitive: usize,
+    undecided: usize,
+}
+
+impl ValidationNotes {
+    pub(super) fn checkpoint(&self) -> NotesCheckpoint {
+        NotesCheckpoint { sensitive: self.sensitive.len(), undecided: self.undecided.len() }
+    }
+
+    /// Returns the notes that were added after `checkpoint`.
+    pub(super) fn since(&self, checkpoint: NotesCheckpoint) -> Self {
+        Self {
+            sensitive: self.sensitive[checkpoint.sensitive..].to_vec(),
+            undecided: self.undecided_since(checkpoint).to_vec(),
+        }
+    }
+
+    pub(super) fn undecided_since(&self, checkpoint: NotesCheckpoint) -> &[UndecidedRules] {
+        &self.undecided[checkpoint.undecided..]
+    }
+
+    /// Removes the undecided rules that were added after `checkpoint`. Sensitive values stay hidden.
+    pub(super) fn forget_undecided_since(&mut self, checkpoint: NotesCheckpoint) {
+        self.undecided.truncate(checkpoint.undecided);
+    }
+
+    pub(super) fn extend(&mut self, other: &Self) {
+        self.sensitive.extend_from_slice(&other.sensitive);
+        self.undecided.extend_from_slice(&other.undecided);
+    }
+}

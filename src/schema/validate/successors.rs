@@ -1,0 +1,99 @@
+//! Finds the item that replaces a deprecated item.
+//!
+//! The message that the author of the schema has written is the only place that says so:
+//!
+//! ```hcl
+//! attribute "host" { deprecated = "Use `hostname` instead." }
+//! attribute "hostname" {}
+//! ```
+
+use crate::schema::{Attribute, Block, Body, Item, SchemaItemKind};
+use regex::Regex;
+use std::sync::LazyLock;
+
+/// A sentence that ends by naming a replacement, such as "use `b` instead" or "renamed to b in v2".
+/// Its only group is the name.
+static REPLACEMENT_STATEMENT: LazyLock<Regex> = LazyLock::new(|| {
+    let pattern = r#"(?xi)
+        \b(?: use | prefer | now\ called | in\ favou?r\ of
+            | (?:replaced?|superseded)\ (?:it\ )?(?:by|with)
+            | (?:renamed?|migrate|switch)\ (?:it\ )?to )
+        \ (?:(?:the|an?|new|block|attribute|argument)\ )*?
+        [`'"]?([\w-]+)[`'"]? (?:\ (?:blocks?|attribute|argument))?
+        (?: \ instead(?:\ of\ \S+)? | \ (?:in|since)\ (?:version\ |v)?\d[\d.]* )? [.!]?$"#;
+    Regex::new(pattern).expect("a valid pattern")
+});
+
+/// Words that negate a statement, or limit it to some cases.
+const QUALIFIERS: [&str; 8] = ["not", "never", "cannot", "if", "unless", "when", "for", "or"];
+
+/// Returns the attribute of `parent` that the deprecation message of `declared` mentions.
+#[inline]
+pub(super) fn mentioned_attribute<'s>(
+    declared: &Attribute,
+    parent: &'s Body,
+) -> Option<&'s Attribute> {
+    let message = &declared.deprecation()?.value;
+    let name = only_mentioned_sibling(message, SchemaItemKind::Attribute, &declared.name, parent)?;
+    parent.attribute(name)
+}
+
+/// Returns the block type of `parent` that the deprecation message of `declared` mentions.
+pub(super) fn mentioned_block<'s>(declared: &Block, parent: &'s Body) -> Option<&'s Block> {
+    let message = &declared.deprecation()?.value;
+    let name =
+        only_mentioned_sibling(message, SchemaItemKind::Block, &declared.block_type, parent)?;
+    parent.block(name)
+}
+
+/// Checks whether a deprecation `message` states that `name` is the replacement, without a negation
+/// or a condition.
+pub(super) fn states_replacement(message: &str, name: &str) -> bool {
+    for clause in message.split(". ").flat_map(|sentence| sentence.split(';')) {
+        let words: Vec<&str> = clause.split_whitespace().collect();
+        if words.iter().any(|word| is_qualifier(word)) {
+            continue;
+        }
+
+        if let Some(captures) = REPLACEMENT_STATEMENT.captures(&words.join(" "))
+            && &captures[1] == name
+        {
+            return true;
+        }
+    }
+    false
+}
+
+fn is_qualifier(word: &str) -> bool {
+    let word = word.to_lowercase();
+    QUALIFIERS.contains(&word.as_str()) || word.ends_with("n't")
+}
+
+/// Returns the name of the sibling that a message mentions, unless it mentions several. The item
+/// `own_name` and deprecated siblings do not count.
+fn only_mentioned_sibling<'m>(
+    message: &'m str,
+    kind: SchemaItemKind,
+    own_name: &str,
+    parent: &Body,
+) -> Option<&'m str> {
+    let is_current_sibling =
+        |word: &str| parent.items.iter().any(|item| item.is(kind, word) && !is_deprecated(item));
+
+    let mut mentions = message
+        .split(|c: char| !c.is_alphanumeric() && c != '_' && c != '-')
+        .filter(|&word| !word.is_empty() && word != own_name && is_current_sibling(word));
+
+    let sibling = mentions.next()?;
+    if mentions.any(|other| other != sibling) {
+        return None;
+    }
+    Some(sibling)
+}
+
+fn is_deprecated(item: &Item) -> bool {
+    match item {
+        Item::Attribute(attribute) => attribute.deprecation().is_some(),
+        Item::Block(block) => block.deprecation().is_some(),
+    }
+}

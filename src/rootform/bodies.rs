@@ -34,22 +34,25 @@ impl<'t> SourceBody<'t> {
 /// file. Skips the `broken` blocks.
 pub fn bodies<'t>(document: Document<'t>, broken: &[Broken<'_>]) -> Vec<SourceBody<'t>> {
     let schema = &STRUCTURE.schema;
-    let mut found = Vec::new();
-    let mut left = vec![(document.root(), STRUCTURE.file)];
-    while let Some((body, id)) = left.pop() {
-        let declared = schema.body(id);
+    let is_broken = |span| broken.iter().any(|block| block.span == span);
+
+    let mut bodies = Vec::new();
+    let mut stack = vec![(document.root(), STRUCTURE.file)];
+    while let Some((body, body_id)) = stack.pop() {
+        let declared = schema.body(body_id);
         let items = document.items(body, schema, declared);
+
         for item in &items {
             if let Item::Block(block) = item
-                && !broken.iter().any(|broken| broken.span == block.span)
-                && let Some(declared) = declared.block(&block.block_type.text)
+                && !is_broken(block.span)
+                && let Some(block_schema) = declared.block(&block.block_type.text)
             {
-                left.push((block.body, declared.body));
+                stack.push((block.body, block_schema.body));
             }
         }
-        found.push(SourceBody { body, declared, items });
+        bodies.push(SourceBody { body, declared, items });
     }
-    found
+    bodies
 }
 
 #[cfg(test)]
@@ -64,9 +67,11 @@ mod tests {
         let mut reader = Reader::default();
         reader.read(text);
         let Reader { tokens, outline } = &reader;
-        let found = bodies(Document::Native { text, tokens, outline }, &[]);
-        assert_eq!(found.len(), 3);
-        let names: Vec<_> = found.iter().flat_map(SourceBody::attributes).collect();
-        assert!(matches!(names[..], [(_, Value::Enum(_))]));
+
+        let bodies = bodies(Document::Native { text, tokens, outline }, &[]);
+        assert_eq!(bodies.len(), 3);
+
+        let attributes: Vec<_> = bodies.iter().flat_map(SourceBody::attributes).collect();
+        assert!(matches!(attributes[..], [(_, Value::Enum(_))]));
     }
 }

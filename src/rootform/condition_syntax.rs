@@ -37,7 +37,9 @@ pub fn walk<'e, 't>(
             walk(&binary.right, Parent::Operator(binary), visit);
         }
         Kind::Call(call) => {
-            call.arguments.iter().for_each(|argument| walk(argument, Parent::Call, visit));
+            for argument in &call.arguments {
+                walk(argument, Parent::Call, visit);
+            }
         }
         Kind::String(_)
         | Kind::Bool(_)
@@ -48,27 +50,29 @@ pub fn walk<'e, 't>(
 }
 
 /// Length in bytes of an escaped character in JSON, such as `\u0028`.
-const ESCAPED: usize = 6;
+const ESCAPE_LENGTH: usize = 6;
 
 /// Returns the span of the first character of the expression at `span` and the whitespace after it.
 pub fn first_sign(text: &str, span: Span) -> Span {
     let start = span.start as usize;
-    let rest = text.get(start..).unwrap_or_default();
-    let sign = if rest.starts_with('\\') { ESCAPED } else { 1 };
-    let after = rest.get(sign..).unwrap_or_default();
-    let blanks = after.len() - after.trim_start_matches([' ', '\t']).len();
-    Span::new(start, start + sign + blanks)
+    let is_escaped = text.get(start..).unwrap_or_default().starts_with('\\');
+    let sign_end = start + if is_escaped { ESCAPE_LENGTH } else { 1 };
+
+    let after_sign = text.get(sign_end..).unwrap_or_default();
+    let spaces = after_sign.len() - after_sign.trim_start_matches([' ', '\t']).len();
+    Span::new(start, sign_end + spaces)
 }
 
 /// Returns the span of the last character of the expression at `span` and the whitespace before it,
 /// except for the indentation of a line.
 pub fn last_sign(text: &str, span: Span) -> Span {
     let end = span.end as usize;
-    let before = text.get(..end).unwrap_or_default();
-    let sign = if before.ends_with(')') { 1 } else { ESCAPED };
-    let sign = end.saturating_sub(sign);
-    let inner = before.get(..sign).unwrap_or_default().trim_end_matches([' ', '\t']);
-    let start = if inner.ends_with('\n') { sign } else { inner.len() };
+    let is_escaped = !text.get(..end).unwrap_or_default().ends_with(')');
+    let sign_start = end.saturating_sub(if is_escaped { ESCAPE_LENGTH } else { 1 });
+
+    let before_spaces = text.get(..sign_start).unwrap_or_default().trim_end_matches([' ', '\t']);
+    let is_first_in_line = before_spaces.ends_with('\n');
+    let start = if is_first_in_line { sign_start } else { before_spaces.len() };
     Span::new(start, end)
 }
 
@@ -80,13 +84,13 @@ pub fn without_parentheses(text: &str, span: Span) -> [Edit; 2] {
 /// Returns the spans of the parentheses around `expr`, outermost first, and the expression inside
 /// them.
 pub fn parentheses<'e, 't>(expr: &'e Expr<'t>) -> (Vec<Span>, &'e Expr<'t>) {
-    let mut run = Vec::new();
+    let mut spans = Vec::new();
     let mut inner = expr;
     while let Kind::Paren(next) = &inner.kind {
-        run.push(inner.span);
+        spans.push(inner.span);
         inner = next;
     }
-    (run, inner)
+    (spans, inner)
 }
 
 /// Checks whether `span` contains line breaks. In native syntax, parentheses may be needed to

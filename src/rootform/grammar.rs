@@ -44,6 +44,7 @@ fn structure() -> Structure {
     let mut schema = Schema::default();
     let mut body = |items: Vec<Item>| schema.add(Body { items, ..Body::default() });
 
+    // Manifests and definitions
     let versioned = body(vec![
         required("version", Static),
     ]);
@@ -54,6 +55,8 @@ fn structure() -> Structure {
     let definition = body(vec![
         optional("description", Static),
     ]);
+
+    // Rules
     let instance_match = body(vec![
         optional("kind", Enum(MATCH_KINDS)),
         required("type", Static),
@@ -70,9 +73,9 @@ fn structure() -> Structure {
         required("by", OneOrList(Box::new(Traversal))),
         required("strategy", Enum(&["exact", "dot-ancestor", "last-segment"])),
     ]);
-    let mut fact = vec![optional("as", Reference)];
-    fact.extend(emission_items(fact_match));
-    let fact = body(fact);
+    let mut fact_items = vec![optional("as", Reference)];
+    fact_items.extend(emission_items(fact_match));
+    let fact = body(fact_items);
     let contribution = body(emission_items(fact_match));
     let member = body(vec![
         required("via", Traversal),
@@ -91,6 +94,8 @@ fn structure() -> Structure {
         block("contribution", UNLABELED, Occurs::AmongPrevious, contribution),
         block("composition", UNLABELED, Occurs::AtMostOnce, composition),
     ]);
+
+    // Policies
     let target = body(vec![
         optional("concept", Reference),
         optional("rules", list(Reference)),
@@ -101,6 +106,7 @@ fn structure() -> Structure {
         required("assert", Assertion),
         required("message", Static),
     ]);
+
     let file = body(vec![
         block("dialect", LABELED, Occurs::AtMostOnce, dialect),
         block("concept", LABELED, Occurs::Any, definition),

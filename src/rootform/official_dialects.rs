@@ -10,13 +10,14 @@ pub(crate) struct OfficialDialect {
     pub(crate) name: &'static str,
     providers: &'static [&'static str],
     /// The identities of its rules, by the built-in concept that they assign.
-    identities: &'static [Identity],
+    identities: &'static [ConceptIdentity],
 }
 
-struct Identity {
+/// The attributes that identify the resources with a built-in concept.
+struct ConceptIdentity {
     concept: &'static str,
     attributes: &'static [&'static str],
-    /// Whether links from the resources of any provider compare it, and not only those of the same provider.
+    /// Whether links from the resources of any provider compare it, and not only links from the same provider.
     is_global: bool,
 }
 
@@ -87,17 +88,20 @@ pub(crate) static OFFICIAL_DIALECTS: [OfficialDialect; 18] = [
 const fn dialect(
     name: &'static str,
     providers: &'static [&'static str],
-    identities: &'static [Identity],
+    identities: &'static [ConceptIdentity],
 ) -> OfficialDialect {
     OfficialDialect { name, providers, identities }
 }
 
-const fn identity(concept: &'static str, attributes: &'static [&'static str]) -> Identity {
-    Identity { concept, attributes, is_global: false }
+const fn identity(concept: &'static str, attributes: &'static [&'static str]) -> ConceptIdentity {
+    ConceptIdentity { concept, attributes, is_global: false }
 }
 
-const fn global_identity(concept: &'static str, attributes: &'static [&'static str]) -> Identity {
-    Identity { concept, attributes, is_global: true }
+const fn global_identity(
+    concept: &'static str,
+    attributes: &'static [&'static str],
+) -> ConceptIdentity {
+    ConceptIdentity { concept, attributes, is_global: true }
 }
 
 pub(crate) fn is_official(name: &str) -> bool {
@@ -106,17 +110,21 @@ pub(crate) fn is_official(name: &str) -> bool {
 
 /// Returns the names of the known rules of a dialect. Later releases can have more.
 pub(crate) fn official_rules(dialect: &str) -> &'static [&'static str] {
-    static BY_DIALECT: LazyLock<HashMap<&str, Vec<&str>>> = LazyLock::new(|| {
-        let lines =
-            include_str!("official_rules.txt").lines().filter(|line| !line.starts_with('#'));
+    static BY_DIALECT: LazyLock<HashMap<&str, Vec<&str>>> = LazyLock::new(read_official_rules);
+    BY_DIALECT.get(dialect).map_or(&[], Vec::as_slice)
+}
 
-        let mut rules: HashMap<_, Vec<_>> = HashMap::default();
-        for (dialect, names) in lines.filter_map(|line| line.split_once(' ')) {
+/// Reads `official_rules.txt`. Each line has the name of a dialect, followed by some of its rules.
+fn read_official_rules() -> HashMap<&'static str, Vec<&'static str>> {
+    let mut rules: HashMap<_, Vec<_>> = HashMap::default();
+    for line in include_str!("official_rules.txt").lines() {
+        if !line.starts_with('#')
+            && let Some((dialect, names)) = line.split_once(' ')
+        {
             rules.entry(dialect).or_default().extend(names.split(' '));
         }
-        rules
-    });
-    BY_DIALECT.get(dialect).map_or(&[], Vec::as_slice)
+    }
+    rules
 }
 
 impl OfficialDialect {
@@ -132,11 +140,14 @@ impl OfficialDialect {
         concept: &str,
         is_bound: impl Fn(&str) -> bool,
     ) -> &'static [&'static str] {
-        let shares_provider = || self.providers.iter().any(|source| is_bound(&address(source)));
-        match self.identities.iter().find(|identity| identity.concept == concept) {
-            Some(identity) if identity.is_global || shares_provider() => identity.attributes,
-            _ => &[],
-        }
+        let Some(identity) = self.identities.iter().find(|identity| identity.concept == concept)
+        else {
+            return &[];
+        };
+
+        let is_comparable =
+            identity.is_global || self.providers.iter().any(|source| is_bound(&address(source)));
+        if is_comparable { identity.attributes } else { &[] }
     }
 }
 

@@ -1,4 +1,12 @@
 //! The names of a dialect in its `presentation.json`.
+//!
+//! ```json
+//! {
+//!   "format_version": "1",
+//!   "rules": { "subnet": "network/subnet" },
+//!   "rule_labels": { "subnet": "Subnet" }
+//! }
+//! ```
 
 use super::typing::SymbolKind;
 use crate::symbol::{Occurrence, Role, Symbol};
@@ -25,21 +33,17 @@ pub(crate) enum Content {
 
 /// Returns the keys that refer to rules and concepts.
 pub(super) fn occurrences(document: Document<'_>) -> Vec<Occurrence> {
-    let mut found = Vec::new();
+    let mut occurrences = Vec::new();
     for section in document.top_level().iter() {
         let Some((_, Some(kind), _)) = SECTIONS.iter().find(|(name, ..)| section.is(name)) else {
             continue;
         };
-        found.extend(section.items().iter().map(|entry| Occurrence {
-            symbol: Symbol {
-                kind: kind.word(),
-                type_name: None,
-                name: entry.name().into_owned(),
-                owner: None,
-            },
-            name: entry.name_span(),
-            role: Role::Reference,
-        }));
+
+        for entry in section.items().iter() {
+            let name = entry.name().into_owned();
+            let symbol = Symbol { kind: kind.word(), type_name: None, name, owner: None };
+            occurrences.push(Occurrence { symbol, name: entry.name_span(), role: Role::Reference });
+        }
     }
-    found
+    occurrences
 }

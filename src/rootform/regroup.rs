@@ -3,6 +3,7 @@
 //! `a || b || c` means `(a || b) || c`, so each operator of a chain adds a level. `||` and `&&` are
 //! associative even with unknown operands, so groups of operands have the same result.
 
+use super::condition_syntax::spans_lines;
 use super::expression::{Expr, Kind, Operator, ParsedExpr, size};
 use super::typing::MAX_BYTES;
 use crate::diagnostic::edit::{Edit, Fix};
@@ -28,57 +29,74 @@ pub(crate) fn regrouping(
         return None;
     }
 
-    let groups = GROUP_SIZES.into_iter().find_map(|group_size| {
-        let mut grouping = Grouping { group_size, groups: Vec::new() };
-        is_low(grouping.depth(&parsed.expr)).then_some(grouping.groups)
-    })?;
-
-    let fits = |edits: &[Edit], indentation: usize| {
-        let added: usize = edits.iter().map(|edit| edit.text.len()).sum();
-        parsed.bytes + added + indentation <= MAX_BYTES
-    };
-    let indentation = source.lines().count() * ADDED_INDENTATION;
-    let edits = on_own_lines(text, &groups)
-        .filter(|edits| !parsed.json && fits(edits, indentation))
-        .or_else(|| Some(inline(&groups)).filter(|edits| fits(edits, 0)))?;
-
+    let groups = find_groups(&parsed.expr, is_low)?;
+    let edits = add_parentheses(text, parsed, &groups)?;
     Some(Fix::safe(
         "group the operands with parentheses; each operator in a row adds a level",
         edits,
     ))
 }
 
-fn inline(groups: &[Span]) -> Vec<Edit> {
-    groups.iter().flat_map(|group| Edit::around(*group, "(", ")")).collect()
+/// Returns the spans to put in parentheses, for the largest groups that make the depth low enough.
+fn find_groups(expr: &Expr<'_>, is_low: impl Fn(usize) -> bool) -> Option<Vec<Span>> {
+    for group_size in GROUP_SIZES {
+        let mut grouper = ChainGrouper { group_size, groups: Vec::new() };
+        if is_low(grouper.group(expr)) {
+            return Some(grouper.groups);
+        }
+    }
+    None
+}
+
+/// Returns the edits that put `groups` in parentheses, unless the expression would exceed its maximum length.
+fn add_parentheses(text: &str, parsed: &ParsedExpr<'_>, groups: &[Span]) -> Option<Vec<Edit>> {
+    let new_length =
+        |edits: &[Edit]| parsed.bytes + edits.iter().map(|edit| edit.text.len()).sum::<usize>();
+
+    if !parsed.json
+        && let Some(edits) = parentheses_on_own_lines(text, groups)
+    {
+        let line_count = text[parsed.expr.span.range()].lines().count();
+        if new_length(&edits) + line_count * ADDED_INDENTATION <= MAX_BYTES {
+            return Some(edits);
+        }
+    }
+
+    let edits: Vec<Edit> = groups.iter().flat_map(|group| Edit::around(*group, "(", ")")).collect();
+    if new_length(&edits) > MAX_BYTES {
+        return None;
+    }
+    Some(edits)
 }
 
 /// Returns the edits that put each parenthesis in a line of its own, if all groups span lines and
 /// no comment would be separated from its operand.
-fn on_own_lines(text: &str, groups: &[Span]) -> Option<Vec<Edit>> {
+fn parentheses_on_own_lines(text: &str, groups: &[Span]) -> Option<Vec<Edit>> {
     let line_break = line_break(text);
     let mut edits = Vec::new();
-    for group in groups {
-        let (_, line) = text[..group.start as usize].rsplit_once('\n')?;
-        let indent = &line[..line.len() - line.trim_start().len()];
+
+    for &group in groups {
         let rest_of_line = text[group.end as usize..].lines().next()?;
-        if !text[group.range()].contains('\n') || rest_of_line.contains(['#', '/']) {
+        if !spans_lines(text, group) || rest_of_line.contains(['#', '/']) {
             return None;
         }
 
+        let (_, line) = text[..group.start as usize].rsplit_once('\n')?;
+        let indent = &line[..line.len() - line.trim_start().len()];
         let new_line = format!("{line_break}{indent}");
-        edits.extend(Edit::around(*group, format!("({new_line}"), format!("{new_line})")));
+        edits.extend(Edit::around(group, format!("({new_line}"), format!("{new_line})")));
     }
     Some(edits)
 }
 
 /// An operand of a chain, or a group of them.
 #[derive(Clone, Copy)]
-struct Operand {
+struct GroupedOperand {
     span: Span,
     depth: usize,
 }
 
-impl Operand {
+impl GroupedOperand {
     /// Returns the chain of these operands, of which there is at least one.
     fn joined(operands: &[Self]) -> Self {
         operands[1..].iter().fold(operands[0], |left, right| Self {
@@ -88,51 +106,55 @@ impl Operand {
     }
 }
 
-/// The division of all chains in an expression into groups.
-struct Grouping {
+/// Divides all chains in an expression into groups.
+struct ChainGrouper {
     group_size: usize,
     /// The spans that get parentheses.
     groups: Vec<Span>,
 }
 
-impl Grouping {
+impl ChainGrouper {
     /// Groups the chains in `expr`, and returns its new depth.
-    fn depth(&mut self, expr: &Expr<'_>) -> usize {
+    fn group(&mut self, expr: &Expr<'_>) -> usize {
         let expr = expr.bare();
         match &expr.kind {
-            Kind::Not(inner) => self.depth(inner) + 1,
+            Kind::Not(inner) => self.group(inner) + 1,
             Kind::Binary(binary) if binary.operator.is_logical() => {
-                self.depth_of_chain(expr, binary.operator)
+                self.group_chain(expr, binary.operator)
             }
-            Kind::Binary(binary) => self.depth(&binary.left).max(self.depth(&binary.right)) + 1,
+            Kind::Binary(binary) => self.group(&binary.left).max(self.group(&binary.right)) + 1,
             _ => size(expr).depth,
         }
     }
 
-    fn depth_of_chain(&mut self, chain: &Expr<'_>, operator: Operator) -> usize {
+    /// Groups the operands of `chain`, then these groups, and so on. Returns the new depth.
+    fn group_chain(&mut self, chain: &Expr<'_>, operator: Operator) -> usize {
         let mut operands = Vec::new();
         let mut rest = chain;
         while let Kind::Binary(binary) = &rest.kind
             && binary.operator == operator
         {
-            operands.push(self.operand(&binary.right));
+            operands.push(self.group_operand(&binary.right));
             rest = &binary.left;
         }
-        operands.push(self.operand(rest));
+        operands.push(self.group_operand(rest));
         operands.reverse();
 
         while operands.len() > self.group_size {
-            // Before a single operand, parentheses around the first group are redundant.
-            let skipped = usize::from(operands.len() == self.group_size + 1);
             let groups = operands.chunks(self.group_size);
-            let enclosed = groups.clone().skip(skipped).filter(|group| group.len() > 1);
-            self.groups.extend(enclosed.map(|group| Operand::joined(group).span));
-            operands = groups.map(Operand::joined).collect();
+
+            // With one group and a single operand, as in `(a || b) || c`, the parentheses are redundant.
+            if operands.len() > self.group_size + 1 {
+                for group in groups.clone().filter(|group| group.len() > 1) {
+                    self.groups.push(GroupedOperand::joined(group).span);
+                }
+            }
+            operands = groups.map(GroupedOperand::joined).collect();
         }
-        Operand::joined(&operands).depth
+        GroupedOperand::joined(&operands).depth
     }
 
-    fn operand(&mut self, expr: &Expr<'_>) -> Operand {
-        Operand { span: expr.span, depth: self.depth(expr) }
+    fn group_operand(&mut self, expr: &Expr<'_>) -> GroupedOperand {
+        GroupedOperand { span: expr.span, depth: self.group(expr) }
     }
 }

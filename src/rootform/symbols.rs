@@ -1,6 +1,6 @@
 //! Symbols of a Rootform file for editors.
 
-use super::model::{File, Reference};
+use super::model::{Field, File, Policy, Reference, Rule, Target};
 use super::typing::{self, SymbolKind};
 use crate::sort;
 use crate::span::{Name, Span};
@@ -11,86 +11,111 @@ pub const DIALECT: &str = "dialect";
 
 /// Returns all names in `file`, whose text is `text`, that define or refer to a symbol.
 pub fn occurrences(text: &str, file: &File<'_>) -> Vec<Occurrence> {
-    let mut found = Occurrences { text, found: Vec::new() };
+    let mut collector = OccurrenceCollector { text, occurrences: Vec::new() };
+
     for dialect in &file.dialects {
-        found.define(DIALECT, dialect.name.as_ref(), Role::Definition(dialect.span));
+        collector.add_label(DIALECT, dialect.name.as_ref(), Role::Definition(dialect.span));
     }
     for pack in &file.packs {
-        found.define("policy_pack", pack.name.as_ref(), Role::Definition(pack.span));
+        collector.add_label("policy_pack", pack.name.as_ref(), Role::Definition(pack.span));
     }
     for definition in &file.definitions {
         let role = Role::Definition(definition.span);
-        found.define(definition.kind.word(), definition.name.as_ref(), role);
+        collector.add_label(definition.kind.word(), definition.name.as_ref(), role);
+    }
+    for rule in &file.rules {
+        collector.add_rule(rule);
+    }
+    for policy in &file.policies {
+        collector.add_policy(policy);
     }
 
-    for rule in &file.rules {
-        found.define("rule", rule.name.as_ref(), Role::Definition(rule.span));
-        found.refer(rule.concept.as_ref().map(|field| &field.value));
+    let mut occurrences = collector.occurrences;
+    sort::by_key(&mut occurrences, |occurrence| occurrence.name);
+    occurrences
+}
+
+struct OccurrenceCollector<'a> {
+    text: &'a str,
+    occurrences: Vec<Occurrence>,
+}
+
+impl OccurrenceCollector<'_> {
+    fn add_rule(&mut self, rule: &Rule<'_>) {
+        self.add_label("rule", rule.name.as_ref(), Role::Definition(rule.span));
+        self.add_attribute(rule.concept.as_ref());
+
         for emission in &rule.emissions {
-            let role = Role::Introduction(emission.span);
-            found.define(emission.kind.word(), emission.label.as_ref(), role);
-            found.refer(emission.symbol.as_ref().map(|field| &field.value));
-            found.refer(emission.to.as_ref().map(|field| &field.value));
+            let introduction = Role::Introduction(emission.span);
+            self.add_label(emission.kind.word(), emission.label.as_ref(), introduction);
+            self.add_attribute(emission.symbol.as_ref());
+            self.add_attribute(emission.to.as_ref());
         }
     }
 
-    for policy in &file.policies {
-        found.define("policy", policy.name.as_ref(), Role::Definition(policy.span));
+    fn add_policy(&mut self, policy: &Policy<'_>) {
+        self.add_label("policy", policy.name.as_ref(), Role::Definition(policy.span));
+
         if let Some(target) = &policy.target {
-            found.refer(target.concept.as_ref().map(|field| &field.value));
-            found.refer(target.rules.iter().flat_map(|field| &field.value));
-            for dialect in target.dialects.iter().flat_map(|field| &field.value) {
-                found.push(DIALECT, &dialect.value, dialect.inner(), (None, Role::Reference));
+            self.add_target(target);
+        }
+        if let Some(Field { value: (_, assertion), .. }) = &policy.assertion {
+            for symbol in assertion.queries.iter().flat_map(|query| &query.symbols) {
+                self.add_reference(symbol);
             }
         }
-        let queries = policy.assertion.iter().flat_map(|field| &field.value.1.queries);
-        queries.flat_map(|query| &query.symbols).for_each(|symbol| found.symbol(symbol));
     }
 
-    sort::by_key(&mut found.found, |occurrence| occurrence.name);
-    found.found
-}
+    fn add_target(&mut self, target: &Target<'_>) {
+        self.add_attribute(target.concept.as_ref());
 
-struct Occurrences<'a> {
-    text: &'a str,
-    found: Vec<Occurrence>,
-}
-
-impl Occurrences<'_> {
-    fn push(
-        &mut self,
-        kind: &'static str,
-        name: &str,
-        span: Span,
-        (owner, role): (Option<String>, Role),
-    ) {
-        let symbol = Symbol { kind, type_name: None, name: name.to_owned(), owner };
-        self.found.push(Occurrence { symbol, name: span, role });
-    }
-
-    /// Adds the label of a block.
-    fn define(&mut self, kind: &'static str, label: Option<&Name<'_>>, role: Role) {
-        let Some(Name { text, span }) = label else { return };
-        let is_quoted = self.text[span.range()].starts_with('"');
-        let quote = u32::from(is_quoted);
-        let span = Span { start: span.start + quote, end: span.end - quote };
-        self.push(kind, text, span, (None, role));
-    }
-
-    fn refer<'r, 't: 'r>(&mut self, references: impl IntoIterator<Item = &'r Reference<'t>>) {
-        for symbol in references.into_iter().filter_map(|reference| reference.symbol.as_ref()) {
-            self.symbol(symbol);
+        for rule in target.rules.iter().flat_map(|field| &field.value) {
+            if let Some(symbol) = &rule.symbol {
+                self.add_reference(symbol);
+            }
+        }
+        for dialect in target.dialects.iter().flat_map(|field| &field.value) {
+            self.add(unowned_symbol(DIALECT, &dialect.value), dialect.inner(), Role::Reference);
         }
     }
 
-    fn symbol(&mut self, symbol: &typing::Symbol<'_>) {
-        let owner = symbol.owner.as_ref().map(|owner| owner.text.to_string());
-        if let Some(owner) = &symbol.owner {
-            self.push(DIALECT, &owner.text, owner.span, (None, Role::Reference));
+    /// Adds the label of a block, without its quotes.
+    fn add_label(&mut self, kind: &'static str, label: Option<&Name<'_>>, role: Role) {
+        let Some(label) = label else { return };
+
+        let mut span = label.span;
+        if self.text[span.range()].starts_with('"') {
+            span = Span { start: span.start + 1, end: span.end - 1 };
         }
-        let name = &symbol.name;
-        self.push(symbol.kind.word(), &name.text, name.span, (owner, Role::Reference));
+        self.add(unowned_symbol(kind, &label.text), span, role);
     }
+
+    /// Adds the value of an attribute such as `as`, if it is a valid reference.
+    fn add_attribute(&mut self, attribute: Option<&Field<Reference<'_>>>) {
+        if let Some(attribute) = attribute
+            && let Some(symbol) = &attribute.value.symbol
+        {
+            self.add_reference(symbol);
+        }
+    }
+
+    /// Adds a reference. `aws.rule.subnet` refers to both the dialect `aws` and its rule `subnet`.
+    fn add_reference(&mut self, reference: &typing::Symbol<'_>) {
+        let mut symbol = unowned_symbol(reference.kind.word(), &reference.name.text);
+        if let Some(owner) = &reference.owner {
+            self.add(unowned_symbol(DIALECT, &owner.text), owner.span, Role::Reference);
+            symbol.owner = Some(owner.text.to_string());
+        }
+        self.add(symbol, reference.name.span, Role::Reference);
+    }
+
+    fn add(&mut self, symbol: Symbol, name: Span, role: Role) {
+        self.occurrences.push(Occurrence { symbol, name, role });
+    }
+}
+
+fn unowned_symbol(kind: &'static str, name: &str) -> Symbol {
+    Symbol { kind, type_name: None, name: name.to_owned(), owner: None }
 }
 
 /// Returns the kinds of symbols that an attribute of a block can refer to, and whether references

@@ -25,15 +25,19 @@ pub(crate) const MAX_LABEL: usize = 256;
 /// Operators of version constraints.
 const OPERATORS: [&str; 7] = ["=", "!=", ">", ">=", "<", "<=", "~>"];
 
+const REMOVE_SPACES: &str = "remove the spaces around it";
+
 /// Returns why `text` is not an identifier `[a-z][a-z0-9]*(-[a-z0-9]+)*`. Does not check the
 /// length.
 pub fn identifier_fault(text: &str) -> Option<&'static str> {
-    let is_valid = |c: u8| matches!(c, b'a'..=b'z' | b'0'..=b'9' | b'-');
-    if !text.is_empty() && text.bytes().all(|c| c.is_ascii_lowercase()) {
-        None
-    } else if !text.starts_with(|c: char| c.is_ascii_lowercase()) {
+    // A single word needs only one pass.
+    if !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_lowercase()) {
+        return None;
+    }
+
+    if !text.starts_with(|c: char| c.is_ascii_lowercase()) {
         Some("it must start with a lowercase letter")
-    } else if !text.bytes().all(is_valid) {
+    } else if !text.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-')) {
         Some("only lowercase letters, digits and hyphens are allowed")
     } else if text.ends_with('-') || text.as_bytes().windows(2).any(|pair| pair == b"--") {
         Some("every hyphen must be between two letters or digits")
@@ -44,10 +48,9 @@ pub fn identifier_fault(text: &str) -> Option<&'static str> {
 
 /// Returns why `text` is not an attribute name `[A-Za-z_][A-Za-z0-9_]*`. Does not check the length.
 pub fn attribute_fault(text: &str) -> Option<&'static str> {
-    let is_valid = |c: u8| c.is_ascii_alphanumeric() || c == b'_';
     if text.is_empty() {
         Some("a name is missing")
-    } else if !text.bytes().all(is_valid) {
+    } else if !text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_') {
         Some("only letters, digits and underscores are allowed")
     } else if text.starts_with(|c: char| c.is_ascii_digit()) {
         Some("it must not start with a digit")
@@ -63,34 +66,41 @@ pub fn attribute_path_fault(text: &str) -> Option<String> {
         return None;
     }
     if has_spaces_around(text) {
-        return Some(SPACES.to_owned());
+        return Some(REMOVE_SPACES.to_owned());
+    }
+    text.split('.').find_map(segment_fault)
+}
+
+/// Returns why `segment` is not a name with any number of indexes, such as `metadata[0]`.
+fn segment_fault(segment: &str) -> Option<String> {
+    let name_end = segment.find('[').unwrap_or(segment.len());
+    let (name, mut indexes) = segment.split_at(name_end);
+
+    if let Some(reason) = attribute_fault(name) {
+        return Some(reason.to_owned());
+    }
+    if name.len() > MAX_NAME {
+        return Some(format!("a name must have at most {MAX_NAME} bytes"));
     }
 
-    for segment in text.split('.') {
-        let (name, mut indexes) = segment.split_at(segment.find('[').unwrap_or(segment.len()));
-        if let Some(reason) = attribute_fault(name) {
-            return Some(reason.to_owned());
-        }
-        if name.len() > MAX_NAME {
-            return Some(format!("a name must have at most {MAX_NAME} bytes"));
-        }
-
-        while !indexes.is_empty() {
-            let index = indexes.strip_prefix('[').and_then(|rest| rest.split_once(']'));
-            match index {
-                Some((digits, rest))
-                    if !digits.is_empty() && digits.bytes().all(|b| b.is_ascii_digit()) =>
-                {
-                    indexes = rest;
-                }
-                _ => return Some(format!("expected an index such as `[0]`, found `{indexes}`")),
-            }
-        }
+    while let Some(rest) = strip_index(indexes) {
+        indexes = rest;
+    }
+    if !indexes.is_empty() {
+        return Some(format!("expected an index such as `[0]`, found `{indexes}`"));
     }
     None
 }
 
-const SPACES: &str = "remove the spaces around it";
+/// Returns the rest of `text`, if it starts with an index such as `[0]`.
+fn strip_index(text: &str) -> Option<&str> {
+    let (index, rest) = text.strip_prefix('[')?.split_once(']')?;
+    is_number(index).then_some(rest)
+}
+
+fn is_number(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}
 
 fn has_spaces_around(text: &str) -> bool {
     text.trim().len() < text.len()
@@ -99,89 +109,99 @@ fn has_spaces_around(text: &str) -> bool {
 /// Returns why `text` is not a version `MAJOR.MINOR.PATCH`.
 pub fn version_fault(text: &str) -> Option<&'static str> {
     if has_spaces_around(text) {
-        return Some(SPACES);
+        return Some(REMOVE_SPACES);
     }
 
     let parts: Vec<&str> = text.split('.').collect();
-    let is_number = |part: &&str| !part.is_empty() && part.bytes().all(|b| b.is_ascii_digit());
-    if parts.len() != 3 || !parts.iter().all(is_number) {
+    if parts.len() != 3 || !parts.iter().all(|part| is_number(part)) {
         return Some("expected three numbers, such as `0.1.0`");
     }
-
-    let has_zero = |part: &&str| part.len() > 1 && part.starts_with('0');
-    parts.iter().any(has_zero).then_some("numbers must not have leading zeros")
+    if parts.iter().any(|part| part.len() > 1 && part.starts_with('0')) {
+        return Some("numbers must not have leading zeros");
+    }
+    None
 }
 
 /// Returns why `text` is not a provider address `namespace/type` or `host/namespace/type`.
 pub fn provider_fault(text: &str) -> Option<String> {
     let parts: Vec<&str> = text.split('/').collect();
-    let (host, names) = match parts.as_slice() {
-        [_, _] => (None, &parts[..]),
-        [host, _, _] => (Some(*host), &parts[1..]),
+    let (host, names) = match parts[..] {
+        [namespace, name] => (None, [namespace, name]),
+        [host, namespace, name] => (Some(host), [namespace, name]),
         [_] => return Some("missing namespace".to_owned()),
         _ => return Some(format!("expected 2 or 3 parts, found {}", parts.len())),
     };
 
     for name in names {
-        let is_valid = !name.is_empty()
-            && !name.starts_with(['-', '_'])
-            && !name.ends_with(['-', '_'])
-            && name.bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_'));
-        if !is_valid {
-            return Some(match *name {
-                "" => "a name is missing".to_owned(),
-                _ => format!("`{name}` is not a valid name"),
-            });
+        if name.is_empty() {
+            return Some("a name is missing".to_owned());
+        }
+        if !is_registry_name(name) {
+            return Some(format!("`{name}` is not a valid name"));
         }
     }
 
-    host_fault(host?)
+    match host {
+        Some(host) if !is_host(host) => Some(format!("`{host}` is not a valid host")),
+        _ => None,
+    }
 }
 
-/// Returns why `host` is not the name of a host with an optional port.
-fn host_fault(host: &str) -> Option<String> {
-    let (name, port) = host.split_once(':').map_or((host, None), |(name, port)| (name, Some(port)));
-    let label = |l: &str| {
-        !l.is_empty()
-            && !l.starts_with('-')
-            && !l.ends_with('-')
-            && l.chars().all(|c| c.is_alphanumeric() || c == '-')
-    };
+/// Checks whether `name` can be the namespace or the type in a provider address.
+fn is_registry_name(name: &str) -> bool {
+    !name.starts_with(['-', '_'])
+        && !name.ends_with(['-', '_'])
+        && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_'))
+}
 
-    let dotted = name.contains('.') || name == "localhost" || port.is_some();
-    let is_host = dotted && name.split('.').all(label);
-    let is_port = port.is_none_or(|port| port.parse::<u16>().is_ok());
-    (!is_host || !is_port).then(|| format!("`{host}` is not a valid host"))
+/// Checks whether `text` is a host name with a dot, `localhost`, or any host name with a port.
+fn is_host(text: &str) -> bool {
+    match text.split_once(':') {
+        Some((name, port)) => is_host_name(name) && port.parse::<u16>().is_ok(),
+        None => is_host_name(text) && (text.contains('.') || text == "localhost"),
+    }
+}
+
+fn is_host_name(name: &str) -> bool {
+    name.split('.').all(|label| {
+        !label.is_empty()
+            && !label.starts_with('-')
+            && !label.ends_with('-')
+            && label.chars().all(|c| c.is_alphanumeric() || c == '-')
+    })
 }
 
 /// Returns why `text` is not a version constraint: operators and versions, separated by commas.
 pub fn constraint_fault(text: &str) -> Option<String> {
-    for clause in text.split(',').map(str::trim) {
-        if clause.is_empty() {
-            return Some(match text.trim() {
-                "" => "the version constraint must not be empty".to_owned(),
-                _ => "missing constraint next to `,`".to_owned(),
-            });
-        }
-
-        let version = clause.trim_start_matches(['=', '!', '<', '>', '~', '^']);
-        let operator = &clause[..clause.len() - version.len()];
-        if operator.is_empty() {
-            return Some(format!("missing operator before `{clause}`"));
-        }
-        if !OPERATORS.contains(&operator) {
-            let operators = listed(&OPERATORS, "or");
-            return Some(format!("unknown operator `{operator}`, expected {operators}"));
-        }
-
-        if version.contains(['=', '<', '>', '~']) {
-            return Some(format!("missing `,` in `{clause}`"));
-        }
-        if let Some(reason) = version_fault(version.trim()) {
-            return Some(invalid("version", version.trim(), reason));
-        }
+    if text.trim().is_empty() {
+        return Some("the version constraint must not be empty".to_owned());
     }
-    None
+    text.split(',').map(str::trim).find_map(clause_fault)
+}
+
+/// Returns why `clause` is not one operator with a version, such as `>= 1.0.0`.
+fn clause_fault(clause: &str) -> Option<String> {
+    if clause.is_empty() {
+        return Some("missing constraint next to `,`".to_owned());
+    }
+
+    let version = clause.trim_start_matches(['=', '!', '<', '>', '~', '^']);
+    let operator = &clause[..clause.len() - version.len()];
+    if operator.is_empty() {
+        return Some(format!("missing operator before `{clause}`"));
+    }
+    if !OPERATORS.contains(&operator) {
+        let operators = listed(&OPERATORS, "or");
+        return Some(format!("unknown operator `{operator}`, expected {operators}"));
+    }
+
+    // > 1.0.0 < 2.0.0
+    if version.contains(['=', '<', '>', '~']) {
+        return Some(format!("missing `,` in `{clause}`"));
+    }
+
+    let version = version.trim();
+    version_fault(version).map(|reason| invalid("version", version, reason))
 }
 
 /// Checks whether the source of a JSON string is a reference or a path without `${…}`, as early versions of the

@@ -1,9 +1,8 @@
 //! The dialects that policies refer to.
 
-use super::roots::{Manifest, RootOf, index};
+use super::roots::{EnclosingRoot, RootManifest, file_index, is_rootform_path};
 use crate::config::FILE_NAME;
 use crate::db::{Derived, Files, Tree, parent};
-use crate::languages::{FileType, Semantics};
 use crate::providers::is_misspelled;
 use crate::rootform::root::{Root, RootKind};
 use crate::source::absolute;
@@ -18,104 +17,120 @@ const VENDORED: &str = ".rootform/dialects";
 /// Maximum number of other dialects that a dialect is compared with.
 const MAX_PEERS: usize = 50;
 
-/// A set of dialects. As a derived value, those of the run and of the configuration of a directory.
+/// A set of dialects.
+///
+/// The value that is derived for a directory has the dialects with requested files, and the dialects that the
+/// configuration of this directory lists under `[link]`.
 #[derive(Clone, Default, PartialEq, Eq)]
-pub(super) struct Dialects {
-    /// The names by the directories of the source roots.
+pub(super) struct DialectSet {
+    /// The names of the dialects, by the directories of their source roots.
     pub(super) roots: BTreeMap<PathBuf, Option<String>>,
     names: BTreeSet<String>,
-    /// The directories of the source roots by the addresses of their providers.
+    /// The directories of the source roots, by the addresses of their providers.
     by_provider: BTreeMap<String, BTreeSet<PathBuf>>,
     /// Whether there are sources without a manifest that may be part of a dialect.
     is_partial: bool,
     /// Directories in the configuration that contain nothing.
-    pub(super) missing: Vec<PathBuf>,
+    pub(super) missing_directories: Vec<PathBuf>,
 }
 
-impl Dialects {
-    /// Returns the dialects of the run, those that are configured for the file at `path`, and those that
-    /// are vendored at or above the directory `project`.
-    fn linked(path: &Path, project: &Path, files: Files<'_>) -> Arc<Self> {
-        let config = files.config(path);
-        let root = files.repository(parent(path));
-        let mut dialects =
-            files.get::<Self>(if config.path.is_some() { &config.directory } else { &root });
-        if let Some(vendored) = &files.get::<Vendored>(project).0 {
-            for root in vendored.roots.keys() {
-                Arc::make_mut(&mut dialects).insert(root, files);
-            }
+impl DialectSet {
+    /// Returns the dialects that a policy pack with the file at `path` is linked with.
+    pub(super) fn for_pack(path: &Path, pack: &Root, files: Files<'_>) -> Arc<Self> {
+        if pack.targets_any_dialect() {
+            Self::available(path, files)
+        } else {
+            Self::including(path, pack.used_dialects().into_iter(), files)
         }
-        dialects
     }
 
-    /// Calls [`Self::linked`]. The repository is only searched for those of `names` that are not among
-    /// these dialects, and for names that they may be misspellings of.
-    pub(super) fn find<'n>(
+    /// Returns the [linked](Self::linked) dialects of the file at `path`, and the dialects in the repository that
+    /// have other names.
+    pub(super) fn available(path: &Path, files: Files<'_>) -> Arc<Self> {
+        let in_repository = &files.get::<RepositoryDialects>(&files.repository(parent(path))).0;
+        Self::including(path, in_repository.names.iter().map(String::as_str), files)
+    }
+
+    /// Returns the [linked](Self::linked) dialects of the file at `path`.
+    ///
+    /// If some of the `names` are not among them, the repository is searched for dialects with these names, and for
+    /// dialects that the names may be misspellings of.
+    pub(super) fn including<'n>(
         path: &Path,
         names: impl Iterator<Item = &'n str>,
         files: Files<'_>,
     ) -> Arc<Self> {
         let mut dialects = Self::linked(path, parent(path), files);
-        let missing: BTreeSet<_> = names.filter(|name| !dialects.contains(name)).collect();
-        if !missing.is_empty() {
-            let all = &files.get::<InRepository>(&files.repository(parent(path))).0;
-            let mut wanted = all.similar_to_unknown(&missing);
-            wanted.retain(|name| !dialects.contains(name));
-            wanted.extend(missing);
-            for (root, name) in &all.roots {
-                if name.as_deref().is_some_and(|name| wanted.contains(name)) {
-                    Arc::make_mut(&mut dialects).insert(root, files);
-                }
+        let missing_names: BTreeSet<_> = names.filter(|name| !dialects.contains(name)).collect();
+        if missing_names.is_empty() {
+            return dialects;
+        }
+
+        let in_repository = &files.get::<RepositoryDialects>(&files.repository(parent(path))).0;
+        let mut wanted_names = in_repository.names_similar_to_unknown(&missing_names);
+        wanted_names.retain(|name| !dialects.contains(name));
+        wanted_names.extend(missing_names);
+
+        for (directory, name) in &in_repository.roots {
+            if name.as_deref().is_some_and(|name| wanted_names.contains(name)) {
+                Arc::make_mut(&mut dialects).insert(directory, files);
             }
         }
         dialects
     }
 
-    /// Returns the directories of the dialects that share a provider with the one in `directory`, which
-    /// has the file at `path`. Of two dialects in the repository, only the second has the other.
-    pub(super) fn peers(directory: &Path, path: &Path, files: Files<'_>) -> BTreeSet<PathBuf> {
-        let repository = files.repository(directory);
-        // A dialect is below the project that uses it, unless it is the whole repository.
-        let project = if directory == repository { directory } else { parent(directory) };
-        let linked = Self::linked(path, project, files);
-        let in_repository = &files.get::<InRepository>(&repository).0;
+    /// Returns the dialects of the run, the dialects that are configured for the file at `path`, and the dialects
+    /// that are vendored at or above the directory `project`.
+    fn linked(path: &Path, project: &Path, files: Files<'_>) -> Arc<Self> {
+        let config = files.config(path);
+        let repository = files.repository(parent(path));
+        let config_directory = if config.path.is_some() { &config.directory } else { &repository };
+        let mut dialects = files.get::<Self>(config_directory);
 
+        if let Some(vendored) = &files.get::<VendoredDialects>(project).0 {
+            for directory in vendored.roots.keys() {
+                Arc::make_mut(&mut dialects).insert(directory, files);
+            }
+        }
+        dialects
+    }
+
+    /// Returns the directories of the dialects that share a provider with the dialect in `directory`, which has the
+    /// file at `path`.
+    pub(super) fn peers(directory: &Path, path: &Path, files: Files<'_>) -> BTreeSet<PathBuf> {
+        // A dialect is below the project that uses it, unless it is the whole repository.
+        let repository = files.repository(directory);
+        let project = if directory == repository { directory } else { parent(directory) };
+
+        let linked = Self::linked(path, project, files);
+        let in_repository = &files.get::<RepositoryDialects>(&repository).0;
+
+        // Two dialects in the repository are compared only once, in the check of the later directory.
         let is_peer = |other: &&PathBuf| {
             let is_later = other.as_path() > directory && in_repository.roots.contains_key(*other);
             *other != directory && !is_later
         };
 
-        let manifest = files.get::<Manifest>(directory);
-        let bound = manifest.providers.iter().flat_map(|address| {
-            [&*linked, in_repository].into_iter().filter_map(|all| all.by_provider.get(address))
-        });
-        bound.flatten().filter(is_peer).take(MAX_PEERS).cloned().collect()
+        files
+            .get::<RootManifest>(directory)
+            .providers
+            .iter()
+            .flat_map(|address| {
+                linked.with_provider(address).chain(in_repository.with_provider(address))
+            })
+            .filter(is_peer)
+            .take(MAX_PEERS)
+            .cloned()
+            .collect()
     }
 
-    /// Returns the names of the dialects that are similar to those of `names` that no dialect has.
-    fn similar_to_unknown(&self, names: &BTreeSet<&str>) -> BTreeSet<&str> {
-        let mut budget = Budget::default();
-        let unknown = names.iter().filter(|name| !self.contains(name));
-        let similar = unknown.take_while(|_| budget.spend()).flat_map(|name| {
-            let known = self.names.iter().map(String::as_str);
-            known.filter(|known| is_misspelled(name, known))
-        });
-        similar.collect()
+    pub(super) fn contains(&self, name: &str) -> bool {
+        self.names.contains(name)
     }
 
-    /// Calls [`Self::find`] with the names of all dialects in the repository.
-    pub(super) fn all(path: &Path, files: Files<'_>) -> Arc<Self> {
-        let all = files.get::<InRepository>(&files.repository(parent(path)));
-        Self::find(path, all.0.names.iter().map(String::as_str), files)
-    }
-
-    /// Returns the dialects that a policy pack with the file at `path` is linked with.
-    pub(super) fn of_pack(path: &Path, pack: &Root, files: Files<'_>) -> Arc<Self> {
-        if pack.targets_any_dialect() {
-            Self::all(path, files)
-        } else {
-            Self::find(path, pack.used_dialects().into_iter(), files)
-        }
+    /// Returns the name and the directory of each dialect that has a valid name.
+    pub(super) fn named_roots(&self) -> impl Iterator<Item = (&str, &PathBuf)> {
+        self.roots.iter().filter_map(|(directory, name)| Some((name.as_deref()?, directory)))
     }
 
     /// Checks whether the pack with the file at `path` has no other dialects.
@@ -123,69 +138,104 @@ impl Dialects {
         files.config(path).settings.link.complete && !self.is_partial
     }
 
-    /// Returns the directories of the dialects that the check of a pack reads.
+    /// Returns the directories of the dialects that the check of a pack reads. `path` is a file of the pack.
     pub(super) fn needed_by<'a>(
         &'a self,
         pack: &'a Root,
-        is_complete: bool,
-    ) -> impl Iterator<Item = &'a PathBuf> {
-        let needed = pack.needed_dialects(is_complete).map(|mut used| {
-            used.extend(self.similar_to_unknown(&used));
-            used
-        });
+        path: &Path,
+        files: Files<'_>,
+    ) -> impl Iterator<Item = &'a PathBuf> + use<'a> {
+        let mut needed_names = pack.needed_dialects(self.is_complete(path, files));
+        if let Some(names) = &mut needed_names {
+            names.extend(self.names_similar_to_unknown(names));
+        }
+
+        // Without a list of names, all dialects are needed. A dialect without a valid name is always needed.
         let is_needed = move |name: Option<&str>| {
-            needed.as_ref().zip(name).is_none_or(|(needed, name)| needed.contains(name))
+            let Some(needed_names) = &needed_names else { return true };
+            name.is_none_or(|name| needed_names.contains(name))
         };
-        self.roots.iter().filter(move |(_, name)| is_needed(name.as_deref())).map(|(root, _)| root)
+        self.roots
+            .iter()
+            .filter(move |(_, name)| is_needed(name.as_deref()))
+            .map(|(directory, _)| directory)
     }
 
-    pub(super) fn contains(&self, name: &str) -> bool {
-        self.names.contains(name)
+    /// Returns the directories of the dialects that have the provider at `address`.
+    fn with_provider(&self, address: &str) -> impl Iterator<Item = &PathBuf> {
+        self.by_provider.get(address).into_iter().flatten()
+    }
+
+    /// Returns the names in this set that an unknown name among `names` can be a misspelling of.
+    fn names_similar_to_unknown(&self, names: &BTreeSet<&str>) -> BTreeSet<&str> {
+        let mut budget = Budget::default();
+        let mut similar_names = BTreeSet::new();
+
+        for unknown_name in names.iter().filter(|name| !self.contains(name)) {
+            if !budget.spend() {
+                break;
+            }
+            let candidates = self.names.iter().map(String::as_str);
+            similar_names
+                .extend(candidates.filter(|candidate| is_misspelled(unknown_name, candidate)));
+        }
+        similar_names
     }
 
     /// Adds the source root in a directory, if it is a dialect.
-    fn insert(&mut self, root: &Path, files: Files<'_>) {
-        let Manifest { kind: RootKind::Dialect, name, providers } = &*files.get(root) else {
+    fn insert(&mut self, directory: &Path, files: Files<'_>) {
+        let RootManifest { kind: RootKind::Dialect, name, providers } = &*files.get(directory)
+        else {
             return;
         };
-        self.roots.insert(root.to_owned(), name.clone());
+
+        self.roots.insert(directory.to_owned(), name.clone());
         self.names.extend(name.clone());
         for address in providers {
-            self.by_provider.entry(address.clone()).or_default().insert(root.to_owned());
+            self.by_provider.entry(address.clone()).or_default().insert(directory.to_owned());
         }
     }
 
-    /// Adds the dialects of these files, of which those in one directory are consecutive.
-    fn add<'p>(&mut self, paths: impl Iterator<Item = &'p Path>, files: Files<'_>) {
-        let mut last = None;
+    /// Adds the dialects that contain some files. The files of one directory should be consecutive.
+    fn insert_roots_of<'p>(&mut self, paths: impl Iterator<Item = &'p Path>, files: Files<'_>) {
+        let mut inserted_directory = None;
+
         for path in paths {
             let directory = parent(path).as_os_str();
-            if last == Some(directory) || FileType::of(path).semantics() != Semantics::Rootform {
+            if inserted_directory == Some(directory) || !is_rootform_path(path) {
                 continue;
             }
 
-            if let Some(root) = &files.get::<RootOf>(directory.as_ref()).0 {
-                last = Some(directory);
+            if let Some(root) = &files.get::<EnclosingRoot>(directory.as_ref()).directory {
                 self.insert(root, files);
+                inserted_directory = Some(directory);
             } else {
-                let index = index(path, files);
+                let index = file_index(path, files);
                 self.is_partial |= index.incomplete || index.is_of_dialect();
             }
         }
     }
+
+    fn insert_tree(&mut self, tree: &Tree, files: Files<'_>) {
+        self.insert_roots_of(tree.files().map(|entry| &*entry.path), files);
+    }
 }
 
-impl Derived for Dialects {
+impl Derived for DialectSet {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let mut dialects = Self::default();
-        dialects.add(files.requested().0.iter().map(|path| &**path), files);
-        for listed in &files.config(&directory.join(FILE_NAME)).settings.link.dialects {
-            let path = absolute(directory, &listed.value);
+        dialects.insert_roots_of(files.requested().0.iter().map(|path| &**path), files);
+
+        let config = files.config(&directory.join(FILE_NAME));
+        for configured in &config.settings.link.dialects {
+            let path = absolute(directory, &configured.value);
             let tree = files.get::<Tree>(&path);
-            dialects.missing.extend(tree.directories.is_empty().then_some(path));
-            dialects.add(tree.files().map(|entry| &*entry.path), files);
+            if tree.directories.is_empty() {
+                dialects.missing_directories.push(path);
+            }
+            dialects.insert_tree(&tree, files);
         }
         dialects
     }
@@ -193,17 +243,18 @@ impl Derived for Dialects {
 
 /// The dialects that a run on a whole repository finds.
 #[derive(PartialEq, Eq)]
-struct InRepository(Dialects);
+struct RepositoryDialects(DialectSet);
 
-impl Derived for InRepository {
+impl Derived for RepositoryDialects {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
-    fn derive(root: &Path, files: Files<'_>) -> Self {
-        let mut dialects = Dialects::default();
-        dialects.add(files.tree(root).files().map(|entry| &*entry.path), files);
-        dialects.roots.retain(|root, _| !files.is_skipped(root));
-        for roots in dialects.by_provider.values_mut() {
-            roots.retain(|root| dialects.roots.contains_key(root));
+    fn derive(repository: &Path, files: Files<'_>) -> Self {
+        let mut dialects = DialectSet::default();
+        dialects.insert_tree(&files.tree(repository), files);
+
+        dialects.roots.retain(|directory, _| !files.is_skipped(directory));
+        for directories in dialects.by_provider.values_mut() {
+            directories.retain(|directory| dialects.roots.contains_key(directory));
         }
         Self(dialects)
     }
@@ -211,19 +262,24 @@ impl Derived for InRepository {
 
 /// The dialects in the nearest [`VENDORED`] directory at or above a directory.
 #[derive(PartialEq, Eq)]
-struct Vendored(Option<Arc<Dialects>>);
+struct VendoredDialects(Option<Arc<DialectSet>>);
 
-impl Derived for Vendored {
+impl Derived for VendoredDialects {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let Some(vendored) = files.directory(directory, VENDORED) else {
-            let above = directory.parent().filter(|_| files.repository(directory) != directory);
-            return Self(above.and_then(|above| files.get::<Self>(above).0.clone()));
-        };
+        if let Some(vendored) = files.directory(directory, VENDORED) {
+            let mut dialects = DialectSet::default();
+            dialects.insert_tree(&files.get(&vendored), files);
+            return Self(Some(Arc::new(dialects)));
+        }
 
-        let mut dialects = Dialects::default();
-        dialects.add(files.get::<Tree>(&vendored).files().map(|entry| &*entry.path), files);
-        Self(Some(Arc::new(dialects)))
+        // The search ends at the top of the repository.
+        match directory.parent() {
+            Some(parent) if files.repository(directory) != directory => {
+                Self(files.get::<Self>(parent).0.clone())
+            }
+            _ => Self(None),
+        }
     }
 }

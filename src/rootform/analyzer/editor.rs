@@ -1,5 +1,5 @@
 //! Completion and hover in rules and policies. The model cannot be used for them, since it leaves out
-//! what has syntax errors.
+//! blocks with syntax errors.
 
 use super::Rootform;
 use crate::analysis::Analyzer;
@@ -8,13 +8,14 @@ use crate::analysis::symbols::occurrences;
 use crate::db::ParsedFile;
 use crate::providers::Kind;
 use crate::rootform::builtins::OWNER;
-use crate::rootform::evidence::{Providers, type_at, type_kind};
+use crate::rootform::evidence::{DialectProviders, type_at, type_kind};
 use crate::rootform::typing::SymbolKind;
 use crate::span::Span;
 use crate::symbol::Occurrence;
-use crate::syntax::document::{Item, Node};
+use crate::syntax::document::{Block, BodyRef, Document, Item, Node};
 use crate::text::listed;
 use crate::types::{Field, Functions, Type, infer_constant};
+use std::path::PathBuf;
 use std::sync::LazyLock;
 
 /// The functions of assertions.
@@ -29,16 +30,19 @@ contributions(concept_or_rule: any) -> any"])
 
 impl Editor for Rootform {
     fn functions(&self, cursor: &Cursor<'_>) -> Option<&'static Functions> {
-        (cursor.block_types() == ["policy"]).then(|| &*FUNCTIONS)
+        if cursor.block_types() == ["policy"] { Some(&FUNCTIONS) } else { None }
     }
 
+    /// Describes a built-in symbol, such as `rf.concept.subnet`.
     fn hover(&self, cursor: &Cursor<'_>) -> Option<(String, Span)> {
-        let all = occurrences(&cursor.path, cursor.files);
-        let Occurrence { symbol, name, .. } =
-            all.into_iter().find(|found| found.name.contains(cursor.offset))?;
-        let kind = SymbolKind::from_word(symbol.kind)
-            .filter(|_| symbol.owner.as_deref() == Some(OWNER))?;
-        if !kind.built_in().contains(&&*symbol.name) {
+        let Occurrence { symbol, name: span, .. } = occurrences(&cursor.path, cursor.files)
+            .into_iter()
+            .find(|occurrence| occurrence.name.contains(cursor.offset))?;
+
+        let kind = SymbolKind::from_word(symbol.kind)?;
+        if symbol.owner.as_deref() != Some(OWNER)
+            || !kind.built_in().contains(&symbol.name.as_str())
+        {
             return None;
         }
 
@@ -48,155 +52,220 @@ impl Editor for Rootform {
             symbol.kind
         );
 
-        let rules = rules_for(cursor, &reference, |rule| {
-            rule.label().map(|name| name.text.into_owned()).into_iter().collect()
-        });
-        if !rules.is_empty() {
-            let names: Vec<&str> = rules.iter().map(String::as_str).collect();
-            text = format!("{text}\n\nRules for it in this dialect: {}", listed(&names, "and"));
+        let mut rule_names = Vec::new();
+        visit_rules_for(cursor, &reference, |rule| rule_names.extend(label_of(rule)));
+        if !rule_names.is_empty() {
+            text.push_str("\n\nRules for it in this dialect: ");
+            text.push_str(&listed(&rule_names, "and"));
         }
-        Some((text, name))
+        Some((text, span))
     }
 
+    /// Completes the `type` in the `match` block of a rule or a member.
     fn values(&self, cursor: &Cursor<'_>, attribute: &str) -> Option<Vec<String>> {
-        if attribute != "type"
-            || !matches!(cursor.block_types()[..], [.., "rule" | "member", "match"])
-        {
+        let is_in_match = matches!(cursor.block_types()[..], [.., "rule" | "member", "match"]);
+        if attribute != "type" || !is_in_match {
             return None;
         }
 
-        let (providers, (kind, _)) = (providers(cursor)?, matched(cursor, member(cursor))?);
-        let names = providers.known.iter().flat_map(|provider| provider.names(kind));
-        let mut names: Vec<_> = names.map(|name| format!("\"{name}\"")).collect();
-        names.sort_unstable();
-        names.dedup();
-        Some(names)
+        let providers = dialect_providers(cursor)?;
+        let MatchTarget { kind, .. } = match_target(cursor, enclosing_member(cursor))?;
+
+        let mut completions: Vec<String> = providers
+            .with_schema
+            .iter()
+            .flat_map(|provider| provider.names(kind))
+            .map(|name| format!("\"{name}\""))
+            .collect();
+        completions.sort_unstable();
+        completions.dedup();
+        Some(completions)
     }
 
     fn type_of(&self, cursor: &Cursor<'_>, source: &str) -> Option<Type> {
-        let (root, path) = source.split_once('.').unwrap_or((source, ""));
-        let (member, path) = match root {
-            "target" if path.is_empty() => return target(cursor),
-            "member" if path.is_empty() => return earlier_members(cursor),
-            "source" | "provider" => (member(cursor), path),
+        let (root, path) = split_first_name(source);
+        match root {
+            "target" if path.is_empty() => target_type(cursor),
+            "member" if path.is_empty() => earlier_members_type(cursor),
             "member" => {
-                path.split_once('.').map_or((Some(path), ""), |(name, rest)| (Some(name), rest))
+                let (member, path) = split_first_name(path);
+                type_in_resource(cursor, Some(member), path)
             }
-            _ => return None,
-        };
-
-        let (providers, (kind, name)) = (providers(cursor)?, matched(cursor, member)?);
-        let (provider, mut start) = providers.definitions(kind, &name?).pop()?;
-        if root == "provider" {
-            start = provider.get(Kind::Configuration, "")?;
+            "source" => type_in_resource(cursor, enclosing_member(cursor), path),
+            "provider" => type_in_provider(cursor, path),
+            _ => None,
         }
-        type_at(&start, path)
     }
 }
 
-fn with_fields(names: Vec<String>) -> Type {
+/// Splits `a.b.c` into `a` and `b.c`.
+fn split_first_name(path: &str) -> (&str, &str) {
+    path.split_once('.').unwrap_or((path, ""))
+}
+
+/// Returns the type at a path in the resources that the rule at the cursor matches, or that one of its members
+/// matches.
+fn type_in_resource(cursor: &Cursor<'_>, member: Option<&str>, path: &str) -> Option<Type> {
+    let providers = dialect_providers(cursor)?;
+    let MatchTarget { kind, type_name } = match_target(cursor, member)?;
+    let definition = providers.definitions(kind, &type_name?).pop()?;
+    type_at(&definition.schema, path)
+}
+
+/// Returns the type at a path in the configuration of the provider that has the matched type.
+fn type_in_provider(cursor: &Cursor<'_>, path: &str) -> Option<Type> {
+    let providers = dialect_providers(cursor)?;
+    let MatchTarget { kind, type_name } = match_target(cursor, enclosing_member(cursor))?;
+    let definition = providers.definitions(kind, &type_name?).pop()?;
+    let configuration = definition.provider.get(Kind::Configuration, "")?;
+    type_at(&configuration, path)
+}
+
+/// Returns an object with the identities of the rules that the emission at the cursor can refer to.
+fn target_type(cursor: &Cursor<'_>) -> Option<Type> {
+    let file = cursor.files.get::<ParsedFile>(&cursor.path);
+    let rule = last_before_cursor(cursor, file.document()?.top_level().blocks("rule", 1))?;
+    let emission = last_before_cursor(cursor, rule.items().iter())?;
+    let target = emission.attribute("to")?;
+
+    let mut attributes = Vec::new();
+    visit_rules_for(cursor, target.word(), |rule| attributes.extend(identity_attributes(rule)));
+    Some(object_with_fields(attributes))
+}
+
+/// Returns the strings in `identity { attributes = […] }`.
+fn identity_attributes(rule: Node<'_>) -> Vec<String> {
+    let Some(list) =
+        rule.items().blocks("identity", 0).find_map(|block| block.attribute("attributes"))
+    else {
+        return Vec::new();
+    };
+    infer_constant(list).of.parts().filter_map(Type::as_str).map(str::to_owned).collect()
+}
+
+/// Returns an object with the members that are above the cursor.
+fn earlier_members_type(cursor: &Cursor<'_>) -> Option<Type> {
+    let file = cursor.files.get::<ParsedFile>(&cursor.path);
+    let rule = last_before_cursor(cursor, file.document()?.top_level().blocks("rule", 1))?;
+
+    let names = rule
+        .items()
+        .blocks("composition", 0)
+        .flat_map(|composition| composition.items().blocks("member", 1))
+        .filter(|member| (member.extent().end as usize) < cursor.offset)
+        .filter_map(label_of)
+        .collect();
+    Some(object_with_fields(names))
+}
+
+fn object_with_fields(names: Vec<String>) -> Type {
     Type::object(names.into_iter().map(|name| Field::new(name, Type::UNKNOWN)))
 }
 
+fn label_of(block: Node<'_>) -> Option<String> {
+    Some(block.label()?.text.into_owned())
+}
+
 /// Returns the last of some blocks that starts before the cursor.
-fn last_before<'t>(
+fn last_before_cursor<'t>(
     cursor: &Cursor<'_>,
     blocks: impl Iterator<Item = Node<'t>>,
 ) -> Option<Node<'t>> {
     blocks.take_while(|block| block.header().start as usize <= cursor.offset).last()
 }
 
-/// Returns an object with the identities of the rules that the emission at the cursor can refer to.
-fn target(cursor: &Cursor<'_>) -> Option<Type> {
-    let file = cursor.files.get::<ParsedFile>(&cursor.path);
-    let rule = last_before(cursor, file.document()?.top_level().blocks("rule", 1))?;
-    let emission = last_before(cursor, rule.items().iter())?;
-    let identities = |rule: Node<'_>| {
-        let list =
-            rule.items().blocks("identity", 0).find_map(|block| block.attribute("attributes"));
-        let names = list.map_or(Type::UNKNOWN, |list| infer_constant(list).of);
-        names.parts().filter_map(Type::as_str).map(str::to_owned).collect()
-    };
-    Some(with_fields(rules_for(cursor, emission.attribute("to")?.word(), identities)))
-}
+/// Visits the rules of the dialect at the cursor that a reference names, or that have the concept that it names.
+fn visit_rules_for(cursor: &Cursor<'_>, reference: &str, mut visit: impl FnMut(Node<'_>)) {
+    let reference = without_dialect(reference);
+    let rule_name = reference.strip_prefix("rule.");
 
-/// Returns an object with the members that are above the cursor.
-fn earlier_members(cursor: &Cursor<'_>) -> Option<Type> {
-    let file = cursor.files.get::<ParsedFile>(&cursor.path);
-    let rule = last_before(cursor, file.document()?.top_level().blocks("rule", 1))?;
-    let members =
-        rule.items().blocks("composition", 0).flat_map(|block| block.items().blocks("member", 1));
-    let earlier = members.filter(|member| (member.extent().end as usize) < cursor.offset);
-    Some(with_fields(
-        earlier.filter_map(|member| Some(member.label()?.text.into_owned())).collect(),
-    ))
-}
+    for path in dialect_files(cursor) {
+        let file = cursor.files.get::<ParsedFile>(&path);
+        let Some(document) = file.document() else { continue };
 
-/// Returns what `read` finds in the rules of the dialect that a reference names, or that have its concept.
-fn rules_for(
-    cursor: &Cursor<'_>,
-    reference: &str,
-    read: impl Fn(Node<'_>) -> Vec<String>,
-) -> Vec<String> {
-    /// Removes the name of the own dialect.
-    fn local(reference: &str) -> &str {
-        match reference.split_once('.') {
-            Some((owner, rest)) if owner != OWNER && rest.contains('.') => rest,
-            _ => reference,
+        for rule in document.top_level().blocks("rule", 1) {
+            let has_concept = rule
+                .attribute("as")
+                .is_some_and(|concept| without_dialect(concept.word()) == reference);
+            let has_name = rule.label().is_some_and(|label| rule_name == Some(&label.text));
+            if has_concept || has_name {
+                visit(rule);
+            }
         }
     }
-
-    let Cursor { path, files, .. } = cursor;
-    let wanted = local(reference);
-    let is_wanted = |rule: &Node<'_>| {
-        rule.attribute("as").is_some_and(|concept| local(concept.word()) == wanted)
-            || rule.label().is_some_and(|name| wanted.strip_prefix("rule.") == Some(&name.text))
-    };
-
-    let unit = Rootform.unit_of(path, *files);
-    let mut found = Vec::new();
-    for path in unit.map_or(vec![path.clone()], |unit| Rootform.members(&unit, *files)) {
-        let file = files.get::<ParsedFile>(&path);
-        let rules =
-            file.document().into_iter().flat_map(|document| document.top_level().blocks("rule", 1));
-        found.extend(rules.filter(is_wanted).flat_map(&read));
-    }
-    found
 }
 
-fn providers(Cursor { path, files, .. }: &Cursor<'_>) -> Option<Providers> {
-    Some(Providers::new(Rootform.providers(&Rootform.unit_of(path, *files)?, *files)))
+/// Turns `aws.rule.subnet` into `rule.subnet`. A reference to a built-in symbol keeps its owner.
+fn without_dialect(reference: &str) -> &str {
+    match reference.split_once('.') {
+        Some((owner, rest)) if owner != OWNER && rest.contains('.') => rest,
+        _ => reference,
+    }
+}
+
+/// Returns the files of the source root at the cursor, or else the file at the cursor.
+fn dialect_files(cursor: &Cursor<'_>) -> Vec<PathBuf> {
+    match Rootform.unit_of(&cursor.path, cursor.files) {
+        Some(unit) => Rootform.members(&unit, cursor.files),
+        None => vec![cursor.path.clone()],
+    }
+}
+
+fn dialect_providers(cursor: &Cursor<'_>) -> Option<DialectProviders> {
+    let unit = Rootform.unit_of(&cursor.path, cursor.files)?;
+    Some(DialectProviders::new(Rootform.providers(&unit, cursor.files)))
 }
 
 /// Returns the name of the member in whose `match` block the cursor is.
-fn member<'a>(cursor: &'a Cursor<'_>) -> Option<&'a str> {
-    let [_, _, member, _] = &cursor.blocks[..] else { return None };
+fn enclosing_member<'a>(cursor: &'a Cursor<'_>) -> Option<&'a str> {
+    let [_rule, _composition, member, _match] = &cursor.blocks[..] else { return None };
     Some(member.labels.first()?)
 }
 
-/// Returns the kind and the type that the rule at the cursor matches, or one of its members.
-fn matched(cursor: &Cursor<'_>, member: Option<&str>) -> Option<(Kind, Option<String>)> {
+/// The `kind` and the `type` in a `match` block.
+struct MatchTarget {
+    kind: Kind,
+    /// `None` if the type is missing or is not a string yet.
+    type_name: Option<String>,
+}
+
+/// Reads the `match` block of the rule at the cursor, or of one of its members.
+fn match_target(cursor: &Cursor<'_>, member: Option<&str>) -> Option<MatchTarget> {
     let file = cursor.files.get::<ParsedFile>(&cursor.path);
     let document = file.document()?;
-    let blocks = |body, block_type: &'static str| {
-        document.plain_items(body).into_iter().filter_map(move |item| match item {
-            Item::Block(block) if block.block_type.text == block_type => Some(block),
-            _ => None,
-        })
+
+    let rule = blocks_of_type(document, document.root(), "rule")
+        .rfind(|rule| rule.span.start as usize <= cursor.offset)?;
+    let owner = match member {
+        Some(name) => find_member(document, &rule, name)?,
+        None => rule,
     };
+    let match_block = blocks_of_type(document, owner.body, "match").next()?;
 
-    let mut block =
-        blocks(document.root(), "rule").rfind(|rule| rule.span.start as usize <= cursor.offset)?;
-    if member.is_some() {
-        let mut members = blocks(blocks(block.body, "composition").next()?.body, "member");
-        block = members
-            .find(|candidate| candidate.labels.first().map(|label| &*label.text) == member)?;
-    }
-
-    let values = document.values(blocks(block.body, "match").next()?.body);
-    let string = |wanted: &str| {
-        let (_, value) = values.iter().find(|(name, _)| name.text == wanted)?;
+    let attributes = document.values(match_block.body);
+    let string_value = |attribute: &str| {
+        let (_, value) = attributes.iter().find(|(name, _)| name.text == attribute)?;
         Some(value.string(document.text())?.text.into_owned())
     };
-    Some((type_kind(string("kind").as_deref())?, string("type")))
+    Some(MatchTarget {
+        kind: type_kind(string_value("kind").as_deref())?,
+        type_name: string_value("type"),
+    })
+}
+
+fn find_member<'t>(document: Document<'t>, rule: &Block<'t>, name: &str) -> Option<Block<'t>> {
+    let composition = blocks_of_type(document, rule.body, "composition").next()?;
+    blocks_of_type(document, composition.body, "member")
+        .find(|member| member.labels.first().is_some_and(|label| label.text == name))
+}
+
+fn blocks_of_type<'t>(
+    document: Document<'t>,
+    body: BodyRef<'t>,
+    block_type: &'static str,
+) -> impl DoubleEndedIterator<Item = Block<'t>> {
+    document.plain_items(body).into_iter().filter_map(move |item| match item {
+        Item::Block(block) if block.block_type.text == block_type => Some(block),
+        _ => None,
+    })
 }

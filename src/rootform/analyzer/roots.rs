@@ -1,83 +1,12 @@
 //! Source roots: a directory with a manifest, and the sources below it that are in no other root.
 
-use crate::db::{Derived, Entry, EntryKind, Files, Listing};
+use crate::db::{Derived, Entry, EntryKind, Files, Listing, parent};
+use crate::diagnostic::Location;
 use crate::languages::{FileType, Semantics};
 use crate::path::is_hidden;
 use crate::rootform::root::{FileIndex, Root, RootKind};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-
-/// A hidden file is only in a listing if it was given by name. Rootform does not read it.
-fn is_source(entry: &Entry) -> bool {
-    entry.file_type.map(FileType::semantics) == Some(Semantics::Rootform) && !is_hidden(&entry.path)
-}
-
-pub(super) fn index(path: &Path, files: Files<'_>) -> Arc<FileIndex> {
-    let summary = files.engine().summary(path, files);
-    summary
-        .and_then(|summary| summary.downcast().ok())
-        .unwrap_or_else(|| Arc::new(FileIndex::unread()))
-}
-
-/// Checks whether a source does not have the former extension.
-fn is_current(path: &Path) -> bool {
-    !path.as_os_str().as_encoded_bytes().ends_with(b".rf")
-}
-
-/// Returns the sources in a directory that have a manifest.
-fn manifest_paths<'a>(listing: &'a Listing, files: Files<'a>) -> impl Iterator<Item = &'a Path> {
-    let sources = listing.entries.iter().filter(|entry| is_source(entry)).map(|entry| &*entry.path);
-    sources.filter(move |path| {
-        let has_word =
-            || files.may_contain(path, "dialect") || files.may_contain(path, "policy_pack");
-        // After an edit the index exists. Before, a search of the text is faster than building it.
-        let is_ruled_out = files.frees_units() && !has_word();
-        !is_ruled_out && index(path, files).has_manifest() && has_word()
-    })
-}
-
-/// What the manifest of a source root declares. Unlike a [`SourceRoot`], it needs no other files.
-#[derive(PartialEq, Eq)]
-pub(super) struct Manifest {
-    pub(super) kind: RootKind,
-    pub(super) name: Option<String>,
-    /// The addresses of the providers.
-    pub(super) providers: Vec<String>,
-}
-
-impl Derived for Manifest {
-    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
-
-    fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let listing = files.get::<Listing>(directory);
-        let mut paths: Vec<&Path> = manifest_paths(&listing, files).collect();
-        if paths.iter().any(|path| is_current(path)) {
-            paths.retain(|path| is_current(path));
-        }
-
-        let root = Root::new(paths.iter().map(|path| index(path, files)));
-        let providers = root.bindings().iter().map(|binding| binding.address.clone()).collect();
-        Self { kind: root.kind, name: root.names.owner.as_deref().map(str::to_owned), providers }
-    }
-}
-
-/// The directory of the source root that the sources in a directory belong to.
-#[derive(PartialEq, Eq)]
-pub(super) struct RootOf(pub(super) Option<PathBuf>);
-
-impl Derived for RootOf {
-    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
-
-    fn derive(directory: &Path, files: Files<'_>) -> Self {
-        if manifest_paths(&files.get(directory), files).next().is_some() {
-            return Self(Some(directory.to_owned()));
-        }
-        // Rootform does not read the hidden directories of a root.
-        let above =
-            directory.parent().filter(|_| !files.is_git_root(directory) && !is_hidden(directory));
-        Self(above.and_then(|above| files.get::<Self>(above).0.clone()))
-    }
-}
 
 /// A source root with its files. In a directory without a manifest, these are the requested sources
 /// that belong to no root.
@@ -90,75 +19,213 @@ pub(super) struct SourceRoot {
     pub(super) unread: Vec<PathBuf>,
 }
 
+impl SourceRoot {
+    /// Returns the location of the header of the manifest, for a diagnostic in another root.
+    pub(super) fn manifest_location(&self, files: Files<'_>) -> Option<Location> {
+        let (file, span) = self.root.manifest()?;
+        Some(Location { file: Some(files.get(&self.paths[file])), span })
+    }
+}
+
 impl Derived for SourceRoot {
     fn is_temporary(&self) -> bool {
         true
     }
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let has_manifest = files.get::<RootOf>(directory).0.is_some();
-        let mut search = Search { root: directory, files, paths: Vec::new(), unread: Vec::new() };
-        search.directory(directory);
-        let Search { mut paths, mut unread, .. } = search;
+        let has_manifest = files.get::<EnclosingRoot>(directory).directory.is_some();
 
+        let mut walker =
+            SourceWalker { root: directory, files, paths: Vec::new(), unread: Vec::new() };
+        walker.visit_directory(directory);
+        let SourceWalker { mut paths, mut unread, .. } = walker;
+
+        // Legacy files are left out next to a manifest with a current extension. Without such a manifest,
+        // they are checked as if they had a current extension.
+        let is_current_manifest =
+            |path: &PathBuf| !has_legacy_extension(path) && file_index(path, files).has_manifest();
         if !has_manifest {
             paths.retain(|path| files.named_directory(path) == Some(directory));
-        } else if paths.iter().any(|path| is_current(path) && index(path, files).has_manifest()) {
-            // Without such a manifest, the files are checked as if they had the current extension.
-            paths.retain(|path| is_current(path));
+        } else if paths.iter().any(is_current_manifest) {
+            paths.retain(|path| !has_legacy_extension(path));
         }
 
-        let mut indexes: Vec<_> = paths.iter().map(|path| index(path, files)).collect();
-        let read = paths.len();
-        paths.extend(unread.iter().cloned());
-        let broken = paths[..read]
-            .iter()
-            .zip(&indexes)
-            .filter(|(path, index)| index.incomplete && files.text(path).is_none());
-        unread.extend(broken.map(|(path, _)| path.clone()));
-        // What could not be read gets an index too, which makes the root incomplete.
-        indexes.resize_with(paths.len(), || Arc::new(FileIndex::unread()));
+        let mut indexes = Vec::with_capacity(paths.len());
+        let mut sources_without_text = Vec::new();
+        for path in &paths {
+            let index = file_index(path, files);
+            if index.incomplete && files.text(path).is_none() {
+                sources_without_text.push(path.clone());
+            }
+            indexes.push(index);
+        }
+
+        // An entry that could not be read gets an index too, which makes the root incomplete.
+        for path in &unread {
+            paths.push(path.clone());
+            indexes.push(Arc::new(FileIndex::unread()));
+        }
+        unread.append(&mut sources_without_text);
+
         Self { root: Arc::new(Root::new(indexes)), paths, has_manifest, unread }
     }
 }
 
-struct Search<'a> {
+/// Finds the sources of a root in its directory and the directories below.
+struct SourceWalker<'a> {
+    /// The directory of the source root.
     root: &'a Path,
     files: Files<'a>,
     paths: Vec<PathBuf>,
     unread: Vec<PathBuf>,
 }
 
-impl Search<'_> {
-    fn directory(&mut self, directory: &Path) {
+impl SourceWalker<'_> {
+    fn visit_directory(&mut self, directory: &Path) {
         let listing = self.files.get::<Listing>(directory);
         if listing.is_unreadable {
             self.unread.push(directory.to_owned());
         }
 
-        let root_of = |directory| self.files.get::<RootOf>(directory);
-        if root_of(directory) != root_of(self.root) {
+        let is_in_other_root = self.files.get::<EnclosingRoot>(directory)
+            != self.files.get::<EnclosingRoot>(self.root);
+        if is_in_other_root {
             return;
         }
 
-        for entry in listing.entries.iter().filter(|entry| {
-            is_source(entry) || entry.kind != EntryKind::File && entry.file_type.is_none()
-        }) {
-            let Entry { path, kind, target, .. } = entry;
-            let leaves_root = target.as_ref().is_some_and(|target| !target.starts_with(self.root));
-            match (kind, target) {
-                (EntryKind::Directory, None) => self.directory(path),
-                (EntryKind::File, None) => self.paths.push(path.clone()),
-                (EntryKind::Unreadable, _) => self.unread.push(path.clone()),
-                _ if leaves_root => self.unread.push(path.clone()),
-                // A target with the name of a source is found by itself.
-                (EntryKind::File, Some(target))
-                    if FileType::of(target).semantics() != Semantics::Rootform =>
-                {
-                    self.paths.push(path.clone());
-                }
-                _ => {}
+        for entry in &listing.entries {
+            let may_be_directory = entry.kind != EntryKind::File && entry.file_type.is_none();
+            if is_source(entry) || may_be_directory {
+                self.visit_entry(entry);
             }
         }
     }
+
+    fn visit_entry(&mut self, entry: &Entry) {
+        let Entry { path, kind, target, .. } = entry;
+
+        let Some(target) = target else {
+            match kind {
+                EntryKind::Directory => self.visit_directory(path),
+                EntryKind::File => self.paths.push(path.clone()),
+                EntryKind::Unreadable => self.unread.push(path.clone()),
+            }
+            return;
+        };
+
+        // The entry is a symlink. A target in the root is found by itself, unless it lacks the name of a source.
+        if *kind == EntryKind::Unreadable || !target.starts_with(self.root) {
+            self.unread.push(path.clone());
+        } else if *kind == EntryKind::File && !is_rootform_path(target) {
+            self.paths.push(path.clone());
+        }
+    }
+}
+
+/// The source root that the sources in a directory belong to.
+#[derive(PartialEq, Eq)]
+pub(super) struct EnclosingRoot {
+    /// The nearest directory with a manifest, if there is any.
+    pub(super) directory: Option<PathBuf>,
+}
+
+impl EnclosingRoot {
+    /// Returns the directory of the source root around the file at `path`.
+    pub(super) fn of_file(path: &Path, files: Files<'_>) -> Option<PathBuf> {
+        files.get::<Self>(parent(path)).directory.clone()
+    }
+}
+
+impl Derived for EnclosingRoot {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        if manifest_paths(&files.get(directory), files).next().is_some() {
+            return Self { directory: Some(directory.to_owned()) };
+        }
+
+        // Rootform does not read the hidden directories of a root.
+        if files.is_git_root(directory) || is_hidden(directory) {
+            return Self { directory: None };
+        }
+
+        let outer_root =
+            directory.parent().and_then(|parent| files.get::<Self>(parent).directory.clone());
+        Self { directory: outer_root }
+    }
+}
+
+/// What the manifest of a source root declares. Unlike a [`SourceRoot`], it needs no other files.
+#[derive(PartialEq, Eq)]
+pub(super) struct RootManifest {
+    pub(super) kind: RootKind,
+    pub(super) name: Option<String>,
+    /// The addresses of the providers.
+    pub(super) providers: Vec<String>,
+}
+
+impl Derived for RootManifest {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let listing = files.get::<Listing>(directory);
+        let mut paths: Vec<&Path> = manifest_paths(&listing, files).collect();
+        if paths.iter().any(|path| !has_legacy_extension(path)) {
+            paths.retain(|path| !has_legacy_extension(path));
+        }
+
+        let root = Root::new(paths.iter().map(|path| file_index(path, files)));
+        Self {
+            kind: root.kind,
+            name: root.names.owner.as_deref().map(str::to_owned),
+            providers: root.bindings().iter().map(|binding| binding.address.clone()).collect(),
+        }
+    }
+}
+
+/// Returns the names that the source at `path` defines and uses.
+pub(super) fn file_index(path: &Path, files: Files<'_>) -> Arc<FileIndex> {
+    files
+        .engine()
+        .summary(path, files)
+        .and_then(|summary| summary.downcast().ok())
+        .unwrap_or_else(|| Arc::new(FileIndex::unread()))
+}
+
+/// Checks whether a path has one of the extensions of Rootform sources.
+pub(super) fn is_rootform_path(path: &Path) -> bool {
+    FileType::of(path).semantics() == Semantics::Rootform
+}
+
+/// Checks whether a source has the former extension `.rf`.
+fn has_legacy_extension(path: &Path) -> bool {
+    path.as_os_str().as_encoded_bytes().ends_with(b".rf")
+}
+
+fn is_source(entry: &Entry) -> bool {
+    // A hidden file is only in a listing if it was given by name. Rootform does not read it.
+    entry.file_type.map(FileType::semantics) == Some(Semantics::Rootform) && !is_hidden(&entry.path)
+}
+
+/// Returns the sources in a directory that have a manifest.
+fn manifest_paths<'a>(listing: &'a Listing, files: Files<'a>) -> impl Iterator<Item = &'a Path> {
+    listing
+        .entries
+        .iter()
+        .filter(|entry| is_source(entry))
+        .map(|entry| &*entry.path)
+        .filter(move |path| has_manifest(path, files))
+}
+
+fn has_manifest(path: &Path, files: Files<'_>) -> bool {
+    let has_keyword =
+        || files.may_contain(path, "dialect") || files.may_contain(path, "policy_pack");
+
+    // In the first check, a search of the text is faster than building the index. After an edit, the
+    // index exists.
+    if files.frees_units() && !has_keyword() {
+        return false;
+    }
+
+    file_index(path, files).has_manifest() && has_keyword()
 }

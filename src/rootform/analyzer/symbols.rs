@@ -1,11 +1,11 @@
 //! Symbols of Rootform sources.
 
 use super::Rootform;
-use super::dialects::Dialects;
-use super::roots::RootOf;
+use super::dialects::DialectSet;
+use super::roots::EnclosingRoot;
 use crate::analysis::Analyzer;
 use crate::analysis::symbols::{Symbols, occurrences};
-use crate::db::{Files, ParsedFile, parent};
+use crate::db::{Files, ParsedFile};
 use crate::rootform::model::decode;
 use crate::rootform::official_dialects::{OFFICIAL_DIALECTS, official_rules};
 use crate::rootform::symbols::{self, DIALECT, expected_kinds};
@@ -16,12 +16,6 @@ use crate::symbol::{Occurrence, Symbol};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-
-/// Returns the dialects that the file at `path` can refer to: their names and directories.
-fn dialects(path: &Path, wanted: Option<&str>, files: Files<'_>) -> Vec<(String, PathBuf)> {
-    let roots = Dialects::find(path, wanted.into_iter(), files).roots.clone().into_iter();
-    roots.filter_map(|(root, name)| Some((name?, root))).collect()
-}
 
 impl Symbols for Rootform {
     fn occurrences(&self, path: &Path, file: &Arc<ParsedFile>, _: Files<'_>) -> Vec<Occurrence> {
@@ -40,14 +34,25 @@ impl Symbols for Rootform {
             return Some(PathBuf::new());
         }
 
-        let own = files.get::<RootOf>(parent(path)).0.clone().unwrap_or(path.to_owned());
-        let Some(owner) = &symbol.owner else { return Some(own) };
+        let own_root = EnclosingRoot::of_file(path, files).unwrap_or_else(|| path.to_owned());
+        let Some(owner) = &symbol.owner else { return Some(own_root) };
+        if owner == builtins::OWNER {
+            return None;
+        }
 
-        let mut roots = dialects(path, Some(owner), files);
-        roots.retain(|(name, _)| name == owner && name != builtins::OWNER);
-        // The own dialect comes first if there are others with its name.
-        let (_, root) = roots.iter().find(|(_, root)| *root == own || roots.len() == 1)?;
-        Some(root.clone())
+        let dialects = DialectSet::including(path, std::iter::once(owner.as_str()), files);
+        let candidates: Vec<&PathBuf> = dialects
+            .named_roots()
+            .filter(|(name, _)| name == owner)
+            .map(|(_, directory)| directory)
+            .collect();
+
+        // Among several dialects with this name, only the dialect of the file itself is certain.
+        match candidates[..] {
+            [only] => Some(only.clone()),
+            _ if candidates.contains(&&own_root) => Some(own_root),
+            _ => None,
+        }
     }
 
     fn references(
@@ -57,67 +62,92 @@ impl Symbols for Rootform {
         attribute: &str,
         files: Files<'_>,
     ) -> Vec<String> {
-        let roots: &[&str] = match (block_type, attribute) {
-            ("member", "via") => &["source", "member"],
-            (_, "via") => &["source", "provider"],
-            ("match", "where") => &["source"],
-            ("match", "by") => &["target"],
-            _ => &[],
-        };
-        if !roots.is_empty() {
+        if let Some(roots) = path_roots(block_type, attribute) {
             return roots.iter().map(ToString::to_string).collect();
         }
 
-        let (kinds, is_qualified) = expected_kinds(block_type, attribute);
-        let members = |root: &Path| self.members(root, files);
-        let sources = match &files.get::<RootOf>(parent(path)).0 {
-            _ if kinds.is_empty() => Vec::new(),
-            _ if is_qualified => dialects(path, None, files)
-                .iter()
-                .map(|(name, root)| (format!("{name}."), members(root)))
-                .collect(),
-            root => vec![(String::new(), root.as_deref().map_or(vec![path.to_owned()], members))],
-        };
-
-        let is_wanted = |found: &Occurrence| {
-            found.role.definition().is_some()
-                && SymbolKind::from_word(found.symbol.kind)
-                    .is_some_and(|kind| kinds.contains(&kind))
-        };
-
-        let mut references = BTreeSet::new();
-        for (prefix, paths) in sources {
-            let found = paths.iter().flat_map(|path| occurrences(path, files)).filter(is_wanted);
-            references.extend(found.map(|Occurrence { symbol, .. }| {
-                format!("{prefix}{}.{}", symbol.kind, symbol.name)
-            }));
+        let (kinds, needs_owner) = expected_kinds(block_type, attribute);
+        if kinds.is_empty() {
+            return Vec::new();
         }
 
-        if is_qualified && kinds.contains(&SymbolKind::Rule) {
-            // A copy of a dialect in the repository replaces the built-in one.
-            let copies = dialects(path, None, files);
-            for dialect in OFFICIAL_DIALECTS.iter().map(|dialect| dialect.name) {
-                if copies.iter().all(|(name, _)| name != dialect) {
-                    references.extend(
-                        official_rules(dialect).iter().map(|name| format!("{dialect}.rule.{name}")),
-                    );
-                }
+        let defined = if needs_owner {
+            qualified_references(path, kinds, files)
+        } else {
+            local_references(path, kinds, files)
+        };
+
+        let mut references = Vec::from_iter(defined);
+        for kind in kinds {
+            for name in kind.built_in() {
+                references.push(format!("{}.{}.{name}", builtins::OWNER, kind.word()));
             }
         }
-
-        let built_in = kinds.iter().flat_map(|kind| {
-            kind.built_in().iter().map(|name| format!("{}.{}.{name}", builtins::OWNER, kind.word()))
-        });
-        references.into_iter().chain(built_in).collect()
+        references
     }
 
     fn check_name(&self, _: &Symbol, name: &str) -> Result<(), String> {
-        match identifier_fault(name) {
-            Some(reason) => Err(format!("`{name}` is not a valid name: {reason}")),
-            None if name.len() > MAX_NAME => {
-                Err(format!("a name must have at most {MAX_NAME} characters"))
-            }
-            None => Ok(()),
+        if let Some(reason) = identifier_fault(name) {
+            return Err(format!("`{name}` is not a valid name: {reason}"));
+        }
+        if name.len() > MAX_NAME {
+            return Err(format!("a name must have at most {MAX_NAME} characters"));
+        }
+        Ok(())
+    }
+}
+
+/// Returns the names that a path can start with, if the attribute takes paths.
+fn path_roots(block_type: &str, attribute: &str) -> Option<&'static [&'static str]> {
+    match (block_type, attribute) {
+        ("member", "via") => Some(&["source", "member"]),
+        (_, "via") => Some(&["source", "provider"]),
+        ("match", "where") => Some(&["source"]),
+        ("match", "by") => Some(&["target"]),
+        _ => None,
+    }
+}
+
+/// Returns references such as `concept.bucket`, to the symbols of the dialect with the file at `path`.
+fn local_references(path: &Path, kinds: &[SymbolKind], files: Files<'_>) -> BTreeSet<String> {
+    let paths = match EnclosingRoot::of_file(path, files) {
+        Some(root) => Rootform.members(&root, files),
+        None => vec![path.to_owned()],
+    };
+    defined_symbols(&paths, kinds, files)
+}
+
+/// Returns references such as `aws.concept.bucket`, to the symbols of the dialects that the policies at `path` are
+/// linked with.
+fn qualified_references(path: &Path, kinds: &[SymbolKind], files: Files<'_>) -> BTreeSet<String> {
+    let dialects = DialectSet::including(path, std::iter::empty(), files);
+    let mut references = BTreeSet::new();
+
+    for (owner, directory) in dialects.named_roots() {
+        for symbol in defined_symbols(&Rootform.members(directory, files), kinds, files) {
+            references.insert(format!("{owner}.{symbol}"));
         }
     }
+
+    if kinds.contains(&SymbolKind::Rule) {
+        // A copy of a dialect in the repository replaces the built-in dialect.
+        for dialect in OFFICIAL_DIALECTS.iter().filter(|dialect| !dialects.contains(dialect.name)) {
+            for rule in official_rules(dialect.name) {
+                references.insert(format!("{}.rule.{rule}", dialect.name));
+            }
+        }
+    }
+    references
+}
+
+/// Returns the symbols of these `kinds` that some files define, each as `kind.name`.
+fn defined_symbols(paths: &[PathBuf], kinds: &[SymbolKind], files: Files<'_>) -> BTreeSet<String> {
+    let mut symbols = BTreeSet::new();
+    for Occurrence { symbol, role, .. } in paths.iter().flat_map(|path| occurrences(path, files)) {
+        let has_expected_kind = kinds.iter().any(|kind| kind.word() == symbol.kind);
+        if has_expected_kind && role.definition().is_some() {
+            symbols.insert(format!("{}.{}", symbol.kind, symbol.name));
+        }
+    }
+    symbols
 }

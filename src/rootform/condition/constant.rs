@@ -12,30 +12,46 @@ pub fn constant(expr: &Expr) -> Option<bool> {
     match &expr.kind {
         Kind::Bool(value) => Some(*value),
         Kind::Not(inner) => constant(inner).map(|value| !value),
-        Kind::Binary(binary) if binary.operator.is_logical() => {
-            // The operand that determines the result: `false` for `&&`, `true` for `||`.
-            let decisive = binary.operator == Operator::Or;
-            match (constant(&binary.left), constant(&binary.right)) {
-                (Some(value), _) | (_, Some(value)) if value == decisive => Some(decisive),
-                (Some(_), Some(_)) => Some(!decisive),
-                _ => None,
-            }
-        }
-        Kind::Binary(binary) => compared(expr, binary),
+        Kind::Binary(binary) if binary.operator.is_logical() => constant_junction(binary),
+        Kind::Binary(binary) => constant_comparison(expr, binary),
         _ => None,
     }
 }
 
-fn compared(expr: &Expr, binary: &Binary) -> Option<bool> {
+/// Returns the value of `a && b` or `a || b`, if it is constant.
+fn constant_junction(binary: &Binary) -> Option<bool> {
+    let left = constant(&binary.left);
+    let right = constant(&binary.right);
+
+    // One operand with this value determines the result: `false` for `&&`, `true` for `||`.
+    let decisive_value = binary.operator == Operator::Or;
+    if left == Some(decisive_value) || right == Some(decisive_value) {
+        return Some(decisive_value);
+    }
+    if left.is_none() || right.is_none() {
+        return None;
+    }
+    Some(!decisive_value)
+}
+
+/// Returns the value of the comparison `expr`, if it is constant.
+fn constant_comparison(expr: &Expr, binary: &Binary) -> Option<bool> {
     let left = binary.left.bare();
     let right = binary.right.bare();
+
+    // length(facts) >= 0
     if is_length(left) || is_length(right) {
         let (_, verdict) = verdict(expr)?;
-        let always = verdict.fails.is_empty();
-        return (always || verdict.never_holds()).then_some(always);
+        if verdict.never_fails() {
+            return Some(true);
+        }
+        if verdict.never_holds() {
+            return Some(false);
+        }
+        return None;
     }
 
-    let equal = match (&left.kind, &right.kind) {
+    let are_equal = match (&left.kind, &right.kind) {
         (Kind::Integer(left), Kind::Integer(right)) => {
             return binary.operator.holds(left.cmp(right));
         }
@@ -43,8 +59,8 @@ fn compared(expr: &Expr, binary: &Binary) -> Option<bool> {
         _ => constant(left)? == constant(right)?,
     };
     match binary.operator {
-        Operator::Equal => Some(equal),
-        Operator::NotEqual => Some(!equal),
+        Operator::Equal => Some(are_equal),
+        Operator::NotEqual => Some(!are_equal),
         _ => None,
     }
 }

@@ -1,6 +1,6 @@
 //! Implications between conditions of different rules.
 
-use super::junction::sides_of;
+use super::junction::direct_operands;
 use super::{same, verdict};
 use crate::rootform::expression::{Expr, Kind, Operator};
 
@@ -12,37 +12,45 @@ pub fn implies(a: &Expr, b: &Expr) -> bool {
         return true;
     }
 
-    if let Some(parts) = operands(b, Operator::And) {
-        return parts.into_iter().all(|part| implies(a, part));
-    }
-    if let Some(cases) = operands(a, Operator::Or) {
-        return cases.into_iter().all(|case| implies(case, b));
+    // `a` implies `x && y` if it implies both operands.
+    if let Some(requirements) = operands(b, Operator::And) {
+        return requirements.into_iter().all(|requirement| implies(a, requirement));
     }
 
-    let parts = operands(a, Operator::And).unwrap_or_default();
-    if parts.iter().any(|part| is_special_case(part, b)) {
+    // `x || y` implies `b` if both operands do.
+    if let Some(alternatives) = operands(a, Operator::Or) {
+        return alternatives.into_iter().all(|alternative| implies(alternative, b));
+    }
+
+    // `x && y` implies `b` if one operand does, and `a` implies `x || y` if it implies one operand.
+    let premises = operands(a, Operator::And).unwrap_or_default();
+    if premises.iter().any(|premise| is_special_case(premise, b)) {
         return true;
     }
     match operands(b, Operator::Or) {
-        Some(cases) => cases.into_iter().any(|case| implies(a, case)),
-        None => parts.into_iter().any(|part| implies(part, b)),
+        Some(alternatives) => alternatives.into_iter().any(|alternative| implies(a, alternative)),
+        None => premises.into_iter().any(|premise| implies(premise, b)),
     }
 }
 
+/// Returns the operands of `expr`, if it is a chain of `operator`.
 fn operands<'e, 't>(expr: &'e Expr<'t>, operator: Operator) -> Option<Vec<&'e Expr<'t>>> {
     match &expr.kind {
-        Kind::Binary(binary) if binary.operator == operator => Some(sides_of(binary)),
+        Kind::Binary(binary) if binary.operator == operator => Some(direct_operands(binary)),
         _ => None,
     }
 }
 
 /// Checks whether the conditions are the same, or have the same subject and `b` is true for all
-/// values for which `a` is true.
+/// values for which `a` is true. For example, `source.a == 5` is a special case of `source.a > 3`.
 fn is_special_case(a: &Expr, b: &Expr) -> bool {
-    same(a, b)
-        || verdict(a).zip(verdict(b)).is_some_and(|((subject, a), (other, b))| {
-            subject.is(&other) && a.holds.is_within(&b.holds)
-        })
+    if same(a, b) {
+        return true;
+    }
+
+    let Some((a_subject, a_verdict)) = verdict(a) else { return false };
+    let Some((b_subject, b_verdict)) = verdict(b) else { return false };
+    a_subject.is(&b_subject) && a_verdict.holds.is_within(&b_verdict.holds)
 }
 
 #[cfg(test)]
@@ -51,7 +59,7 @@ mod tests {
     use crate::rootform::expression::parse_native;
     use crate::syntax::lexer::lex;
 
-    fn check(a: &str, b: &str) -> bool {
+    fn text_implies(a: &str, b: &str) -> bool {
         let [a, b] = [a, b].map(|text| parse_native(text, &lex(text)));
         implies(&a.expr, &b.expr)
     }
@@ -71,8 +79,8 @@ mod tests {
             ("source.a == 1 && source.b == 2", "source.c == 3 || source.b == 2 && source.a == 1"),
             ("source.a == 1 || source.a == 2", "source.a < 3"),
         ] {
-            assert!(check(a, b), "{a} => {b}");
-            assert!(!check(b, a), "{b} => {a}");
+            assert!(text_implies(a, b), "{a} => {b}");
+            assert!(!text_implies(b, a), "{b} => {a}");
         }
     }
 
@@ -85,7 +93,7 @@ mod tests {
             ("source.a > 3", "source.a == 5"),
             ("source.a == \"x\"", "source.a == \"x\" && source.b == 1"),
         ] {
-            assert!(!check(a, b), "{a} => {b}");
+            assert!(!text_implies(a, b), "{a} => {b}");
         }
     }
 }

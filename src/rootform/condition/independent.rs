@@ -4,23 +4,35 @@ use super::same;
 use crate::rootform::expression::{Expr, Kind};
 use smallvec::SmallVec;
 
-/// Checks whether `expr` only compares different paths with literals. No part of such a condition is
-/// constant, and none implies or contradicts another.
+/// Checks whether `expr` only compares different paths with literals, as in
+/// `source.tier == "web" && source.replicas > 1`.
+///
+/// No part of such a condition is constant, and no part implies or contradicts another.
 pub(crate) fn is_independent(expr: &Expr) -> bool {
-    adds_new_paths(expr, &mut SmallVec::new())
+    compares_new_paths(expr, &mut SmallVec::new())
 }
 
-fn adds_new_paths<'e, 't>(expr: &'e Expr<'t>, paths: &mut SmallVec<[&'e Expr<'t>; 8]>) -> bool {
+/// Checks whether `expr` only compares literals with paths that are not in `seen_paths`, and adds its paths.
+fn compares_new_paths<'e, 't>(
+    expr: &'e Expr<'t>,
+    seen_paths: &mut SmallVec<[&'e Expr<'t>; 8]>,
+) -> bool {
     let Kind::Binary(binary) = &expr.bare().kind else { return false };
     if binary.operator.is_logical() {
-        return adds_new_paths(&binary.left, paths) && adds_new_paths(&binary.right, paths);
+        return compares_new_paths(&binary.left, seen_paths)
+            && compares_new_paths(&binary.right, seen_paths);
     }
 
-    let is_new = !paths.iter().any(|path| same(path, &binary.left));
-    paths.push(&binary.left);
-    // Nothing is greater than the greatest integer.
-    is_new
-        && matches!(binary.left.kind, Kind::Traversal(_))
-        && matches!(binary.right.kind, Kind::String(_) | Kind::Bool(_) | Kind::Integer(0..))
-        && binary.right.kind != Kind::Integer(i64::MAX)
+    let path = &binary.left;
+    if !matches!(path.kind, Kind::Traversal(_)) || seen_paths.iter().any(|seen| same(seen, path)) {
+        return false;
+    }
+    seen_paths.push(path);
+
+    // The greatest integer is excluded, since `source.a > 9223372036854775807` is never true.
+    match binary.right.kind {
+        Kind::Integer(number) => (0..i64::MAX).contains(&number),
+        Kind::String(_) | Kind::Bool(_) => true,
+        _ => false,
+    }
 }

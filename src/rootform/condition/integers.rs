@@ -20,19 +20,18 @@ impl Integers {
     /// Returns the integers `x >= floor` for which `x operator number` is true. The set is empty
     /// for logical operators.
     pub fn satisfying(operator: Operator, number: i64, floor: i64) -> Self {
-        let up = |first: Option<i64>| {
-            first.map_or_else(Self::default, |first| Self::interval(first.max(floor), i64::MAX))
-        };
-        let down =
-            |last: Option<i64>| last.map_or_else(Self::default, |last| Self::interval(floor, last));
-        let one = || Self::interval(number.max(floor), number);
         match operator {
-            Operator::Equal => one(),
-            Operator::NotEqual => Self::interval(floor, i64::MAX).without(&one()),
-            Operator::Less => down(number.checked_sub(1)),
-            Operator::LessEqual => down(Some(number)),
-            Operator::Greater => up(number.checked_add(1)),
-            Operator::GreaterEqual => up(Some(number)),
+            Operator::Equal => Self::interval(number.max(floor), number),
+            Operator::NotEqual => {
+                let equal = Self::satisfying(Operator::Equal, number, floor);
+                Self::interval(floor, i64::MAX).without(&equal)
+            }
+            Operator::Less if number == i64::MIN => Self::default(),
+            Operator::Less => Self::interval(floor, number - 1),
+            Operator::LessEqual => Self::interval(floor, number),
+            Operator::Greater if number == i64::MAX => Self::default(),
+            Operator::Greater => Self::interval((number + 1).max(floor), i64::MAX),
+            Operator::GreaterEqual => Self::interval(number.max(floor), i64::MAX),
             Operator::And | Operator::Or => Self::default(),
         }
     }
@@ -45,29 +44,31 @@ impl Integers {
     /// Checks whether the set contains `number`.
     #[cfg(test)]
     fn contains(&self, number: i64) -> bool {
-        let at = self.intervals.partition_point(|(_, last)| *last < number);
-        self.intervals.get(at).is_some_and(|(first, _)| *first <= number)
+        let index = self.intervals.partition_point(|(_, last)| *last < number);
+        self.intervals.get(index).is_some_and(|(first, _)| *first <= number)
     }
 
     /// Returns the intersection of both sets.
     #[must_use]
     pub fn intersection(&self, other: &Self) -> Self {
         let mut intervals = Vec::new();
-        let mut left = self.intervals.iter();
-        let mut right = other.intervals.iter();
-        let mut a = left.next();
-        let mut b = right.next();
+        let mut left = self.intervals.iter().peekable();
+        let mut right = other.intervals.iter().peekable();
 
-        while let (Some(&(a_first, a_last)), Some(&(b_first, b_last))) = (a, b) {
-            let first = a_first.max(b_first);
-            let last = a_last.min(b_last);
+        while let Some(&&(left_first, left_last)) = left.peek()
+            && let Some(&&(right_first, right_last)) = right.peek()
+        {
+            let first = left_first.max(right_first);
+            let last = left_last.min(right_last);
             if first <= last {
                 intervals.push((first, last));
             }
-            if a_last <= b_last {
-                a = left.next();
+
+            // The interval that ends first cannot overlap a later interval of the other set.
+            if left_last <= right_last {
+                left.next();
             } else {
-                b = right.next();
+                right.next();
             }
         }
         Self { intervals }
@@ -76,10 +77,11 @@ impl Integers {
     /// Returns the union of both sets.
     #[must_use]
     pub fn union(&self, other: &Self) -> Self {
-        let mut all = [self.intervals.as_slice(), &other.intervals].concat();
-        all.sort_unstable();
-        let mut intervals: Vec<(i64, i64)> = Vec::with_capacity(all.len());
-        for (first, last) in all {
+        let mut sorted = [self.intervals.as_slice(), &other.intervals].concat();
+        sorted.sort_unstable();
+
+        let mut intervals: Vec<(i64, i64)> = Vec::with_capacity(sorted.len());
+        for (first, last) in sorted {
             match intervals.last_mut() {
                 // Adjacent intervals are merged too.
                 Some((_, end)) if first <= end.saturating_add(1) => *end = last.max(*end),
@@ -92,19 +94,26 @@ impl Integers {
     /// Returns the integers that are in this set but not in `other`.
     #[must_use]
     pub fn without(&self, other: &Self) -> Self {
-        let mut gaps = Vec::with_capacity(other.intervals.len() + 1);
-        let mut next = Some(i64::MIN);
-        for &(first, last) in &other.intervals {
-            if let (Some(start), Some(end)) = (next, first.checked_sub(1))
-                && start <= end
-            {
-                gaps.push((start, end));
+        self.intersection(&other.complement())
+    }
+
+    /// Returns the integers that are not in this set.
+    fn complement(&self) -> Self {
+        let mut gaps = Vec::with_capacity(self.intervals.len() + 1);
+        let mut gap_start = i64::MIN;
+
+        for &(first, last) in &self.intervals {
+            if gap_start < first {
+                gaps.push((gap_start, first - 1));
             }
-            next = last.checked_add(1);
+            if last == i64::MAX {
+                return Self { intervals: gaps };
+            }
+            gap_start = last + 1;
         }
 
-        gaps.extend(next.map(|start| (start, i64::MAX)));
-        self.intersection(&Self { intervals: gaps })
+        gaps.push((gap_start, i64::MAX));
+        Self { intervals: gaps }
     }
 }
 
@@ -122,7 +131,7 @@ mod tests {
         Operator::GreaterEqual,
     ];
 
-    /// Generates small integers, and those at both ends of the range.
+    /// Generates small integers, and integers at both ends of the range.
     fn number() -> impl Strategy<Value = i64> {
         prop_oneof![4 => -3..8_i64, 1 => Just(i64::MIN), 1 => Just(i64::MAX), 1 => Just(i64::MAX - 1)]
     }
@@ -130,7 +139,7 @@ mod tests {
     fn set() -> impl Strategy<Value = Integers> {
         let interval = (number(), number()).prop_map(|(a, b)| Integers::interval(a, b));
         prop::collection::vec(interval, 0..4)
-            .prop_map(|all| all.iter().fold(Integers::default(), |set, one| set.union(one)))
+            .prop_map(|sets| sets.iter().fold(Integers::default(), |union, set| union.union(set)))
     }
 
     const SAMPLES: [i64; 17] =
@@ -140,7 +149,8 @@ mod tests {
         #[test]
         fn integer_sets_follow_set_algebra(a in set(), b in set()) {
             for n in SAMPLES {
-                let (in_a, in_b) = (a.contains(n), b.contains(n));
+                let in_a = a.contains(n);
+                let in_b = b.contains(n);
                 prop_assert_eq!(a.intersection(&b).contains(n), in_a && in_b);
                 prop_assert_eq!(a.union(&b).contains(n), in_a || in_b);
                 prop_assert_eq!(a.without(&b).contains(n), in_a && !in_b);
@@ -152,10 +162,15 @@ mod tests {
         }
 
         #[test]
-        fn comparisons_are_converted_to_sets(at in 0..6_usize, bound in number(), floor in prop_oneof![Just(0), Just(i64::MIN)]) {
-            let set = Integers::satisfying(OPERATORS[at], bound, floor);
+        fn comparisons_are_converted_to_sets(
+            operator in prop::sample::select(OPERATORS.to_vec()),
+            bound in number(),
+            floor in prop_oneof![Just(0), Just(i64::MIN)],
+        ) {
+            let set = Integers::satisfying(operator, bound, floor);
             for n in SAMPLES {
-                prop_assert_eq!(set.contains(n), n >= floor && OPERATORS[at].holds(n.cmp(&bound)).unwrap(), "{}", n);
+                let is_expected = n >= floor && operator.holds(n.cmp(&bound)).unwrap();
+                prop_assert_eq!(set.contains(n), is_expected, "{}", n);
             }
         }
     }

@@ -1,4 +1,4 @@
-//! Operands of chains of `&&` or `||`, including those in parentheses and negations.
+//! Operands of chains of `&&` or `||`, also inside of parentheses and negations.
 
 use crate::rootform::expression::{Binary, Expr, Kind, Operator};
 use crate::span::Span;
@@ -14,80 +14,75 @@ pub struct Part<'e, 't> {
 
 /// Operand of a chain of `&&` or `||`.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Member<'e, 't> {
+pub(super) struct ChainOperand<'e, 't> {
     pub(super) part: Part<'e, 't>,
     /// Operand without surrounding parentheses and negations.
     pub(super) core: &'e Expr<'t>,
     /// Whether the chain contains the negation of `core`.
-    pub(super) negated: bool,
+    pub(super) is_negated: bool,
+}
+
+impl ChainOperand<'_, '_> {
+    /// Checks whether the operand is itself a `&&` or `||` expression.
+    pub(super) fn is_chain(&self) -> bool {
+        matches!(&self.core.kind, Kind::Binary(binary) if binary.operator.is_logical())
+    }
 }
 
 /// Returns the operands of the chain of `&&` or `||` that starts at `binary`, such as `a`, `b`,
 /// `!c` and `!d` for `a && (b && !(c || d))`.
-pub(super) fn members<'e, 't>(binary: &'e Binary<'t>) -> Vec<Member<'e, 't>> {
-    let mut members = Vec::new();
-    sides(binary, false, binary.operator, &mut members);
-    members
+pub(super) fn chain_operands<'e, 't>(binary: &'e Binary<'t>) -> Vec<ChainOperand<'e, 't>> {
+    let mut operands = Vec::new();
+    collect_operands(binary, binary.operator, &mut operands);
+    operands
 }
 
-/// Returns the operands of the chain that starts at `binary`, including those in parentheses but
-/// not those in negations.
-pub(super) fn sides_of<'e, 't>(binary: &'e Binary<'t>) -> Vec<&'e Expr<'t>> {
-    let mut left = vec![&binary.right, &binary.left];
-    let mut sides = Vec::new();
-    while let Some(expr) = left.pop() {
+/// Like [`chain_operands`], but does not look into negations: the operands of
+/// `a && (b && !(c || d))` are `a`, `b` and `!(c || d)`.
+pub(super) fn direct_operands<'e, 't>(binary: &'e Binary<'t>) -> Vec<&'e Expr<'t>> {
+    let mut stack = vec![&binary.right, &binary.left];
+    let mut operands = Vec::new();
+    while let Some(expr) = stack.pop() {
         match &expr.bare().kind {
             Kind::Binary(inner) if inner.operator == binary.operator => {
-                left.extend([&inner.right, &inner.left]);
+                stack.extend([&inner.right, &inner.left]);
             }
-            _ => sides.push(expr),
+            _ => operands.push(expr),
         }
     }
-    sides
+    operands
 }
 
-fn sides<'e, 't>(
+/// Adds the operands of `binary`, which is a part of a chain of `chain_operator`.
+///
+/// `!(a || b)` is `!a && !b`, so the other operator continues a chain if it is negated.
+fn collect_operands<'e, 't>(
     binary: &'e Binary<'t>,
-    negated: bool,
-    operator: Operator,
-    members: &mut Vec<Member<'e, 't>>,
+    chain_operator: Operator,
+    operands: &mut Vec<ChainOperand<'e, 't>>,
 ) {
-    let left = &binary.left;
-    let right = &binary.right;
-    let before = Span { start: left.span.start, end: right.span.start };
-    let after = Span { start: left.span.end, end: right.span.end };
+    let Binary { left, right, .. } = binary;
+    let parts = [
+        Part { expr: left, removal: Span { start: left.span.start, end: right.span.start } },
+        Part { expr: right, removal: Span { start: left.span.end, end: right.span.end } },
+    ];
 
-    for (expr, removal) in [(left, before), (right, after)] {
-        let (core, inside) = stripped(expr);
-        let negated = negated != inside;
-        match &core.kind {
-            // `!(a || b)` is `!a && !b`, so the other operator continues the chain if negated.
-            Kind::Binary(inner)
-                if inner.operator.is_logical() && (inner.operator == operator) != negated =>
-            {
-                sides(inner, negated, operator, members);
-            }
-            _ => members.push(Member { part: Part { expr, removal }, core, negated }),
+    for part in parts {
+        let mut core = part.expr.bare();
+        let mut is_negated = binary.operator != chain_operator;
+        while let Kind::Not(inner) = &core.kind {
+            core = inner.bare();
+            is_negated = !is_negated;
         }
-    }
-}
 
-/// Returns `expr` without surrounding parentheses and negations, and whether the number of
-/// negations is odd.
-fn stripped<'e, 't>(expr: &'e Expr<'t>) -> (&'e Expr<'t>, bool) {
-    let mut expr = expr.bare();
-    let mut negated = false;
-    while let Kind::Not(inner) = &expr.kind {
-        negated = !negated;
-        expr = inner.bare();
-    }
-    (expr, negated)
-}
-
-impl Member<'_, '_> {
-    /// Checks whether the operand is itself a `&&` or `||` expression.
-    pub(super) fn is_compound(&self) -> bool {
-        matches!(&self.core.kind, Kind::Binary(binary) if binary.operator.is_logical())
+        if let Kind::Binary(inner) = &core.kind
+            && inner.operator.is_logical()
+            && is_negated == (inner.operator != chain_operator)
+        {
+            collect_operands(inner, chain_operator, operands);
+        } else {
+            operands.push(ChainOperand { part, core, is_negated });
+        }
     }
 }
 
@@ -107,11 +102,11 @@ mod tests {
         ] {
             let parsed = parse_native(text, &lex(text));
             let Kind::Binary(binary) = &parsed.expr.kind else { unreachable!() };
-            let shown: Vec<String> = members(binary)
+            let shown: Vec<String> = chain_operands(binary)
                 .iter()
-                .map(|m| {
-                    let sign = if m.negated { "!" } else { "" };
-                    format!("{sign}{}", &text[m.core.span.range()])
+                .map(|operand| {
+                    let sign = if operand.is_negated { "!" } else { "" };
+                    format!("{sign}{}", &text[operand.core.span.range()])
                 })
                 .collect();
             assert_eq!(shown.join(" "), expected, "{text}");
@@ -123,11 +118,11 @@ mod tests {
         let text = "a && (b && !(c || d))";
         let parsed = parse_native(text, &lex(text));
         let Kind::Binary(binary) = &parsed.expr.kind else { unreachable!() };
-        let without: Vec<String> = members(binary)
+        let without: Vec<String> = chain_operands(binary)
             .iter()
-            .map(|m| {
+            .map(|operand| {
                 let mut text = text.to_owned();
-                text.replace_range(m.part.removal.range(), "");
+                text.replace_range(operand.part.removal.range(), "");
                 text
             })
             .collect();

@@ -10,11 +10,13 @@
 //! [`review`] returns the problems as data. The lints in `lints/` create the diagnostics and fixes.
 //! Invalid expressions are reported by [`crate::rootform::typing`] and ignored here.
 
+mod conjunction;
 mod constant;
 mod implication;
 mod independent;
 mod integers;
 mod junction;
+mod observation;
 mod overlap;
 mod review;
 mod same;
@@ -29,8 +31,9 @@ pub use implication::implies;
 pub(crate) use independent::is_independent;
 pub use integers::Integers;
 pub use junction::Part;
+pub use observation::{Observation, Term};
 pub(crate) use overlap::Cases;
-pub use review::{Observation, Term, review};
+pub use review::review;
 pub use same::{same, spelling};
 pub use values::{Booleans, Strings, Values};
 pub use verdict::{Subject, Verdict, verdict};

@@ -3,45 +3,100 @@
 use super::{Subject, Values, verdict};
 use crate::rootform::expression::{Expr, Kind, Operator};
 
-/// Maximum number of cases of a condition. Without the others, overlaps can only be missed.
+/// Maximum number of cases of a condition. Further cases are dropped, which can only hide an overlap.
 const MAX_CASES: usize = 16;
 
-/// Paths, each with the values that it must have.
-type Case<'e> = Vec<(Subject<'e, 'e>, Values<'e>)>;
-
-/// Cases in which a condition is true.
-pub(crate) struct Cases<'e>(Vec<Case<'e>>);
+/// The cases in which a condition is true. For example, `source.a == 1 && (source.b == 2 || source.c == 3)`
+/// has two cases, each of which requires values for two paths.
+pub(crate) struct Cases<'e>(Vec<ConditionCase<'e>>);
 
 impl<'e> Cases<'e> {
     pub(crate) fn of(expr: &'e Expr<'e>) -> Self {
-        Self(cases(expr, true))
+        Self(cases_with_result(expr, ConditionResult::Holds))
     }
 
-    /// Checks whether both conditions can be true. One case must test all paths of the other, since
-    /// a provider may not allow different attributes together.
+    /// Checks whether both conditions can be true.
     pub(crate) fn overlaps(&self, other: &Self) -> bool {
-        let meet = |a: &Case<'e>, b: &Case<'e>| {
-            both(a, b).is_some_and(|case| case.len() == a.len().max(b.len()))
-        };
-        self.0.iter().any(|a| other.0.iter().any(|b| meet(a, b)))
+        self.0.iter().any(|case| other.0.iter().any(|other_case| case.overlaps(other_case)))
+    }
+}
+
+/// The values that some paths must have together.
+#[derive(Clone)]
+struct ConditionCase<'e> {
+    requirements: Vec<(Subject<'e, 'e>, Values<'e>)>,
+}
+
+impl ConditionCase<'_> {
+    /// Checks whether one resource can meet both cases. One case must test all paths of the other case,
+    /// since a provider may not allow different attributes together.
+    fn overlaps(&self, other: &Self) -> bool {
+        let Some(intersection) = self.intersection(other) else { return false };
+        intersection.requirements.len() == self.requirements.len().max(other.requirements.len())
+    }
+
+    /// Returns the case with the requirements of both cases, unless they contradict each other.
+    fn intersection(&self, other: &Self) -> Option<Self> {
+        let mut requirements = self.requirements.clone();
+        for (subject, values) in &other.requirements {
+            match requirements.iter_mut().find(|(existing, _)| existing.is(subject)) {
+                Some((_, common_values)) => {
+                    *common_values = common_values.intersection(values);
+                    if common_values.is_empty() {
+                        return None;
+                    }
+                }
+                None => requirements.push((*subject, values.clone())),
+            }
+        }
+        Some(Self { requirements })
+    }
+}
+
+/// The result of a condition, if it is known.
+#[derive(Clone, Copy)]
+enum ConditionResult {
+    Holds,
+    Fails,
+}
+
+impl ConditionResult {
+    const fn negated(self) -> Self {
+        match self {
+            Self::Holds => Self::Fails,
+            Self::Fails => Self::Holds,
+        }
+    }
+
+    /// Returns the operator that only has this result if both of its operands have it.
+    const fn operator_needing_both(self) -> Operator {
+        match self {
+            Self::Holds => Operator::And,
+            Self::Fails => Operator::Or,
+        }
     }
 }
 
 /// Returns cases in which `expr` has this `result`.
-fn cases<'e>(expr: &'e Expr<'e>, result: bool) -> Vec<Case<'e>> {
+fn cases_with_result<'e>(expr: &'e Expr<'e>, result: ConditionResult) -> Vec<ConditionCase<'e>> {
     if let Some((subject @ Subject::Value(_), verdict)) = verdict(expr) {
-        let values = if result { verdict.holds } else { verdict.fails };
-        return if values.is_empty() { Vec::new() } else { vec![vec![(subject, values)]] };
+        let values = match result {
+            ConditionResult::Holds => verdict.holds,
+            ConditionResult::Fails => verdict.fails,
+        };
+        if values.is_empty() {
+            return Vec::new();
+        }
+        return vec![ConditionCase { requirements: vec![(subject, values)] }];
     }
 
     match &expr.bare().kind {
-        Kind::Not(inner) => cases(inner, !result),
+        Kind::Not(inner) => cases_with_result(inner, result.negated()),
         Kind::Binary(binary) if binary.operator.is_logical() => {
-            let left = cases(&binary.left, result);
-            let right = cases(&binary.right, result);
-            if (binary.operator == Operator::And) == result {
-                let pairs = left.iter().flat_map(|a| right.iter().filter_map(|b| both(a, b)));
-                pairs.take(MAX_CASES).collect()
+            let left = cases_with_result(&binary.left, result);
+            let right = cases_with_result(&binary.right, result);
+            if binary.operator == result.operator_needing_both() {
+                pairwise_intersections(&left, &right)
             } else {
                 left.into_iter().chain(right).take(MAX_CASES).collect()
             }
@@ -50,16 +105,18 @@ fn cases<'e>(expr: &'e Expr<'e>, result: bool) -> Vec<Case<'e>> {
     }
 }
 
-/// Returns the intersection of two cases, unless it is empty.
-fn both<'e>(a: &Case<'e>, b: &Case<'e>) -> Option<Case<'e>> {
-    let mut case = a.clone();
-    for (subject, values) in b {
-        match case.iter_mut().find(|(other, _)| other.is(subject)) {
-            Some((_, known)) => {
-                *known = Some(known.intersection(values)).filter(|common| !common.is_empty())?;
+fn pairwise_intersections<'e>(
+    left: &[ConditionCase<'e>],
+    right: &[ConditionCase<'e>],
+) -> Vec<ConditionCase<'e>> {
+    let mut cases = Vec::new();
+    for left_case in left {
+        for right_case in right {
+            cases.extend(left_case.intersection(right_case));
+            if cases.len() == MAX_CASES {
+                return cases;
             }
-            None => case.push((*subject, values.clone())),
         }
     }
-    Some(case)
+    cases
 }

@@ -1,8 +1,8 @@
 //! Comparison of expressions, independent of their layout.
 
-use super::junction::sides_of;
+use super::junction::direct_operands;
 use super::verdict::is_literal;
-use crate::rootform::expression::{Binary, Expr, Kind, Step, StepKind, Traversal};
+use crate::rootform::expression::{Binary, Call, Expr, Kind, Step, StepKind, Traversal};
 use crate::syntax::escape::in_quotes;
 
 /// Checks whether `a` and `b` are the same expression, ignoring whitespace, comments, parentheses
@@ -29,85 +29,114 @@ pub fn same(a: &Expr, b: &Expr) -> bool {
 }
 
 fn same_path(a: &Traversal, b: &Traversal) -> bool {
-    a.root.text == b.root.text
-        && a.steps.len() == b.steps.len()
-        // Most paths differ in their last steps, so these are compared first.
-        && a.steps.iter().rev().zip(b.steps.iter().rev()).all(|(a, b)| match (&a.kind, &b.kind) {
-            (StepKind::Attribute(a), StepKind::Attribute(b)) => a.text == b.text,
-            (
-                StepKind::Index(a) | StepKind::LegacyIndex(a),
-                StepKind::Index(b) | StepKind::LegacyIndex(b),
-            ) => a == b,
-            _ => false,
-        })
+    if a.root.text != b.root.text || a.steps.len() != b.steps.len() {
+        return false;
+    }
+
+    // Most paths differ in their last steps, so these steps are compared first.
+    a.steps.iter().rev().zip(b.steps.iter().rev()).all(|(a, b)| same_step(a, b))
 }
 
-/// Returns a canonical form of `expr`, which is an expression with the same meaning, or `None` if it contains an unsupported form.
+fn same_step(a: &Step, b: &Step) -> bool {
+    match (&a.kind, &b.kind) {
+        (StepKind::Attribute(a), StepKind::Attribute(b)) => a.text == b.text,
+        (
+            StepKind::Index(a) | StepKind::LegacyIndex(a),
+            StepKind::Index(b) | StepKind::LegacyIndex(b),
+        ) => a == b,
+        _ => false,
+    }
+}
+
+/// Returns a canonical form of `expr`, which is an expression with the same meaning, or `None` if it
+/// contains an unsupported form.
 ///
 /// Conditions have the same canonical form if they differ only in layout, parentheses, the notation
 /// of literals, the order of the operands of `&&` or `||`, and the order of the operands of
 /// comparisons.
 pub fn spelling(expr: &Expr) -> Option<String> {
-    let mut out = String::with_capacity(expr.span.len() + 8);
-    spell(expr, &mut out)?;
-    Some(out)
+    canonical_form(expr).ok()
 }
 
-fn spell(expr: &Expr, out: &mut String) -> Option<()> {
+/// The error for an expression that contains an unsupported form, whose content is not kept.
+struct UnsupportedForm;
+
+fn canonical_form(expr: &Expr) -> Result<String, UnsupportedForm> {
+    let mut out = String::with_capacity(expr.span.len() + 8);
+    write_expr(expr, &mut out)?;
+    Ok(out)
+}
+
+fn write_expr(expr: &Expr, out: &mut String) -> Result<(), UnsupportedForm> {
     match &expr.bare().kind {
         Kind::String(text) => out.push_str(&in_quotes(text)),
         Kind::Bool(value) => out.push_str(if *value { "true" } else { "false" }),
         Kind::Integer(number) => out.push_str(itoa::Buffer::new().format(*number)),
-        Kind::Traversal(path) => {
-            out.push_str(&path.root.text);
-            if let [Step { kind: StepKind::Attribute(_), .. }, ..] = path.steps[..] {
-                out.push('.');
-            }
-            Step::write_all(&path.steps, out);
-        }
-        Kind::Not(inner) => out.extend(["!(", &spelling(inner)?, ")"]),
-        Kind::Binary(binary) if binary.operator.is_logical() => {
-            let parts: Option<Vec<String>> = sides_of(binary).into_iter().map(spelling).collect();
-            let mut parts = parts?;
-            parts.sort_unstable();
-            parts.dedup();
-            out.extend(["(", &parts.join(binary.operator.as_str()), ")"]);
-        }
-        Kind::Binary(binary) => spell_comparison(binary, out)?,
-        Kind::Call(call) => {
-            let arguments: Option<Vec<String>> = call.arguments.iter().map(spelling).collect();
-            let expanded = if call.expanded.is_some() { "..." } else { "" };
-            out.extend([&call.name.text, "(", &arguments?.join(","), expanded, ")"]);
-        }
-        Kind::Paren(_) | Kind::Wrapper(_) | Kind::Rejected(_) => return None,
+        Kind::Traversal(path) => write_path(path, out),
+        Kind::Not(inner) => out.extend(["!(", &canonical_form(inner)?, ")"]),
+        Kind::Binary(binary) if binary.operator.is_logical() => write_chain(binary, out)?,
+        Kind::Binary(binary) => write_comparison(binary, out)?,
+        Kind::Call(call) => write_call(call, out)?,
+        Kind::Paren(_) | Kind::Wrapper(_) | Kind::Rejected(_) => return Err(UnsupportedForm),
     }
-    Some(())
+    Ok(())
+}
+
+fn write_path(path: &Traversal, out: &mut String) {
+    out.push_str(&path.root.text);
+    if let [Step { kind: StepKind::Attribute(_), .. }, ..] = path.steps[..] {
+        out.push('.');
+    }
+    Step::write_all(&path.steps, out);
+}
+
+/// Writes a chain of `&&` or `||` with sorted operands, and without duplicates.
+fn write_chain(binary: &Binary, out: &mut String) -> Result<(), UnsupportedForm> {
+    let mut operands: Vec<String> =
+        direct_operands(binary).into_iter().map(canonical_form).collect::<Result<_, _>>()?;
+    operands.sort_unstable();
+    operands.dedup();
+
+    out.extend(["(", &operands.join(binary.operator.as_str()), ")"]);
+    Ok(())
 }
 
 /// Writes a comparison with its only literal on the right, or else with sorted operands.
-fn spell_comparison(binary: &Binary, out: &mut String) -> Option<()> {
-    let mut left = &binary.left;
-    let mut operator = binary.operator;
-    let mut right = &binary.right;
+fn write_comparison(binary: &Binary, out: &mut String) -> Result<(), UnsupportedForm> {
+    let Binary { left, operator, right, .. } = binary;
+
     if is_literal(left.bare()) != is_literal(right.bare()) {
-        if is_literal(left.bare()) {
-            (left, operator, right) = (right, operator.mirrored(), left);
-        }
+        let (value, operator, literal) = if is_literal(left.bare()) {
+            (right, operator.mirrored(), left)
+        } else {
+            (left, *operator, right)
+        };
+
         out.push('(');
-        spell(left, out)?;
+        write_expr(value, out)?;
         out.push_str(operator.as_str());
-        spell(right, out)?;
+        write_expr(literal, out)?;
         out.push(')');
-        return Some(());
+        return Ok(());
     }
 
-    let mut left = spelling(left)?;
-    let mut right = spelling(right)?;
-    if left > right {
-        (left, operator, right) = (right, operator.mirrored(), left);
+    let left = canonical_form(left)?;
+    let right = canonical_form(right)?;
+    if left <= right {
+        out.extend(["(", &left, operator.as_str(), &right, ")"]);
+    } else {
+        out.extend(["(", &right, operator.mirrored().as_str(), &left, ")"]);
     }
-    out.extend(["(", &left, operator.as_str(), &right, ")"]);
-    Some(())
+    Ok(())
+}
+
+fn write_call(call: &Call, out: &mut String) -> Result<(), UnsupportedForm> {
+    let arguments: Vec<String> =
+        call.arguments.iter().map(canonical_form).collect::<Result<_, _>>()?;
+    let ellipsis = if call.expanded.is_some() { "..." } else { "" };
+
+    out.extend([&call.name.text, "(", &arguments.join(","), ellipsis, ")"]);
+    Ok(())
 }
 
 #[cfg(test)]

@@ -7,45 +7,47 @@ use proptest::prelude::*;
 
 /// Value of a traversal.
 #[derive(Clone, Copy, PartialEq, Debug)]
-enum Evidence {
+enum PathValue {
     Unknown,
     Bool(bool),
     Text(&'static str),
     Number(i64),
 }
 
-const WORLD: [Evidence; 12] = [
-    Evidence::Unknown,
-    Evidence::Bool(false),
-    Evidence::Bool(true),
-    Evidence::Text("a"),
-    Evidence::Text("b"),
-    Evidence::Text("c"),
-    Evidence::Number(-1),
-    Evidence::Number(0),
-    Evidence::Number(1),
-    Evidence::Number(2),
-    Evidence::Number(3),
-    Evidence::Number(4),
+const PATH_VALUES: [PathValue; 12] = [
+    PathValue::Unknown,
+    PathValue::Bool(false),
+    PathValue::Bool(true),
+    PathValue::Text("a"),
+    PathValue::Text("b"),
+    PathValue::Text("c"),
+    PathValue::Number(-1),
+    PathValue::Number(0),
+    PathValue::Number(1),
+    PathValue::Number(2),
+    PathValue::Number(3),
+    PathValue::Number(4),
 ];
 
 /// Values of `source.a` and `source.b`.
-type World = (Evidence, Evidence);
-
-fn worlds() -> impl Iterator<Item = World> {
-    WORLD.into_iter().flat_map(|a| WORLD.into_iter().map(move |b| (a, b)))
+#[derive(Clone, Copy, Debug)]
+struct Assignment {
+    a: PathValue,
+    b: PathValue,
 }
 
-fn operand(expr: &Expr, text: &str, world: World) -> Evidence {
+fn assignments() -> impl Iterator<Item = Assignment> {
+    PATH_VALUES.into_iter().flat_map(|a| PATH_VALUES.map(|b| Assignment { a, b }))
+}
+
+/// Evaluates an operand of a comparison in `text`.
+fn evaluate_operand(expr: &Expr, text: &str, assignment: Assignment) -> PathValue {
     match &expr.bare().kind {
-        Kind::Integer(number) => Evidence::Number(*number),
-        Kind::Bool(value) => Evidence::Bool(*value),
-        Kind::String(string) => WORLD
-            .into_iter()
-            .find(|e| *e == Evidence::Text(if string == "a" { "a" } else { "b" }))
-            .unwrap(),
-        _ if text[expr.span.range()].ends_with('a') => world.0,
-        _ => world.1,
+        Kind::Integer(number) => PathValue::Number(*number),
+        Kind::Bool(value) => PathValue::Bool(*value),
+        Kind::String(string) => PathValue::Text(if string == "a" { "a" } else { "b" }),
+        _ if text[expr.span.range()].ends_with('a') => assignment.a,
+        _ => assignment.b,
     }
 }
 
@@ -75,28 +77,28 @@ impl From<bool> for Truth {
 }
 
 /// Evaluates a predicate by the rules of the language, without any simplification.
-fn truth(expr: &Expr, text: &str, world: World) -> Truth {
+fn evaluate(expr: &Expr, text: &str, assignment: Assignment) -> Truth {
     match &expr.bare().kind {
         Kind::Bool(value) => Truth::from(*value),
-        Kind::Not(inner) => truth(inner, text, world).negated(),
+        Kind::Not(inner) => evaluate(inner, text, assignment).negated(),
         Kind::Binary(binary) => {
-            let side = |expr| truth(expr, text, world);
+            let side = |expr| evaluate(expr, text, assignment);
             match binary.operator {
                 Operator::And => side(&binary.left).min(side(&binary.right)),
                 Operator::Or => side(&binary.left).max(side(&binary.right)),
-                _ => compared(binary, text, world),
+                _ => evaluate_comparison(binary, text, assignment),
             }
         }
-        other => panic!("no predicate: {other:?}"),
+        other => panic!("not a predicate: {other:?}"),
     }
 }
 
-fn compared(binary: &Binary, text: &str, world: World) -> Truth {
-    let left = operand(&binary.left, text, world);
-    let right = operand(&binary.right, text, world);
+fn evaluate_comparison(binary: &Binary, text: &str, assignment: Assignment) -> Truth {
+    let left = evaluate_operand(&binary.left, text, assignment);
+    let right = evaluate_operand(&binary.right, text, assignment);
     let order = match (left, right) {
-        (Evidence::Number(left), Evidence::Number(right)) => left.cmp(&right),
-        (Evidence::Bool(_), Evidence::Bool(_)) | (Evidence::Text(_), Evidence::Text(_)) => {
+        (PathValue::Number(left), PathValue::Number(right)) => left.cmp(&right),
+        (PathValue::Bool(_), PathValue::Bool(_)) | (PathValue::Text(_), PathValue::Text(_)) => {
             return match binary.operator {
                 Operator::Equal => Truth::from(left == right),
                 Operator::NotEqual => Truth::from(left != right),
@@ -108,9 +110,8 @@ fn compared(binary: &Binary, text: &str, world: World) -> Truth {
     Truth::from(binary.operator.holds(order).unwrap())
 }
 
-fn with<T>(text: &str, look: impl FnOnce(&Expr) -> T) -> T {
-    let parsed = parse_native(text, &lex(text));
-    look(&parsed.expr)
+fn parse(text: &str) -> Expr<'_> {
+    parse_native(text, &lex(text)).expr
 }
 
 fn literal() -> impl Strategy<Value = &'static str> {
@@ -118,13 +119,19 @@ fn literal() -> impl Strategy<Value = &'static str> {
 }
 
 fn comparison() -> impl Strategy<Value = String> {
+    let join = |(left, operator, right): (&str, &str, &str)| format!("{left} {operator} {right}");
     let operator = prop::sample::select(vec!["==", "!=", "<", "<=", ">", ">=", "==", "=="]);
     let path = || prop::sample::select(vec!["source.a", "source.a", "source.b"]);
     prop_oneof![
-        8 => (path(), operator.clone(), literal()).prop_map(|(a, o, b)| format!("{a} {o} {b}")),
-        2 => (literal(), operator.clone(), path()).prop_map(|(a, o, b)| format!("{a} {o} {b}")),
-        1 => (path(), operator, path()).prop_map(|(a, o, b)| format!("{a} {o} {b}")),
+        8 => (path(), operator.clone(), literal()).prop_map(join),
+        2 => (literal(), operator.clone(), path()).prop_map(join),
+        1 => (path(), operator, path()).prop_map(join),
     ]
+}
+
+fn integer_comparison() -> impl Strategy<Value = String> {
+    let operator = prop::sample::select(vec!["==", "!=", "<", "<=", ">", ">="]);
+    (operator, 0..4).prop_map(|(operator, number)| format!("source.a {operator} {number}"))
 }
 
 fn predicate() -> impl Strategy<Value = String> {
@@ -142,56 +149,47 @@ fn predicate() -> impl Strategy<Value = String> {
     })
 }
 
-/// Evaluates the part `said`, which may be negated.
-fn said(said: &Term, text: &str, world: World) -> Truth {
-    let truth = truth(said.expr, text, world);
-    if said.negated { truth.negated() } else { truth }
+fn evaluate_term(term: &Term, text: &str, assignment: Assignment) -> Truth {
+    let result = evaluate(term.expr, text, assignment);
+    if term.negated { result.negated() } else { result }
 }
 
-fn check(text: &str) {
-    with(text, |expr| {
-        let found = review(expr);
-        for observation in &found {
-            match observation {
-                Observation::Constant { expr: part, value, .. } => {
-                    let always =
-                        worlds().all(|world| truth(part, text, world) == Truth::from(*value));
-                    assert!(always, "{text}: {observation:?}");
-                }
-                Observation::Always { whole, .. } => {
-                    for world in worlds() {
-                        assert_ne!(
-                            truth(whole, text, world),
-                            Truth::False,
-                            "{text}: {observation:?}"
-                        );
-                    }
-                }
-                Observation::Never { of } => {
-                    let together = |world| {
-                        of.iter().map(|part| said(part, text, world)).min() == Some(Truth::True)
-                    };
-                    assert!(!worlds().any(together), "{text}: {observation:?}");
-                }
-                Observation::SameOperands { binary, .. } => {
-                    assert!(same(&binary.left, &binary.right));
-                }
-                Observation::Repeated { part, .. } | Observation::Implied { part, .. } => {
-                    let mut shorter = text.to_owned();
-                    shorter.replace_range(part.removal.range(), "");
-                    with(&shorter, |other| {
-                        for world in worlds() {
-                            assert_eq!(
-                                truth(expr, text, world),
-                                truth(other, &shorter, world),
-                                "{text} and {shorter} where {world:?}: {observation:?}"
-                            );
-                        }
-                    });
-                }
+/// Asserts that an observation about `condition`, which was parsed from `text`, holds for all values.
+fn assert_observation_holds(observation: &Observation, condition: &Expr, text: &str) {
+    match observation {
+        Observation::Constant { expr, value, .. } => {
+            for assignment in assignments() {
+                let result = evaluate(expr, text, assignment);
+                assert_eq!(result, Truth::from(*value), "{text}: {observation:?}");
             }
         }
-    });
+        Observation::Always { whole, .. } => {
+            for assignment in assignments() {
+                let result = evaluate(whole, text, assignment);
+                assert_ne!(result, Truth::False, "{text}: {observation:?}");
+            }
+        }
+        Observation::Never { of: terms } => {
+            for assignment in assignments() {
+                let result = terms.iter().map(|term| evaluate_term(term, text, assignment)).min();
+                assert_ne!(result, Some(Truth::True), "{text}: {observation:?}");
+            }
+        }
+        Observation::SameOperands { binary, .. } => assert!(same(&binary.left, &binary.right)),
+        Observation::Repeated { part, .. } | Observation::Implied { part, .. } => {
+            let mut shorter_text = text.to_owned();
+            shorter_text.replace_range(part.removal.range(), "");
+            let shorter = parse(&shorter_text);
+
+            for assignment in assignments() {
+                assert_eq!(
+                    evaluate(condition, text, assignment),
+                    evaluate(&shorter, &shorter_text, assignment),
+                    "{text} and {shorter_text} where {assignment:?}: {observation:?}"
+                );
+            }
+        }
+    }
 }
 
 proptest! {
@@ -199,68 +197,84 @@ proptest! {
 
     #[test]
     fn findings_hold_for_all_values(text in predicate()) {
-        check(&text);
+        let condition = parse(&text);
+        for observation in review(&condition) {
+            assert_observation_holds(&observation, &condition, &text);
+        }
     }
 
     #[test]
-    fn the_fast_path_hides_no_problem(a in comparison(), b in comparison(), c in comparison(), max in any::<bool>()) {
+    fn the_fast_path_hides_no_problem(
+        a in comparison(),
+        b in comparison(),
+        c in comparison(),
+        has_greatest_integer in any::<bool>(),
+    ) {
         let c = c.replace("source.a", "source.c");
-        let c = if max { c.replace('1', &i64::MAX.to_string()) } else { c };
+        let c = if has_greatest_integer { c.replace('1', &i64::MAX.to_string()) } else { c };
+
         for text in [format!("{a} && ({b} || {c})"), format!("{a} || {b}"), format!("{a} && {c}"), c] {
-            prop_assert!(with(&text, |expr| !super::is_independent(expr) || review(expr).is_empty()), "{}", text);
+            let condition = parse(&text);
+            prop_assert!(!is_independent(&condition) || review(&condition).is_empty(), "{}", text);
         }
     }
 
     /// Checks that all contradictions in a chain of comparisons are found.
     #[test]
     fn simple_conditions_are_analyzed_completely(
-        parts in prop::collection::vec((prop::sample::select(vec!["==", "!=", "<", "<=", ">", ">="]), 0..4), 2..5),
-        and in any::<bool>(),
+        comparisons in prop::collection::vec(integer_comparison(), 2..5),
+        is_or in any::<bool>(),
     ) {
-        let parts: Vec<String> = parts.iter().map(|(o, n)| format!("source.a {o} {n}")).collect();
-        let text = parts.join(if and { " && " } else { " || " });
-        let found = with(&text, |expr| {
-            let known = |world: &World| matches!(world.0, Evidence::Number(_));
-            let extreme = worlds()
-                .filter(known)
-                .all(|world| truth(expr, &text, world) == Truth::from(!and));
-            let found = review(expr);
-            let clash = found.iter().any(|o| matches!(o, Observation::Never { .. } | Observation::Always { .. }));
-            let needless = found.iter().any(|o| matches!(o, Observation::Repeated { .. } | Observation::Implied { .. }));
-            // A repeated operand may hide other problems until it is removed.
-            prop_assert!(!extreme || clash || needless, "{}", text);
-            prop_assert!(!clash || extreme, "{}", text);
-            Ok(found.len())
-        })?;
-        let _ = found;
+        let text = comparisons.join(if is_or { " || " } else { " && " });
+        let condition = parse(&text);
+
+        // A chain of `||` that is true for all numbers, or a chain of `&&` that is false for all numbers.
+        let is_trivial = assignments()
+            .filter(|assignment| matches!(assignment.a, PathValue::Number(_)))
+            .all(|assignment| evaluate(&condition, &text, assignment) == Truth::from(is_or));
+
+        let observations = review(&condition);
+        let reports_trivial = observations.iter().any(|observation| {
+            matches!(observation, Observation::Never { .. } | Observation::Always { .. })
+        });
+        let reports_removal = observations.iter().any(|observation| {
+            matches!(observation, Observation::Repeated { .. } | Observation::Implied { .. })
+        });
+
+        // A repeated operand may hide other problems until it is removed.
+        prop_assert!(!is_trivial || reports_trivial || reports_removal, "{}", text);
+        prop_assert!(!reports_trivial || is_trivial, "{}", text);
     }
 }
 
-/// Returns the observations in a short form.
-fn found(text: &str) -> Vec<String> {
-    with(text, |expr| {
-        let quote = |expr: &Expr| text[expr.span.range()].to_owned();
-        let parts = |of: &[Term]| {
-            let part = |s: &Term| format!("{}{}", if s.negated { "!" } else { "" }, quote(s.expr));
-            of.iter().map(part).collect::<Vec<_>>().join(" / ")
-        };
-        review(expr)
-            .iter()
-            .map(|observation| match observation {
-                Observation::Constant { expr, value, part } => {
-                    let part = if part.is_some() { " part" } else { "" };
-                    format!("{value}{part}: {}", quote(expr))
-                }
-                Observation::Always { of, .. } => format!("always: {}", parts(of)),
-                Observation::Never { of } => format!("never: {}", parts(of)),
-                Observation::SameOperands { expr, .. } => format!("same: {}", quote(expr)),
-                Observation::Repeated { part, .. } => format!("again: {}", quote(part.expr)),
-                Observation::Implied { part, by, .. } => {
-                    format!("implied: {} / {}", quote(part.expr), parts(&[*by]))
-                }
-            })
-            .collect()
-    })
+/// Returns the observations about a condition in a short form.
+fn summaries(text: &str) -> Vec<String> {
+    review(&parse(text)).iter().map(|observation| summarize(observation, text)).collect()
+}
+
+fn summarize(observation: &Observation, text: &str) -> String {
+    let quote = |expr: &Expr| &text[expr.span.range()];
+    match observation {
+        Observation::Constant { expr, value, part: None } => format!("{value}: {}", quote(expr)),
+        Observation::Constant { expr, value, part: Some(_) } => {
+            format!("{value} part: {}", quote(expr))
+        }
+        Observation::Always { of, .. } => format!("always: {}", quote_terms(of, text)),
+        Observation::Never { of } => format!("never: {}", quote_terms(of, text)),
+        Observation::SameOperands { expr, .. } => format!("same: {}", quote(expr)),
+        Observation::Repeated { part, .. } => format!("again: {}", quote(part.expr)),
+        Observation::Implied { part, by, .. } => {
+            format!("implied: {} / {}", quote(part.expr), quote_terms(&[*by], text))
+        }
+    }
+}
+
+fn quote_terms(terms: &[Term], text: &str) -> String {
+    let quote = |term: &Term| {
+        let sign = if term.negated { "!" } else { "" };
+        format!("{sign}{}", &text[term.expr.span.range()])
+    };
+    terms.iter().map(quote).collect::<Vec<_>>().join(" / ")
 }
 
 #[test]
@@ -338,7 +352,7 @@ fn each_problem_is_reported_once() {
         ("\"3\" == 3", &[]),
         ("true && foo(x) && (source.a + 1 > 2)", &["true part: true"]),
     ] {
-        assert_eq!(found(text), expected, "{text}");
+        assert_eq!(summaries(text), expected, "{text}");
     }
 }
 
@@ -374,6 +388,6 @@ fn order_of_compared_paths_does_not_matter() {
             &["implied: source.b == source.a / source.a == source.b"],
         ),
     ] {
-        assert_eq!(found(text), expected, "{text}");
+        assert_eq!(summaries(text), expected, "{text}");
     }
 }

@@ -17,9 +17,9 @@ pub struct Values<'e> {
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Strings<'e> {
     /// Listed strings, sorted and without duplicates.
-    named: Vec<&'e str>,
-    /// Whether the set contains all strings except the listed ones.
-    all_but: bool,
+    listed: Vec<&'e str>,
+    /// Whether the set contains all strings except the listed strings.
+    is_complement: bool,
 }
 
 /// Set of Booleans.
@@ -34,45 +34,50 @@ pub struct Booleans {
 impl<'e> Strings<'e> {
     /// Returns the set that contains only `string`.
     pub fn only(string: &'e str) -> Self {
-        Self { named: vec![string], all_but: false }
+        Self { listed: vec![string], is_complement: false }
     }
 
     /// Returns the set of all strings except `string`.
     pub fn all_but(string: &'e str) -> Self {
-        Self { named: vec![string], all_but: true }
+        Self { listed: vec![string], is_complement: true }
     }
 
     /// Checks whether the set is empty.
     pub fn is_empty(&self) -> bool {
-        !self.all_but && self.named.is_empty()
+        !self.is_complement && self.listed.is_empty()
     }
 
     /// Checks whether the set contains `string`.
     pub fn contains(&self, string: &str) -> bool {
-        self.named.binary_search(&string).is_ok() != self.all_but
-    }
-
-    /// Combines the listed strings of both sets and keeps those for which `keep` returns `true`.
-    fn merged(&self, other: &Self, all_but: bool, keep: impl Fn(&str) -> bool) -> Self {
-        let mut named: Vec<&str> =
-            self.named.iter().chain(&other.named).copied().filter(|name| keep(name)).collect();
-        named.sort_unstable();
-        named.dedup();
-        Self { named, all_but }
+        self.listed.binary_search(&string).is_ok() != self.is_complement
     }
 
     /// Returns the intersection of both sets.
     #[must_use]
     pub fn intersection(&self, other: &Self) -> Self {
-        let all_but = self.all_but && other.all_but;
-        self.merged(other, all_but, |name| (self.contains(name) && other.contains(name)) != all_but)
+        self.combine(other, |in_self, in_other| in_self && in_other)
     }
 
     /// Returns the union of both sets.
     #[must_use]
     pub fn union(&self, other: &Self) -> Self {
-        let all_but = self.all_but || other.all_but;
-        self.merged(other, all_but, |name| (self.contains(name) || other.contains(name)) != all_but)
+        self.combine(other, |in_self, in_other| in_self || in_other)
+    }
+
+    /// Combines two sets. `is_included` gets whether a string is in each of them, and decides whether the
+    /// string is in the result.
+    fn combine(&self, other: &Self, is_included: impl Fn(bool, bool) -> bool) -> Self {
+        // All strings that neither set lists behave alike, so only listed strings can be exceptions.
+        let is_complement = is_included(self.is_complement, other.is_complement);
+        let is_exception = |string: &&str| {
+            is_included(self.contains(string), other.contains(string)) != is_complement
+        };
+
+        let mut listed: Vec<&str> =
+            self.listed.iter().chain(&other.listed).copied().filter(is_exception).collect();
+        listed.sort_unstable();
+        listed.dedup();
+        Self { listed, is_complement }
     }
 }
 
@@ -142,21 +147,25 @@ mod tests {
     use proptest::prelude::*;
 
     fn set() -> impl Strategy<Value = Strings<'static>> {
-        let named = prop::sample::subsequence(vec!["a", "b", "c"], 0..=3);
-        (named, any::<bool>()).prop_map(|(named, all_but)| Strings { named, all_but })
+        let listed = prop::sample::subsequence(vec!["a", "b", "c"], 0..=3);
+        (listed, any::<bool>())
+            .prop_map(|(listed, is_complement)| Strings { listed, is_complement })
     }
 
     proptest! {
         #[test]
         fn sets_of_strings_support_exclusion(a in set(), b in set()) {
             for name in ["a", "b", "c", "d"] {
-                let (in_a, in_b) = (a.contains(name), b.contains(name));
+                let in_a = a.contains(name);
+                let in_b = b.contains(name);
                 prop_assert_eq!(a.intersection(&b).contains(name), in_a && in_b);
                 prop_assert_eq!(a.union(&b).contains(name), in_a || in_b);
             }
             prop_assert_eq!(a.union(&b), b.union(&a));
-            let all = |set: &Strings| ["a", "b", "c", "d"].iter().all(|name| !set.contains(name));
-            prop_assert_eq!(a.intersection(&b).is_empty(), all(&a.intersection(&b)));
+
+            let intersection = a.intersection(&b);
+            let contains_any = ["a", "b", "c", "d"].iter().any(|name| intersection.contains(name));
+            prop_assert_eq!(intersection.is_empty(), !contains_any);
         }
     }
 

@@ -1,4 +1,4 @@
-//! The edit that changes the `kind` of a `match` block.
+//! The `kind` of a `match` block, and the edit that changes it.
 
 use crate::diagnostic::edit::Edit;
 use crate::providers::Kind;
@@ -8,20 +8,36 @@ use crate::span::Span;
 use crate::syntax::comments::with_comments;
 use crate::syntax::document::Document;
 
-/// Returns the edit that gives another `kind` to the `match` block whose type is at the span `of_type`.
-/// There is none for JSON and for a block in one line.
-pub(crate) fn with_kind(document: Document<'_>, of_type: Span, kind: Kind) -> Option<Edit> {
-    let Document::Native { text, tokens, .. } = document else { return None };
-    let (attribute, siblings) = document.top_level().attribute_around(of_type)?;
-    match siblings.attribute("kind") {
-        Some(written) if kind == Kind::Resource => removal(document, written.extent()),
-        Some(written) => written.literal().map(|value| Edit::replace(value.span, "\"data\"")),
-        None if kind == Kind::Resource => None,
-        None => {
-            let start = tokens[with_comments(tokens, attribute.extent()).start].span.start as usize;
-            let (_, indent) = text[..start].rsplit_once('\n')?;
-            let line = format!("kind = \"data\"{}{indent}", line_break(text));
-            indent.trim().is_empty().then(|| Edit::insert(start, line))
-        }
+/// Returns the types that the `kind` of a `match` block selects, unless that kind has no instances.
+pub(crate) fn type_kind(kind: Option<&str>) -> Option<Kind> {
+    match kind {
+        None | Some("resource") => Some(Kind::Resource),
+        Some("data") => Some(Kind::Data),
+        Some(_) => None,
     }
+}
+
+/// Returns the edit that gives another `kind` to the `match` block whose type is at `type_span`.
+/// There is none for JSON and for a block in one line.
+pub(crate) fn with_kind(document: Document<'_>, type_span: Span, kind: Kind) -> Option<Edit> {
+    let Document::Native { text, tokens, .. } = document else { return None };
+    let (type_attribute, siblings) = document.top_level().attribute_around(type_span)?;
+    let kind_attribute = siblings.attribute("kind");
+
+    // `resource` is the default.
+    if kind == Kind::Resource {
+        return removal(document, kind_attribute?.extent());
+    }
+    if let Some(attribute) = kind_attribute {
+        return Some(Edit::replace(attribute.literal()?.span, "\"data\""));
+    }
+
+    // Add a line above `type` and its comments.
+    let first_token = with_comments(tokens, type_attribute.extent()).start;
+    let start = tokens[first_token].span.start as usize;
+    let (_, indent) = text[..start].rsplit_once('\n')?;
+    if !indent.trim().is_empty() {
+        return None;
+    }
+    Some(Edit::insert(start, format!("kind = \"data\"{}{indent}", line_break(text))))
 }

@@ -7,13 +7,19 @@ use crate::providers::{Catalog, Fit, Kind, Member, NoSchema, Provider, Use, addr
 use crate::rootform::grammar::{STRUCTURE, Structure};
 use crate::rootform::value::{constraint_fault, provider_fault};
 use crate::schema::evaluate::value_of;
-use crate::schema::match_body::check;
-use crate::syntax::document::{Document, Item};
+use crate::schema::{BodyId, match_body};
+use crate::syntax::document::{Block, Document, Item};
 use crate::version::Constraint;
 use std::path::Path;
 use std::sync::Arc;
 
 /// A `provider` block of a dialect.
+///
+/// ```hcl
+/// dialect "cloud" {
+///   provider "hashicorp/aws" { version = ">= 6.0.0" }
+/// }
+/// ```
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct ProviderBinding {
     pub(crate) address: String,
@@ -21,129 +27,173 @@ pub(crate) struct ProviderBinding {
 }
 
 impl ProviderBinding {
-    /// Reads the `provider` blocks of a manifest. Returns `None` if one is invalid.
-    pub(crate) fn all(document: Document<'_>) -> Option<Box<[Self]>> {
+    /// Reads the `provider` blocks of a manifest. Returns `None` if any of them is invalid.
+    pub(crate) fn read_all(document: Document<'_>) -> Option<Box<[Self]>> {
         let Structure { schema, file } = &*STRUCTURE;
-        let manifest = schema.body(*file).block("dialect")?.body;
-        let provider = schema.body(manifest).block("provider")?.body;
+        let dialect_schema = schema.body(schema.body(*file).block("dialect")?.body);
+        let provider_schema = dialect_schema.block("provider")?.body;
+
         let mut bindings = Vec::new();
         for dialect in document.top_level().blocks("dialect", 1) {
-            let body = dialect.to_block().body;
-            for item in document.items(body, schema, schema.body(manifest)) {
-                let Item::Block(block) = item else { continue };
-                let source =
-                    block.labels.first().filter(|label| provider_fault(&label.text).is_none())?;
-                let found = check(document, block.body, schema, provider);
-                let version = match value_of(document.text(), found.attribute("version")?.value)? {
-                    Value::String(text) if constraint_fault(&text).is_none() => text,
-                    _ => return None,
-                };
-                let versions = Constraint::parse(&version).ok()?;
-                bindings.push(Self { address: address(&source.text), versions });
+            for item in document.items(dialect.to_block().body, schema, dialect_schema) {
+                if let Item::Block(block) = item {
+                    bindings.push(Self::read(document, &block, provider_schema)?);
+                }
             }
         }
         Some(bindings.into())
     }
 
-    /// Returns the provider with its schema, for the manifest at `path`. A major version that is newer than all
-    /// known ones gets the newest built-in one.
+    fn read(document: Document<'_>, block: &Block<'_>, provider_schema: BodyId) -> Option<Self> {
+        let source = &block.labels.first()?.text;
+        if provider_fault(source).is_some() {
+            return None;
+        }
+
+        let body = match_body::check(document, block.body, &STRUCTURE.schema, provider_schema);
+        let Value::String(constraint) =
+            value_of(document.text(), body.attribute("version")?.value)?
+        else {
+            return None;
+        };
+        if constraint_fault(&constraint).is_some() {
+            return None;
+        }
+
+        let versions = Constraint::parse(&constraint).ok()?;
+        Some(Self { address: address(source), versions })
+    }
+
+    /// Returns the provider with its schema, for the manifest at `path`.
     pub(crate) fn resolve(&self, path: &Path, files: Files<'_>) -> Use {
         let catalog = Catalog::of(path, files);
         let choose =
             |versions| catalog.choose(&self.address, parent(path), files, || vec![versions]);
 
-        let schema = choose(self.versions.clone())
-            .or_else(|reason| choose(stand_in(&self.address, &self.versions).ok_or(reason)?));
+        // For a major version that is newer than all schemas, the newest built-in schema is used.
+        let mut schema = choose(self.versions.clone());
+        if schema.is_err()
+            && let Some(newest) = stand_in(&self.address, &self.versions)
+        {
+            schema = choose(newest);
+        }
+
         Use { address: self.address.clone(), versions: vec![self.versions.clone()], schema }
     }
 
-    pub(crate) fn owns(&self, of_type: &str) -> bool {
-        owns(&self.address, of_type)
+    /// Checks whether a type has the prefix of this provider.
+    pub(crate) fn owns(&self, type_name: &str) -> bool {
+        owns(&self.address, type_name)
     }
 }
 
 /// The providers of a dialect.
-pub(crate) struct Providers {
-    pub(crate) known: Vec<Arc<Provider>>,
-    unknown: Vec<WithoutSchema>,
-    /// The addresses of the `known` providers whose schema is that of an older major version.
+#[derive(Default)]
+pub(crate) struct DialectProviders {
+    pub(crate) with_schema: Vec<Arc<Provider>>,
+    without_schema: Vec<ProviderWithoutSchema>,
+    /// The addresses of the providers whose schema describes an older major version.
     outdated: Vec<String>,
 }
 
-struct WithoutSchema {
+struct ProviderWithoutSchema {
     address: String,
     cause: NoSchema,
 }
 
-/// Checks whether a type has the prefix of a provider: `google-beta` owns `google_*`.
-fn owns(address: &str, of_type: &str) -> bool {
-    let name = address.as_bytes().rsplit(|byte| *byte == b'/').next().unwrap_or_default();
-    let prefix = of_type.as_bytes().split(|byte| *byte == b'_').next();
-    name.split(|byte| *byte == b'-').any(|word| Some(word) == prefix)
+/// A resource type or a data source, as one provider defines it.
+pub(crate) struct TypeDefinition<'p> {
+    pub(crate) provider: &'p Provider,
+    pub(crate) schema: Arc<Member>,
 }
 
-impl Providers {
+impl DialectProviders {
     pub(crate) fn new(uses: Vec<Use>) -> Self {
-        let mut known = Vec::new();
-        let mut unknown = Vec::new();
-        let mut outdated = Vec::new();
+        let mut providers = Self::default();
         for Use { address, versions, schema } in uses {
             match schema {
                 Ok(provider) => {
-                    let major = provider.oldest_release().map(|release| release.major);
-                    let is_newer = versions
-                        .iter()
-                        .any(|used| used.oldest().map(|oldest| oldest.major) > major);
-                    if is_newer && provider.fit == Fit::Uncertain {
-                        outdated.push(provider.address().to_owned());
+                    if provider.fit == Fit::Uncertain && requires_newer_major(&versions, &provider)
+                    {
+                        providers.outdated.push(provider.address().to_owned());
                     }
-                    known.push(provider);
+                    providers.with_schema.push(provider);
                 }
-                Err(cause) => unknown.push(WithoutSchema { address, cause }),
+                Err(cause) => {
+                    providers.without_schema.push(ProviderWithoutSchema { address, cause });
+                }
             }
         }
-        Self { known, unknown, outdated }
+        providers
     }
 
-    /// Checks whether the schema for a type is that of an older major version, in which anything may differ. Only
-    /// misspellings are reported then.
-    pub(super) fn is_outdated(&self, of_type: &str) -> bool {
-        self.outdated.iter().any(|address| owns(address, of_type))
-    }
-
-    /// Returns the providers that have a type, with its definition.
-    pub(crate) fn definitions(&self, kind: Kind, name: &str) -> Vec<(&Provider, Arc<Member>)> {
-        self.known
+    /// Returns the definitions of a type in all providers that have it.
+    pub(crate) fn definitions(&self, kind: Kind, type_name: &str) -> Vec<TypeDefinition<'_>> {
+        self.with_schema
             .iter()
-            .filter_map(|provider| Some((&**provider, provider.get(kind, name)?)))
+            .filter_map(|provider| {
+                Some(TypeDefinition { provider, schema: provider.get(kind, type_name)? })
+            })
             .collect()
     }
 
-    /// Checks whether a provider without a schema may have this type.
-    pub(super) fn may_lack(&self, name: &str) -> bool {
-        let is_claimed = || self.known.iter().any(|provider| owns(provider.address(), name));
-        self.unknown.iter().any(|provider| owns(&provider.address, name) || !is_claimed())
+    /// Checks whether the schema for a type describes an older major version, in which anything may differ. Only
+    /// misspellings are reported then.
+    pub(super) fn is_outdated(&self, type_name: &str) -> bool {
+        self.outdated.iter().any(|address| owns(address, type_name))
     }
 
-    /// Returns why no schema has a type, unless that is a mistake.
-    pub(super) fn missing_schema(&self, name: &str) -> Option<SchemaLimit> {
-        let mut without_schema = self.unknown.iter().find(|provider| owns(&provider.address, name));
-        if without_schema.is_none() && self.may_lack(name) {
-            without_schema = self.unknown.first();
-        }
-
-        if let Some(WithoutSchema { address, cause }) = without_schema {
-            return Some(SchemaLimit::NoSchema { provider: address.clone(), cause: cause.clone() });
-        }
-        self.is_uncertain(name).then_some(SchemaLimit::UnknownTypeInRule)
+    /// Checks whether a provider without a schema may have this type.
+    pub(super) fn may_lack_schema_for(&self, type_name: &str) -> bool {
+        self.possible_owner_without_schema(type_name).is_some()
     }
 
     /// Checks whether the versions in use may have more than the schemas say about this type.
-    pub(super) fn is_uncertain(&self, name: &str) -> bool {
-        self.may_lack(name)
-            || self
-                .known
-                .iter()
-                .any(|provider| provider.fit == Fit::Uncertain && owns(provider.address(), name))
+    pub(super) fn is_uncertain(&self, type_name: &str) -> bool {
+        self.may_lack_schema_for(type_name)
+            || self.with_schema.iter().any(|provider| {
+                provider.fit == Fit::Uncertain && owns(provider.address(), type_name)
+            })
     }
+
+    /// Returns why no schema has a type, unless the type is a mistake.
+    pub(super) fn why_schema_is_missing(&self, type_name: &str) -> Option<SchemaLimit> {
+        if let Some(ProviderWithoutSchema { address, cause }) =
+            self.possible_owner_without_schema(type_name)
+        {
+            return Some(SchemaLimit::NoSchema { provider: address.clone(), cause: cause.clone() });
+        }
+        self.is_uncertain(type_name).then_some(SchemaLimit::UnknownTypeInRule)
+    }
+
+    /// Returns a provider without a schema that may have this type.
+    fn possible_owner_without_schema(&self, type_name: &str) -> Option<&ProviderWithoutSchema> {
+        let first = self.without_schema.first()?;
+        if let Some(owner) =
+            self.without_schema.iter().find(|provider| owns(&provider.address, type_name))
+        {
+            return Some(owner);
+        }
+        if self.with_schema.iter().any(|provider| owns(provider.address(), type_name)) {
+            return None;
+        }
+
+        // The type has the prefix of no provider, so any provider may have it.
+        Some(first)
+    }
+}
+
+/// Checks whether one of the `constraints` only allows later major versions than the schema describes.
+fn requires_newer_major(constraints: &[Constraint], provider: &Provider) -> bool {
+    let schema_major = provider.oldest_release().map(|release| release.major);
+    constraints
+        .iter()
+        .any(|constraint| constraint.oldest().map(|oldest| oldest.major) > schema_major)
+}
+
+/// Checks whether a type has the prefix of the provider at `address`: `google-beta` owns `google_*`.
+fn owns(address: &str, type_name: &str) -> bool {
+    let provider_name = address.as_bytes().rsplit(|byte| *byte == b'/').next().unwrap_or_default();
+    let prefix = type_name.as_bytes().split(|byte| *byte == b'_').next().unwrap_or_default();
+    provider_name.split(|byte| *byte == b'-').any(|word| word == prefix)
 }

@@ -1,117 +1,159 @@
-//! Following the steps of a path through the schema of a type.
+//! Follows the steps of a path through the schema of a type.
 
-use super::Scalar;
+use super::ScalarType;
 use crate::providers::{Leaf, Member, flag, is_misspelled};
 use crate::types::{Collection, Field, Shape, Type};
 use std::ops::Range;
 
+/// Returns the value at a path such as `a[0].b`. A dynamic value accepts any further steps.
+pub(super) fn follow<'m>(
+    start: &'m Member,
+    path: &str,
+) -> Result<ValueAtPath<'m>, InvalidStep<'m>> {
+    let mut value = ValueAtPath { member: start, layers: &[], is_sensitive: false };
+    let mut offset = 0;
+
+    // The parts of `a[0].b` are `a`, `0]` and `b`.
+    for part in path.split(['.', '[']) {
+        let range = offset..offset + part.len();
+        offset = range.end + 1;
+        if part.is_empty() || value.is_dynamic() {
+            continue;
+        }
+
+        value = if let Some(index) = part.strip_suffix(']') {
+            let with_bracket = range.start.saturating_sub(1)..range.end;
+            value.at_index(index).ok_or(InvalidStep {
+                before: value,
+                range: with_bracket,
+                is_index: true,
+            })?
+        } else {
+            value.at_name(part).ok_or(InvalidStep { before: value, range, is_index: false })?
+        };
+    }
+    Ok(value)
+}
+
+/// Returns the type of the object at a path. The path can be empty.
+pub(crate) fn type_at(start: &Member, path: &str) -> Option<Type> {
+    let value = follow(start, path).ok()?;
+    if !value.layers.is_empty() {
+        return None;
+    }
+
+    let members = &value.member.body()?.members;
+    Some(Type::object(members.iter().map(|member| Field::new(&*member.name, member.value()))))
+}
+
 /// The value at a path.
 #[derive(Clone, Copy)]
-pub(super) struct Place<'m> {
+pub(super) struct ValueAtPath<'m> {
+    /// The last attribute or block on the path.
     pub(super) member: &'m Member,
     /// The collections of `member` that the path has not entered.
-    pub(super) layers: &'m [Collection],
+    layers: &'m [Collection],
+    /// Whether any member on the path is sensitive.
     pub(super) is_sensitive: bool,
 }
 
-/// Step that the value before it does not have.
-pub(super) struct Fault<'m> {
-    pub(super) before: Place<'m>,
-    /// Range of the name, or of the index with its brackets.
-    pub(super) step: Range<usize>,
-    pub(super) is_index: bool,
-}
-
-impl Fault<'_> {
-    /// Checks whether the step in `path` is a name that is close to an attribute of the object before it.
-    pub(super) fn is_misspelling(&self, path: &str) -> bool {
-        let Some(name) = path.get(self.step.clone()) else { return false };
-
-        let is_attribute = !self.is_index && self.before.layers.is_empty();
-        is_attribute
-            && self.before.member.members().iter().any(|known| is_misspelled(name, &known.name))
-    }
-}
-
-impl Scalar {
-    pub(super) const fn noun(self) -> &'static str {
-        match self {
-            Self::String => "string",
-            Self::Number => "number",
-            Self::Bool => "boolean",
-        }
-    }
-}
-
-impl Place<'_> {
-    /// Returns the type inside all collections, unless it is an object or dynamic.
-    pub(super) fn leaf(self) -> Option<Scalar> {
-        let Leaf::Value(of) = &self.member.leaf else { return None };
-        match of.shape() {
-            Shape::String(_) => Some(Scalar::String),
-            Shape::Number(_) => Some(Scalar::Number),
-            Shape::Bool(_) => Some(Scalar::Bool),
-            _ => None,
-        }
+impl<'m> ValueAtPath<'m> {
+    pub(super) fn scalar_type(self) -> Option<ScalarType> {
+        if self.layers.is_empty() { self.innermost_scalar_type() } else { None }
     }
 
-    pub(super) fn scalar(self) -> Option<Scalar> {
-        self.leaf().filter(|_| self.layers.is_empty())
+    pub(super) fn is_object(self) -> bool {
+        self.layers.is_empty() && self.member.body().is_some()
     }
 
     pub(super) fn is_dynamic(self) -> bool {
-        self.layers.is_empty() && self.member.body().is_none() && self.leaf().is_none()
+        self.layers.is_empty()
+            && self.member.body().is_none()
+            && self.innermost_scalar_type().is_none()
     }
 
     /// Returns the element of a list or a set.
     pub(super) fn element(self) -> Option<Self> {
-        let (first, layers) = self.layers.split_first()?;
-        (!first.is_keyed()).then_some(Self { layers, ..self })
+        match self.layers {
+            [outer, layers @ ..] if !outer.is_keyed() => Some(Self { layers, ..self }),
+            _ => None,
+        }
     }
 
-    /// Returns its type, such as "list of strings".
+    /// Returns the attributes that `name` can be a misspelling of.
+    pub(super) fn attributes_similar_to(self, name: &str) -> impl Iterator<Item = &'m str> {
+        let attributes = self.member.members().iter().map(|member| &*member.name);
+        attributes.filter(|attribute| is_misspelled(name, attribute))
+    }
+
+    /// Returns the type in words, such as "list of strings".
     pub(super) fn noun(self) -> String {
-        let other = if self.member.body().is_some() { "object" } else { "value" };
-        let layers = self.layers.iter().map(|layer| match layer {
+        let innermost = match self.innermost_scalar_type() {
+            Some(scalar) => scalar.noun(),
+            None if self.member.body().is_some() => "object",
+            None => "value",
+        };
+
+        let collections = self.layers.iter().map(|layer| match layer {
             Collection::Set => "set",
-            keyed if keyed.is_keyed() => "map",
+            _ if layer.is_keyed() => "map",
             _ => "list",
         });
-        let nouns = layers.chain([self.leaf().map_or(other, Scalar::noun)]).map(str::to_owned);
+        let nouns = collections.chain([innermost]).map(str::to_owned);
         nouns.reduce(|outer, inner| format!("{outer} of {inner}s")).unwrap_or_default()
     }
-}
 
-/// Returns the value at a path such as `a[0].b`.
-pub(super) fn follow<'m>(start: &'m Member, path: &str) -> Result<Place<'m>, Fault<'m>> {
-    let mut place = Place { member: start, layers: &[], is_sensitive: false };
-    let mut at = 0;
-    for part in path.split(['.', '[']) {
-        let index = part.strip_suffix(']');
-        let step = at - usize::from(index.is_some() && at > 0)..at + part.len();
-        at += part.len() + 1;
-
-        let next = match (index, place.layers) {
-            _ if part.is_empty() || place.is_dynamic() => continue,
-            (Some(index), _) => {
-                let is_below = |max| index.parse::<usize>().is_ok_and(|index| index < max);
-                place.element().filter(|_| place.member.max.is_none_or(is_below))
-            }
-            (None, [first, layers @ ..]) => first.is_keyed().then_some(Place { layers, ..place }),
-            (None, []) => place.member.get(part).map(|member| Place {
-                member,
-                layers: &member.layers,
-                is_sensitive: place.is_sensitive || member.is(flag::SENSITIVE),
-            }),
-        };
-        place = next.ok_or(Fault { before: place, step, is_index: index.is_some() })?;
+    /// Returns the value after the step `[index]`.
+    fn at_index(self, index: &str) -> Option<Self> {
+        if let Some(max_length) = self.member.max
+            && index.parse::<usize>().ok()? >= max_length
+        {
+            return None;
+        }
+        self.element()
     }
-    Ok(place)
+
+    /// Returns the value after the step `.name`: an attribute of an object, or an element of a map.
+    fn at_name(self, name: &str) -> Option<Self> {
+        match self.layers {
+            [] => {
+                let member = self.member.get(name)?;
+                let is_sensitive = self.is_sensitive || member.is(flag::SENSITIVE);
+                Some(Self { member, layers: &member.layers, is_sensitive })
+            }
+            [outer, layers @ ..] if outer.is_keyed() => Some(Self { layers, ..self }),
+            _ => None,
+        }
+    }
+
+    /// Returns the type inside all collections, unless it is an object or dynamic.
+    fn innermost_scalar_type(self) -> Option<ScalarType> {
+        let Leaf::Value(value_type) = &self.member.leaf else { return None };
+        match value_type.shape() {
+            Shape::String(_) => Some(ScalarType::String),
+            Shape::Number(_) => Some(ScalarType::Number),
+            Shape::Bool(_) => Some(ScalarType::Bool),
+            _ => None,
+        }
+    }
 }
 
-/// Returns the type of the object at a path, which can be empty.
-pub(crate) fn type_at(start: &Member, path: &str) -> Option<Type> {
-    let place = follow(start, path).ok().filter(|place| place.layers.is_empty())?;
-    let members = place.member.body()?.members.iter();
-    Some(Type::object(members.map(|member| Field::new(&*member.name, member.value()))))
+/// A step that the value before it does not have.
+pub(super) struct InvalidStep<'m> {
+    pub(super) before: ValueAtPath<'m>,
+    /// The range in the path of the name, or of the index with its brackets.
+    pub(super) range: Range<usize>,
+    pub(super) is_index: bool,
+}
+
+impl InvalidStep<'_> {
+    /// Checks whether the step in `path` is a name that is close to an attribute of the object before it.
+    pub(super) fn is_misspelling(&self, path: &str) -> bool {
+        if self.is_index || !self.before.layers.is_empty() {
+            return false;
+        }
+
+        let Some(name) = path.get(self.range.clone()) else { return false };
+        self.before.attributes_similar_to(name).next().is_some()
+    }
 }

@@ -1,7 +1,7 @@
 //! Parsing of expressions from the tokens of a native file or a value of a JSON file. All spans are
 //! positions in the file.
 
-use super::lower::{ExprSource, number};
+use super::lower::{ExprSource, parse_number};
 use super::{Binary, Expr, Form, Kind, Name, Operator, Step, StepKind, Traversal};
 use crate::diagnostic::Diagnostic;
 use crate::rootform::typing::MAX_BYTES;
@@ -12,6 +12,7 @@ use crate::syntax::parse::{Refusal, parse};
 use crate::syntax::template::{JsonTemplate, WrapperFault};
 use crate::syntax::token::{Token, TokenKind};
 use crate::syntax::validator::check_value;
+use std::convert::identity;
 
 /// Parsed expression.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -31,20 +32,21 @@ pub struct ParsedExpr<'t> {
 /// Maximum number of nested wrappers.
 const MAX_WRAPPERS: usize = 64;
 
-/// Maximum number of nested parentheses in which long chains are found.
-const MAX_ENCLOSURES: usize = 4;
+/// Maximum number of nested parentheses in which long chains are split.
+const MAX_CHAIN_NESTING: usize = 4;
 
 /// Parses the expression in `tokens`, which were created from `text`: the value of an attribute
 /// ([`crate::syntax::outline::Item::inside`]) or an element of a list.
 pub fn parse_native<'t>(text: &'t str, tokens: &[Token]) -> ParsedExpr<'t> {
-    let name = |span: Span| Name { text: text[span.range()].into(), span };
-    if let Some(expr) = plain_path(text, tokens, name, |part| part)
+    let name_at = |span: Span| Name { text: text[span.range()].into(), span };
+    if let Some(expr) = parse_plain_path(text, tokens, name_at, identity)
         && expr.span.len() <= MAX_BYTES
     {
         return ParsedExpr { bytes: expr.span.len(), expr, json: false, error: None };
     }
 
-    let (expr, bytes) = ExprSource { file: text, text, place: &|part| part }.field(tokens);
+    let source = ExprSource { file: text, text, to_file_span: &identity };
+    let (expr, bytes) = source.parse_value(tokens);
     ParsedExpr { expr, bytes, json: false, error: None }
 }
 
@@ -53,7 +55,7 @@ pub fn parse_native<'t>(text: &'t str, tokens: &[Token]) -> ParsedExpr<'t> {
 pub fn parse_json<'t>(text: &'t str, value: &json::Value) -> ParsedExpr<'t> {
     let kind = match &value.kind {
         json::Kind::Bool(value) => Kind::Bool(*value),
-        json::Kind::Number => number(value.spelling(text)),
+        json::Kind::Number => parse_number(value.spelling(text)),
         json::Kind::Null => Kind::Rejected(Form::Null),
         json::Kind::Array(_) => Kind::Rejected(Form::Tuple),
         json::Kind::Object(_) => Kind::Rejected(Form::Object),
@@ -62,6 +64,7 @@ pub fn parse_json<'t>(text: &'t str, value: &json::Value) -> ParsedExpr<'t> {
             Err(fault) => Kind::Rejected(Form::NotWrapped(fault)),
         },
     };
+
     let expr = Expr { span: value.span, kind };
     ParsedExpr { expr, bytes: value.span.len(), json: true, error: None }
 }
@@ -71,154 +74,184 @@ fn parse_string<'t>(text: &'t str, string: &JsonString) -> Result<ParsedExpr<'t>
     let decoded = string.decode(text);
     let template = JsonTemplate::of(&decoded.value);
     let tokens = template.interpolation()?;
-    let place = |part: Span| decoded.span(template.range(part));
+    let to_file_span = |span: Span| decoded.span(template.range(span));
 
-    let error = check_value(&template.text, &template.tokens, &mut ()).into_iter().next();
-    let (expr, bytes) = match &error {
-        None => ExprSource { file: text, text: &template.text, place: &place }.field(tokens),
-        Some(error) => {
-            let is_empty = span_of(tokens).is_empty();
-            let span = if is_empty { string.span } else { place(error.span) };
-            (Expr { span, kind: Kind::Rejected(Form::Malformed) }, span_of(tokens).len())
-        }
-    };
-    Ok(ParsedExpr { expr, bytes, json: true, error: error.map(Box::new) })
+    let syntax_errors = check_value(&template.text, &template.tokens, &mut ());
+    if let Some(error) = syntax_errors.into_iter().next() {
+        let bytes = span_of(tokens).len();
+        // In `"${}"`, there is no token to point to.
+        let span = if bytes == 0 { string.span } else { to_file_span(error.span) };
+        let expr = Expr { span, kind: Kind::Rejected(Form::Malformed) };
+        return Ok(ParsedExpr { expr, bytes, json: true, error: Some(Box::new(error)) });
+    }
+
+    let source = ExprSource { file: text, text: &template.text, to_file_span: &to_file_span };
+    let (expr, bytes) = source.parse_value(tokens);
+    Ok(ParsedExpr { expr, bytes, json: true, error: None })
 }
 
 impl<'t> ExprSource<'t, '_> {
-    /// Parses an expression, and returns it with its number of bytes without surrounding wrappers.
+    /// Parses a whole value, and returns it with its number of bytes without surrounding wrappers.
     ///
     /// Surrounding parentheses and wrappers are detected in the tokens, because hcl-edit limits the
     /// number of nested parentheses and Rootform does not.
-    fn field(&self, tokens: &[Token]) -> (Expr<'t>, usize) {
+    fn parse_value(&self, tokens: &[Token]) -> (Expr<'t>, usize) {
         let layers = layers(tokens);
-        let inside = |layer: &Layer| &tokens[layer.inside.clone()];
-        let wrappers = layers.iter().filter(|layer| layer.is_wrapper);
-        let source = span_of(wrappers.clone().next_back().map_or(tokens, inside));
-
-        let expr = if source.len() > MAX_BYTES {
-            self.rejected(source, Form::TooLong)
-        } else if wrappers.count() > MAX_WRAPPERS {
-            self.rejected(source, Form::TooDeep)
-        } else {
-            let expr = self.joined(layers.last().map_or(tokens, inside), 0);
-            layers.iter().rev().fold(expr, |inner, layer| {
-                let span = (self.place)(span_of(&tokens[layer.tokens.clone()]));
-                let kind = if layer.is_wrapper { Kind::Wrapper } else { Kind::Paren };
-                Expr { span, kind: kind(Box::new(inner)) }
-            })
+        let tokens_inside = |layer: Option<&Layer>| match layer {
+            Some(layer) => &tokens[layer.inside.clone()],
+            None => tokens,
         };
-        (expr, source.len())
+
+        let innermost_wrapper = layers.iter().rfind(|layer| layer.is_wrapper);
+        let unwrapped_span = span_of(tokens_inside(innermost_wrapper));
+        let bytes = unwrapped_span.len();
+        if bytes > MAX_BYTES {
+            return (self.rejected(unwrapped_span, Form::TooLong), bytes);
+        }
+        if layers.iter().filter(|layer| layer.is_wrapper).count() > MAX_WRAPPERS {
+            return (self.rejected(unwrapped_span, Form::TooDeep), bytes);
+        }
+
+        let mut expr = self.parse_expr(tokens_inside(layers.last()), 0);
+        for layer in layers.iter().rev() {
+            let inner = Box::new(expr);
+            let kind = if layer.is_wrapper { Kind::Wrapper(inner) } else { Kind::Paren(inner) };
+            expr = self.expr_at(span_of(&tokens[layer.tokens.clone()]), kind);
+        }
+        (expr, bytes)
     }
 
-    /// Parses an expression without surrounding parentheses. If it has more operators than hcl-edit
-    /// supports, the operands of `||` and `&&` are parsed separately. `enclosures` is the
-    /// number of parentheses around it that were removed for that.
-    fn joined(&self, tokens: &[Token], enclosures: usize) -> Expr<'t> {
-        if let Some(expr) =
-            plain_path(self.text, trimmed(tokens), |span| self.name(span), self.place)
+    /// Parses an expression without surrounding parentheses.
+    ///
+    /// If it has more operators than hcl-edit supports, it is split at `||` and `&&`, and the operands are
+    /// parsed separately. `nesting` is the number of parentheses that such splits have entered so far.
+    fn parse_expr(&self, tokens: &[Token], nesting: usize) -> Expr<'t> {
+        let name_at = |span| self.name(span);
+        if let Some(path) = parse_plain_path(self.text, trimmed(tokens), name_at, self.to_file_span)
         {
-            return expr;
+            return path;
         }
 
         let span = span_of(tokens);
         let text = &self.text[span.range()];
         match parse(text) {
             Ok(tree) => {
-                let place = |part: Span| (self.place)(part.shifted(span.start));
-                ExprSource { file: self.file, text, place: &place }.expr(&tree)
+                let to_file_span = |part: Span| (self.to_file_span)(part.shifted(span.start));
+                ExprSource { file: self.file, text, to_file_span: &to_file_span }.lower(&tree)
             }
             Err(Refusal::TooDeep) => self
-                .chain(tokens, TokenKind::OrOr, Operator::Or, enclosures)
-                .or_else(|| self.chain(tokens, TokenKind::AndAnd, Operator::And, enclosures))
-                .or_else(|| self.enclosed_chain(trimmed(tokens), enclosures))
+                .parse_chain(tokens, TokenKind::OrOr, Operator::Or, nesting)
+                .or_else(|| self.parse_chain(tokens, TokenKind::AndAnd, Operator::And, nesting))
+                .or_else(|| self.parse_parenthesized_chain(trimmed(tokens), nesting))
                 .unwrap_or_else(|| self.rejected(span, Form::TooDeep)),
             Err(Refusal::Keys) => self.rejected(span, Form::Object),
             Err(Refusal::Other) => self.rejected(span, Form::Malformed),
         }
     }
 
-    /// Parses the operands between the tokens of one `kind` outside of brackets, if there are any.
-    fn chain(
+    /// Parses `a || b || c` one operand at a time. Returns `None` if there is no `separator` outside of brackets.
+    fn parse_chain(
         &self,
         tokens: &[Token],
-        kind: TokenKind,
+        separator: TokenKind,
         operator: Operator,
-        enclosures: usize,
+        nesting: usize,
     ) -> Option<Expr<'t>> {
-        let mut depth = 0;
-        let is_operator = |index: &usize| {
-            depth += tokens[*index].kind.nesting();
-            depth == 0 && tokens[*index].kind == kind
-        };
-        let operators: Vec<usize> = (0..tokens.len()).filter(is_operator).collect();
+        let positions = positions_outside_brackets(tokens, separator);
+        let first_operand = &tokens[..*positions.first()?];
+        let mut chain = self.parse_expr(first_operand, nesting);
 
-        let mut left = self.joined(&tokens[..*operators.first()?], enclosures);
-        let ends = operators[1..].iter().copied().chain([tokens.len()]);
-        for (&position, end) in operators.iter().zip(ends) {
-            let right = self.joined(&tokens[position + 1..end], enclosures);
-            let operator_span = (self.place)(tokens[position].span);
-            let binary = Box::new(Binary { operator, operator_span, left, right });
-            left = Expr { span: (self.place)(span_of(&tokens[..end])), kind: Kind::Binary(binary) };
+        for (index, &position) in positions.iter().enumerate() {
+            let operand_end = positions.get(index + 1).copied().unwrap_or(tokens.len());
+            let binary = Binary {
+                operator,
+                operator_span: (self.to_file_span)(tokens[position].span),
+                left: chain,
+                right: self.parse_expr(&tokens[position + 1..operand_end], nesting),
+            };
+            chain = self.expr_at(span_of(&tokens[..operand_end]), Kind::Binary(Box::new(binary)));
         }
-        Some(left)
+        Some(chain)
     }
 
-    /// Parses a chain of `||` or `&&` in one pair of parentheses, which may be negated.
-    fn enclosed_chain(&self, tokens: &[Token], enclosures: usize) -> Option<Expr<'t>> {
-        if enclosures == MAX_ENCLOSURES {
+    /// Parses a chain in one pair of parentheses, which may be negated: `(a || b)` or `!(a || b)`.
+    fn parse_parenthesized_chain(&self, tokens: &[Token], nesting: usize) -> Option<Expr<'t>> {
+        if nesting == MAX_CHAIN_NESTING {
             return None;
         }
 
         let is_negated = tokens.first()?.kind == TokenKind::Bang;
-        let enclosed = trimmed(&tokens[usize::from(is_negated)..]);
-        let [Layer { is_wrapper: false, inside, .. }] = &layers(enclosed)[..] else { return None };
-        let inner = Box::new(self.joined(&enclosed[inside.clone()], enclosures + 1));
-        if !matches!(inner.kind, Kind::Binary(_)) {
+        let operand = trimmed(if is_negated { &tokens[1..] } else { tokens });
+        let [Layer { is_wrapper: false, inside, .. }] = &layers(operand)[..] else { return None };
+
+        let chain = self.parse_expr(&operand[inside.clone()], nesting + 1);
+        if !matches!(chain.kind, Kind::Binary(_)) {
             return None;
         }
 
-        let expr = Expr { span: (self.place)(span_of(enclosed)), kind: Kind::Paren(inner) };
-        Some(if is_negated {
-            Expr { span: (self.place)(span_of(tokens)), kind: Kind::Not(Box::new(expr)) }
-        } else {
-            expr
-        })
+        let mut expr = self.expr_at(span_of(operand), Kind::Paren(Box::new(chain)));
+        if is_negated {
+            expr = self.expr_at(span_of(tokens), Kind::Not(Box::new(expr)));
+        }
+        Some(expr)
     }
 }
 
-/// Parses a traversal that consists only of names and integer indexes. Most expressions are of
-/// this form, and hcl-edit takes thirty times as long to parse them.
-fn plain_path<'t>(
+/// Returns the positions of the tokens of one `kind` that are not inside of brackets.
+fn positions_outside_brackets(tokens: &[Token], kind: TokenKind) -> Vec<usize> {
+    let mut positions = Vec::new();
+    let mut depth = 0;
+    for (position, token) in tokens.iter().enumerate() {
+        depth += token.kind.nesting();
+        if depth == 0 && token.kind == kind {
+            positions.push(position);
+        }
+    }
+    positions
+}
+
+/// Parses a traversal that consists only of names and integer indexes, such as `source.a[0].b`. Most
+/// expressions are of this form, and hcl-edit takes thirty times as long to parse them.
+fn parse_plain_path<'t>(
     text: &str,
     tokens: &[Token],
     name_at: impl Fn(Span) -> Name<'t>,
-    place: impl Fn(Span) -> Span,
+    to_file_span: impl Fn(Span) -> Span,
 ) -> Option<Expr<'t>> {
     use TokenKind::{CloseBracket, Dot, Identifier, Number, OpenBracket};
+
     let (root, mut rest) = tokens.split_first()?;
     if root.kind != Identifier || matches!(root.text(text), "true" | "false" | "null") {
         return None;
     }
-    let end = tokens.last().filter(|last| matches!(last.kind, Identifier | CloseBracket))?;
+    let last = tokens.last()?;
+    if !matches!(last.kind, Identifier | CloseBracket) {
+        return None;
+    }
 
     let mut steps = Vec::with_capacity(rest.len() / 2);
-    while let Some(first) = rest.first() {
-        let (kind, last) = match rest {
-            [dot, name, ..] if (dot.kind, name.kind) == (Dot, Identifier) => {
-                (StepKind::Attribute(name_at(name.span)), 1)
+    while !rest.is_empty() {
+        match rest {
+            // .name
+            [dot, name, tail @ ..] if dot.kind == Dot && name.kind == Identifier => {
+                let kind = StepKind::Attribute(name_at(name.span));
+                steps.push(Step { span: to_file_span(dot.span.to(name.span)), kind });
+                rest = tail;
             }
-            [open, index, close, ..]
-                if (open.kind, index.kind, close.kind) == (OpenBracket, Number, CloseBracket) =>
+            // [0]
+            [open, index, close, tail @ ..]
+                if open.kind == OpenBracket
+                    && index.kind == Number
+                    && close.kind == CloseBracket =>
             {
-                (StepKind::Index(index.text(text).parse().ok()?), 2)
+                let kind = StepKind::Index(index.text(text).parse().ok()?);
+                steps.push(Step { span: to_file_span(open.span.to(close.span)), kind });
+                rest = tail;
             }
             _ => return None,
-        };
-        steps.push(Step { span: place(first.span.to(rest[last].span)), kind });
-        rest = &rest[last + 1..];
+        }
     }
 
     let kind = Kind::Traversal(Traversal { root: name_at(root.span), steps });
-    Some(Expr { span: place(root.span.to(end.span)), kind })
+    Some(Expr { span: to_file_span(root.span.to(last.span)), kind })
 }

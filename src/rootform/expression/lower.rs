@@ -18,29 +18,25 @@ pub(super) struct ExprSource<'t, 'd> {
     /// JSON string in it.
     pub(super) text: &'d str,
     /// Returns the span in the file for a span in `text`.
-    pub(super) place: &'d dyn Fn(Span) -> Span,
+    pub(super) to_file_span: &'d dyn Fn(Span) -> Span,
 }
 
 impl<'t> ExprSource<'t, '_> {
     /// Converts an expression that was parsed from `text`.
-    pub(super) fn expr(&self, tree: &Expression) -> Expr<'t> {
+    pub(super) fn lower(&self, tree: &Expression) -> Expr<'t> {
         let span = span_of(tree);
         let kind = match tree {
             Expression::Null(_) => Kind::Rejected(Form::Null),
             Expression::Bool(value) => Kind::Bool(*value.value()),
-            Expression::Number(_) => number(&self.text[span.range()]),
-            Expression::String(_) => {
-                let inner = Span { start: span.start + 1, end: span.end - 1 };
-                Kind::String(match self.slice(inner) {
-                    Cow::Borrowed(raw) => unescape(raw),
-                    Cow::Owned(raw) => Cow::Owned(unescape(&raw).into_owned()),
-                })
-            }
+            Expression::Number(_) => parse_number(&self.text[span.range()]),
+            Expression::String(_) => Kind::String(self.string_value(span)),
             Expression::HeredocTemplate(heredoc) => {
-                let is_plain = heredoc.template.iter().all(Element::is_literal);
-                match is_plain.then(|| static_string(tree, self.text)) {
-                    Some(Ok(value)) => Kind::String(value.into()),
-                    _ => Kind::Rejected(Form::Template),
+                if heredoc.template.iter().all(Element::is_literal)
+                    && let Ok(value) = static_string(tree, self.text)
+                {
+                    Kind::String(value.into())
+                } else {
+                    Kind::Rejected(Form::Template)
                 }
             }
             Expression::StringTemplate(_) => Kind::Rejected(Form::Template),
@@ -48,98 +44,143 @@ impl<'t> ExprSource<'t, '_> {
             Expression::Object(_) => Kind::Rejected(Form::Object),
             Expression::ForExpr(_) => Kind::Rejected(Form::For),
             Expression::Conditional(_) => Kind::Rejected(Form::Conditional),
-            Expression::Parenthesis(inner) => Kind::Paren(Box::new(self.expr(inner.inner()))),
+            Expression::Parenthesis(inner) => Kind::Paren(Box::new(self.lower(inner.inner()))),
             Expression::Variable(_) => {
                 Kind::Traversal(Traversal { root: self.name(span), steps: Vec::new() })
             }
-            Expression::Traversal(traversal) => return self.traversal(span, traversal),
-            Expression::FuncCall(call) => Kind::Call(self.call(span, call)),
+            Expression::Traversal(traversal) => return self.lower_traversal(span, traversal),
+            Expression::FuncCall(call) => Kind::Call(self.lower_call(span, call)),
             Expression::UnaryOp(unary) => match unary.operator.value() {
-                UnaryOperator::Not => Kind::Not(Box::new(self.expr(&unary.expr))),
+                UnaryOperator::Not => Kind::Not(Box::new(self.lower(&unary.expr))),
                 UnaryOperator::Neg => Kind::Rejected(Form::Minus),
             },
-            Expression::BinaryOp(binary) => match operator(*binary.operator.value()) {
-                Ok(operator) => Kind::Binary(Box::new(Binary {
-                    operator,
-                    operator_span: (self.place)(span_of(&binary.operator)),
-                    left: self.expr(&binary.lhs_expr),
-                    right: self.expr(&binary.rhs_expr),
-                })),
-                Err(form) => Kind::Rejected(form),
-            },
+            Expression::BinaryOp(binary) => self.lower_binary(binary),
         };
-        Expr { span: (self.place)(span), kind }
+        self.expr_at(span, kind)
     }
 
-    fn call(&self, span: Span, call: &expr::FuncCall) -> Call<'t> {
-        let last = span_of(&call.name.name);
-        let name = call.name.namespace.first().map_or(last, |first| span_of(first).to(last));
-        let arguments = call.args.iter().map(|argument| self.expr(argument)).collect();
-        let expanded = call.args.expand_final().then(|| {
-            let after = call.args.iter().last().map_or(last, span_of).end;
-            let rest = &self.text[after as usize..span.end as usize];
-            let dots = lex(rest).into_iter().find(|token| token.kind == TokenKind::Ellipsis);
-            (self.place)(dots.map_or(span, |dots| dots.span.shifted(after)))
-        });
-        Call { name: self.name(name), arguments, expanded }
+    /// Returns the value of the quoted string at `span`.
+    fn string_value(&self, span: Span) -> Cow<'t, str> {
+        let inside_quotes = Span { start: span.start + 1, end: span.end - 1 };
+        match self.slice(inside_quotes) {
+            Cow::Borrowed(raw) => unescape(raw),
+            Cow::Owned(raw) => Cow::Owned(unescape(&raw).into_owned()),
+        }
     }
 
-    /// Converts a traversal. If it contains an unsupported part, the result is the first such part,
+    fn lower_binary(&self, binary: &expr::BinaryOp) -> Kind<'t> {
+        let operator = match binary.operator.value() {
+            BinaryOperator::Or => Operator::Or,
+            BinaryOperator::And => Operator::And,
+            BinaryOperator::Eq => Operator::Equal,
+            BinaryOperator::NotEq => Operator::NotEqual,
+            BinaryOperator::Less => Operator::Less,
+            BinaryOperator::LessEq => Operator::LessEqual,
+            BinaryOperator::Greater => Operator::Greater,
+            BinaryOperator::GreaterEq => Operator::GreaterEqual,
+            _ => return Kind::Rejected(Form::Arithmetic),
+        };
+
+        Kind::Binary(Box::new(Binary {
+            operator,
+            operator_span: (self.to_file_span)(span_of(&binary.operator)),
+            left: self.lower(&binary.lhs_expr),
+            right: self.lower(&binary.rhs_expr),
+        }))
+    }
+
+    fn lower_call(&self, span: Span, call: &expr::FuncCall) -> Call<'t> {
+        // The name of `a::b::f(x)` starts at its first namespace.
+        let mut name_span = span_of(&call.name.name);
+        if let Some(namespace) = call.name.namespace.first() {
+            name_span = span_of(namespace).to(name_span);
+        }
+
+        Call {
+            name: self.name(name_span),
+            arguments: call.args.iter().map(|argument| self.lower(argument)).collect(),
+            expanded: self.ellipsis_span(span, call),
+        }
+    }
+
+    /// Returns the span in the file of the `...` in `f(a, b...)`, which hcl-edit does not record.
+    fn ellipsis_span(&self, call_span: Span, call: &expr::FuncCall) -> Option<Span> {
+        if !call.args.expand_final() {
+            return None;
+        }
+
+        let arguments_end = match call.args.iter().last() {
+            Some(argument) => span_of(argument).end,
+            None => span_of(&call.name.name).end,
+        };
+        let rest = &self.text[arguments_end as usize..call_span.end as usize];
+        let span = match lex(rest).into_iter().find(|token| token.kind == TokenKind::Ellipsis) {
+            Some(ellipsis) => ellipsis.span.shifted(arguments_end),
+            None => call_span,
+        };
+        Some((self.to_file_span)(span))
+    }
+
+    /// Converts a traversal. If it contains an unsupported step, the result is the first such step,
     /// or the whole traversal for a splat.
-    fn traversal(&self, span: Span, traversal: &expr::Traversal) -> Expr<'t> {
+    fn lower_traversal(&self, span: Span, traversal: &expr::Traversal) -> Expr<'t> {
+        if !matches!(traversal.expr, Expression::Variable(_)) {
+            return self.rejected(span, self.form_of_relative_traversal(traversal));
+        }
+
         let mut steps = Vec::with_capacity(traversal.operators.len());
-        let mut fault = None;
         for operator in &traversal.operators {
-            let place = (self.place)(span_of(operator));
-            match self.step(operator.value()) {
-                Ok(kind) => steps.push(Step { span: place, kind }),
-                Err(Form::Splat) => fault = fault.or(Some((Form::Splat, (self.place)(span)))),
-                Err(form) => fault = fault.or(Some((form, place))),
+            let step_span = span_of(operator);
+            match self.lower_step(operator.value()) {
+                Ok(kind) => steps.push(Step { span: (self.to_file_span)(step_span), kind }),
+                Err(Form::Splat) => return self.rejected(span, Form::Splat),
+                Err(form) => return self.rejected(step_span, form),
             }
         }
 
-        if let Expression::Variable(_) = &traversal.expr {
-            let root = self.name(span_of(&traversal.expr));
-            return match fault {
-                Some((form, span)) => Expr { span, kind: Kind::Rejected(form) },
-                None => Expr {
-                    span: (self.place)(span),
-                    kind: Kind::Traversal(Traversal { root, steps }),
-                },
-            };
-        }
-
-        let is_splat = |step: &TraversalOperator| {
-            matches!(step, TraversalOperator::AttrSplat(_) | TraversalOperator::FullSplat(_))
-        };
-        let form = match self.expr(&traversal.expr).kind {
-            Kind::Rejected(form) => form,
-            _ if traversal.operators.iter().any(|step| is_splat(step.value())) => Form::Splat,
-            _ => Form::RelativeTraversal,
-        };
-        self.rejected(span, form)
+        let root = self.name(span_of(&traversal.expr));
+        self.expr_at(span, Kind::Traversal(Traversal { root, steps }))
     }
 
-    fn step(&self, step: &TraversalOperator) -> Result<StepKind<'t>, Form> {
+    /// Returns the unsupported form of a traversal that does not start with a name, such as `f(x).y`.
+    fn form_of_relative_traversal(&self, traversal: &expr::Traversal) -> Form {
+        if let Kind::Rejected(form) = self.lower(&traversal.expr).kind {
+            return form;
+        }
+
+        let has_splat = traversal.operators.iter().any(|step| {
+            matches!(
+                step.value(),
+                TraversalOperator::AttrSplat(_) | TraversalOperator::FullSplat(_)
+            )
+        });
+        if has_splat { Form::Splat } else { Form::RelativeTraversal }
+    }
+
+    fn lower_step(&self, step: &TraversalOperator) -> Result<StepKind<'t>, Form> {
+        const TOO_LARGE: Form = Form::NoIndex("an index beyond 64 bits");
+
         match step {
             TraversalOperator::GetAttr(name) => Ok(StepKind::Attribute(self.name(span_of(name)))),
-            TraversalOperator::LegacyIndex(index) => i64::try_from(*index.value())
-                .map(StepKind::LegacyIndex)
-                .map_err(|_| Form::NoIndex("an index beyond 64 bits")),
+            TraversalOperator::LegacyIndex(index) => {
+                i64::try_from(*index.value()).map(StepKind::LegacyIndex).map_err(|_| TOO_LARGE)
+            }
             TraversalOperator::AttrSplat(_) | TraversalOperator::FullSplat(_) => Err(Form::Splat),
-            TraversalOperator::Index(index) => Err(match self.expr(index).kind {
-                Kind::Integer(index) => return Ok(StepKind::Index(index)),
-                Kind::String(_) => Form::StringIndex,
-                Kind::Rejected(Form::Minus) => Form::NoIndex("a negative index"),
-                Kind::Rejected(Form::Fraction) => Form::NoIndex("an index that is not an integer"),
-                Kind::Rejected(Form::OutOfRange) => Form::NoIndex("an index beyond 64 bits"),
-                _ => Form::ComputedIndex,
-            }),
+            TraversalOperator::Index(index) => match self.lower(index).kind {
+                Kind::Integer(index) => Ok(StepKind::Index(index)),
+                Kind::String(_) => Err(Form::StringIndex),
+                Kind::Rejected(Form::Minus) => Err(Form::NoIndex("a negative index")),
+                Kind::Rejected(Form::Fraction) => {
+                    Err(Form::NoIndex("an index that is not an integer"))
+                }
+                Kind::Rejected(Form::OutOfRange) => Err(TOO_LARGE),
+                _ => Err(Form::ComputedIndex),
+            },
         }
     }
 
     pub(super) fn name(&self, span: Span) -> Name<'t> {
-        Name { text: self.slice(span), span: (self.place)(span) }
+        Name { text: self.slice(span), span: (self.to_file_span)(span) }
     }
 
     /// Returns the text at `span`, borrowed from the file unless a JSON string spells it with
@@ -148,8 +189,9 @@ impl<'t> ExprSource<'t, '_> {
         if std::ptr::eq(self.file, self.text) {
             return Cow::Borrowed(&self.file[span.range()]);
         }
+
         let text = &self.text[span.range()];
-        match self.file.get((self.place)(span).range()) {
+        match self.file.get((self.to_file_span)(span).range()) {
             Some(spelled) if std::ptr::eq(spelled, text) || spelled == text => {
                 Cow::Borrowed(spelled)
             }
@@ -157,8 +199,13 @@ impl<'t> ExprSource<'t, '_> {
         }
     }
 
+    /// Creates an expression for a `span` in `text`.
+    pub(super) fn expr_at(&self, span: Span, kind: Kind<'t>) -> Expr<'t> {
+        Expr { span: (self.to_file_span)(span), kind }
+    }
+
     pub(super) fn rejected(&self, span: Span, form: Form) -> Expr<'t> {
-        Expr { span: (self.place)(span), kind: Kind::Rejected(form) }
+        self.expr_at(span, Kind::Rejected(form))
     }
 }
 
@@ -166,22 +213,8 @@ fn span_of(node: &impl hcl_edit::Span) -> Span {
     node.span().map(Span::from).unwrap_or_default()
 }
 
-fn operator(operator: BinaryOperator) -> Result<Operator, Form> {
-    Ok(match operator {
-        BinaryOperator::Or => Operator::Or,
-        BinaryOperator::And => Operator::And,
-        BinaryOperator::Eq => Operator::Equal,
-        BinaryOperator::NotEq => Operator::NotEqual,
-        BinaryOperator::Less => Operator::Less,
-        BinaryOperator::LessEq => Operator::LessEqual,
-        BinaryOperator::Greater => Operator::Greater,
-        BinaryOperator::GreaterEq => Operator::GreaterEqual,
-        _ => return Err(Form::Arithmetic),
-    })
-}
-
 /// Parses a number whose value is an integer, in any notation, such as `1.0` or `1e3`.
-pub(super) fn number(spelling: &str) -> Kind<'static> {
+pub(super) fn parse_number(spelling: &str) -> Kind<'static> {
     if spelling.starts_with('-') {
         return Kind::Rejected(Form::Minus);
     }
@@ -198,5 +231,8 @@ pub(super) fn number(spelling: &str) -> Kind<'static> {
 
     // 64-bit integers have at most 19 digits.
     let zeros = "0".repeat(usize::try_from(exponent.min(19)).unwrap_or_default());
-    format!("0{digits}{zeros}").parse().map_or(Kind::Rejected(Form::OutOfRange), Kind::Integer)
+    match format!("0{digits}{zeros}").parse() {
+        Ok(integer) => Kind::Integer(integer),
+        Err(_) => Kind::Rejected(Form::OutOfRange),
+    }
 }

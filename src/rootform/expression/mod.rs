@@ -134,10 +134,10 @@ pub struct Call<'t> {
 impl Step<'_> {
     /// Writes steps without whitespace and without the first dot: `a.b[0]`.
     pub(crate) fn write_all(steps: &[Self], out: &mut String) {
-        for (at, step) in steps.iter().enumerate() {
+        for (position, step) in steps.iter().enumerate() {
             match &step.kind {
                 StepKind::Attribute(name) => {
-                    if at > 0 {
+                    if position > 0 {
                         out.push('.');
                     }
                     out.push_str(&name.text);
@@ -199,7 +199,7 @@ impl Operator {
             Self::LessEqual => Self::GreaterEqual,
             Self::Greater => Self::Less,
             Self::GreaterEqual => Self::LessEqual,
-            same => same,
+            symmetric => symmetric,
         }
     }
 }
@@ -227,12 +227,8 @@ impl<'t> Expr<'t> {
     /// Parentheses inside the innermost wrapper are kept.
     pub fn unwrapped(&self) -> &Self {
         let mut expr = self;
-        let mut inner = self;
-        while let Kind::Paren(next) | Kind::Wrapper(next) = &inner.kind {
-            if matches!(inner.kind, Kind::Wrapper(_)) {
-                expr = next;
-            }
-            inner = next;
+        while let Kind::Wrapper(inner) = &expr.inside_parentheses().kind {
+            expr = inner;
         }
         expr
     }

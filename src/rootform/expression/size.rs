@@ -13,29 +13,29 @@ pub struct Size {
 }
 
 impl Size {
-    fn under(self, other: Self) -> Self {
-        Self { depth: self.depth.max(other.depth), nodes: self.nodes + other.nodes }
-    }
-
-    fn node(self) -> Self {
-        Self { depth: self.depth + 1, nodes: self.nodes + 1 }
+    /// Returns the size of a node whose children have these sizes.
+    fn of_node(children: impl IntoIterator<Item = Self>) -> Self {
+        let mut size = Self { depth: 1, nodes: 1 };
+        for child in children {
+            size.depth = size.depth.max(child.depth + 1);
+            size.nodes += child.nodes;
+        }
+        size
     }
 }
 
 /// Returns the size of `expr`. An unsupported form counts as one node.
 pub fn size(expr: &Expr) -> Size {
     match &expr.bare().kind {
-        Kind::Not(inner) => size(inner).node(),
-        Kind::Binary(binary) => size(&binary.left).under(size(&binary.right)).node(),
-        Kind::Call(call) => {
-            call.arguments.iter().map(size).fold(Size::default(), Size::under).node()
-        }
+        Kind::Not(inner) => Size::of_node([size(inner)]),
+        Kind::Binary(binary) => Size::of_node([size(&binary.left), size(&binary.right)]),
+        Kind::Call(call) => Size::of_node(call.arguments.iter().map(size)),
         Kind::String(_)
         | Kind::Bool(_)
         | Kind::Integer(_)
         | Kind::Traversal(_)
         | Kind::Paren(_)
         | Kind::Wrapper(_)
-        | Kind::Rejected(_) => Size::default().node(),
+        | Kind::Rejected(_) => Size::of_node([]),
     }
 }

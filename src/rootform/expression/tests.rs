@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 
 /// Returns the tree as text: `(op left right)` for operators, and unsupported forms in angle
 /// brackets.
-fn shown(expr: &Expr) -> String {
+fn render(expr: &Expr) -> String {
     match &expr.kind {
         Kind::String(text) => format!("{text:?}"),
         Kind::Bool(value) => value.to_string(),
@@ -24,30 +24,31 @@ fn shown(expr: &Expr) -> String {
             }
             out
         }
-        Kind::Not(inner) => format!("!{}", shown(inner)),
-        Kind::Binary(b) => {
-            format!("({} {} {})", b.operator.as_str(), shown(&b.left), shown(&b.right))
+        Kind::Not(inner) => format!("!{}", render(inner)),
+        Kind::Binary(binary) => {
+            let Binary { operator, left, right, .. } = &**binary;
+            format!("({} {} {})", operator.as_str(), render(left), render(right))
         }
         Kind::Call(call) => {
-            let arguments: Vec<_> = call.arguments.iter().map(shown).collect();
+            let arguments: Vec<_> = call.arguments.iter().map(render).collect();
             let expanded = if call.expanded.is_some() { "..." } else { "" };
             format!("{}({}{expanded})", call.name.text, arguments.join(", "))
         }
-        Kind::Paren(inner) => format!("[{}]", shown(inner)),
-        Kind::Wrapper(inner) => format!("${{{}}}", shown(inner)),
+        Kind::Paren(inner) => format!("[{}]", render(inner)),
+        Kind::Wrapper(inner) => format!("${{{}}}", render(inner)),
         Kind::Rejected(form) => format!("<{form:?}>"),
     }
 }
 
-fn native(text: &str) -> String {
+fn render_native(text: &str) -> String {
     let tokens = lex(text);
     let parsed = parse_native(text, &tokens);
     assert!(parsed.expr.span.range().end <= text.len());
-    shown(&parsed.expr)
+    render(&parsed.expr)
 }
 
-fn json(text: &str) -> String {
-    shown(&parse_json(text, &crate::syntax::json::parse(text).unwrap().value).expr)
+fn render_json(text: &str) -> String {
+    render(&parse_json(text, &crate::syntax::json::parse(text).unwrap().value).expr)
 }
 
 #[test]
@@ -67,7 +68,7 @@ fn operators_have_the_documented_precedence() {
         ("(a || b) && c", "(&& [(|| a b)] c)"),
         ("1 <= 2 != 3 >= 4", "(!= (<= 1 2) (>= 3 4))"),
     ] {
-        assert_eq!(native(text), tree, "{text}");
+        assert_eq!(render_native(text), tree, "{text}");
     }
 }
 
@@ -90,7 +91,7 @@ fn operands_are_parsed() {
         ("<<EOT\nx\n  y\nEOT\n", "\"x\\n  y\\n\""),
         ("<<-EOT\n  x\n    y\n  EOT\n", "\"x\\n  y\\n\""),
     ] {
-        assert_eq!(native(text), tree, "{text}");
+        assert_eq!(render_native(text), tree, "{text}");
     }
 }
 
@@ -124,8 +125,9 @@ fn unsupported_expressions_have_a_kind_and_span() {
         ("\"${x}\" == 1", "(== <Template> 1)"),
         ("[1][0] == 1", "(== <Tuple> 1)"),
     ] {
-        assert_eq!(native(text), tree, "{text}");
+        assert_eq!(render_native(text), tree, "{text}");
     }
+
     let text = "x.y == a + b * c && d";
     let tokens = lex(text);
     let Kind::Binary(and) = parse_native(text, &tokens).expr.kind else { panic!() };
@@ -159,13 +161,13 @@ fn json_strings_contain_expressions() {
         ("[]", "<Tuple>"),
         ("{}", "<Object>"),
     ] {
-        assert_eq!(json(text), tree, "{text}");
+        assert_eq!(render_json(text), tree, "{text}");
     }
 }
 
 #[test]
 fn syntax_errors_in_json_strings_have_spans() {
-    for (text, place, message) in [
+    for (text, source, message) in [
         (r#""${a == \"\\q\"}""#, r"\\q", r"invalid escape sequence `\q`"),
         (r#""${\"a\n\"}""#, r"\n", "a quoted string cannot contain a line break"),
         (r#""${}""#, r#""${}""#, "expected a value, found `}`"),
@@ -173,7 +175,7 @@ fn syntax_errors_in_json_strings_have_spans() {
     ] {
         let value = crate::syntax::json::parse(text).unwrap().value;
         let parsed = parse_json(text, &value);
-        assert_eq!(&text[parsed.expr.span.range()], place);
+        assert_eq!(&text[parsed.expr.span.range()], source);
         assert_eq!(parsed.error.unwrap().message, message);
     }
 }
@@ -206,6 +208,7 @@ fn size_excludes_parentheses_and_wrappers() {
 fn byte_count_excludes_wrappers_and_spaces() {
     let text = "/* x */ \"${ a == 1 }\" # y";
     assert_eq!(parse_native(text, &lex(text)).bytes, 6);
+
     let text = r#""${ a == \"x\" }""#;
     let value = crate::syntax::json::parse(text).unwrap().value;
     assert_eq!(parse_json(text, &value).bytes, 8);
@@ -227,14 +230,14 @@ fn depth_is_limited() {
         let parsed = parse_native(&text, &tokens);
         size(&parsed.expr);
     }
-    assert_eq!(native(&("!(".repeat(100) + "a" + &")".repeat(100))), "<TooDeep>");
-    assert_eq!(native(&("a&&".repeat(2000) + "b")), "<TooLong>");
+    assert_eq!(render_native(&("!(".repeat(100) + "a" + &")".repeat(100))), "<TooDeep>");
+    assert_eq!(render_native(&("a&&".repeat(2000) + "b")), "<TooLong>");
 }
 
 proptest! {
     #[test]
     fn arbitrary_text_is_parsed(text in "[a1.(){}\\[\\]!&|=<>\"$%~*?:, \n#/-]{0,60}") {
-        native(&text);
+        render_native(&text);
         let tokens = lex(&text);
         for start in 0..tokens.len() {
             for end in start..=tokens.len().min(start + 8) {
@@ -243,12 +246,12 @@ proptest! {
             }
         }
         let quoted = serde_json::to_string(&format!("${{{text}}}")).unwrap();
-        json(&quoted);
+        render_json(&quoted);
     }
 
     #[test]
     fn arbitrary_characters_are_parsed(text in ".{0,40}") {
-        native(&text);
-        json(&serde_json::to_string(&format!("${{{text}")).unwrap());
+        render_native(&text);
+        render_json(&serde_json::to_string(&format!("${{{text}")).unwrap());
     }
 }

@@ -1,65 +1,67 @@
 //! Graphs in the DOT language of Graphviz.
 
-use super::{Graph, Node, NodeKind};
+use super::{Graph, GraphEdge, GraphNode, GraphNodeKind, RED};
 use crate::rootform::model::EmissionKind;
-use std::fmt::Write as _;
 
-/// Color of unreachable nodes and edges.
-const RED: &str = "#c0392b";
+const HEADER: &str = r#"digraph {
+  rankdir = LR
+  node [shape = box, style = "rounded,filled", fontname = "Helvetica", fontsize = 11]
+  edge [fontname = "Helvetica", fontsize = 9]
+
+"#;
 
 /// Returns the graph in the DOT language.
 pub fn dot(graph: &Graph) -> String {
-    let mut out = String::from(
-        "digraph {\n  rankdir = LR\n  node [shape = box, style = \"rounded,filled\", fontname = \
-         \"Helvetica\", fontsize = 11]\n  edge [fontname = \"Helvetica\", fontsize = 9]\n\n",
-    );
-
-    for node in &graph.nodes {
-        let fill = match node.kind {
-            NodeKind::Concept => "#e8f1fb",
-            NodeKind::BuiltIn => "#eeeeee",
-            NodeKind::Rule | NodeKind::Member => "#ffffff",
-        };
-        let mark = if node.is_unreachable { format!(", color = \"{RED}\"") } else { String::new() };
-        // Writing to a string does not fail.
-        let _ = writeln!(
-            out,
-            "  {} [label = <{}>, fillcolor = \"{fill}\"{mark}]",
-            node.id,
-            label(node)
-        );
-    }
-
+    let mut out = String::from(HEADER);
+    out.extend(graph.nodes.iter().map(node_line));
     out.push('\n');
-    for edge in &graph.edges {
-        let [from, to] = [edge.from, edge.to].map(|at| &graph.nodes[at].id);
-        let (style, color) = match edge.kind {
-            None => ("dotted, arrowhead = none", "#333333"),
-            Some(EmissionKind::Context) => ("dashed", "#888888"),
-            Some(EmissionKind::Relation) => ("solid", "#333333"),
-            Some(EmissionKind::Contribution) => ("bold", "#333333"),
-        };
-        let color = if edge.is_unreachable { RED } else { color };
-        let _ = writeln!(
-            out,
-            "  {from} -> {to} [label = \"{}\", style = {style}, color = \"{color}\", fontcolor = \
-             \"{color}\"]",
-            edge.label
-        );
-    }
-
+    out.extend(graph.edges.iter().map(|edge| edge_line(graph, edge)));
     out.push_str("}\n");
     out
 }
 
-fn label(node: &Node) -> String {
+fn node_line(node: &GraphNode) -> String {
+    let fill = match node.kind {
+        GraphNodeKind::Concept => "#e8f1fb",
+        GraphNodeKind::BuiltIn => "#eeeeee",
+        GraphNodeKind::Rule | GraphNodeKind::Member => "#ffffff",
+    };
+    let border = if node.is_unreachable { format!(", color = \"{RED}\"") } else { String::new() };
+
+    format!("  {} [label = <{}>, fillcolor = \"{fill}\"{border}]\n", node.id, node_label(node))
+}
+
+/// Returns the label of a node, in the HTML of Graphviz.
+fn node_label(node: &GraphNode) -> String {
     let mut label = format!("<b>{}</b>", node.title);
     for line in &node.lines {
-        let line = line.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
-        let _ = write!(label, "<br/>{line}");
+        label.push_str("<br/>");
+        label.push_str(&line.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;"));
     }
     if node.is_unreachable {
         label.push_str("<br/><i>no rule</i>");
     }
     label
+}
+
+fn edge_line(graph: &Graph, edge: &GraphEdge) -> String {
+    let from = &graph.nodes[edge.from].id;
+    let to = &graph.nodes[edge.to].id;
+    let label = &edge.label;
+
+    let style = match edge.kind {
+        None => "dotted, arrowhead = none",
+        Some(EmissionKind::Context) => "dashed",
+        Some(EmissionKind::Relation) => "solid",
+        Some(EmissionKind::Contribution) => "bold",
+    };
+    let color = match edge.kind {
+        _ if edge.is_unreachable => RED,
+        Some(EmissionKind::Context) => "#888888",
+        _ => "#333333",
+    };
+
+    format!(
+        "  {from} -> {to} [label = \"{label}\", style = {style}, color = \"{color}\", fontcolor = \"{color}\"]\n"
+    )
 }

@@ -8,7 +8,7 @@ use crate::diagnostic::edit::{Edit, apply};
 use crate::diagnostic::refusal::Refusal;
 use crate::rootform::condition::constant;
 use crate::rootform::expression::{Expr, Kind, parse_native};
-use crate::rootform::model::File;
+use crate::rootform::model::{Field, File};
 use crate::span::Span;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::is_trivia;
@@ -24,8 +24,11 @@ pub(super) fn withhold_erasing_fixes(
     for diagnostic in diagnostics {
         let Some(fix) = &diagnostic.fix else { continue };
 
-        let mut assertions = file.policies.iter().filter_map(|policy| policy.assertion.as_ref());
-        if assertions.any(|field| is_erased(&field.value.0.expr, &fix.edits, text)) {
+        let erases_assertion = file.policies.iter().any(|policy| {
+            let Some(Field { value: (parsed, _), .. }) = &policy.assertion else { return false };
+            is_erased(&parsed.expr, &fix.edits, text)
+        });
+        if erases_assertion {
             diagnostic.fix = None;
             diagnostic.help = Some("correct the assertion".to_owned());
             refusals.push(RefusedFix::new(diagnostic, Refusal::PolicyNeverFails));
@@ -36,32 +39,38 @@ pub(super) fn withhold_erasing_fixes(
 
 /// Checks whether `edits` are in an assertion that is more than a literal, and leave it always true.
 fn is_erased(assertion: &Expr<'_>, edits: &[Edit], text: &str) -> bool {
-    let whole = assertion.span;
-    if !edits.iter().all(|edit| whole.covers(edit.span))
-        || matches!(assertion.bare().kind, Kind::Bool(_))
-    {
+    if !edits.iter().all(|edit| assertion.span.covers(edit.span)) {
+        return false;
+    }
+    if matches!(assertion.bare().kind, Kind::Bool(_)) {
         return false;
     }
 
-    let relative = |Edit { span, text }: &Edit| {
-        Edit::replace(Span { start: span.start - whole.start, end: span.end - whole.start }, text)
-    };
-    let edits: Vec<Edit> = edits.iter().map(relative).collect();
-    let Some(result) = apply(&text[whole.range()], &edits) else { return false };
+    let original = &text[assertion.span.range()];
+    let edits: Vec<Edit> =
+        edits.iter().map(|edit| relative_to(edit, assertion.span.start)).collect();
+    let Some(fixed) = apply(original, &edits) else { return false };
 
     // A fix for the limit on nesting only adds parentheses.
-    if terms(&result).eq(terms(&text[whole.range()])) {
+    if significant_tokens(&fixed).eq(significant_tokens(original)) {
         return false;
     }
 
     // The parentheses allow line breaks.
-    let result = format!("({result})");
-    constant(&parse_native(&result, &lex(&result)).expr) == Some(true)
+    let fixed = format!("({fixed})");
+    constant(&parse_native(&fixed, &lex(&fixed)).expr) == Some(true)
+}
+
+/// Returns `edit` for the part of the file that begins at `start`.
+fn relative_to(edit: &Edit, start: u32) -> Edit {
+    Edit::replace(Span { start: edit.span.start - start, end: edit.span.end - start }, &edit.text)
 }
 
 /// Returns the tokens of an expression without its parentheses and its layout.
-fn terms(source: &str) -> impl Iterator<Item = &str> {
-    let is_term =
-        |kind| !is_trivia(kind) && !matches!(kind, TokenKind::OpenParen | TokenKind::CloseParen);
-    lex(source).into_iter().filter(move |token| is_term(token.kind)).map(|token| token.text(source))
+fn significant_tokens(source: &str) -> impl Iterator<Item = &str> {
+    lex(source)
+        .into_iter()
+        .filter(|token| !is_trivia(token.kind))
+        .filter(|token| !matches!(token.kind, TokenKind::OpenParen | TokenKind::CloseParen))
+        .map(|token| token.text(source))
 }

@@ -3,15 +3,15 @@
 
 use crate::analysis::Passes;
 use crate::diagnostic::{Assumptions, Diagnostic};
-use crate::rootform::model::{File, Manifest};
+use crate::rootform::model::File;
 use crate::span::{Areas, Span};
 use std::collections::HashMap;
 
-/// Removes the `diagnostics` from the index `from` on that are in one of the `refused` blocks,
-/// except for those of lints that check any HCL.
-pub(super) fn keep_outside(
+/// Removes the diagnostics in `diagnostics[start..]` that are in one of the `refused` blocks, except for
+/// diagnostics of lints that check any HCL.
+pub(super) fn remove_in_refused_blocks(
     refused: &[Span],
-    from: usize,
+    start: usize,
     passes: &Passes,
     diagnostics: &mut Vec<Diagnostic>,
 ) {
@@ -20,54 +20,66 @@ pub(super) fn keep_outside(
     }
 
     let refused = Areas::of(refused.to_vec());
-    let found = diagnostics.split_off(from);
-    let stays = |found: &Diagnostic| {
-        (passes.is_for_all_languages)(found.lint) || refused.around(found.span).is_none()
-    };
-    diagnostics.extend(found.into_iter().filter(stays));
+    let mut new_diagnostics = diagnostics.split_off(start);
+    new_diagnostics.retain(|diagnostic| {
+        (passes.is_for_all_languages)(diagnostic.lint) || refused.around(diagnostic.span).is_none()
+    });
+    diagnostics.append(&mut new_diagnostics);
 }
 
-/// Removes the `diagnostics` from the index `from` on whose assumptions are refuted by the file
-/// itself, and adds the assumptions of the enclosing block to the others. Lints that check any HCL
-/// do not depend on these.
-pub(super) fn add_to_diagnostics(
+/// Removes the diagnostics in `diagnostics[start..]` whose assumptions the file itself refutes, and adds the
+/// assumptions of the enclosing block to the other diagnostics.
+pub(super) fn apply_assumptions(
     file: &File,
-    from: usize,
+    start: usize,
     passes: &Passes,
     diagnostics: &mut Vec<Diagnostic>,
 ) {
-    if diagnostics.len() == from {
+    if diagnostics.len() == start {
         return;
     }
+    let mut new_diagnostics = diagnostics.split_off(start);
 
-    let mut found = diagnostics.split_off(from);
+    // With `dialect "rf" {}`, the owner `rf` in a reference may not mean the built-in symbols.
     if file.dialects.iter().any(|dialect| dialect.is_reserved) {
-        found.retain(|diagnostic| !diagnostic.assumptions.meet(Assumptions::BUILT_IN));
+        new_diagnostics.retain(|diagnostic| !diagnostic.assumptions.meet(Assumptions::BUILT_IN));
     }
 
-    let blocks: HashMap<Span, Assumptions> = blocks(file).collect();
-    let areas = Areas::of(blocks.keys().copied().collect());
-    for diagnostic in
-        found.iter_mut().filter(|diagnostic| !(passes.is_for_all_languages)(diagnostic.lint))
-    {
-        if let Some(block) = areas.around(diagnostic.span) {
-            diagnostic.assumptions = diagnostic.assumptions.and(blocks[&block]);
+    let assumptions_by_span = block_assumptions(file);
+    let blocks = Areas::of(assumptions_by_span.keys().copied().collect());
+    for diagnostic in &mut new_diagnostics {
+        // Lints that check any HCL do not depend on whether the block is allowed.
+        if !(passes.is_for_all_languages)(diagnostic.lint)
+            && let Some(block) = blocks.around(diagnostic.span)
+        {
+            diagnostic.assumptions = diagnostic.assumptions.and(assumptions_by_span[&block]);
         }
     }
-    diagnostics.append(&mut found);
+    diagnostics.append(&mut new_diagnostics);
 }
 
-/// Returns the spans of the top-level blocks and their headers, with the assumptions of each.
-fn blocks(file: &File) -> impl Iterator<Item = (Span, Assumptions)> {
-    let manifests = |manifests: &'_ [Manifest], assumptions: Assumptions| {
-        let assumptions = assumptions.and(Assumptions::FIRST_MANIFEST);
-        manifests.iter().map(|m| (m.header, m.span, assumptions)).collect::<Vec<_>>()
+/// Returns the assumptions of the top-level blocks, by the spans of the blocks and of their headers.
+fn block_assumptions(file: &File) -> HashMap<Span, Assumptions> {
+    let mut by_span = HashMap::new();
+    let mut add = |header: Span, block: Span, assumptions: Assumptions| {
+        by_span.insert(header, assumptions);
+        by_span.insert(block, assumptions);
     };
-    let dialects = manifests(&file.dialects, Assumptions::IN_DIALECT);
-    let packs = manifests(&file.packs, Assumptions::IN_PACK);
-    let definitions = file.definitions.iter().map(|d| (d.header, d.span, Assumptions::IN_DIALECT));
-    let rules = file.rules.iter().map(|r| (r.header, r.span, Assumptions::IN_DIALECT));
-    let policies = file.policies.iter().map(|p| (p.header, p.span, Assumptions::IN_PACK));
-    let all = dialects.into_iter().chain(packs).chain(definitions).chain(rules).chain(policies);
-    all.flat_map(|(header, span, assumptions)| [(header, assumptions), (span, assumptions)])
+
+    for dialect in &file.dialects {
+        add(dialect.header, dialect.span, Assumptions::IN_DIALECT.and(Assumptions::FIRST_MANIFEST));
+    }
+    for pack in &file.packs {
+        add(pack.header, pack.span, Assumptions::IN_PACK.and(Assumptions::FIRST_MANIFEST));
+    }
+    for definition in &file.definitions {
+        add(definition.header, definition.span, Assumptions::IN_DIALECT);
+    }
+    for rule in &file.rules {
+        add(rule.header, rule.span, Assumptions::IN_DIALECT);
+    }
+    for policy in &file.policies {
+        add(policy.header, policy.span, Assumptions::IN_PACK);
+    }
+    by_span
 }

@@ -3,10 +3,10 @@
 
 use super::{Source, removal};
 use crate::diagnostic::Diagnostic;
-use crate::diagnostic::edit::{Edit, Fix, Safety};
+use crate::diagnostic::edit::{Fix, Safety};
 use crate::rootform::condition::{Observation, Part, Term, is_independent, review};
 use crate::rootform::expression::{Binary, Expr, Kind, ParsedExpr};
-use crate::rootform::model::Field;
+use crate::rootform::model::{Field, File};
 use crate::rootform::typing::MAX_BYTES;
 use crate::schema::removal::removal as without_item;
 use crate::span::Span;
@@ -29,7 +29,7 @@ pub enum ConditionKind {
     Assert,
 }
 
-/// A condition that is valid at its position. Invalid ones are not checked further.
+/// A condition that is valid at its position. Invalid conditions are not checked further.
 pub struct Condition<'a, 't> {
     /// The attribute.
     pub kind: ConditionKind,
@@ -70,18 +70,18 @@ impl<'a, 't> Condition<'a, 't> {
         std::ptr::eq(self.parsed.expr.bare(), expr.bare())
     }
 
-    /// Calls `look` with every comparison in the condition.
-    pub fn comparisons(&self, mut look: impl FnMut(&'a Expr<'t>, &'a Binary<'t>)) {
-        let mut left: SmallVec<[_; 8]> = smallvec![&self.parsed.expr];
-        while let Some(expr) = left.pop() {
+    /// Calls `visit` with every comparison in the condition.
+    pub fn comparisons(&self, mut visit: impl FnMut(&'a Expr<'t>, &'a Binary<'t>)) {
+        let mut stack: SmallVec<[_; 8]> = smallvec![&self.parsed.expr];
+        while let Some(expr) = stack.pop() {
             let expr = expr.bare();
             match &expr.kind {
-                Kind::Not(inner) => left.push(inner),
+                Kind::Not(inner) => stack.push(inner),
                 Kind::Binary(binary) => {
                     if !binary.operator.is_logical() {
-                        look(expr, binary);
+                        visit(expr, binary);
                     }
-                    left.extend([&binary.right, &binary.left]);
+                    stack.extend([&binary.right, &binary.left]);
                 }
                 _ => {}
             }
@@ -92,28 +92,7 @@ impl<'a, 't> Condition<'a, 't> {
 impl<'a, 't> Source<'a, 't> {
     /// Returns the conditions, in the order of rules and policies.
     pub fn conditions(&self) -> &[Condition<'a, 't>] {
-        self.conditions.0.get_or_init(|| {
-            let mut conditions = Vec::new();
-            for rule in &self.file.rules {
-                let members = rule.composition.iter().flat_map(|composition| &composition.members);
-                let matches =
-                    rule.matching.iter().chain(members.filter_map(|m| m.matching.as_ref()));
-                for Field { span, value, .. } in matches.filter_map(|m| m.predicate.as_ref()) {
-                    if value.fits {
-                        conditions.push(Condition::new(ConditionKind::Where, *span, &value.parsed));
-                    }
-                }
-            }
-
-            for policy in &self.file.policies {
-                if let Some(Field { span, value: (parsed, assertion), .. }) = &policy.assertion
-                    && assertion.fits
-                {
-                    conditions.push(Condition::new(ConditionKind::Assert, *span, parsed));
-                }
-            }
-            conditions
-        })
+        self.conditions.0.get_or_init(|| valid_conditions(self.file))
     }
 
     /// Returns the source of `expr` for a message.
@@ -122,10 +101,13 @@ impl<'a, 't> Source<'a, 't> {
     }
 
     /// Returns a part of a condition for a message, with the negation that applies to it.
-    pub fn said(&self, said: &Term) -> String {
-        let text = self.quote(said.expr);
-        match said.expr.kind {
-            _ if !said.negated => text,
+    pub fn said(&self, term: &Term) -> String {
+        let text = self.quote(term.expr);
+        if !term.negated {
+            return text;
+        }
+
+        match term.expr.kind {
             Kind::Binary(_) => format!("!({text})"),
             _ => format!("!{text}"),
         }
@@ -153,11 +135,17 @@ impl<'a, 't> Source<'a, 't> {
         title: String,
         safety: Safety,
     ) -> Diagnostic {
-        with_fix(diagnostic, removal::keeping_comments(self.document, span, text), title, safety)
+        let Some((edit, moves_comments)) = removal::keeping_comments(self.document, span, text)
+        else {
+            return diagnostic.help(title);
+        };
+
+        let safety = if moves_comments { Safety::Unsafe } else { safety };
+        diagnostic.fix(Fix { message: title, safety, edits: vec![edit] })
     }
 
     /// Like [`Source::without`], but removes a whole attribute. It is also unsafe if comments
-    /// around the attribute could end up next to another one.
+    /// around the attribute could end up next to another attribute.
     pub fn without_attribute(
         &self,
         diagnostic: Diagnostic,
@@ -165,22 +153,43 @@ impl<'a, 't> Source<'a, 't> {
         title: String,
         safety: Safety,
     ) -> Diagnostic {
-        let alone = without_item(self.document, attribute).map(|edit| (edit, false));
-        let edit = alone.or_else(|| Some((removal::attribute(self.document, attribute)?, true)));
-        with_fix(diagnostic, edit, title, safety)
+        if let Some(edit) = without_item(self.document, attribute) {
+            return diagnostic.fix(Fix { message: title, safety, edits: vec![edit] });
+        }
+
+        match removal::attribute(self.document, attribute) {
+            Some(edit) => {
+                diagnostic.fix(Fix { message: title, safety: Safety::Unsafe, edits: vec![edit] })
+            }
+            None => diagnostic.help(title),
+        }
     }
 }
 
-/// Adds a fix to `diagnostic`, which is unsafe if the edit may move comments.
-fn with_fix(
-    diagnostic: Diagnostic,
-    edit: Option<(Edit, bool)>,
-    title: String,
-    safety: Safety,
-) -> Diagnostic {
-    let Some((edit, comments)) = edit else { return diagnostic.help(title) };
-    let safety = if comments { Safety::Unsafe } else { safety };
-    diagnostic.fix(Fix { message: title, safety, edits: vec![edit] })
+fn valid_conditions<'a, 't>(file: &'a File<'t>) -> Vec<Condition<'a, 't>> {
+    let mut conditions = Vec::new();
+
+    for rule in &file.rules {
+        let members = rule.composition.iter().flat_map(|composition| &composition.members);
+        let member_matches = members.filter_map(|member| member.matching.as_ref());
+
+        for matching in rule.matching.iter().chain(member_matches) {
+            if let Some(Field { span, value: predicate, .. }) = &matching.predicate
+                && predicate.fits
+            {
+                conditions.push(Condition::new(ConditionKind::Where, *span, &predicate.parsed));
+            }
+        }
+    }
+
+    for policy in &file.policies {
+        if let Some(Field { span, value: (parsed, assertion), .. }) = &policy.assertion
+            && assertion.fits
+        {
+            conditions.push(Condition::new(ConditionKind::Assert, *span, parsed));
+        }
+    }
+    conditions
 }
 
 #[cfg(test)]
@@ -200,8 +209,8 @@ mod tests {
             let text = format!(
                 "rule \"r\" {{\n  match {{\n    type  = \"t\"\n    where = {test}\n  }}\n\n  as = rf.concept.subnet\n}}\n"
             );
-            let found = Linter::default().lint(&text, FileType::ROOTFORM).diagnostics;
-            assert_eq!(found.len(), expected, "{test}: {found:?}");
+            let diagnostics = Linter::default().lint(&text, FileType::ROOTFORM).diagnostics;
+            assert_eq!(diagnostics.len(), expected, "{test}: {diagnostics:?}");
         }
     }
 }

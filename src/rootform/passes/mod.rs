@@ -1,4 +1,4 @@
-//! The passes of lints for Rootform, what they get, and what they share.
+//! The passes of lints for Rootform, their inputs, and helpers that several lints share.
 
 mod assertions;
 mod assumptions;
@@ -15,8 +15,7 @@ use super::evidence::ProviderBinding;
 use super::model::{File, decode_with_keywords};
 use super::root::{FileIndex, Root};
 use super::typing::SymbolKind;
-use crate::analysis::FileReport;
-use crate::analysis::{Options, Pass, Passes, SingleFile};
+use crate::analysis::{FileReport, Options, Pass, Passes, SingleFile};
 use crate::diagnostic::{Diagnostic, FileDiagnostic, Texts};
 use crate::languages::FileType;
 use crate::syntax::document::Document;
@@ -62,7 +61,7 @@ pub(crate) struct RootContext<'a> {
     pub(crate) texts: Texts<'a>,
     /// The options of the file that contains the manifest.
     pub(crate) options: &'a Options,
-    /// Searches the repository.
+    /// Visits the dialects that share a provider with this dialect. Searches the repository.
     pub(crate) visit_peers: VisitPeers<'a>,
     /// Checks whether a policy may refer to the symbol of this dialect with a kind and a name. Searches the
     /// repository.
@@ -70,6 +69,7 @@ pub(crate) struct RootContext<'a> {
 }
 
 impl<'a> RootContext<'a> {
+    /// Creates a context in which there are no other dialects and no policies.
     pub(crate) fn without_repository(context: &Context<'a>) -> Self {
         Self {
             texts: context.texts,
@@ -80,7 +80,7 @@ impl<'a> RootContext<'a> {
     }
 }
 
-/// Another dialect that binds a provider of the one that is checked.
+/// Another dialect that binds a provider of the checked dialect.
 pub(crate) struct Peer<'a> {
     pub(crate) root: &'a Root,
     pub(crate) texts: Texts<'a>,
@@ -117,13 +117,14 @@ impl<'t> Source<'_, 't> {
 }
 
 /// Decodes a source, and runs the passes for its model. Returns its index.
-pub(crate) fn check_source(single: &SingleFile<'_>, report: &mut FileReport) -> FileIndex {
+pub(crate) fn check_source(input: &SingleFile<'_>, report: &mut FileReport) -> FileIndex {
     let out = &mut report.diagnostics;
-    let SingleFile { document, file_type, syntax_errors, passes, .. } = *single;
-    let first_of_decoding = out.len();
+    let SingleFile { document, file_type, syntax_errors, passes, .. } = *input;
+
+    let decoding_start = out.len();
     let (file, keywords) = decode_with_keywords(document, syntax_errors, out);
 
-    let first_of_passes = out.len();
+    let passes_start = out.len();
     let source = Source {
         document,
         file_type,
@@ -136,8 +137,8 @@ pub(crate) fn check_source(single: &SingleFile<'_>, report: &mut FileReport) -> 
         check(&source, out);
     }
 
-    assumptions::keep_outside(&file.refused, first_of_passes, passes, out);
-    assumptions::add_to_diagnostics(&file, first_of_decoding, passes, out);
+    assumptions::remove_in_refused_blocks(&file.refused, passes_start, passes, out);
+    assumptions::apply_assumptions(&file, decoding_start, passes, out);
     report.refusals.extend(assertions::withhold_erasing_fixes(document.text(), &file, out));
     if let Document::Native { text, tokens, outline } = document {
         one_line::mark_unsafe_fixes(text, tokens, outline, out);
@@ -145,7 +146,7 @@ pub(crate) fn check_source(single: &SingleFile<'_>, report: &mut FileReport) -> 
 
     let mut index = FileIndex::with_keywords(&file, &keywords);
     if !file.dialects.is_empty() {
-        index.bindings = ProviderBinding::all(document).unwrap_or_default();
+        index.bindings = ProviderBinding::read_all(document).unwrap_or_default();
     }
     index
 }

@@ -1,5 +1,11 @@
 //! Fixes that remove line breaks from a block with its braces on one line.
 //!
+//! ```hcl
+//! concept "a" { description = (true ?
+//!   "A." :
+//!   "B.") }
+//! ```
+//!
 //! Such a block only has several lines because its value does. The formatter puts blank lines
 //! around blocks with several lines, so the result would depend on whether the fix or the formatter
 //! is applied first. These fixes are therefore unsafe.
@@ -17,29 +23,39 @@ pub(super) fn mark_unsafe_fixes(
     diagnostics: &mut [Diagnostic],
 ) {
     for fix in diagnostics.iter_mut().filter_map(|diagnostic| diagnostic.fix.as_mut()) {
-        let joins = |edit: &&Edit| {
-            let breaks = |text: &str| text.matches('\n').count();
-            text.get(edit.span.range()).is_some_and(|old| breaks(old) > breaks(&edit.text))
-        };
-        let Some(edit) = fix.edits.iter().find(joins) else { continue };
-        if in_one_line(tokens, outline, edit.span.start) {
+        if let Some(edit) = fix.edits.iter().find(|edit| joins_lines(text, edit))
+            && is_in_one_line_block(tokens, outline, edit.span.start)
+        {
             fix.safety = Safety::Unsafe;
         }
     }
 }
 
-/// Checks whether the attribute at the byte `at` is in a block and on the line of its opening
-/// brace.
-fn in_one_line(tokens: &[Token], outline: &Outline, at: u32) -> bool {
-    let token = tokens.partition_point(|token| token.span.start <= at).checked_sub(1);
-    let item = token.and_then(|token| outline.last_starting_by(token));
-    // A block comes directly before its first item.
-    let Some(block) = item.and_then(|item| item.checked_sub(1)) else { return false };
-    let has_items = outline.after(block) > block + 1;
-    let Some(brace) = outline.item(block).brace.filter(|_| has_items) else { return false };
+fn joins_lines(text: &str, edit: &Edit) -> bool {
+    let Some(replaced) = text.get(edit.span.range()) else { return false };
+    replaced.matches('\n').count() > edit.text.matches('\n').count()
+}
 
-    let first = tokens[brace + 1..].iter().find(|token| token.kind != TokenKind::BlockComment);
-    first.is_some_and(|token| !token.kind.ends_line())
+/// Checks whether the attribute at `offset` is in a block and on the line of its opening brace.
+fn is_in_one_line_block(tokens: &[Token], outline: &Outline, offset: u32) -> bool {
+    let Some(brace) = brace_before_first_item(tokens, outline, offset) else { return false };
+    let after_brace =
+        tokens[brace + 1..].iter().find(|token| token.kind != TokenKind::BlockComment);
+    after_brace.is_some_and(|token| !token.kind.ends_line())
+}
+
+/// Returns the position of the `{` of a block among the tokens, if its first item is at `offset`.
+fn brace_before_first_item(tokens: &[Token], outline: &Outline, offset: u32) -> Option<usize> {
+    let token = tokens.partition_point(|token| token.span.start <= offset).checked_sub(1)?;
+    let item = outline.last_starting_by(token)?;
+
+    // In the outline, a block comes directly before its first item.
+    let block = item.checked_sub(1)?;
+    let contains_item = outline.after(block) > item;
+    if !contains_item {
+        return None;
+    }
+    outline.item(block).brace
 }
 
 #[cfg(test)]
@@ -59,8 +75,11 @@ mod tests {
             (format!("concept \"a\" {{\n  description = {value}\n}}\n"), Safety::Safe),
             ("concept \"a\" { description = true ? \"A.\" : \"B.\" }\n".to_owned(), Safety::Safe),
         ] {
-            let found = Linter::default().lint(&text, FileType::ROOTFORM).diagnostics;
-            let diagnostic = found.iter().find(|f| f.lint == "constant-conditional").unwrap();
+            let diagnostics = Linter::default().lint(&text, FileType::ROOTFORM).diagnostics;
+            let diagnostic = diagnostics
+                .iter()
+                .find(|diagnostic| diagnostic.lint == "constant-conditional")
+                .unwrap();
             assert_eq!(diagnostic.fix.as_ref().unwrap().safety, safety, "{text}");
         }
     }

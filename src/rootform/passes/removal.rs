@@ -26,28 +26,29 @@ pub fn keeping_comments(
         return Some((Edit::replace(span, replacement), false));
     }
 
-    let (before, after) = (&text[..span.start as usize], &text[span.end as usize..]);
+    let before = &text[..span.start as usize];
+    let after = &text[span.end as usize..];
     if !can_move(&comments, after) {
         return None;
     }
 
     // `a && /* why */ true` becomes `a /* why */`.
-    let mut kept = replacement.to_owned();
+    let mut new_text = replacement.to_owned();
     for comment in comments {
-        if !kept.is_empty() && !kept.ends_with('\n') {
-            kept.push(' ');
+        if !new_text.is_empty() && !new_text.ends_with('\n') {
+            new_text.push(' ');
         }
-        kept.push_str(comment.text(text));
+        new_text.push_str(comment.text(text));
     }
 
     let needs_space = |c: char| !c.is_whitespace() && !matches!(c, '(' | ')');
     if before.ends_with(needs_space) {
-        kept.insert(0, ' ');
+        new_text.insert(0, ' ');
     }
-    if after.starts_with(needs_space) && !kept.ends_with('\n') {
-        kept.push(' ');
+    if after.starts_with(needs_space) && !new_text.ends_with('\n') {
+        new_text.push(' ');
     }
-    Some((Edit::replace(span, kept), true))
+    Some((Edit::replace(span, new_text), true))
 }
 
 /// Checks whether an expression in a JSON string may have a comment. There, `/` can be escaped.
@@ -55,7 +56,7 @@ fn may_have_comment(source: &str) -> bool {
     ["/*", "//", "#", "\\/"].iter().any(|start| source.contains(start))
 }
 
-/// Checks whether `comments` can stand right before the text `after`. A line comment ends its line, so it has to be
+/// Checks whether `comments` can be placed right before the text `after`. A line comment ends its line, so it has to be
 /// the last of them, and the line has to end there anyway.
 fn can_move(comments: &[Token], after: &str) -> bool {
     let is_at_end_of_line = after.trim_start_matches([' ', '\t', '\r']).starts_with('\n');
@@ -67,12 +68,16 @@ fn can_move(comments: &[Token], after: &str) -> bool {
 
 fn comments_in(tokens: &[Token], span: Span) -> Vec<Token> {
     let first = tokens.partition_point(|token| token.span.start < span.start);
-    let inside = tokens[first..].iter().take_while(|token| token.span.start < span.end);
-    inside.filter(|token| token.kind.is_comment()).copied().collect()
+    tokens[first..]
+        .iter()
+        .take_while(|token| token.span.start < span.end)
+        .filter(|token| token.kind.is_comment())
+        .copied()
+        .collect()
 }
 
 /// Returns the edit that removes the attribute at `span` and keeps the comments next to and inside
-/// it. Its line is removed if nothing else is on it; in JSON, a comma is. Returns `None` if the
+/// it. Its line is removed if nothing else is on it; in JSON, a comma is removed too. Returns `None` if the
 /// attribute is set twice.
 pub fn attribute(document: Document<'_>, span: Span) -> Option<Edit> {
     if is_set_again(document, span) {
@@ -91,18 +96,18 @@ pub fn attribute(document: Document<'_>, span: Span) -> Option<Edit> {
 /// Returns the span of an attribute with the spaces that would be left over without it.
 fn with_spaces(text: &str, tokens: &[Token], attribute: Span) -> Span {
     let before = text[..attribute.start as usize].trim_end_matches([' ', '\t']);
-    let begins_line = before.ends_with('\n') || strip_bom(before).is_empty();
+    let is_first_in_line = before.ends_with('\n') || strip_bom(before).is_empty();
     let next = tokens.get(tokens.partition_point(|token| token.span.start < attribute.end));
 
-    match next.filter(|_| begins_line) {
-        // It has its line for itself.
-        Some(next) if next.kind == TokenKind::Newline => {
+    match next {
+        // The attribute is alone in its line.
+        Some(next) if is_first_in_line && next.kind == TokenKind::Newline => {
             Span::new(before.len(), next.span.end as usize)
         }
-        // In `a = 1 # why`, the comment takes its place.
-        Some(next) => Span { start: attribute.start, end: next.span.start },
-        // As in `b { a = 1 }`.
-        None => Span::new(before.len(), attribute.end as usize),
+        // In `a = 1 # why`, the comment takes the place of the attribute.
+        Some(next) if is_first_in_line => Span { start: attribute.start, end: next.span.start },
+        // `b { a = 1 }`, or the end of the file.
+        _ => Span::new(before.len(), attribute.end as usize),
     }
 }
 
@@ -114,7 +119,7 @@ mod tests {
     use crate::syntax::native::Reader;
 
     /// Returns `text` without the attribute `piece`.
-    fn native(text: &str, piece: &str) -> String {
+    fn without_attribute(text: &str, piece: &str) -> String {
         let mut reader = Reader::default();
         assert_eq!(reader.read(text), []);
         let Reader { tokens, outline } = &reader;
@@ -136,10 +141,10 @@ mod tests {
             ("\u{feff}w = true\na = 1\n", "\u{feff}a = 1\n"),
             ("a = 1\nw = true", "a = 1\n"),
         ] {
-            assert_eq!(native(text, "w = true"), rest, "{text}");
+            assert_eq!(without_attribute(text, "w = true"), rest, "{text}");
         }
         assert_eq!(
-            native("b {\n  w = (true /* c */)\n}\n", "w = (true /* c */)"),
+            without_attribute("b {\n  w = (true /* c */)\n}\n", "w = (true /* c */)"),
             "b {\n  /* c */\n}\n"
         );
     }

@@ -68,59 +68,99 @@ impl Value {
     pub fn convert(self, target: &Type) -> Result<Self, Unfit> {
         match (self, target) {
             (value, Type::Dynamic) => Ok(value),
-            (Self::Null(_), of) => Ok(Self::Null(of.clone())),
+            (Self::Null(_), _) => Ok(Self::Null(target.clone())),
             (value, Type::String) => value.to_string_value(),
             (value, Type::Number) => value.to_number(),
             (value, Type::Bool) => value.to_bool(),
-            (Self::Tuple(items), Type::Tuple(types)) if items.len() == types.len() => items
-                .into_iter()
-                .zip(types)
-                .map(|(item, of)| item.convert(of))
-                .collect::<Result<_, _>>()
-                .map(Self::Tuple),
-            (Self::Tuple(items) | Self::List(_, items), Type::List(of)) => {
-                let (of, items) = same_type(items, of, false)?;
-                Ok(Self::List(of, items))
+            (Self::Tuple(elements), Type::Tuple(types)) if elements.len() == types.len() => {
+                convert_to_tuple(elements, types)
             }
-            (Self::Object(mut items), Type::Object(types)) => types
-                .iter()
-                .map(|(name, of)| match items.remove(name) {
-                    Some(item) => Ok((name.clone(), item.convert(of)?)),
-                    None => Err(format!("missing attribute `{}`", shorten(name))),
-                })
-                .collect::<Result<_, _>>()
-                .map(Self::Object),
-            (Self::Object(items) | Self::Map(_, items), Type::Map(of)) => {
-                let (names, values): (Vec<_>, Vec<_>) = items.into_iter().unzip();
-                let (of, values) = same_type(values, of, true)?;
-                Ok(Self::Map(of, names.into_iter().zip(values).collect::<BTreeMap<_, _>>()))
+            (Self::Tuple(elements) | Self::List(_, elements), Type::List(element_type)) => {
+                convert_to_list(elements, element_type)
+            }
+            (Self::Object(attributes), Type::Object(types)) => convert_to_object(attributes, types),
+            (Self::Object(attributes) | Self::Map(_, attributes), Type::Map(element_type)) => {
+                convert_to_map(attributes, element_type)
             }
             (value, _) => Err(format!("unexpected {}", value.noun())),
         }
     }
 }
 
-/// Converts all values to `of`, or to the type that they unify to if `of` is unknown. For maps
-/// (`named`), nulls of unknown type are ignored when the types are unified.
-fn same_type(values: Vec<Value>, of: &Type, named: bool) -> Result<(Type, Vec<Value>), Unfit> {
-    let to = |values: Vec<Value>, of: &Type| -> Result<Vec<Value>, Unfit> {
-        values.into_iter().map(|value| value.convert(of)).collect()
-    };
-    let values = to(values, of)?;
-    if !of.is_open() || values.is_empty() {
-        return Ok((of.clone(), values));
+fn convert_to_tuple(elements: Vec<Value>, types: &[Type]) -> Result<Value, Unfit> {
+    let converted =
+        elements.into_iter().zip(types).map(|(element, target)| element.convert(target));
+    Ok(Value::Tuple(converted.collect::<Result<_, _>>()?))
+}
+
+/// Converts the attributes that `types` has, and drops all others.
+fn convert_to_object(
+    mut attributes: BTreeMap<String, Value>,
+    types: &BTreeMap<String, Type>,
+) -> Result<Value, Unfit> {
+    let mut converted = BTreeMap::new();
+    for (name, target) in types {
+        let Some(value) = attributes.remove(name) else {
+            return Err(format!("missing attribute `{}`", shorten(name)));
+        };
+        converted.insert(name.clone(), value.convert(target)?);
     }
-    let differ = || "expected elements of the same type".to_owned();
-    let mut types: Vec<Type> = values.iter().map(Value::type_of).collect();
-    if named {
-        types.retain(|of| *of != Type::Dynamic);
+    Ok(Value::Object(converted))
+}
+
+fn convert_to_list(elements: Vec<Value>, element_type: &Type) -> Result<Value, Unfit> {
+    let (element_type, elements) = convert_elements(elements, element_type, ListOrMap::List)?;
+    Ok(Value::List(element_type, elements))
+}
+
+fn convert_to_map(
+    attributes: BTreeMap<String, Value>,
+    element_type: &Type,
+) -> Result<Value, Unfit> {
+    let (keys, elements): (Vec<_>, Vec<_>) = attributes.into_iter().unzip();
+    let (element_type, elements) = convert_elements(elements, element_type, ListOrMap::Map)?;
+    Ok(Value::Map(element_type, keys.into_iter().zip(elements).collect()))
+}
+
+/// A collection whose elements all have the same type.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ListOrMap {
+    List,
+    Map,
+}
+
+/// Converts all elements to `target`, or to the type that they unify to if `target` is not fully known.
+/// Returns them with their type.
+fn convert_elements(
+    elements: Vec<Value>,
+    target: &Type,
+    collection: ListOrMap,
+) -> Result<(Type, Vec<Value>), Unfit> {
+    const MIXED_TYPES: &str = "expected elements of the same type";
+
+    let elements = convert_each(elements, target)?;
+    if !target.is_open() || elements.is_empty() {
+        return Ok((target.clone(), elements));
     }
-    let of = unify(&types).ok_or_else(differ)?;
-    let values = to(values, &of)?;
-    match values.first().map(Value::type_of) {
-        Some(first) if values.iter().all(|value| value.type_of() == first) => Ok((first, values)),
-        _ => Err(differ()),
+
+    // In a map, nulls of unknown type are ignored when the types are unified.
+    let mut types: Vec<Type> = elements.iter().map(Value::type_of).collect();
+    if collection == ListOrMap::Map {
+        types.retain(|element_type| *element_type != Type::Dynamic);
     }
+    let unified = unify(&types).ok_or(MIXED_TYPES)?;
+    let elements = convert_each(elements, &unified)?;
+
+    // If the unified type is not fully known either, the elements can still differ.
+    let element_type = elements[0].type_of();
+    if elements.iter().any(|element| element.type_of() != element_type) {
+        return Err(MIXED_TYPES.to_owned());
+    }
+    Ok((element_type, elements))
+}
+
+fn convert_each(values: Vec<Value>, target: &Type) -> Result<Vec<Value>, Unfit> {
+    values.into_iter().map(|value| value.convert(target)).collect()
 }
 
 #[cfg(test)]

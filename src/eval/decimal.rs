@@ -6,8 +6,9 @@
     reason = "counts of bits and digits that stay far below 63 bits"
 )]
 
-use super::number::{Number, PRECISION, Size};
+use super::number::{Magnitude, Number, PRECISION, Sign};
 use num_bigint::BigUint;
+use std::iter::repeat_n;
 
 /// Maximum distance of the leading bit from the binary point for which a number is converted to
 /// text. Larger and smaller numbers would have more than about 20,000 digits.
@@ -25,73 +26,28 @@ impl Number {
     /// optional exponent (of ten after `e`, of two after `p`). `inf` and `Inf` are also accepted.
     /// Returns `None` for any other text, and for exponents that do not fit in 32 bits.
     pub fn parse(text: &str) -> Option<Self> {
-        let (negative, rest) = match text.as_bytes().first()? {
-            b'-' => (true, &text[1..]),
-            b'+' => (false, &text[1..]),
-            _ => (false, text),
+        let (sign, unsigned) = match text.as_bytes().first()? {
+            b'-' => (Sign::Negative, &text[1..]),
+            b'+' => (Sign::Positive, &text[1..]),
+            _ => (Sign::Positive, text),
         };
-        if let Some(whole) = small(rest) {
-            return Some(Self::rounded(negative, BigUint::from(whole), 0, false));
-        }
-        if matches!(rest, "Inf" | "inf") {
-            return Some(Self::infinity(negative));
-        }
-        let end = rest.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(rest.len());
-        let (digits, exponent) = rest.split_at(end);
-        let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
-        if fraction.contains('.') || whole.len() + fraction.len() == 0 {
-            return None;
-        }
-        let (ten, two) = match exponent.as_bytes().first() {
-            None => (0, 0),
-            Some(b'e' | b'E') => (parse_exponent(&exponent[1..])?, 0),
-            Some(b'p' | b'P') => (0, parse_exponent(&exponent[1..])?),
-            Some(_) => return None,
-        };
-        let mut kept: Vec<u8> =
-            whole.bytes().chain(fraction.bytes()).skip_while(|digit| *digit == b'0').collect();
-        let mut ten = i64::try_from(fraction.len()).ok().and_then(|n| ten.checked_sub(n))?;
-        if kept.len() > READ_DIGITS {
-            let more = kept[READ_DIGITS..].iter().any(|digit| *digit != b'0');
-            ten += (kept.len() - READ_DIGITS) as i64;
-            kept.truncate(READ_DIGITS);
-            if more {
-                kept.push(b'1');
-                ten -= 1;
-            }
-        }
-        let mantissa = BigUint::parse_bytes(&kept, 10).unwrap_or_default();
-        Self::from_decimal(negative, mantissa, ten, two)
-    }
 
-    /// Returns `± mantissa * 10^ten * 2^two`, or `None` if an exponent does not fit in 32 bits.
-    fn from_decimal(negative: bool, mantissa: BigUint, ten: i64, two: i64) -> Option<Self> {
-        if mantissa.bits() == 0 {
-            return Some(Self::rounded(negative, mantissa, 0, false));
+        if let Some(integer) = parse_small_integer(unsigned) {
+            return Some(Self::rounded(sign, BigUint::from(integer), 0));
         }
-        let two = two.checked_add(ten)?;
-        let top = two.checked_add(mantissa.bits() as i64)?;
-        if i32::try_from(top).is_err() || i32::try_from(ten).is_err() {
-            return None;
+        if matches!(unsigned, "Inf" | "inf") {
+            return Some(Self::infinity(sign));
         }
-        let (power, exponent) = power_of_five(ten.unsigned_abs());
-        if ten >= 0 {
-            return Some(Self::rounded(negative, mantissa * power, two + exponent, false));
-        }
-        let shift = (PRECISION + 2 + power.bits()).saturating_sub(mantissa.bits());
-        let dividend = mantissa << shift as usize;
-        let quotient = &dividend / &power;
-        let more = &quotient * &power != dividend;
-        Some(Self::rounded(negative, quotient, two - exponent - shift as i64, more))
+        DecimalLiteral::parse(unsigned)?.into_number(sign)
     }
 
     /// Checks whether [`text`](Self::text) can convert the number.
     pub fn has_text(&self) -> bool {
-        match &self.size {
-            Size::Finite { mantissa, exponent } => {
+        match &self.magnitude {
+            Magnitude::Finite { mantissa, exponent } => {
                 (exponent + mantissa.bits() as i64).abs() <= WRITABLE_BITS
             }
-            Size::Infinite => true,
+            Magnitude::Infinite => true,
         }
     }
 
@@ -99,139 +55,264 @@ impl Number {
     /// are parsed as the same number. Infinities are `+Inf` and `-Inf`. Returns `None` for numbers
     /// with more than about 20,000 digits.
     pub fn text(&self) -> Option<String> {
-        let sign = if self.negative { "-" } else { "" };
-        let Size::Finite { mantissa, exponent } = &self.size else {
-            return Some(if self.negative { "-Inf" } else { "+Inf" }.to_owned());
+        let Magnitude::Finite { mantissa, exponent } = &self.magnitude else {
+            let infinity = if self.is_negative() { "-Inf" } else { "+Inf" };
+            return Some(infinity.to_owned());
         };
+
+        let sign = if self.is_negative() { "-" } else { "" };
         if self.is_zero() {
             return Some(format!("{sign}0"));
         }
-        if let Some(small) = self.as_index() {
-            return Some(small.to_string());
+        if let Some(integer) = self.as_index() {
+            return Some(integer.to_string());
         }
         if !self.has_text() {
             return None;
         }
-        let (digits, point) = shortest(mantissa, *exponent);
+
         let mut text = String::from(sign);
-        let (whole, fraction) = digits.split_at(point.clamp(0, digits.len() as i64) as usize);
-        text.push_str(if whole.is_empty() { "0" } else { whole });
-        if fraction.is_empty() {
-            text.extend(std::iter::repeat_n('0', (point - digits.len() as i64).max(0) as usize));
-        } else {
-            text.push('.');
-            text.extend(std::iter::repeat_n('0', (-point).max(0) as usize));
-            text.push_str(fraction);
-        }
+        DecimalDigits::shortest(mantissa, *exponent).write_to(&mut text);
         Some(text)
     }
 }
 
 /// Parses an integer with at most 18 digits. This is the fast path for most numbers.
-fn small(text: &str) -> Option<u64> {
-    const DIGITS: usize = 18;
-    let few = !text.is_empty() && text.len() <= DIGITS;
-    (few && text.bytes().all(|byte| byte.is_ascii_digit())).then(|| text.parse().ok()).flatten()
-}
+fn parse_small_integer(text: &str) -> Option<u64> {
+    const MAX_DIGITS: usize = 18;
 
-fn parse_exponent(text: &str) -> Option<i64> {
-    // `i64::from_str` accepts only an optional sign and digits.
+    if text.len() > MAX_DIGITS || !text.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
     text.parse().ok()
 }
 
-/// Returns `5^n` as a mantissa and a binary exponent, truncated to [`POWER_BITS`].
-fn power_of_five(n: u64) -> (BigUint, i64) {
-    let cut = |(value, exponent): (BigUint, i64)| {
-        let over = value.bits().saturating_sub(POWER_BITS);
-        (value >> over as usize, exponent + over as i64)
-    };
-    let mut result = (BigUint::from(1u8), 0);
-    let mut square = (BigUint::from(5u8), 0);
-    let mut left = n;
-    while left > 0 {
-        if left & 1 == 1 {
-            result = cut((&result.0 * &square.0, result.1 + square.1));
-        }
-        square = cut((&square.0 * &square.0, square.1 * 2));
-        left >>= 1;
-    }
-    result
+/// A number without a sign as it is written: `mantissa * 10^decimal_exponent * 2^binary_exponent`.
+struct DecimalLiteral {
+    mantissa: BigUint,
+    decimal_exponent: i64,
+    binary_exponent: i64,
 }
 
-/// Returns the exact decimal digits of `mantissa * 2^exponent` without trailing zeros, and the
-/// number of digits before the decimal point. A negative number means zeros after the point.
-fn exact(mantissa: &BigUint, exponent: i64) -> (Vec<u8>, i64) {
-    let shift = exponent.unsigned_abs() as usize;
-    let (value, moved) = if exponent >= 0 {
-        (mantissa << shift, 0)
-    } else {
-        (mantissa * BigUint::from(5u8).pow(shift as u32), exponent)
-    };
-    let mut digits = value.to_str_radix(10).into_bytes();
-    let point = digits.len() as i64 + moved;
-    while digits.last() == Some(&b'0') {
-        digits.pop();
+impl DecimalLiteral {
+    /// Parses a text such as `1.5`, `1.5e3` or `1.5p-2`.
+    fn parse(text: &str) -> Option<Self> {
+        let digits_end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
+        let (digits, exponent) = text.split_at(digits_end);
+
+        let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
+        if fraction.contains('.') || (whole.is_empty() && fraction.is_empty()) {
+            return None;
+        }
+
+        // `i64::from_str` accepts only an optional sign and digits.
+        let mut decimal_exponent: i64 = 0;
+        let mut binary_exponent: i64 = 0;
+        match exponent.as_bytes().first() {
+            Some(b'e' | b'E') => decimal_exponent = exponent[1..].parse().ok()?,
+            Some(b'p' | b'P') => binary_exponent = exponent[1..].parse().ok()?,
+            Some(_) => return None,
+            None => {}
+        }
+
+        // The mantissa has no decimal point: `1.5` is read as `15e-1`.
+        let mut significant_digits: Vec<u8> =
+            whole.bytes().chain(fraction.bytes()).skip_while(|digit| *digit == b'0').collect();
+        decimal_exponent = decimal_exponent.checked_sub(i64::try_from(fraction.len()).ok()?)?;
+        decimal_exponent += drop_excess_digits(&mut significant_digits);
+
+        let mantissa = BigUint::parse_bytes(&significant_digits, 10).unwrap_or_default();
+        Some(Self { mantissa, decimal_exponent, binary_exponent })
     }
-    (digits, point)
+
+    /// Returns the nearest number, or `None` if an exponent does not fit in 32 bits.
+    fn into_number(self, sign: Sign) -> Option<Number> {
+        let Self { mantissa, decimal_exponent, binary_exponent } = self;
+        if mantissa.bits() == 0 {
+            return Some(Number::zero(sign));
+        }
+
+        // `10^n` is `2^n * 5^n`.
+        let exponent = binary_exponent.checked_add(decimal_exponent)?;
+        let leading_bit = exponent.checked_add(mantissa.bits() as i64)?;
+        if i32::try_from(leading_bit).is_err() || i32::try_from(decimal_exponent).is_err() {
+            return None;
+        }
+
+        let power = PowerOfFive::new(decimal_exponent.unsigned_abs());
+        Some(if decimal_exponent >= 0 {
+            Number::rounded(sign, mantissa * power.mantissa, exponent + power.exponent)
+        } else {
+            Number::rounded_quotient(sign, &mantissa, &power.mantissa, exponent - power.exponent)
+        })
+    }
 }
 
-/// Returns the fewest digits that identify the number, and the position of the decimal point.
-///
-/// Like the reference implementation, it compares the digits of the number with those of the
-/// numbers half a unit in the last place below and above.
-fn shortest(mantissa: &BigUint, exponent: i64) -> (String, i64) {
-    // With one bit more than the precision, the last bit is half a unit in the last place.
-    let pad = PRECISION + 1 - mantissa.bits();
-    let half_units = mantissa << pad as usize;
-    let exponent = exponent - pad as i64;
-    let one = BigUint::from(1u8);
-    let (digits, point) = exact(&half_units, exponent);
-    let (lower, _) = exact(&(&half_units - &one), exponent);
-    let (upper, _) = exact(&(&half_units + &one), exponent);
-    let inclusive = !half_units.bit(1);
-    let at = |digits: &[u8], i: usize| digits.get(i).copied().unwrap_or(b'0');
-
-    for (i, digit) in digits.iter().copied().enumerate() {
-        let low = at(&lower, i);
-        let high = at(&upper, i);
-        let down = low != digit || (inclusive && i + 1 == lower.len());
-        let up = digit != high && (inclusive || digit + 1 < high || i + 1 < upper.len());
-        if down || up {
-            let rounds_up = if down && up { nearer_above(&digits, i + 1) } else { up };
-            return cut_digits(digits, point, i + 1, rounds_up);
-        }
-    }
+/// Removes the digits after the first [`READ_DIGITS`], and puts a single `1` in their place unless all of
+/// them are zero. Returns by how many digits this has shortened the number.
+fn drop_excess_digits(digits: &mut Vec<u8>) -> i64 {
     let length = digits.len();
-    cut_digits(digits, point, length, false)
+    if length <= READ_DIGITS {
+        return 0;
+    }
+
+    let is_inexact = digits[READ_DIGITS..].iter().any(|digit| *digit != b'0');
+    digits.truncate(READ_DIGITS);
+    if is_inexact {
+        digits.push(b'1');
+    }
+    (length - digits.len()) as i64
 }
 
-/// Checks whether the number rounds up if only the first `length` digits are kept. Ties are rounded
-/// to even.
-fn nearer_above(digits: &[u8], length: usize) -> bool {
-    match digits.get(length) {
-        Some(b'5') if length + 1 == digits.len() => (digits[length - 1] - b'0') % 2 == 1,
-        Some(digit) => *digit >= b'5',
-        None => false,
+/// A power of five as `mantissa * 2^exponent`. The mantissa is truncated to [`POWER_BITS`].
+struct PowerOfFive {
+    mantissa: BigUint,
+    exponent: i64,
+}
+
+impl PowerOfFive {
+    /// Computes `5^n` by repeated squaring.
+    fn new(mut n: u64) -> Self {
+        let mut power = Self { mantissa: BigUint::from(1u8), exponent: 0 };
+        let mut square = Self { mantissa: BigUint::from(5u8), exponent: 0 };
+        while n > 0 {
+            if n & 1 == 1 {
+                power = power.times(&square);
+            }
+            square = square.times(&square);
+            n >>= 1;
+        }
+        power
+    }
+
+    fn times(&self, other: &Self) -> Self {
+        let product = &self.mantissa * &other.mantissa;
+        let excess_bits = product.bits().saturating_sub(POWER_BITS);
+        Self {
+            mantissa: product >> excess_bits as usize,
+            exponent: self.exponent + other.exponent + excess_bits as i64,
+        }
     }
 }
 
-fn cut_digits(mut digits: Vec<u8>, mut point: i64, length: usize, up: bool) -> (String, i64) {
-    digits.truncate(length);
-    if up {
-        while digits.last() == Some(&b'9') {
-            digits.pop();
+/// The decimal form of a positive number.
+struct DecimalDigits {
+    /// The ASCII digits, without leading and trailing zeros.
+    digits: Vec<u8>,
+    /// The number of digits before the decimal point. A negative number means zeros after the point.
+    point: i64,
+}
+
+impl DecimalDigits {
+    /// Returns the fewest digits that identify the number `mantissa * 2^exponent`.
+    ///
+    /// Like the reference implementation, it compares the digits of the number with those of the
+    /// numbers half a unit in the last place below and above.
+    fn shortest(mantissa: &BigUint, exponent: i64) -> Self {
+        // With one bit more than the precision, the last bit is half a unit in the last place.
+        let padding = PRECISION + 1 - mantissa.bits();
+        let half_units = mantissa << padding as usize;
+        let exponent = exponent - padding as i64;
+
+        let exact = Self::exact(&half_units, exponent);
+        let lower = Self::exact(&(&half_units - 1u8), exponent);
+        let upper = Self::exact(&(&half_units + 1u8), exponent);
+        // Ties are rounded to even, so the bounds themselves only identify an even mantissa.
+        let includes_bounds = !half_units.bit(1);
+
+        for (index, &digit) in exact.digits.iter().enumerate() {
+            let length = index + 1;
+            let lower_digit = lower.digit(index);
+            let upper_digit = upper.digit(index);
+
+            let can_round_down =
+                digit != lower_digit || (includes_bounds && length == lower.digits.len());
+            let can_round_up = digit != upper_digit
+                && (includes_bounds || digit + 1 < upper_digit || length < upper.digits.len());
+
+            if can_round_up && (!can_round_down || exact.is_nearer_above(length)) {
+                return exact.rounded_up(length);
+            }
+            if can_round_down {
+                return exact.rounded_down(length);
+            }
         }
-        if let Some(last) = digits.last_mut() {
+        exact
+    }
+
+    /// Returns all digits of `mantissa * 2^exponent`.
+    fn exact(mantissa: &BigUint, exponent: i64) -> Self {
+        // `2^-n` is `5^n * 10^-n`.
+        let shift = exponent.unsigned_abs() as usize;
+        let integer = if exponent >= 0 {
+            mantissa << shift
+        } else {
+            mantissa * BigUint::from(5u8).pow(shift as u32)
+        };
+
+        let digits = integer.to_str_radix(10).into_bytes();
+        let point = digits.len() as i64 + exponent.min(0);
+        let mut decimal = Self { digits, point };
+        decimal.remove_trailing(b'0');
+        decimal
+    }
+
+    fn digit(&self, index: usize) -> u8 {
+        self.digits.get(index).copied().unwrap_or(b'0')
+    }
+
+    /// Checks whether the number rounds up if only the first `length` digits are kept. Ties are rounded
+    /// to even.
+    fn is_nearer_above(&self, length: usize) -> bool {
+        let next_digit = self.digit(length);
+        let is_tie = next_digit == b'5' && length + 1 == self.digits.len();
+        if is_tie { (self.digit(length - 1) - b'0') % 2 == 1 } else { next_digit >= b'5' }
+    }
+
+    fn rounded_down(mut self, length: usize) -> Self {
+        self.digits.truncate(length);
+        self.remove_trailing(b'0');
+        self
+    }
+
+    fn rounded_up(mut self, length: usize) -> Self {
+        self.digits.truncate(length);
+        self.remove_trailing(b'9');
+
+        if let Some(last) = self.digits.last_mut() {
             *last += 1;
         } else {
-            digits.push(b'1');
-            point += 1;
+            // `99.9` becomes `100`.
+            self.digits.push(b'1');
+            self.point += 1;
+        }
+        self
+    }
+
+    fn remove_trailing(&mut self, digit: u8) {
+        while self.digits.last() == Some(&digit) {
+            self.digits.pop();
         }
     }
-    while digits.last() == Some(&b'0') {
-        digits.pop();
+
+    /// Appends the number without an exponent.
+    fn write_to(&self, text: &mut String) {
+        let length = self.digits.len() as i64;
+        let (whole, fraction) = self.digits.split_at(self.point.clamp(0, length) as usize);
+
+        if whole.is_empty() {
+            text.push('0');
+        }
+        text.extend(whole.iter().copied().map(char::from));
+
+        if fraction.is_empty() {
+            text.extend(repeat_n('0', (self.point - length).max(0) as usize));
+        } else {
+            text.push('.');
+            text.extend(repeat_n('0', (-self.point).max(0) as usize));
+            text.extend(fraction.iter().copied().map(char::from));
+        }
     }
-    (digits.into_iter().map(char::from).collect(), point)
 }
 
 #[cfg(test)]

@@ -1,137 +1,175 @@
 //! Evaluation of `for` expressions: collections, loop variables, conditions and grouping. `for`
 //! directives in templates use the same functions for collections and loop variables.
 
-use super::evaluate::{Broken, Evaluated, Evaluator, error, record, span_of, tuple, type_of};
+use super::evaluate::{ConstantEvaluator, span_of};
+use super::failure::{EvalFailure, EvalResult, collect_object, collect_tuple, error, type_of};
 use super::number::Number;
 use super::value::{Type, Value};
 use hcl_edit::expr::{Expression, ForExpr};
 use std::collections::BTreeMap;
 
-/// Key and value of an element of a collection.
-pub(super) type Item = (Value, Evaluated);
+/// The names after `for`, as in `for key, value in`.
+#[derive(Clone, Copy)]
+pub(super) struct LoopNames<'a> {
+    pub(super) key: Option<&'a str>,
+    pub(super) value: &'a str,
+}
 
-impl Evaluator<'_> {
-    pub(super) fn for_expression(&mut self, expr: &ForExpr) -> Evaluated {
-        let (items, broken) = self.collection(&expr.intro.collection_expr)?;
-        let names =
-            (expr.intro.key_var.as_ref().map(|name| name.as_str()), expr.intro.value_var.as_str());
-        let whole = match &expr.key_expr {
-            None => {
-                let mut values = Vec::new();
-                for item in items {
-                    let value = self.with_item(names, item, |this| {
-                        this.wanted(expr)
-                            .map(|wanted| wanted.then(|| this.expression(&expr.value_expr)))
-                    })?;
-                    values.extend(value);
-                }
-                tuple(values)
-            }
-            Some(key) => self.for_object(expr, key, names, items),
+/// The collection after `in`.
+pub(super) struct LoopCollection {
+    /// The elements in order of iteration.
+    pub(super) elements: Vec<LoopElement>,
+    /// The failure of an element. HCL still iterates over such a collection.
+    pub(super) failure: Option<EvalFailure>,
+}
+
+/// The values of the loop variables in one iteration.
+pub(super) struct LoopElement {
+    key: Value,
+    value: EvalResult,
+}
+
+impl ConstantEvaluator<'_> {
+    pub(super) fn for_expression(&mut self, expr: &ForExpr) -> EvalResult {
+        let intro = &expr.intro;
+        let collection = self.loop_collection(&intro.collection_expr)?;
+        let names = LoopNames {
+            key: intro.key_var.as_ref().map(|name| name.as_str()),
+            value: intro.value_var.as_str(),
         };
-        match broken {
-            Some(broken) => Err(broken.typed(type_of(&whole))),
-            None => whole,
+
+        let result = match &expr.key_expr {
+            None => collect_tuple(self.tuple_elements(expr, names, collection.elements)?),
+            Some(key) => self.for_object(expr, key, names, collection.elements),
+        };
+        match collection.failure {
+            Some(failure) => Err(failure.with_type(type_of(&result))),
+            None => result,
         }
     }
 
+    /// Evaluates the elements of `[for name in list : value if condition]`.
+    fn tuple_elements(
+        &mut self,
+        expr: &ForExpr,
+        names: LoopNames<'_>,
+        elements: Vec<LoopElement>,
+    ) -> EvalResult<Vec<EvalResult>> {
+        let mut values = Vec::new();
+        for element in elements {
+            self.with_element(names, element, |evaluator| {
+                if evaluator.passes_condition(expr)? {
+                    values.push(evaluator.expression(&expr.value_expr));
+                }
+                Ok(())
+            })?;
+        }
+        Ok(values)
+    }
+
+    /// Evaluates `{ for name in list : key => value if condition }`.
     fn for_object(
         &mut self,
         expr: &ForExpr,
         key: &Expression,
-        names: (Option<&str>, &str),
-        items: Vec<Item>,
-    ) -> Evaluated {
-        let mut groups: BTreeMap<String, Vec<Evaluated>> = BTreeMap::new();
-        let mut duplicate = None;
-        for item in items {
-            let made = self.with_item(names, item, |this| {
-                if !this.wanted(expr)? {
-                    return Ok(None);
+        names: LoopNames<'_>,
+        elements: Vec<LoopElement>,
+    ) -> EvalResult {
+        let mut values_by_key: BTreeMap<String, Vec<EvalResult>> = BTreeMap::new();
+        for element in elements {
+            self.with_element(names, element, |evaluator| {
+                if evaluator.passes_condition(expr)? {
+                    let name = evaluator
+                        .computed_key(key)
+                        .map_err(|failure| failure.with_type(Type::Dynamic))?;
+                    let value = evaluator.expression(&expr.value_expr);
+                    values_by_key.entry(name).or_default().push(value);
                 }
-                let name = this.name(key).map_err(|broken| broken.typed(Type::Dynamic))?;
-                Ok(Some((name, this.expression(&expr.value_expr))))
+                Ok(())
             })?;
-            let Some((name, value)) = made else { continue };
-            let group = groups.entry(name).or_default();
-            if !group.is_empty() && !expr.grouping {
-                let reason = "duplicate key: write `...` after the value to group items";
-                duplicate = duplicate.or_else(|| Some(error(reason, span_of(key))));
-                continue;
+        }
+
+        let mut attributes = BTreeMap::new();
+        let mut has_duplicate_key = false;
+        for (name, mut values) in values_by_key {
+            if expr.grouping {
+                // `key => value...`
+                attributes.insert(name, collect_tuple(values));
+            } else {
+                has_duplicate_key |= values.len() > 1;
+                attributes.insert(name, values.swap_remove(0));
             }
-            group.push(value);
         }
-        let mut items = BTreeMap::new();
-        for (name, mut group) in groups {
-            let value = if expr.grouping { Some(tuple(group)) } else { group.pop() };
-            items.extend(value.map(|value| (name, value)));
+
+        let object = collect_object(attributes)?;
+        if has_duplicate_key {
+            let reason = "duplicate key: write `...` after the value to group items";
+            return Err(error(reason, span_of(key)).with_type(object.type_of()));
         }
-        let whole = record(items);
-        match duplicate {
-            Some(broken) if whole.is_ok() => Err(broken.typed(type_of(&whole))),
-            _ => whole,
-        }
+        Ok(object)
     }
 
-    /// Returns the elements of a collection in order of iteration. If an element has an error, the
-    /// error is also returned, because HCL still iterates over the collection.
-    pub(super) fn collection(
-        &mut self,
-        expr: &Expression,
-    ) -> Result<(Vec<Item>, Option<Broken>), Broken> {
-        let span = span_of(expr);
-        let value = match self.expression(expr) {
-            Ok(value) => value,
-            Err(broken) => {
-                let part = |of| Err(broken.clone().typed(of));
-                let items = match broken.of.clone() {
-                    Type::Tuple(items) => numbered(items.into_iter().map(part)),
-                    Type::Object(items) => {
-                        let named = |(name, of)| (Value::String(name), part(of));
-                        items.into_iter().map(named).collect()
-                    }
-                    _ => return Err(broken.typed(Type::Dynamic)),
-                };
-                return Ok((items, Some(broken)));
+    /// Evaluates the `if` clause of a loop. Without such a clause, each element passes.
+    fn passes_condition(&mut self, expr: &ForExpr) -> EvalResult<bool> {
+        let Some(condition) = &expr.cond else { return Ok(true) };
+        self.condition(&condition.expr).map_err(|failure| failure.with_type(Type::Dynamic))
+    }
+
+    /// Evaluates the collection of a loop. Fails if its keys are not known.
+    pub(super) fn loop_collection(&mut self, expr: &Expression) -> EvalResult<LoopCollection> {
+        let elements = match self.expression(expr) {
+            Ok(Value::Tuple(values) | Value::List(_, values)) => {
+                with_indexes(values.into_iter().map(Ok))
             }
+            Ok(Value::Object(attributes) | Value::Map(_, attributes)) => {
+                with_names(attributes.into_iter().map(|(name, value)| (name, Ok(value))))
+            }
+            Ok(other) => {
+                let reason = format!("expected a list or an object, found {}", other.noun());
+                return Err(error(reason, span_of(expr)));
+            }
+            Err(failure) => return failed_collection(failure),
         };
-        match value {
-            Value::Tuple(items) | Value::List(_, items) => {
-                Ok((numbered(items.into_iter().map(Ok)), None))
-            }
-            Value::Object(items) | Value::Map(_, items) => {
-                let named = items.into_iter().map(|(name, item)| (Value::String(name), Ok(item)));
-                Ok((named.collect(), None))
-            }
-            other => {
-                Err(error(format!("expected a list or an object, found {}", other.noun()), span))
-            }
-        }
+        Ok(LoopCollection { elements, failure: None })
     }
 
     /// Calls `body` with the loop variables set to an element.
-    pub(super) fn with_item<T>(
+    pub(super) fn with_element<T>(
         &mut self,
-        (key_name, value_name): (Option<&str>, &str),
-        (key, value): Item,
-        body: impl FnOnce(&mut Self) -> T,
-    ) -> T {
-        if let Some(name) = key_name {
-            self.bind(name, Ok(key));
-        }
-        self.bind(value_name, value);
-        let result = body(self);
-        self.unbind(1 + usize::from(key_name.is_some()));
-        result
-    }
-
-    fn wanted(&mut self, expr: &ForExpr) -> Result<bool, Broken> {
-        let Some(condition) = &expr.cond else { return Ok(true) };
-        self.condition(&condition.expr).map_err(|broken| broken.typed(Type::Dynamic))
+        names: LoopNames<'_>,
+        element: LoopElement,
+        body: impl FnOnce(&mut Self) -> EvalResult<T>,
+    ) -> EvalResult<T> {
+        self.in_new_scope(|evaluator| {
+            if let Some(key_name) = names.key {
+                evaluator.bind(key_name, Ok(element.key));
+            }
+            evaluator.bind(names.value, element.value);
+            body(evaluator)
+        })
     }
 }
 
-fn numbered(items: impl Iterator<Item = Evaluated>) -> Vec<Item> {
-    let key = |at: usize| Value::Number(Number::from(at as u64));
-    items.enumerate().map(|(at, item)| (key(at), item)).collect()
+/// Returns the elements of a collection such as `[1, 0 / 0]`, of which only the type is known. Each
+/// element gets the failure of the collection.
+fn failed_collection(failure: EvalFailure) -> EvalResult<LoopCollection> {
+    let failed = |element_type| Err(failure.clone().with_type(element_type));
+
+    let elements = match failure.value_type.clone() {
+        Type::Tuple(types) => with_indexes(types.into_iter().map(failed)),
+        Type::Object(types) => {
+            with_names(types.into_iter().map(|(name, value_type)| (name, failed(value_type))))
+        }
+        _ => return Err(failure.with_type(Type::Dynamic)),
+    };
+    Ok(LoopCollection { elements, failure: Some(failure) })
+}
+
+fn with_indexes(values: impl Iterator<Item = EvalResult>) -> Vec<LoopElement> {
+    let key = |index: usize| Value::Number(Number::from(index as u64));
+    values.enumerate().map(|(index, value)| LoopElement { key: key(index), value }).collect()
+}
+
+fn with_names(attributes: impl Iterator<Item = (String, EvalResult)>) -> Vec<LoopElement> {
+    attributes.map(|(name, value)| LoopElement { key: Value::String(name), value }).collect()
 }

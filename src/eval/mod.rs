@@ -8,9 +8,11 @@
 //! floats, does not unify the types of the branches of a conditional, reports errors in branches
 //! that are not taken, and does not support typed nulls or the conversion of operands.
 
+mod conditional;
 mod convert;
 mod decimal;
 mod evaluate;
+mod failure;
 mod loops;
 mod number;
 mod operators;
@@ -30,7 +32,8 @@ pub use unify::unify;
 pub use value::{Type, Value};
 
 use crate::span::Span;
-use evaluate::{Evaluator, Fault};
+use evaluate::ConstantEvaluator;
+use failure::FailureCause;
 use hcl_edit::expr::Expression;
 
 /// Result of the evaluation of an expression.
@@ -80,15 +83,16 @@ pub fn evaluate(expr: &Expression, text: &str) -> Constant {
 
 /// Like [`evaluate`], with the given variables defined.
 pub fn evaluate_with(expr: &Expression, text: &str, variables: &[(&str, Value)]) -> Constant {
-    let mut evaluator = Evaluator::new(text);
+    let mut evaluator = ConstantEvaluator::new(text);
     for (name, value) in variables {
         evaluator.bind(name, Ok(value.clone()));
     }
+
     match evaluator.expression(expr) {
         Ok(value) => Constant::Known(value),
-        Err(broken) => match broken.fault {
-            Fault::NotConstant(reason) => Constant::NotConstant(reason),
-            Fault::Error(error) | Fault::OverBudget(error) => Constant::Error(error),
+        Err(failure) => match failure.cause {
+            FailureCause::NotConstant(reason) => Constant::NotConstant(reason),
+            FailureCause::Error(error) | FailureCause::OverBudget(error) => Constant::Error(error),
         },
     }
 }

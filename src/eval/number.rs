@@ -20,13 +20,27 @@ pub(super) const PRECISION: u64 = 512;
 /// HCL number: `± mantissa * 2^exponent`, or infinity. Numbers are compared by value, so `-0 == 0`.
 #[derive(Clone, Debug)]
 pub struct Number {
-    pub(super) negative: bool,
-    pub(super) size: Size,
+    pub(super) sign: Sign,
+    pub(super) magnitude: Magnitude,
+}
+
+/// Sign of a [`Number`]. Zeros have one too.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Sign {
+    Positive,
+    Negative,
+}
+
+impl Sign {
+    /// Returns the sign of a product or a quotient.
+    fn times(self, other: Self) -> Self {
+        if self == other { Self::Positive } else { Self::Negative }
+    }
 }
 
 /// Absolute value of a [`Number`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Size {
+pub(super) enum Magnitude {
     /// `mantissa * 2^exponent`. The mantissa is odd, or zero with an exponent of zero.
     Finite {
         mantissa: BigUint,
@@ -35,49 +49,81 @@ pub(super) enum Size {
     Infinite,
 }
 
+/// The parts of a [`Number`] that is not infinite.
+#[derive(Clone, Copy)]
+struct FiniteNumber<'a> {
+    sign: Sign,
+    mantissa: &'a BigUint,
+    exponent: i64,
+}
+
 /// Reason why an operation has no result, as a phrase that follows "cannot".
-pub(super) type Undefined = &'static str;
+pub(super) type UndefinedOperation = &'static str;
 
 impl Number {
-    /// Returns `± mantissa * 2^exponent`, rounded to the precision. `more` means that nonzero bits
-    /// after the last one of `mantissa` were cut off; `mantissa` must then have more bits than the
-    /// precision.
-    pub(super) fn rounded(negative: bool, mantissa: BigUint, exponent: i64, more: bool) -> Self {
-        let bits = mantissa.bits();
-        let mut mantissa = mantissa;
-        let mut exponent = exponent;
-        if bits > PRECISION {
-            let cut = bits - PRECISION;
-            let half = mantissa.bit(cut - 1);
-            let beyond = more || mantissa.trailing_zeros().is_some_and(|zeros| zeros < cut - 1);
-            mantissa >>= cut;
-            exponent = exponent.saturating_add(cut as i64);
-            if half && (beyond || mantissa.bit(0)) {
+    /// Returns `± mantissa * 2^exponent`, rounded to the precision.
+    pub(super) fn rounded(sign: Sign, mut mantissa: BigUint, mut exponent: i64) -> Self {
+        let excess_bits = mantissa.bits().saturating_sub(PRECISION);
+        if excess_bits > 0 {
+            let rounds_up = rounds_up_without(&mantissa, excess_bits);
+            mantissa >>= excess_bits;
+            exponent = exponent.saturating_add(excess_bits as i64);
+            if rounds_up {
                 mantissa += 1u8;
             }
         }
+
+        // Make the mantissa odd.
         let Some(zeros) = mantissa.trailing_zeros() else {
-            return Self::zero(negative);
+            return Self::zero(sign);
         };
         mantissa >>= zeros;
         exponent = exponent.saturating_add(zeros as i64);
-        let top = exponent.saturating_add(mantissa.bits() as i64);
-        if top > i64::from(i32::MAX) {
-            return Self::infinity(negative);
+
+        let leading_bit = exponent.saturating_add(mantissa.bits() as i64);
+        if leading_bit > i64::from(i32::MAX) {
+            return Self::infinity(sign);
         }
-        if top < i64::from(i32::MIN) {
-            return Self::zero(negative);
+        if leading_bit < i64::from(i32::MIN) {
+            return Self::zero(sign);
         }
-        Self { negative, size: Size::Finite { mantissa, exponent } }
+        Self { sign, magnitude: Magnitude::Finite { mantissa, exponent } }
     }
 
-    fn zero(negative: bool) -> Self {
-        let size = Size::Finite { mantissa: BigUint::ZERO, exponent: 0 };
-        Self { negative, size }
+    /// Returns `± dividend / divisor * 2^exponent`, rounded to the precision.
+    pub(super) fn rounded_quotient(
+        sign: Sign,
+        dividend: &BigUint,
+        divisor: &BigUint,
+        exponent: i64,
+    ) -> Self {
+        // The quotient gets at least two bits more than the precision.
+        let shift = (PRECISION + 2 + divisor.bits()).saturating_sub(dividend.bits());
+        let dividend = dividend << shift as usize;
+        let mut quotient = &dividend / divisor;
+
+        // The last of these bits stands for the remainder, so that an inexact quotient is never a tie.
+        if &quotient * divisor != dividend {
+            quotient.set_bit(0, true);
+        }
+        Self::rounded(sign, quotient, exponent - shift as i64)
     }
 
-    pub(super) const fn infinity(negative: bool) -> Self {
-        Self { negative, size: Size::Infinite }
+    pub(super) fn zero(sign: Sign) -> Self {
+        Self { sign, magnitude: Magnitude::Finite { mantissa: BigUint::ZERO, exponent: 0 } }
+    }
+
+    pub(super) const fn infinity(sign: Sign) -> Self {
+        Self { sign, magnitude: Magnitude::Infinite }
+    }
+
+    const fn as_finite(&self) -> Option<FiniteNumber<'_>> {
+        match &self.magnitude {
+            Magnitude::Finite { mantissa, exponent } => {
+                Some(FiniteNumber { sign: self.sign, mantissa, exponent: *exponent })
+            }
+            Magnitude::Infinite => None,
+        }
     }
 
     /// Returns the number as an index, or `None` if it is negative, not an integer, or too large.
@@ -85,53 +131,54 @@ impl Number {
         if self.is_zero() {
             return Some(0);
         }
-        match &self.size {
-            Size::Finite { mantissa, exponent } if !self.negative && (0..64).contains(exponent) => {
-                usize::try_from(mantissa << *exponent as usize).ok()
-            }
-            _ => None,
+
+        let FiniteNumber { sign, mantissa, exponent } = self.as_finite()?;
+        if sign == Sign::Negative || !(0..64).contains(&exponent) {
+            return None;
         }
+        usize::try_from(mantissa << exponent as usize).ok()
     }
 
     /// Checks whether the number is a finite integer.
     pub fn is_whole(&self) -> bool {
-        matches!(&self.size, Size::Finite { exponent, .. } if *exponent >= 0)
+        matches!(&self.magnitude, Magnitude::Finite { exponent, .. } if *exponent >= 0)
     }
 
     /// Checks whether the number is zero, of either sign.
     pub fn is_zero(&self) -> bool {
-        matches!(&self.size, Size::Finite { mantissa, .. } if mantissa.bits() == 0)
+        matches!(&self.magnitude, Magnitude::Finite { mantissa, .. } if mantissa.bits() == 0)
     }
 
     /// Checks whether the sign is negative, which is also true for a negative zero.
     pub const fn is_negative(&self) -> bool {
-        self.negative
+        matches!(self.sign, Sign::Negative)
     }
 
     /// Checks whether the number is infinite, of either sign.
     pub const fn is_infinite(&self) -> bool {
-        matches!(self.size, Size::Infinite)
+        matches!(self.magnitude, Magnitude::Infinite)
     }
 
     pub(crate) fn negated(mut self) -> Self {
-        self.negative = !self.negative;
+        self.sign = self.sign.times(Sign::Negative);
         self
     }
 
-    pub(crate) fn add(&self, other: &Self) -> Result<Self, Undefined> {
-        let (a, b) = match (&self.size, &other.size) {
-            (Size::Infinite, Size::Infinite) if self.negative != other.negative => {
+    pub(crate) fn add(&self, other: &Self) -> Result<Self, UndefinedOperation> {
+        let Some(left) = self.as_finite() else {
+            if other.is_infinite() && self.sign != other.sign {
                 return Err("add two opposite infinities");
             }
-            (Size::Infinite, _) => return Ok(self.clone()),
-            (_, Size::Infinite) => return Ok(other.clone()),
-            (
-                Size::Finite { mantissa: a, exponent: i },
-                Size::Finite { mantissa: b, exponent: j },
-            ) => ((a, *i), (b, *j)),
+            return Ok(self.clone());
         };
+        let Some(right) = other.as_finite() else {
+            return Ok(other.clone());
+        };
+
         if self.is_zero() && other.is_zero() {
-            return Ok(Self::zero(self.negative && other.negative));
+            // Only `-0 + -0` is a negative zero.
+            let sign = if self.sign == other.sign { self.sign } else { Sign::Positive };
+            return Ok(Self::zero(sign));
         }
         if self.is_zero() {
             return Ok(other.clone());
@@ -139,134 +186,163 @@ impl Number {
         if other.is_zero() {
             return Ok(self.clone());
         }
-        // Shift both to the same exponent, starting with the number that has the higher one. If the
-        // exponents are far apart, the lower number only affects the rounding and is replaced by a
-        // small one.
-        let ((high, top, high_negative), (low, bottom, low_negative)) = if a.1 >= b.1 {
-            ((a.0, a.1, self.negative), (b.0, b.1, other.negative))
+
+        if left.exponent >= right.exponent {
+            Ok(Self::sum(left, right))
         } else {
-            ((b.0, b.1, other.negative), (a.0, a.1, self.negative))
-        };
-        let apart = top - bottom;
-        let far = apart > 3 * PRECISION as i64;
-        let shift = if far { 2 * PRECISION as i64 } else { apart };
-        let high = high << shift as usize;
-        let low = if far { BigUint::from(1u8) } else { low.clone() };
-        let exponent = top - shift;
-        if high_negative == low_negative {
-            return Ok(Self::rounded(high_negative, high + low, exponent, false));
+            Ok(Self::sum(right, left))
         }
-        Ok(match high.cmp(&low) {
-            Ordering::Equal => Self::zero(false),
-            Ordering::Greater => Self::rounded(high_negative, high - low, exponent, false),
-            Ordering::Less => Self::rounded(low_negative, low - high, exponent, false),
-        })
     }
 
-    pub(crate) fn subtract(&self, other: &Self) -> Result<Self, Undefined> {
+    /// Adds two numbers that are not zero. The exponent of `high` is at least that of `low`.
+    fn sum(high: FiniteNumber<'_>, low: FiniteNumber<'_>) -> Self {
+        // Shift both to the same exponent. If the exponents are far apart, the lower number only
+        // affects the rounding and is replaced by a small one.
+        let distance = high.exponent - low.exponent;
+        let is_far = distance > 3 * PRECISION as i64;
+        let shift = if is_far { 2 * PRECISION as i64 } else { distance };
+        let high_mantissa = high.mantissa << shift as usize;
+        let low_mantissa = if is_far { BigUint::from(1u8) } else { low.mantissa.clone() };
+        let exponent = high.exponent - shift;
+
+        if high.sign == low.sign {
+            return Self::rounded(high.sign, high_mantissa + low_mantissa, exponent);
+        }
+        match high_mantissa.cmp(&low_mantissa) {
+            Ordering::Equal => Self::zero(Sign::Positive),
+            Ordering::Greater => Self::rounded(high.sign, high_mantissa - low_mantissa, exponent),
+            Ordering::Less => Self::rounded(low.sign, low_mantissa - high_mantissa, exponent),
+        }
+    }
+
+    pub(crate) fn subtract(&self, other: &Self) -> Result<Self, UndefinedOperation> {
         self.add(&other.clone().negated()).map_err(|_| "subtract infinity from itself")
     }
 
-    pub(crate) fn multiply(&self, other: &Self) -> Result<Self, Undefined> {
-        let negative = self.negative != other.negative;
-        if let (
-            Size::Finite { mantissa: a, exponent: i },
-            Size::Finite { mantissa: b, exponent: j },
-        ) = (&self.size, &other.size)
+    pub(crate) fn multiply(&self, other: &Self) -> Result<Self, UndefinedOperation> {
+        let sign = self.sign.times(other.sign);
+        if let Some(left) = self.as_finite()
+            && let Some(right) = other.as_finite()
         {
-            return Ok(Self::rounded(negative, a * b, i + j, false));
+            let mantissa = left.mantissa * right.mantissa;
+            return Ok(Self::rounded(sign, mantissa, left.exponent + right.exponent));
         }
+
         if self.is_zero() || other.is_zero() {
             return Err("multiply zero by infinity");
         }
-        Ok(Self::infinity(negative))
+        Ok(Self::infinity(sign))
     }
 
-    pub(crate) fn divide(&self, other: &Self) -> Result<Self, Undefined> {
-        let negative = self.negative != other.negative;
-        match (&self.size, &other.size) {
-            (Size::Infinite, Size::Infinite) => Err("divide infinity by infinity"),
-            (Size::Infinite, _) => Ok(Self::infinity(negative)),
-            (_, Size::Infinite) => Ok(Self::zero(negative)),
-            _ if other.is_zero() && self.is_zero() => Err("divide zero by zero"),
-            _ if other.is_zero() => Ok(Self::infinity(negative)),
-            (
-                Size::Finite { mantissa: a, exponent: i },
-                Size::Finite { mantissa: b, exponent: j },
-            ) => {
-                let shift = (PRECISION + 2 + b.bits()).saturating_sub(a.bits());
-                let dividend = a << shift as usize;
-                let quotient = &dividend / b;
-                let more = &quotient * b != dividend;
-                Ok(Self::rounded(negative, quotient, i - j - shift as i64, more))
-            }
+    pub(crate) fn divide(&self, other: &Self) -> Result<Self, UndefinedOperation> {
+        if self.is_infinite() && other.is_infinite() {
+            return Err("divide infinity by infinity");
         }
+        if self.is_zero() && other.is_zero() {
+            return Err("divide zero by zero");
+        }
+
+        let sign = self.sign.times(other.sign);
+        let Some(dividend) = self.as_finite() else { return Ok(Self::infinity(sign)) };
+        let Some(divisor) = other.as_finite() else { return Ok(Self::zero(sign)) };
+        if other.is_zero() {
+            return Ok(Self::infinity(sign));
+        }
+
+        let exponent = dividend.exponent - divisor.exponent;
+        Ok(Self::rounded_quotient(sign, dividend.mantissa, divisor.mantissa, exponent))
     }
 
     /// Returns the remainder of the truncated division. Like the reference implementation, it uses
     /// the rounded quotient, and returns the dividend if the divisor is zero.
-    pub(crate) fn remainder(&self, other: &Self) -> Result<Self, Undefined> {
+    pub(crate) fn remainder(&self, other: &Self) -> Result<Self, UndefinedOperation> {
         if other.is_zero() {
             return Ok(self.clone());
         }
         if self.is_infinite() || other.is_infinite() {
             return Err("take a remainder with infinity");
         }
-        let whole = self.divide(other)?.truncated();
-        self.subtract(&other.multiply(&whole)?)
+
+        let quotient = self.divide(other)?.truncated();
+        self.subtract(&other.multiply(&quotient)?)
     }
 
-    /// Returns the size of the number times `10^places`, rounded half to even.
+    /// Returns the absolute value times `10^places`, rounded half to even, or `None` for an infinity.
     pub(crate) fn scaled(&self, places: i64) -> Option<BigUint> {
-        let Size::Finite { mantissa, exponent } = &self.size else { return None };
+        let FiniteNumber { mantissa, exponent, .. } = self.as_finite()?;
+
+        // Powers with a negative exponent go into the divisor.
         let factor =
             |tens: i64, twos: i64| BigUint::from(10u8).pow(tens.max(0) as u32) << twos.max(0);
-        let (dividend, divisor) =
-            (mantissa * factor(places, *exponent), factor(-places, -exponent));
+        let dividend = mantissa * factor(places, exponent);
+        let divisor = factor(-places, -exponent);
 
-        let (quotient, twice_rest) = (&dividend / &divisor, (dividend % &divisor) << 1);
-        let rounds_up = twice_rest > divisor || (twice_rest == divisor && quotient.bit(0));
+        let quotient = &dividend / &divisor;
+        let twice_remainder = (dividend % &divisor) << 1;
+        let rounds_up =
+            twice_remainder > divisor || (twice_remainder == divisor && quotient.bit(0));
         Some(quotient + u8::from(rounds_up))
     }
 
+    /// Returns the number without its fractional part.
     pub(crate) fn truncated(&self) -> Self {
-        match &self.size {
-            Size::Finite { mantissa, exponent } if *exponent < 0 => {
-                let cut = exponent.unsigned_abs();
-                if cut >= mantissa.bits() {
-                    return Self::zero(false);
+        match &self.magnitude {
+            Magnitude::Finite { mantissa, exponent } if *exponent < 0 => {
+                let fraction_bits = exponent.unsigned_abs();
+                if fraction_bits >= mantissa.bits() {
+                    return Self::zero(Sign::Positive);
                 }
-                Self::rounded(self.negative, mantissa >> cut as usize, 0, false)
+                Self::rounded(self.sign, mantissa >> fraction_bits as usize, 0)
             }
             _ => self.clone(),
         }
     }
 
-    fn compare_size(&self, other: &Self) -> Ordering {
-        match (&self.size, &other.size) {
-            (Size::Infinite, Size::Infinite) => Ordering::Equal,
-            (Size::Infinite, _) => Ordering::Greater,
-            (_, Size::Infinite) => Ordering::Less,
-            (
-                Size::Finite { mantissa: a, exponent: i },
-                Size::Finite { mantissa: b, exponent: j },
-            ) => {
-                if self.is_zero() || other.is_zero() {
-                    return a.bits().cmp(&b.bits());
-                }
+    fn compare_magnitudes(&self, other: &Self) -> Ordering {
+        match (self.as_finite(), other.as_finite()) {
+            (None, None) => Ordering::Equal,
+            (None, Some(_)) => Ordering::Greater,
+            (Some(_), None) => Ordering::Less,
+            (Some(left), Some(right)) if self.is_zero() || other.is_zero() => {
+                left.mantissa.bits().cmp(&right.mantissa.bits())
+            }
+            (Some(left), Some(right)) => {
                 // If the leading bits are equal, the exponents differ by less than the precision.
-                (i + a.bits() as i64).cmp(&(j + b.bits() as i64)).then_with(|| {
-                    let low = (*i).min(*j);
-                    (a << (i - low) as usize).cmp(&(b << (j - low) as usize))
+                left.leading_bit().cmp(&right.leading_bit()).then_with(|| {
+                    let exponent = left.exponent.min(right.exponent);
+                    left.mantissa_for(exponent).cmp(&right.mantissa_for(exponent))
                 })
             }
         }
     }
 }
 
+impl FiniteNumber<'_> {
+    /// Returns the distance of the leading bit from the binary point.
+    fn leading_bit(self) -> i64 {
+        self.exponent + self.mantissa.bits() as i64
+    }
+
+    /// Returns the mantissa that gives the same number with a lower exponent.
+    fn mantissa_for(self, exponent: i64) -> BigUint {
+        self.mantissa << (self.exponent - exponent) as usize
+    }
+}
+
+/// Checks whether a mantissa rounds up if its last `dropped_bits` are removed. Ties are rounded to even.
+fn rounds_up_without(mantissa: &BigUint, dropped_bits: u64) -> bool {
+    let half_bit = dropped_bits - 1;
+    if !mantissa.bit(half_bit) {
+        return false;
+    }
+
+    let is_tie = mantissa.trailing_zeros() == Some(half_bit);
+    !is_tie || mantissa.bit(dropped_bits)
+}
+
 impl From<u64> for Number {
     fn from(value: u64) -> Self {
-        Self::rounded(false, BigUint::from(value), 0, false)
+        Self::rounded(Sign::Positive, BigUint::from(value), 0)
     }
 }
 
@@ -289,11 +365,12 @@ impl Ord for Number {
         if self.is_zero() && other.is_zero() {
             return Ordering::Equal;
         }
-        match (self.negative && !self.is_zero(), other.negative && !other.is_zero()) {
-            (false, true) => Ordering::Greater,
-            (true, false) => Ordering::Less,
-            (false, false) => self.compare_size(other),
-            (true, true) => other.compare_size(self),
+
+        match (self.sign, other.sign) {
+            (Sign::Positive, Sign::Negative) => Ordering::Greater,
+            (Sign::Negative, Sign::Positive) => Ordering::Less,
+            (Sign::Positive, Sign::Positive) => self.compare_magnitudes(other),
+            (Sign::Negative, Sign::Negative) => other.compare_magnitudes(self),
         }
     }
 }

@@ -1,80 +1,100 @@
 //! Evaluation of unary and binary operators, including the conversion of their operands. The
 //! arithmetic is in [`super::number`].
 
-use super::evaluate::{Broken, Evaluated, Evaluator, error, span_of};
-use super::number::Number;
+use super::evaluate::{ConstantEvaluator, span_of};
+use super::failure::{EvalResult, error};
+use super::number::{Number, UndefinedOperation};
 use super::value::{Type, Value};
 use hcl_edit::expr::{BinaryOp, BinaryOperator, Expression, UnaryOp, UnaryOperator};
 
-impl Evaluator<'_> {
-    pub(super) fn unary(&mut self, operation: &UnaryOp) -> Evaluated {
+impl ConstantEvaluator<'_> {
+    pub(super) fn unary(&mut self, operation: &UnaryOp) -> EvalResult {
         match operation.operator.value() {
-            UnaryOperator::Neg => self
-                .number(&operation.expr)
-                .map(|number| Value::Number(number.negated()))
-                .map_err(|broken| broken.typed(Type::Number)),
-            UnaryOperator::Not => self
-                .condition(&operation.expr)
-                .map(|value| Value::Bool(!value))
-                .map_err(|broken| broken.typed(Type::Bool)),
+            UnaryOperator::Neg => match self.number(&operation.expr) {
+                Ok(operand) => Ok(Value::Number(operand.negated())),
+                Err(failure) => Err(failure.with_type(Type::Number)),
+            },
+            UnaryOperator::Not => match self.condition(&operation.expr) {
+                Ok(operand) => Ok(Value::Bool(!operand)),
+                Err(failure) => Err(failure.with_type(Type::Bool)),
+            },
         }
     }
 
-    pub(super) fn binary(&mut self, operation: &BinaryOp) -> Evaluated {
-        use BinaryOperator as Op;
-        let left = &operation.lhs_expr;
-        let right = &operation.rhs_expr;
-        let span = span_of(operation);
-        let operator = *operation.operator.value();
-        match operator {
-            Op::Eq | Op::NotEq => {
-                let (a, b) = both(self.expression(left), self.expression(right), Type::Bool)?;
-                self.pay(a.weight() + b.weight(), span)?;
-                Ok(Value::Bool(a.equals(&b) == (operator == Op::Eq)))
-            }
-            Op::And | Op::Or => {
-                let (a, b) = both(self.condition(left), self.condition(right), Type::Bool)?;
-                Ok(Value::Bool(if operator == Op::And { a && b } else { a || b }))
-            }
-            Op::Less | Op::LessEq | Op::Greater | Op::GreaterEq => {
-                let (a, b) = both(self.number(left), self.number(right), Type::Bool)?;
-                Ok(Value::Bool(match operator {
-                    Op::Less => a < b,
-                    Op::LessEq => a <= b,
-                    Op::Greater => a > b,
-                    _ => a >= b,
-                }))
-            }
-            Op::Plus | Op::Minus | Op::Mul | Op::Div | Op::Mod => {
-                let (a, b) = both(self.number(left), self.number(right), Type::Number)?;
-                let result = match operator {
-                    Op::Plus => a.add(&b),
-                    Op::Minus => a.subtract(&b),
-                    Op::Mul => a.multiply(&b),
-                    Op::Div => a.divide(&b),
-                    _ => a.remainder(&b),
-                };
-                result
-                    .map(Value::Number)
-                    .map_err(|why| error(format!("cannot {why}"), span).typed(Type::Number))
+    pub(super) fn binary(&mut self, operation: &BinaryOp) -> EvalResult {
+        match operation.operator.value() {
+            BinaryOperator::Eq => Ok(Value::Bool(self.has_equal_operands(operation)?)),
+            BinaryOperator::NotEq => Ok(Value::Bool(!self.has_equal_operands(operation)?)),
+            BinaryOperator::And => self.logical(operation, |left, right| left && right),
+            BinaryOperator::Or => self.logical(operation, |left, right| left || right),
+            BinaryOperator::Less => self.comparison(operation, Number::lt),
+            BinaryOperator::LessEq => self.comparison(operation, Number::le),
+            BinaryOperator::Greater => self.comparison(operation, Number::gt),
+            BinaryOperator::GreaterEq => self.comparison(operation, Number::ge),
+            BinaryOperator::Plus => self.arithmetic(operation, Number::add),
+            BinaryOperator::Minus => self.arithmetic(operation, Number::subtract),
+            BinaryOperator::Mul => self.arithmetic(operation, Number::multiply),
+            BinaryOperator::Div => self.arithmetic(operation, Number::divide),
+            BinaryOperator::Mod => self.arithmetic(operation, Number::remainder),
+        }
+    }
+
+    fn has_equal_operands(&mut self, operation: &BinaryOp) -> EvalResult<bool> {
+        let (left, right) = self.operands(operation, Self::expression, Type::Bool)?;
+        self.spend(left.weight() + right.weight(), span_of(operation))?;
+        Ok(left.equals(&right))
+    }
+
+    fn logical(&mut self, operation: &BinaryOp, combine: fn(bool, bool) -> bool) -> EvalResult {
+        let (left, right) = self.operands(operation, Self::condition, Type::Bool)?;
+        Ok(Value::Bool(combine(left, right)))
+    }
+
+    fn comparison(
+        &mut self,
+        operation: &BinaryOp,
+        compare: fn(&Number, &Number) -> bool,
+    ) -> EvalResult {
+        let (left, right) = self.operands(operation, Self::number, Type::Bool)?;
+        Ok(Value::Bool(compare(&left, &right)))
+    }
+
+    fn arithmetic(
+        &mut self,
+        operation: &BinaryOp,
+        compute: fn(&Number, &Number) -> Result<Number, UndefinedOperation>,
+    ) -> EvalResult {
+        let (left, right) = self.operands(operation, Self::number, Type::Number)?;
+        match compute(&left, &right) {
+            Ok(result) => Ok(Value::Number(result)),
+            Err(action) => {
+                Err(error(format!("cannot {action}"), span_of(operation)).with_type(Type::Number))
             }
         }
     }
 
-    fn number(&mut self, expr: &Expression) -> Result<Number, Broken> {
+    /// Evaluates both operands, even if the left one fails. The first failure gets `result_type`.
+    fn operands<T>(
+        &mut self,
+        operation: &BinaryOp,
+        evaluate: fn(&mut Self, &Expression) -> EvalResult<T>,
+        result_type: Type,
+    ) -> EvalResult<(T, T)> {
+        let left = evaluate(self, &operation.lhs_expr);
+        let right = evaluate(self, &operation.rhs_expr);
+        match (left, right) {
+            (Ok(left), Ok(right)) => Ok((left, right)),
+            (Err(failure), _) | (_, Err(failure)) => Err(failure.with_type(result_type)),
+        }
+    }
+
+    /// Evaluates `expr` as a number.
+    fn number(&mut self, expr: &Expression) -> EvalResult<Number> {
         match self.converted(expr, Value::to_number)? {
             Value::Number(number) => Ok(number),
             other => {
                 Err(error(format!("expected a number, found {}", other.noun()), span_of(expr)))
             }
         }
-    }
-}
-
-/// Returns both operands, or the first error with the type `of` of the result.
-fn both<T>(a: Result<T, Broken>, b: Result<T, Broken>, of: Type) -> Result<(T, T), Broken> {
-    match (a, b) {
-        (Ok(a), Ok(b)) => Ok((a, b)),
-        (Err(broken), _) | (_, Err(broken)) => Err(broken.typed(of)),
     }
 }

@@ -1,9 +1,9 @@
 //! Evaluation of static strings: which expressions are allowed, and their values.
 
+use super::evaluate::span_of;
 use super::{Constant, EvalError, NotConstant, Value, evaluate};
 use crate::span::Span;
 use crate::syntax::parse;
-use hcl_edit::Span as _;
 use hcl_edit::expr::Expression;
 
 /// Reason why an expression is not a static string.
@@ -44,14 +44,14 @@ impl StaticFault {
 /// parts, also in parentheses or in a `"${…}"` wrapper. Such a template is allowed as a part of
 /// another expression, for example as an operand or as the branch of a conditional.
 pub fn static_string(expr: &Expression, text: &str) -> Result<String, StaticFault> {
-    let span = expr.span().map(Span::from);
-    if let Some(template) = several_parts(expr) {
-        let span = template.span().map(Span::from);
-        return Err(StaticFault::SeveralParts { span });
+    let inner = parse::unwrapped(expr);
+    if has_several_parts(inner) {
+        return Err(StaticFault::SeveralParts { span: span_of(inner) });
     }
+
     match evaluate(expr, text) {
         Constant::Known(Value::String(value)) => Ok(value),
-        Constant::Known(value) => Err(StaticFault::NotString { value, span }),
+        Constant::Known(value) => Err(StaticFault::NotString { value, span: span_of(expr) }),
         Constant::NotConstant(reason) => Err(StaticFault::NotConstant(reason)),
         Constant::Error(error) => Err(StaticFault::Error(error)),
     }
@@ -61,16 +61,15 @@ pub fn static_string(expr: &Expression, text: &str) -> Result<String, StaticFaul
 /// `source` must be one expression without syntax errors, and can contain line breaks. Spans in
 /// errors are relative to `source`.
 pub fn source_string(source: &str) -> Result<String, StaticFault> {
-    let unread = || {
-        let reason = "unsupported heredoc or index, or more than 64 nested levels";
+    let Some(expr) = parse::expression(source) else {
+        let reason = "unsupported heredoc or index, or more than 64 nested levels".to_owned();
         let span = Some(Span::new(0, source.len()));
-        StaticFault::Error(EvalError { reason: reason.to_owned(), span })
+        return Err(StaticFault::Error(EvalError { reason, span }));
     };
-    static_string(&parse::expression(source).ok_or_else(unread)?, source)
+    static_string(&expr, source)
 }
 
-/// Returns the template with several parts in `expr`, ignoring parentheses and wrappers.
-fn several_parts(expr: &Expression) -> Option<&Expression> {
-    let expr = parse::unwrapped(expr);
-    expr.as_template()?.iter().any(|element| !element.is_literal()).then_some(expr)
+/// Checks whether `expr` is a template with an interpolation or a directive, such as `"a${b}"`.
+fn has_several_parts(expr: &Expression) -> bool {
+    expr.as_template().is_some_and(|template| template.iter().any(|element| !element.is_literal()))
 }

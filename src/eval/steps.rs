@@ -1,6 +1,7 @@
 //! Evaluation of traversals: attributes, indexes, legacy indexes, and both kinds of splats.
 
-use super::evaluate::{Broken, Evaluated, Evaluator, error, span_of, text_of, tuple, type_of};
+use super::evaluate::{ConstantEvaluator, span_of, text_of};
+use super::failure::{EvalFailure, EvalResult, collect_tuple, error, type_of};
 use super::number::Number;
 use super::value::{Type, Value};
 use crate::span::Span;
@@ -8,171 +9,199 @@ use crate::text::{counted, shorten};
 use hcl_edit::Decorated;
 use hcl_edit::expr::{Traversal, TraversalOperator};
 
-type Step = Decorated<TraversalOperator>;
+/// One operator of a traversal, such as `.name`, `[0]` or `[*]`.
+type DecoratedStep = Decorated<TraversalOperator>;
 
-impl Evaluator<'_> {
-    pub(super) fn traversal(&mut self, traversal: &Traversal) -> Evaluated {
-        let chained = traversal.operators.windows(2).find(|pair| {
-            pair.iter().all(|step| matches!(step.value(), TraversalOperator::LegacyIndex(_)))
-        });
-        if let Some(step) = chained.and_then(<[Step]>::last) {
-            let reason = "`.0` cannot follow another `.0`: write `[0]`";
-            return Err(error(reason, span_of(step)));
+impl ConstantEvaluator<'_> {
+    pub(super) fn traversal(&mut self, traversal: &Traversal) -> EvalResult {
+        // `list.0.1`
+        for pair in traversal.operators.windows(2) {
+            if pair.iter().all(is_legacy_index) {
+                let reason = "`.0` cannot follow another `.0`: write `[0]`";
+                return Err(error(reason, span_of(&pair[1])));
+            }
         }
+
         let value = self.expression(&traversal.expr);
-        self.steps(value, &traversal.operators)
+        self.apply_steps(value, &traversal.operators)
     }
 
     /// Applies all steps in order. Index expressions are evaluated even if there is no value to
     /// index, so that the first error is the same as in HCL.
-    fn steps(&mut self, value: Evaluated, steps: &[Step]) -> Evaluated {
-        let mut value = value;
-        let mut rest = steps;
-        while let Some((step, after)) = rest.split_first() {
+    fn apply_steps(&mut self, mut value: EvalResult, mut steps: &[DecoratedStep]) -> EvalResult {
+        while let Some((step, later_steps)) = steps.split_first() {
             let span = span_of(step).or_else(|| span_of(step.value()));
-            self.pay(1, span)?;
-            rest = after;
+            self.spend(1, span)?;
+            steps = later_steps;
+
             value = match step.value() {
-                TraversalOperator::GetAttr(name) => match value {
-                    Ok(value) => attribute(value, name.as_str(), span),
-                    Err(broken) => Err(broken_part(broken, |of| named_type(of, name.as_str()))),
-                },
-                TraversalOperator::LegacyIndex(at) => {
-                    indexed(value, Ok(Value::Number(Number::from(*at.value()))), span)
+                TraversalOperator::GetAttr(name) => apply_attribute(value, name.as_str(), span),
+                TraversalOperator::LegacyIndex(index) => {
+                    apply_index(value, Ok(Value::Number(Number::from(*index.value()))), span)
                 }
-                TraversalOperator::Index(expr) => {
-                    let key = self.expression(expr);
-                    indexed(value, key, span)
-                }
+                TraversalOperator::Index(key) => apply_index(value, self.expression(key), span),
                 TraversalOperator::AttrSplat(_) => {
-                    let own = rest.iter().take_while(|step| stays_in_attribute_splat(step)).count();
-                    let (inside, after) = rest.split_at(own);
-                    rest = after;
-                    if let Some(step) = after.first()
-                        && matches!(step.value(), TraversalOperator::AttrSplat(_))
-                    {
-                        let reason = "`.*` cannot follow another `.*`: write `[*]`";
-                        return Err(error(reason, span_of(step)));
-                    }
-                    self.splat(value, inside, span)
+                    let (element_steps, result_steps) = split_attribute_splat(steps)?;
+                    steps = result_steps;
+                    self.splat(value, element_steps, span)
                 }
-                TraversalOperator::FullSplat(_) => {
-                    let inside = std::mem::take(&mut rest);
-                    self.splat(value, inside, span)
-                }
+                // All steps after `[*]` apply to each element.
+                TraversalOperator::FullSplat(_) => return self.splat(value, steps, span),
             };
         }
         value
     }
 
-    fn splat(&mut self, value: Evaluated, steps: &[Step], span: Option<Span>) -> Evaluated {
-        let value = match value {
-            Ok(value) => value,
-            Err(broken) => return Err(self.broken_splat(broken, steps)),
-        };
-        let (items, was_list) = match value {
+    /// Applies `steps` to each element of a sequence. Any other value is the only element, and `null`
+    /// has none.
+    fn splat(
+        &mut self,
+        value: EvalResult,
+        steps: &[DecoratedStep],
+        span: Option<Span>,
+    ) -> EvalResult {
+        let value = value.map_err(|failure| self.failed_splat(failure, steps))?;
+        let is_list = matches!(value, Value::List(..));
+
+        let elements = match value {
             Value::Null(Type::Tuple(_) | Type::List(_)) => {
                 return Err(error("unexpected `null`", span));
             }
-            Value::Null(_) => (Vec::new(), false),
-            Value::Tuple(items) => (items, false),
-            Value::List(_, items) => (items, true),
-            single => (vec![single], false),
-        };
-        let items = items.into_iter().map(|item| self.steps(Ok(item), steps)).collect();
-        let whole = tuple(items)?;
-        if !was_list {
-            return Ok(whole);
-        }
-        whole.convert(&Type::List(Box::new(Type::Dynamic))).map_err(|unfit| error(unfit, span))
-    }
-
-    /// Returns the error for a splat on a value with an error. Its type is a tuple of the types
-    /// that the steps result in for each element.
-    fn broken_splat(&mut self, broken: Broken, steps: &[Step]) -> Broken {
-        let over = match broken.of.clone() {
-            Type::Dynamic => return broken,
-            Type::Tuple(items) => items,
+            Value::Null(_) => Vec::new(),
+            Value::Tuple(elements) | Value::List(_, elements) => elements,
             single => vec![single],
         };
-        let part = |of| type_of(&self.steps(Err(broken.clone().typed(of)), steps));
-        let of = Type::Tuple(over.into_iter().map(part).collect());
-        broken.typed(of)
+        let results = elements.into_iter().map(|element| self.apply_steps(Ok(element), steps));
+        let tuple = collect_tuple(results.collect())?;
+
+        if !is_list {
+            return Ok(tuple);
+        }
+        tuple.convert(&Type::List(Box::new(Type::Dynamic))).map_err(|reason| error(reason, span))
+    }
+
+    /// Returns the failure for a splat on a value that has failed. Its type is a tuple of the types
+    /// that the steps result in for each element.
+    fn failed_splat(&mut self, failure: EvalFailure, steps: &[DecoratedStep]) -> EvalFailure {
+        let element_types = match failure.value_type.clone() {
+            Type::Dynamic => return failure,
+            Type::Tuple(types) => types,
+            single => vec![single],
+        };
+
+        let result_types = element_types.into_iter().map(|element_type| {
+            let element = Err(failure.clone().with_type(element_type));
+            type_of(&self.apply_steps(element, steps))
+        });
+        let tuple_type = Type::Tuple(result_types.collect());
+        failure.with_type(tuple_type)
     }
 }
 
-/// Returns the error with the type that `step` results in.
-fn broken_part(broken: Broken, step: impl FnOnce(&Type) -> Option<Type>) -> Broken {
-    let of = step(&broken.of).unwrap_or(Type::Dynamic);
-    broken.typed(of)
+/// Splits the steps after `.*` into those that apply to each element and those that apply to the
+/// result. In `list.*.a.0[1]`, these are `.a.0` and `[1]`.
+fn split_attribute_splat(
+    steps: &[DecoratedStep],
+) -> EvalResult<(&[DecoratedStep], &[DecoratedStep])> {
+    let length = steps.iter().take_while(|step| stays_in_attribute_splat(step)).count();
+
+    if let Some(next) = steps.get(length)
+        && matches!(next.value(), TraversalOperator::AttrSplat(_))
+    {
+        return Err(error("`.*` cannot follow another `.*`: write `[*]`", span_of(next)));
+    }
+    Ok(steps.split_at(length))
 }
 
-fn named_type(of: &Type, name: &str) -> Option<Type> {
-    match of {
-        Type::Object(items) => items.get(name).cloned(),
-        Type::Map(of) => Some((**of).clone()),
+fn stays_in_attribute_splat(step: &DecoratedStep) -> bool {
+    matches!(step.value(), TraversalOperator::GetAttr(_) | TraversalOperator::LegacyIndex(_))
+}
+
+fn is_legacy_index(step: &DecoratedStep) -> bool {
+    matches!(step.value(), TraversalOperator::LegacyIndex(_))
+}
+
+/// Evaluates `object.name`. If the object has failed, the failure gets the type of the attribute.
+fn apply_attribute(object: EvalResult, name: &str, span: Option<Span>) -> EvalResult {
+    match object {
+        Ok(object) => select_attribute(object, name, span),
+        Err(failure) => {
+            let result_type = attribute_type(&failure.value_type, name).unwrap_or(Type::Dynamic);
+            Err(failure.with_type(result_type))
+        }
+    }
+}
+
+/// Evaluates `collection[key]`. If the collection has failed, the failure gets the type of the element.
+fn apply_index(collection: EvalResult, key: EvalResult, span: Option<Span>) -> EvalResult {
+    match (collection, key) {
+        (Ok(collection), Ok(key)) => select_element(collection, key, span),
+        (Err(failure), Ok(key)) => {
+            let result_type = element_type(&failure.value_type, key).unwrap_or(Type::Dynamic);
+            Err(failure.with_type(result_type))
+        }
+        (Err(failure), Err(_)) | (Ok(_), Err(failure)) => Err(failure.with_type(Type::Dynamic)),
+    }
+}
+
+fn attribute_type(object_type: &Type, name: &str) -> Option<Type> {
+    match object_type {
+        Type::Object(types) => types.get(name).cloned(),
+        Type::Map(element_type) => Some((**element_type).clone()),
         _ => None,
     }
 }
 
-fn indexed(value: Evaluated, key: Evaluated, span: Option<Span>) -> Evaluated {
-    match (value, key) {
-        (Ok(value), Ok(key)) => index(value, key, span),
-        (Ok(_), Err(broken)) => Err(broken.typed(Type::Dynamic)),
-        (Err(broken), key) => Err(broken_part(broken, |of| {
-            let key = key.ok()?;
-            match of {
-                Type::Tuple(items) => match key.to_number().ok()? {
-                    Value::Number(number) => items.get(number.as_index()?).cloned(),
-                    _ => None,
-                },
-                Type::List(of) => Some((**of).clone()),
-                _ => named_type(of, &text_of(&key.to_string_value().ok()?)),
-            }
-        })),
+fn element_type(collection_type: &Type, key: Value) -> Option<Type> {
+    match collection_type {
+        Type::Tuple(types) => {
+            let Ok(Value::Number(index)) = key.to_number() else { return None };
+            types.get(index.as_index()?).cloned()
+        }
+        Type::List(element_type) => Some((**element_type).clone()),
+        _ => attribute_type(collection_type, &text_of(&key.to_string_value().ok()?)),
     }
 }
 
-fn stays_in_attribute_splat(step: &Step) -> bool {
-    matches!(step.value(), TraversalOperator::GetAttr(_) | TraversalOperator::LegacyIndex(_))
-}
-
 /// Returns the attribute of an object or the element of a map.
-fn attribute(value: Value, name: &str, span: Option<Span>) -> Evaluated {
-    match value {
-        Value::Object(mut items) | Value::Map(_, mut items) => {
-            let missing = || error(format!("unknown attribute `{}`", shorten(name)), span);
-            items.remove(name).ok_or_else(missing)
-        }
+fn select_attribute(object: Value, name: &str, span: Option<Span>) -> EvalResult {
+    match object {
+        Value::Object(mut attributes) | Value::Map(_, mut attributes) => attributes
+            .remove(name)
+            .ok_or_else(|| error(format!("unknown attribute `{}`", shorten(name)), span)),
         other => Err(error(format!("expected an object, found {}", other.noun()), span)),
     }
 }
 
 /// Returns the element of a list at an integer index, or of an object or map with the given key.
-fn index(value: Value, key: Value, span: Option<Span>) -> Evaluated {
+fn select_element(collection: Value, key: Value, span: Option<Span>) -> EvalResult {
     if key.is_null() {
         return Err(error("unexpected `null`", span));
     }
-    let unusable = |unfit: String| error(unfit, span);
-    match value {
-        Value::Tuple(items) | Value::List(_, items) => {
-            let Value::Number(number) = key.to_number().map_err(unusable)? else {
-                return Err(error("unexpected `null`", span));
-            };
-            if !number.is_whole() {
-                return Err(error("expected an integer index", span));
-            }
-            if number.is_negative() && !number.is_zero() {
-                return Err(error("an index must be at least 0", span));
-            }
-            let length = items.len();
-            number.as_index().and_then(|at| items.into_iter().nth(at)).ok_or_else(|| {
-                error(format!("the list has only {}", counted(length, "element")), span)
-            })
-        }
+
+    match collection {
+        Value::Tuple(elements) | Value::List(_, elements) => select_by_index(elements, key, span),
         Value::Object(_) | Value::Map(..) => {
-            attribute(value, &text_of(&key.to_string_value().map_err(unusable)?), span)
+            let name = key.to_string_value().map_err(|reason| error(reason, span))?;
+            select_attribute(collection, &text_of(&name), span)
         }
         other => Err(error(format!("expected a list or an object, found {}", other.noun()), span)),
+    }
+}
+
+fn select_by_index(mut elements: Vec<Value>, key: Value, span: Option<Span>) -> EvalResult {
+    let Value::Number(index) = key.to_number().map_err(|reason| error(reason, span))? else {
+        return Err(error("unexpected `null`", span));
+    };
+    if !index.is_whole() {
+        return Err(error("expected an integer index", span));
+    }
+    if index.is_negative() && !index.is_zero() {
+        return Err(error("an index must be at least 0", span));
+    }
+
+    match index.as_index() {
+        Some(index) if index < elements.len() => Ok(elements.swap_remove(index)),
+        _ => Err(error(format!("the list has only {}", counted(elements.len(), "element")), span)),
     }
 }

@@ -2,82 +2,104 @@
 //! and `if` and `for` directives.
 
 use super::convert::string;
-use super::evaluate::{Evaluated, Evaluator, span_of, text_of};
+use super::evaluate::{ConstantEvaluator, span_of, text_of};
+use super::failure::EvalResult;
+use super::loops::LoopNames;
 use super::value::{Type, Value};
 use crate::span::Span;
 use crate::syntax::template_parts::{Part, heredoc_parts, quoted_parts};
-use hcl_edit::template::{HeredocTemplate, StringTemplate};
+use hcl_edit::template::{ForDirective, HeredocTemplate, StringTemplate};
 
-impl Evaluator<'_> {
-    pub(super) fn quoted(&mut self, template: &StringTemplate, span: Option<Span>) -> Evaluated {
+impl ConstantEvaluator<'_> {
+    pub(super) fn quoted_template(
+        &mut self,
+        template: &StringTemplate,
+        span: Option<Span>,
+    ) -> EvalResult {
         self.template(&quoted_parts(template, self.text), span)
     }
 
-    pub(super) fn heredoc(&mut self, heredoc: &HeredocTemplate) -> Evaluated {
+    pub(super) fn heredoc(&mut self, heredoc: &HeredocTemplate) -> EvalResult {
         self.template(&heredoc_parts(heredoc, self.text), span_of(heredoc))
     }
 
     /// Evaluates a template. If it consists of a single interpolation, the result is the value
     /// inside, otherwise a string.
-    fn template(&mut self, parts: &[Part<'_>], span: Option<Span>) -> Evaluated {
+    fn template(&mut self, parts: &[Part<'_>], span: Option<Span>) -> EvalResult {
         match parts {
             [Part::Interpolation(expr)] => self.expression(expr),
-            _ => self.join(parts, span),
+            _ => self.join_parts(parts, span),
         }
     }
 
-    fn join(&mut self, parts: &[Part<'_>], span: Option<Span>) -> Evaluated {
+    fn join_parts(&mut self, parts: &[Part<'_>], span: Option<Span>) -> EvalResult {
         let mut joined = String::new();
-        let mut first = None;
+        let mut first_failure = None;
         for part in parts {
-            match self.part(part, span) {
+            match self.template_part(part, span) {
                 Ok(text) => joined.push_str(&text_of(&text)),
-                Err(broken) => first = first.or(Some(broken)),
+                Err(failure) => first_failure = first_failure.or(Some(failure)),
             }
         }
-        self.pay(joined.len(), span)?;
-        match first {
-            Some(broken) => Err(broken.typed(Type::String)),
+        self.spend(joined.len(), span)?;
+
+        match first_failure {
+            Some(failure) => Err(failure.with_type(Type::String)),
             None => Ok(string(&joined)),
         }
     }
 
-    fn part(&mut self, part: &Part<'_>, span: Option<Span>) -> Evaluated {
+    fn template_part(&mut self, part: &Part<'_>, span: Option<Span>) -> EvalResult {
         match part {
             Part::Literal(text) => {
-                self.pay(1 + text.len(), span)?;
+                self.spend(1 + text.len(), span)?;
                 Ok(Value::String(text.to_string()))
             }
             Part::Interpolation(expr) => {
                 let text = self.converted(expr, Value::to_string_value)?;
-                self.pay(text.weight(), span_of(*expr))?;
+                self.spend(text.weight(), span_of(*expr))?;
                 Ok(text)
             }
             Part::If { directive, yes, no } => {
                 let condition = self.condition(&directive.if_expr.cond_expr);
-                let yes = self.join(yes, span);
-                let no = match no {
-                    Some(no) => self.join(no, span),
+                let if_true = self.join_parts(yes, span);
+                let if_false = match no {
+                    Some(parts) => self.join_parts(parts, span),
                     None => Ok(Value::String(String::new())),
                 };
-                self.choose(condition, yes, no, span)
+                self.select_branch(condition, if_true, if_false, span)
             }
-            Part::For { directive, body } => {
-                let intro = &directive.for_expr;
-                let (items, broken) = self.collection(&intro.collection_expr)?;
-                let key = intro.key_var.as_ref().map(|name| name.as_str());
-                let mut joined = String::new();
-                let mut first = broken;
-                for item in items {
-                    let names = (key, intro.value_var.as_str());
-                    match self.with_item(names, item, |this| this.join(body, span)) {
-                        Ok(text) => joined.push_str(&text_of(&text)),
-                        Err(broken) => first = first.or(Some(broken)),
-                    }
-                    self.pay(1, span)?;
-                }
-                first.map_or(Ok(Value::String(joined)), Err)
+            Part::For { directive, body } => self.for_directive(directive, body, span),
+        }
+    }
+
+    /// Evaluates `%{ for name in list }body%{ endfor }`.
+    fn for_directive(
+        &mut self,
+        directive: &ForDirective,
+        body: &[Part<'_>],
+        span: Option<Span>,
+    ) -> EvalResult {
+        let intro = &directive.for_expr;
+        let collection = self.loop_collection(&intro.collection_expr)?;
+        let names = LoopNames {
+            key: intro.key_var.as_ref().map(|name| name.as_str()),
+            value: intro.value_var.as_str(),
+        };
+
+        let mut joined = String::new();
+        let mut first_failure = collection.failure;
+        for element in collection.elements {
+            match self.with_element(names, element, |evaluator| evaluator.join_parts(body, span)) {
+                Ok(text) => joined.push_str(&text_of(&text)),
+                Err(failure) => first_failure = first_failure.or(Some(failure)),
             }
+            self.spend(1, span)?;
+        }
+
+        match first_failure {
+            Some(failure) => Err(failure),
+            None => Ok(Value::String(joined)),
         }
     }
 }

@@ -3,7 +3,6 @@
 use super::*;
 use crate::span::Span;
 use hcl_edit::structure::Body;
-use std::fmt::Write as _;
 
 /// Evaluates `x = EXPR`.
 fn value_of(expr: &str) -> Option<Constant> {
@@ -12,107 +11,101 @@ fn value_of(expr: &str) -> Option<Constant> {
     Some(evaluate(&body.attributes().next()?.value, &text))
 }
 
-fn accepted(expr: &str) -> Result<String, StaticFault> {
+/// Evaluates `x = EXPR` as a static string.
+fn static_string_of(expr: &str) -> Result<String, StaticFault> {
     let text = format!("x = {expr}\n");
     let body: Body = hcl_edit::parser::parse_body(&text).unwrap();
     static_string(&body.attributes().next().unwrap().value, &text)
 }
 
-/// Returns the value as JSON with sorted keys, or `ERR`.
-fn shown(constant: &Constant) -> String {
-    fn write(out: &mut String, value: &Value) {
-        let mut join = |open: char, parts: Vec<String>, close: char| {
-            let _ = write!(out, "{open}{}{close}", parts.join(","));
-        };
-        let json = |value: &Value| {
-            let mut out = String::new();
-            write(&mut out, value);
-            out
-        };
-        match value {
-            Value::Null(_) => out.push_str("null"),
-            Value::Bool(value) => out.push_str(&value.to_string()),
-            Value::Number(number) => out.push_str(&number.text().unwrap_or_default()),
-            Value::String(text) => out.push_str(&serde_json::to_string(text).unwrap()),
-            Value::Tuple(items) | Value::List(_, items) => {
-                join('[', items.iter().map(json).collect(), ']');
-            }
-            Value::Object(items) | Value::Map(_, items) => {
-                let named = items.iter().map(|(name, item)| {
-                    format!("{}:{}", serde_json::to_string(name).unwrap(), json(item))
-                });
-                join('{', named.collect(), '}');
-            }
-        }
-    }
-    let Constant::Known(value) = constant else { return "ERR".to_owned() };
-    let mut out = String::new();
-    write(&mut out, value);
+/// Returns the result of `jsonencode(EXPR)`, or `ERR`.
+fn json_of(expr: &str) -> String {
+    let json = match value_of(expr) {
+        Some(Constant::Known(value)) => encode(&value),
+        Some(_) => return "ERR".to_owned(),
+        None => return "does not parse".to_owned(),
+    };
+
     // `jsonencode` does not support infinities.
-    if out.contains("Inf") { "ERR".to_owned() } else { out }
+    if json.contains("Inf") { "ERR".to_owned() } else { json }
 }
 
-fn show(expr: &str) -> String {
-    value_of(expr).as_ref().map_or_else(|| "does not parse".to_owned(), shown)
-}
+/// Returns a value as JSON with sorted keys.
+fn encode(value: &Value) -> String {
+    let quote = |text: &str| serde_json::to_string(text).unwrap();
 
-/// Lines of the form `{"expr", "json"}`, where `json` is the result of `jsonencode` or `ERR`.
-fn differences(recorded: &str) -> (usize, Vec<String>) {
-    let mut found = Vec::new();
-    let mut run = 0;
-    for line in recorded.lines() {
-        let case: serde_json::Value = serde_json::from_str(line).unwrap();
-        let expr = case["expr"].as_str().unwrap();
-        let expected = case["json"].as_str().unwrap();
-        let ours = show(expr);
-        run += 1;
-        if ours != expected {
-            found.push(format!("{expr:?}\n  recorded {expected}\n  computed {ours}"));
+    match value {
+        Value::Null(_) => "null".to_owned(),
+        Value::Bool(value) => value.to_string(),
+        Value::Number(number) => number.text().unwrap_or_default(),
+        Value::String(text) => quote(text),
+        Value::Tuple(elements) | Value::List(_, elements) => {
+            let elements: Vec<String> = elements.iter().map(encode).collect();
+            format!("[{}]", elements.join(","))
+        }
+        Value::Object(attributes) | Value::Map(_, attributes) => {
+            let properties: Vec<String> = attributes
+                .iter()
+                .map(|(name, value)| format!("{}:{}", quote(name), encode(value)))
+                .collect();
+            format!("{{{}}}", properties.join(","))
         }
     }
-    (run, found)
+}
+
+/// Parses a file with one JSON object in each line.
+fn parse_cases(lines: &str) -> Vec<serde_json::Value> {
+    lines.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
 }
 
 #[test]
 fn recorded_results_match() {
-    let (run, found) = differences(include_str!("recorded.jsonl"));
-    assert!(run > 500 && found.is_empty(), "{}", found.join("\n"));
+    // Each case has the form `{"expr", "json"}`, where `json` is the result of `jsonencode` or `ERR`.
+    let cases = parse_cases(include_str!("recorded.jsonl"));
+    assert!(cases.len() > 500);
+
+    let mut differences = Vec::new();
+    for case in &cases {
+        let expr = case["expr"].as_str().unwrap();
+        let recorded = case["json"].as_str().unwrap();
+        let computed = json_of(expr);
+        if computed != recorded {
+            differences.push(format!("{expr:?}\n  recorded {recorded}\n  computed {computed}"));
+        }
+    }
+    assert!(differences.is_empty(), "{}", differences.join("\n"));
 }
 
 #[test]
 fn static_strings_match_the_reference_data() {
-    let cases = include_str!("../../tests/reference/static_strings.jsonl");
-    let mut run = 0;
-    for line in cases.lines() {
-        let case: serde_json::Value = serde_json::from_str(line).unwrap();
+    let cases = parse_cases(include_str!("../../tests/reference/static_strings.jsonl"));
+    assert!(!cases.is_empty());
+
+    for case in &cases {
         let expr = case["expr"].as_str().unwrap();
-        let ours = accepted(expr);
-        if case["accept"] == serde_json::json!(true) {
-            assert_eq!(ours.as_deref(), Ok(case["value"].as_str().unwrap()), "{expr}");
+        let result = static_string_of(expr);
+        if case["accept"] == true {
+            assert_eq!(result.as_deref(), Ok(case["value"].as_str().unwrap()), "{expr}");
         } else {
-            let why = case["why"].as_str().unwrap();
-            let fits = match &ours {
-                Err(StaticFault::SeveralParts { .. }) => why == "multi-part template",
-                Err(StaticFault::NotString { value, .. }) => {
-                    why == format!("result is {}", value.kind())
-                }
-                Err(StaticFault::NotConstant(NotConstant { is_function: false, .. })) => {
-                    why.starts_with("Variables")
-                }
-                Err(StaticFault::NotConstant(NotConstant { is_function: true, .. })) => {
-                    why.starts_with("Function")
-                }
-                Err(StaticFault::Error(_)) => {
-                    ["Incorrect condition type", "Invalid index", "Operation failed"].contains(&why)
-                }
-                Ok(_) => false,
-            };
-            assert!(fits, "{expr}: {why}, not {ours:?}");
+            let reason = case["why"].as_str().unwrap();
+            let is_expected = result.as_ref().is_err_and(|fault| matches_reason(fault, reason));
+            assert!(is_expected, "{expr}: {reason}, not {result:?}");
         }
-        run += 1;
     }
-    eprintln!("{run} reference cases hold");
-    assert!(run > 0);
+    eprintln!("{} reference cases hold", cases.len());
+}
+
+/// Checks whether a fault is the one that the reference data describes with `reason`.
+fn matches_reason(fault: &StaticFault, reason: &str) -> bool {
+    match fault {
+        StaticFault::SeveralParts { .. } => reason == "multi-part template",
+        StaticFault::NotString { value, .. } => reason == format!("result is {}", value.kind()),
+        StaticFault::NotConstant(name) if name.is_function => reason.starts_with("Function"),
+        StaticFault::NotConstant(_) => reason.starts_with("Variables"),
+        StaticFault::Error(_) => {
+            ["Incorrect condition type", "Invalid index", "Operation failed"].contains(&reason)
+        }
+    }
 }
 
 #[test]
@@ -135,7 +128,7 @@ fn operators_convert_their_operands() {
         ("-0 == 0", "true"),
         ("7 / 2", "3.5"),
     ] {
-        assert_eq!(show(expr), expected, "{expr}");
+        assert_eq!(json_of(expr), expected, "{expr}");
     }
     let Some(Constant::Known(Value::Number(third))) = value_of("1 / 3") else { panic!() };
     assert_eq!(third.text(), Some(format!("0.{}5", "3".repeat(154))));
@@ -154,7 +147,7 @@ fn equality_needs_identical_types() {
         (r#"(true ? [1] : ["a", "b"]) == ["1"]"#, "false"),
         (r#""e\u0301" == "\u00e9""#, "true"),
     ] {
-        assert_eq!(show(expr), expected, "{expr}");
+        assert_eq!(json_of(expr), expected, "{expr}");
     }
 }
 
@@ -180,7 +173,7 @@ fn conditionals_unify_their_branches() {
         ("true ? {a = null, b = 1, c = [1]} : {}", "ERR"),
         ("false ? {a = null, b = 1, c = true} : {}", "{}"),
     ] {
-        assert_eq!(show(expr), expected, "{expr}");
+        assert_eq!(json_of(expr), expected, "{expr}");
     }
 }
 
@@ -202,7 +195,7 @@ fn indexes_and_attributes_select_elements() {
         ("[[{b = 1}]][*][*].b", "[[1]]"),
         ("[[1], [2]].0.0", "ERR"),
     ] {
-        assert_eq!(show(expr), expected, "{expr}");
+        assert_eq!(json_of(expr), expected, "{expr}");
     }
 }
 
@@ -217,7 +210,7 @@ fn for_expressions_iterate_in_order() {
         ("[for v in [[1], [2]] : [for v in v : v + 1]]", "[[2],[3]]"),
         (r#""%{ for i, v in [1, 2] }${i}${v},%{ endfor }""#, r#""01,12,""#),
     ] {
-        assert_eq!(show(expr), expected, "{expr}");
+        assert_eq!(json_of(expr), expected, "{expr}");
     }
 }
 
@@ -242,7 +235,7 @@ fn templates_are_evaluated() {
         ),
         ("<<EOT\nEOT", r#""""#),
     ] {
-        assert_eq!(show(expr), expected, "{expr}");
+        assert_eq!(json_of(expr), expected, "{expr}");
     }
 }
 
@@ -256,7 +249,7 @@ fn first_variable_or_function_is_reported() {
     assert_eq!(value_of("true || x"), variable("x", 12));
     assert_eq!(value_of("true ? x : 1"), variable("x", 11));
     assert_eq!(value_of("[x, 0 / 0]"), variable("x", 5));
-    assert_eq!(show("false ? x : \"a\""), "\"a\"");
+    assert_eq!(json_of("false ? x : \"a\""), "\"a\"");
     let Some(Constant::NotConstant(NotConstant { name, is_function: true, span })) =
         value_of("a::b(1)")
     else {
@@ -267,19 +260,19 @@ fn first_variable_or_function_is_reported() {
 
 #[test]
 fn static_strings_have_one_part() {
-    assert_eq!(accepted(r#""${"${"a"}"}""#).as_deref(), Ok("a"));
-    assert_eq!(accepted(r#"true ? "p${1}" : "q""#).as_deref(), Ok("p1"));
+    assert_eq!(static_string_of(r#""${"${"a"}"}""#).as_deref(), Ok("a"));
+    assert_eq!(static_string_of(r#"true ? "p${1}" : "q""#).as_deref(), Ok("p1"));
     for expr in [r#""p${"x"}""#, r#"("p${x}")"#, r#""${"p${1}"}""#, "<<EOT\n${1}\nEOT"] {
-        assert!(matches!(accepted(expr), Err(StaticFault::SeveralParts { .. })), "{expr}");
+        assert!(matches!(static_string_of(expr), Err(StaticFault::SeveralParts { .. })), "{expr}");
     }
-    let kind = |expr| match accepted(expr) {
+    let kind = |expr| match static_string_of(expr) {
         Err(StaticFault::NotString { value, .. }) => value.kind(),
         _ => "another fault",
     };
     assert_eq!(kind("null"), "null");
     assert_eq!(kind(r#""${1}""#), "number");
     assert_eq!(kind("[]"), "tuple");
-    assert_eq!(accepted("x").unwrap_err().span(), Some(Span::new(4, 5)));
+    assert_eq!(static_string_of("x").unwrap_err().span(), Some(Span::new(4, 5)));
 }
 
 #[test]
@@ -291,15 +284,15 @@ fn expensive_expressions_are_rejected() {
     let doubled = nested(20, "[1]", |e| format!("[for v in [{e}] : [v, v]]"));
     let texts = nested(20, "\"ab\"", |e| format!("[for v in [{e}] : \"${{v}}${{v}}\"][0]"));
     let branches = nested(14, "0 / 0", |e| format!("(true ? 1 : [for v in [1,2,3,4] : {e}])"));
-    let broken = nested(20, "[0 / 0]", |e| format!("[for v in [{e}] : [v, v]]"));
-    for expr in [loops, doubled, texts, branches, broken] {
-        assert_eq!(show(&expr), "ERR");
+    let failures = nested(20, "[0 / 0]", |e| format!("[for v in [{e}] : [v, v]]"));
+    for expr in [loops, doubled, texts, branches, failures] {
+        assert_eq!(json_of(&expr), "ERR");
     }
-    assert_eq!(show(r#""1e600000000" * 2 > 1"#), "true");
-    assert_eq!(show(r#""a${"1e600000000" + 0}""#), "ERR");
-    assert_eq!(show(r#""1e-600000000" + "1e600000000" > 0"#), "true");
-    assert_eq!(show(r#""1e600000000" % 7 == 0"#), "true");
-    assert_eq!(show(r#""1e99999999999" + 1"#), "ERR");
+    assert_eq!(json_of(r#""1e600000000" * 2 > 1"#), "true");
+    assert_eq!(json_of(r#""a${"1e600000000" + 0}""#), "ERR");
+    assert_eq!(json_of(r#""1e-600000000" + "1e600000000" > 0"#), "true");
+    assert_eq!(json_of(r#""1e600000000" % 7 == 0"#), "true");
+    assert_eq!(json_of(r#""1e99999999999" + 1"#), "ERR");
 }
 
 #[test]
@@ -320,6 +313,16 @@ fn list_items_can_span_several_lines() {
     assert_eq!(source_string("1 == 1 ? \"x\"\r\n : \"y\"").as_deref(), Ok("x"));
     let fault = source_string("true\n? null : a").expect_err("no string");
     assert_eq!(fault.span().map(Span::range), Some(0..15));
+}
+
+#[test]
+fn exponent_can_follow_the_decimal_point() {
+    let source = "1.e3 == 1000 && 1.E+2 == 100 && 15.e-1 == 1.5 ? \"same\" : \"other\"";
+    assert_eq!(source_string(source).as_deref(), Ok("same"));
+    let steps = "{ e3 = \"step\" }.e3";
+    assert_eq!(source_string(steps).as_deref(), Ok("step"));
+    let Err(StaticFault::NotString { value, .. }) = source_string("1.e3") else { panic!() };
+    assert_eq!(value.kind(), "number");
 }
 
 mod random {
@@ -367,14 +370,4 @@ mod random {
             prop_assert!(span.is_none_or(|span| span.range().end <= end));
         }
     }
-}
-
-#[test]
-fn exponent_can_follow_the_decimal_point() {
-    let source = "1.e3 == 1000 && 1.E+2 == 100 && 15.e-1 == 1.5 ? \"same\" : \"other\"";
-    assert_eq!(source_string(source).as_deref(), Ok("same"));
-    let steps = "{ e3 = \"step\" }.e3";
-    assert_eq!(source_string(steps).as_deref(), Ok("step"));
-    let Err(StaticFault::NotString { value, .. }) = source_string("1.e3") else { panic!() };
-    assert_eq!(value.kind(), "number");
 }

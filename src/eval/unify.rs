@@ -9,10 +9,14 @@ impl Type {
         match self {
             Self::Dynamic => true,
             Self::Bool | Self::Number | Self::String => false,
-            Self::Tuple(items) => items.iter().any(Self::is_open),
-            Self::Object(items) => items.values().any(Self::is_open),
-            Self::List(of) | Self::Map(of) => of.is_open(),
+            Self::Tuple(elements) => elements.iter().any(Self::is_open),
+            Self::Object(attributes) => attributes.values().any(Self::is_open),
+            Self::List(element) | Self::Map(element) => element.is_open(),
         }
+    }
+
+    const fn is_primitive(&self) -> bool {
+        matches!(self, Self::Bool | Self::Number | Self::String)
     }
 }
 
@@ -22,105 +26,122 @@ impl Type {
 /// keys are unified element by element, and others become a list or a map. [`Type::Dynamic`]
 /// unifies with primitive types; with all others, the result is [`Type::Dynamic`].
 pub fn unify(types: &[Type]) -> Option<Type> {
-    let settled: Vec<&Type> = types.iter().filter(|of| **of != Type::Dynamic).collect();
-    let Some((first, rest)) = settled.split_first() else {
+    let known_types: Vec<&Type> = types.iter().filter(|&input| *input != Type::Dynamic).collect();
+    let Some((&first, others)) = known_types.split_first() else {
         return Some(Type::Dynamic);
     };
-    let open = settled.len() < types.len();
-    let primitive = |of: &&Type| matches!(of, Type::Bool | Type::Number | Type::String);
-    let unified = if settled.iter().all(primitive) {
-        let same = rest.iter().all(|of| of == first);
-        let text = settled.contains(&&Type::String).then_some(Type::String);
-        if same { Some((*first).clone()) } else { text }
-    } else if open {
-        None
-    } else if rest.iter().all(|of| of == first) {
-        Some((*first).clone())
-    } else {
-        sequence(&settled).or_else(|| named(&settled))
-    };
-    unified.or(open.then_some(Type::Dynamic))
+
+    let are_primitive = known_types.iter().all(|known_type| known_type.is_primitive());
+    if are_primitive && known_types.contains(&&Type::String) {
+        return Some(Type::String);
+    }
+
+    let are_equal = others.iter().all(|&other| other == first);
+    let has_dynamic = known_types.len() < types.len();
+    if are_equal && (are_primitive || !has_dynamic) {
+        return Some(first.clone());
+    }
+    if has_dynamic {
+        return Some(Type::Dynamic);
+    }
+    unify_sequences(&known_types).or_else(|| unify_objects(&known_types))
 }
 
-/// Checks whether a branch of type `from` can be converted to `target`, the result of [`unify`] for
+/// Unifies tuples and lists. Returns `None` if there is any other type.
+fn unify_sequences(types: &[&Type]) -> Option<Type> {
+    let mut element_types = Vec::new();
+    let mut tuples: Vec<&[Type]> = Vec::new();
+    for sequence in types {
+        match sequence {
+            Type::Tuple(elements) => {
+                tuples.push(elements);
+                element_types.extend(elements.iter().cloned());
+            }
+            Type::List(element) => element_types.push((**element).clone()),
+            _ => return None,
+        }
+    }
+
+    let length = tuples.first().map_or(0, |tuple| tuple.len());
+    let have_same_shape =
+        tuples.len() == types.len() && tuples.iter().all(|tuple| tuple.len() == length);
+    if !have_same_shape {
+        return Some(Type::List(Box::new(unify(&element_types)?)));
+    }
+
+    let mut unified = Vec::new();
+    for index in 0..length {
+        let candidates: Vec<Type> = tuples.iter().map(|tuple| tuple[index].clone()).collect();
+        unified.push(unify(&candidates)?);
+    }
+    Some(Type::Tuple(unified))
+}
+
+/// Unifies objects and maps. Returns `None` if there is any other type.
+fn unify_objects(types: &[&Type]) -> Option<Type> {
+    let mut element_types = Vec::new();
+    let mut objects: Vec<&BTreeMap<String, Type>> = Vec::new();
+    for object in types {
+        match object {
+            Type::Object(attributes) => {
+                objects.push(attributes);
+                element_types.extend(attributes.values().cloned());
+            }
+            Type::Map(element) => element_types.push((**element).clone()),
+            _ => return None,
+        }
+    }
+
+    let have_same_shape = objects.len() == types.len()
+        && objects.iter().all(|object| object.keys().eq(objects[0].keys()));
+    if !have_same_shape {
+        return Some(Type::Map(Box::new(unify(&element_types)?)));
+    }
+
+    let mut unified = BTreeMap::new();
+    for name in objects.first()?.keys() {
+        let candidates: Vec<Type> = objects.iter().map(|object| object[name].clone()).collect();
+        unified.insert(name.clone(), unify(&candidates)?);
+    }
+    Some(Type::Object(unified))
+}
+
+/// Checks whether the type of a branch can be converted to `target`, the result of [`unify`] for
 /// both branches.
-///
-/// If the element type of `target` is unknown, the elements of the branch must unify with each
-/// other. For a tuple, the result must also be a known type, unless all elements have the same
-/// type.
-pub(super) fn fits(from: &Type, target: &Type) -> bool {
-    match (from, target) {
-        (Type::Tuple(items), Type::Tuple(targets)) => {
-            items.iter().zip(targets).all(|(item, target)| fits(item, target))
+pub(super) fn is_convertible(branch: &Type, target: &Type) -> bool {
+    match (branch, target) {
+        (Type::Tuple(elements), Type::Tuple(targets)) => {
+            elements.iter().zip(targets).all(|(element, target)| is_convertible(element, target))
         }
-        (Type::Object(items), Type::Object(targets)) => {
-            items.values().zip(targets.values()).all(|(item, target)| fits(item, target))
-        }
-        (Type::Tuple(items), Type::List(of)) => {
-            let same = items.iter().all(|item| Some(item) == items.first());
-            let settled = || unify(items).is_some_and(|of| !of.is_open());
-            items.iter().all(|item| fits(item, of)) && (same || !of.is_open() || settled())
-        }
-        (Type::Object(items), Type::Map(of)) => {
-            let own: Vec<Type> = items.values().cloned().collect();
-            own.iter().all(|item| fits(item, of)) && (!of.is_open() || unify(&own).is_some())
-        }
+        (Type::Object(attributes), Type::Object(targets)) => attributes
+            .values()
+            .zip(targets.values())
+            .all(|(attribute, target)| is_convertible(attribute, target)),
+        (Type::Tuple(elements), Type::List(target)) => is_convertible_to_list(elements, target),
+        (Type::Object(attributes), Type::Map(target)) => is_convertible_to_map(attributes, target),
         _ => true,
     }
 }
 
-/// Unifies tuples and lists.
-fn sequence(types: &[&Type]) -> Option<Type> {
-    let mut all = Vec::new();
-    let mut tuples: Vec<&[Type]> = Vec::new();
-    for of in types {
-        match of {
-            Type::Tuple(items) => {
-                tuples.push(items);
-                all.extend(items.iter().cloned());
-            }
-            Type::List(of) => all.push((**of).clone()),
-            _ => return None,
-        }
+fn is_convertible_to_list(elements: &[Type], element_target: &Type) -> bool {
+    if !elements.iter().all(|element| is_convertible(element, element_target)) {
+        return false;
     }
-    let length = tuples.first().map_or(0, |items| items.len());
-    if tuples.len() == types.len() && tuples.iter().all(|items| items.len() == length) {
-        let column = |at: usize| -> Vec<Type> {
-            tuples.iter().filter_map(|items| items.get(at).cloned()).collect()
-        };
-        return (0..length).map(|at| unify(&column(at))).collect::<Option<_>>().map(Type::Tuple);
-    }
-    unify(&all).map(|of| Type::List(Box::new(of)))
+
+    // If the target is not fully known, the elements must have the same type, or unify to a known type.
+    !element_target.is_open()
+        || elements.iter().all(|element| *element == elements[0])
+        || unify(elements).is_some_and(|unified| !unified.is_open())
 }
 
-/// Unifies objects and maps.
-fn named(types: &[&Type]) -> Option<Type> {
-    let mut all = Vec::new();
-    let mut objects: Vec<&BTreeMap<String, Type>> = Vec::new();
-    for of in types {
-        match of {
-            Type::Object(items) => {
-                objects.push(items);
-                all.extend(items.values().cloned());
-            }
-            Type::Map(of) => all.push((**of).clone()),
-            _ => return None,
-        }
+fn is_convertible_to_map(attributes: &BTreeMap<String, Type>, element_target: &Type) -> bool {
+    let elements: Vec<Type> = attributes.values().cloned().collect();
+    if !elements.iter().all(|element| is_convertible(element, element_target)) {
+        return false;
     }
-    if objects.len() == types.len()
-        && let Some(first) = objects.first()
-        && objects.iter().all(|items| items.keys().eq(first.keys()))
-    {
-        let column = |name: &String| -> Vec<Type> {
-            objects.iter().filter_map(|items| items.get(name).cloned()).collect()
-        };
-        return first
-            .keys()
-            .map(|name| Some((name.clone(), unify(&column(name))?)))
-            .collect::<Option<_>>()
-            .map(Type::Object);
-    }
-    unify(&all).map(|of| Type::Map(Box::new(of)))
+
+    // If the target is not fully known, the elements must unify with each other.
+    !element_target.is_open() || unify(&elements).is_some()
 }
 
 #[cfg(test)]
@@ -143,7 +164,7 @@ mod tests {
         assert_eq!(unify(&[Tuple(vec![Number]), Tuple(vec![])]), Some(List(Box::new(Number))));
         assert_eq!(unify(&[Tuple(vec![Number]), Tuple(vec![Bool])]), None);
         assert_eq!(unify(&[Tuple(vec![Number]), Dynamic]), Some(Dynamic));
-        let map = |of| Type::Map(Box::new(of));
+        let map = |element| Type::Map(Box::new(element));
         assert_eq!(unify(&[map(Number), map(Text)]), Some(map(Text)));
         assert_eq!(unify(&[List(Box::new(Bool)), Tuple(vec![Text])]), Some(List(Box::new(Text))));
     }

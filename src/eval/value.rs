@@ -30,9 +30,11 @@ impl Type {
     pub(super) fn weight(&self) -> usize {
         1 + match self {
             Self::Dynamic | Self::Bool | Self::Number | Self::String => 0,
-            Self::Tuple(items) => items.iter().map(Self::weight).sum(),
-            Self::Object(items) => items.iter().map(|(name, of)| name.len() + of.weight()).sum(),
-            Self::List(of) | Self::Map(of) => of.weight(),
+            Self::Tuple(elements) => elements.iter().map(Self::weight).sum(),
+            Self::Object(attributes) => {
+                attributes.iter().map(|(name, attribute)| name.len() + attribute.weight()).sum()
+            }
+            Self::List(element) | Self::Map(element) => element.weight(),
         }
     }
 }
@@ -82,16 +84,16 @@ impl Value {
     /// Returns the type of the value.
     pub fn type_of(&self) -> Type {
         match self {
-            Self::Null(of) => of.clone(),
+            Self::Null(null_type) => null_type.clone(),
             Self::Bool(_) => Type::Bool,
             Self::Number(_) => Type::Number,
             Self::String(_) => Type::String,
-            Self::Tuple(items) => Type::Tuple(items.iter().map(Self::type_of).collect()),
-            Self::Object(items) => Type::Object(
-                items.iter().map(|(name, value)| (name.clone(), value.type_of())).collect(),
+            Self::Tuple(elements) => Type::Tuple(elements.iter().map(Self::type_of).collect()),
+            Self::Object(attributes) => Type::Object(
+                attributes.iter().map(|(name, value)| (name.clone(), value.type_of())).collect(),
             ),
-            Self::List(of, _) => Type::List(Box::new(of.clone())),
-            Self::Map(of, _) => Type::Map(Box::new(of.clone())),
+            Self::List(element_type, _) => Type::List(Box::new(element_type.clone())),
+            Self::Map(element_type, _) => Type::Map(Box::new(element_type.clone())),
         }
     }
 
@@ -131,20 +133,24 @@ impl Value {
     /// Compares two values like the `==` operator of HCL: nulls are equal regardless of their
     /// types, and other values are equal if both their types and their values are equal.
     pub fn equals(&self, other: &Self) -> bool {
-        (self.is_null() && other.is_null()) || self == other && self.type_of() == other.type_of()
+        if self.is_null() && other.is_null() {
+            return true;
+        }
+        self == other && self.type_of() == other.type_of()
     }
 
     /// Returns the cost of copying the value: the number of its parts plus the bytes of its
     /// strings.
     pub(super) fn weight(&self) -> usize {
-        let named = |items: &BTreeMap<String, Self>| {
-            items.iter().map(|(name, value)| name.len() + value.weight()).sum::<usize>()
-        };
         1 + match self {
             Self::Null(_) | Self::Bool(_) | Self::Number(_) => 0,
             Self::String(text) => text.len(),
-            Self::Tuple(items) | Self::List(_, items) => items.iter().map(Self::weight).sum(),
-            Self::Object(items) | Self::Map(_, items) => named(items),
+            Self::Tuple(elements) | Self::List(_, elements) => {
+                elements.iter().map(Self::weight).sum()
+            }
+            Self::Object(attributes) | Self::Map(_, attributes) => {
+                attributes.iter().map(|(name, value)| name.len() + value.weight()).sum()
+            }
         }
     }
 }

@@ -3,7 +3,7 @@
 
 use super::checks::reason_for_unchecked_inputs;
 use super::components::copied_configurations;
-use super::{Readers, TERRAGRUNT, Unit};
+use super::{Readers, TERRAGRUNT, TerragruntUnit};
 use crate::analysis::editor::Editor;
 use crate::analysis::{Analyzer, Edge, UnitReport};
 use crate::db::{Files, ParsedFile, parent};
@@ -16,6 +16,7 @@ use crate::terraform::analyzer::attach_broken_lock_file;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+/// The analyzer, the editor and the orchestrator for Terragrunt.
 #[derive(Default)]
 pub(crate) struct Terragrunt;
 
@@ -48,7 +49,7 @@ impl Analyzer for Terragrunt {
     }
 
     fn secrets(&self, path: &Path, files: Files<'_>) -> Vec<Span> {
-        super::secrets::of_file(path, files)
+        super::secrets::secret_spans(path, files)
     }
 
     fn grammar(&self, path: &Path, files: Files<'_>) -> Option<(&'static Schema, BodyId)> {
@@ -72,14 +73,11 @@ impl Analyzer for Terragrunt {
 
         let has_unresolved_source = copied_configurations(unit, files).contains(&None);
         if has_unresolved_source {
-            report.omissions.add(
-                OmissionKind::ModuleCall,
-                UncheckedCall::UnknownSourceOfStack,
-                None,
-            );
+            let reason = UncheckedCall::UnknownSourceOfStack;
+            report.omissions.add(OmissionKind::ModuleCall, reason, None);
         }
 
-        if files.get::<Unit>(parent(unit)).is_configured_by(unit) {
+        if files.get::<TerragruntUnit>(parent(unit)).is_configured_by(unit) {
             attach_broken_lock_file(parent(unit), files, &mut report);
             if let Some(reason) = reason_for_unchecked_inputs(unit, files) {
                 report.omissions.add(OmissionKind::ModuleCall, reason, None);
@@ -89,7 +87,7 @@ impl Analyzer for Terragrunt {
     }
 }
 
-/// Returns whether a file has a top-level block or attribute that Terragrunt knows.
+/// Checks whether a file has a top-level block or attribute that Terragrunt knows.
 fn has_terragrunt_item(file: &ParsedFile) -> bool {
     let Some(document) = file.document() else { return false };
 

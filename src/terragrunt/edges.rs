@@ -1,16 +1,17 @@
 //! The [`Edge`]s of configurations, units and stacks.
 
-use super::checks::Dependencies;
-use super::components::{Component, copied_configurations};
-use super::evaluation::{Config, Evaluator, UNKNOWN};
-use super::readers::{Reads, config_at};
-use super::settings::value_sources;
+use super::arguments::value_sources;
+use super::checks::UnitDependencies;
+use super::components::{StackComponent, copied_configurations};
+use super::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator};
+use super::reads::{UnitReads, config_at};
+use super::stacks::nearest_root_config;
 use super::unit::{SourcePath, config_in, evaluate_source};
-use super::{STACK_FILE, Unit, VALUES_FILE};
+use super::{STACK_FILE, TerragruntUnit, VALUES_FILE};
 use crate::analysis::{Edge, Reason};
 use crate::db::{Files, ParsedFile, parent};
 use crate::path::absolute;
-use crate::syntax::document::{Document, Node};
+use crate::syntax::document::Node;
 use crate::terraform::edges::{of_generated, sources};
 use indexmap::IndexSet;
 use std::path::{Path, PathBuf};
@@ -18,196 +19,237 @@ use std::path::{Path, PathBuf};
 /// Maximum number of configurations that are evaluated for one root. Stacks can contain each other.
 const MAX_CONFIGS: usize = 4096;
 
-/// Returns the edges that the check of the configuration at `unit` needs.
-pub(super) fn of_config(unit: &Path, files: Files<'_>) -> Vec<Edge> {
-    let own_directory = parent(unit);
-    let reads = files.get::<Reads>(own_directory);
-    let own = files.get::<Unit>(own_directory);
+/// Returns the edges that the check of the configuration at `path` needs.
+pub(super) fn of_config(path: &Path, files: Files<'_>) -> Vec<Edge> {
+    let reads = files.get::<UnitReads>(parent(path));
+    let unit = files.get::<TerragruntUnit>(parent(path));
 
-    let read = reads.known.iter().map(|read| &read.file).chain(&reads.read_by_generated_units);
-    let included =
-        Edge::all(Reason::Includes, read.chain(&own.configs).chain(&reads.generated_configs));
+    let included_files = reads
+        .resolved
+        .iter()
+        .map(|read| &read.file)
+        .chain(&reads.read_by_generated_units)
+        .chain(&unit.configs)
+        .chain(&reads.generated_configs);
 
-    let mut paths = vec![own_directory.join(VALUES_FILE)];
-    let sources = value_sources(&own, &Evaluator::new(files));
-    paths.extend(sources.iter().flatten().filter_map(|source| source.path()).map(Path::to_owned));
+    let mut edges = Edge::all(Reason::Includes, included_files);
+    edges.extend(Edge::all(Reason::Uses, used_paths(path, &unit, files)));
+    edges.extend(Edge::all(Reason::Runs, &unit.modules));
+    edges
+}
+
+/// Returns the files and directories against which the configuration at `path` is checked.
+fn used_paths(path: &Path, unit: &TerragruntUnit, files: Files<'_>) -> Vec<PathBuf> {
+    let mut paths = vec![unit.directory.join(VALUES_FILE)];
+
+    if let Some(sources) = value_sources(unit, &UnitEvaluator::new(files)) {
+        paths.extend(sources.iter().filter_map(|source| source.path()).map(Path::to_owned));
+    }
 
     // A stack depends on the configurations that it copies.
-    paths.extend(copied_configurations(unit, files).into_iter().flatten());
+    paths.extend(copied_configurations(path, files).into_iter().flatten());
 
     // The outputs of a dependency come from its module, so the files of the dependency count like the
     // unit's own.
-    let dependencies = files.get::<Dependencies>(own_directory);
-    let directories = dependencies.all.iter().map(|dependency| &*dependency.directory);
-    for directory in directories.chain([own_directory]) {
-        let used = files.get::<Unit>(directory);
-        paths.extend(used.configs.iter().chain(&used.modules).chain(&used.templates).cloned());
+    for dependency in &files.get::<UnitDependencies>(&unit.directory).targets {
+        paths.extend(paths_of_unit(&files.get(&dependency.directory)).cloned());
     }
+    paths.extend(paths_of_unit(unit).cloned());
+    paths
+}
 
-    [included, Edge::all(Reason::Uses, paths), Edge::all(Reason::Runs, &own.modules)].concat()
+fn paths_of_unit(unit: &TerragruntUnit) -> impl Iterator<Item = &PathBuf> {
+    unit.configs.iter().chain(&unit.modules).chain(&unit.templates)
 }
 
 /// Returns the edges of the plan of the unit or the stack in a directory.
 pub(crate) fn of_plan(directory: &Path, files: Files<'_>) -> Vec<Edge> {
-    let mut walk = Walk::default();
-    walk.add_unit(directory, directory, files);
+    let mut collector = PlanEdgeCollector { edges: Vec::new(), configs: IndexSet::new(), files };
+    collector.add_unit(directory, directory);
 
-    let mut next = 0;
-    while let Some(Visit { file, unit, is_run }) = walk.visits.get_index(next).cloned() {
-        walk.edges.push(Edge::new(Reason::Reads, &file));
-        if let Some(document) =
-            files.get::<ParsedFile>(&file).document().filter(|_| next < MAX_CONFIGS)
-        {
-            let evaluator = Evaluator::new(files);
-            walk.add_paths(document, evaluator.config(&file, &unit), is_run);
-            if is_run {
-                walk.add_sources(document, evaluator.config(&file, &unit));
-            }
+    let mut position = 0;
+    while let Some(config) = collector.configs.get_index(position).cloned() {
+        collector.edges.push(Edge::new(Reason::Reads, &config.file));
+        if position < MAX_CONFIGS {
+            collector.visit(&config);
         }
-        next += 1;
+        position += 1;
     }
-    walk.edges
+    collector.edges
 }
 
 /// The search through all configurations of a root.
-#[derive(Default)]
-struct Walk {
+struct PlanEdgeCollector<'a> {
     edges: Vec<Edge>,
-    visits: IndexSet<Visit>,
+    /// The configurations that are found so far. A visit can add more of them.
+    configs: IndexSet<PlanConfig>,
+    files: Files<'a>,
 }
 
-/// A configuration, with the directory in which it is evaluated.
+/// A configuration that a plan evaluates.
 #[derive(Clone, PartialEq, Eq, Hash)]
-struct Visit {
+struct PlanConfig {
     file: PathBuf,
+    /// The directory in which it is evaluated.
     unit: PathBuf,
-    /// Whether its `source` applies. It does not in a file that is only read.
-    is_run: bool,
+    role: ConfigRole,
 }
 
-impl Walk {
-    /// Adds the unit or the stack in `directory`, which is run in `unit`. A stack copies it there.
-    fn add_unit(&mut self, directory: &Path, unit: &Path, files: Files<'_>) {
-        let found = files.get::<Unit>(directory);
-        self.edges.extend(Edge::all(Reason::Runs, &found.modules));
-        self.edges.extend(of_generated(&found, files));
+/// What a plan does with a configuration.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+enum ConfigRole {
+    /// It is run, so its `source` applies.
+    Run,
+    /// Only its values are read.
+    Read,
+}
 
-        for file in config_in(directory, files).into_iter().chain(files.file(directory, STACK_FILE))
-        {
-            self.visits.insert(Visit { file, unit: unit.to_owned(), is_run: true });
+impl PlanEdgeCollector<'_> {
+    /// Adds the unit or the stack in `directory`, which is run in `run_in`. A stack copies it there.
+    fn add_unit(&mut self, directory: &Path, run_in: &Path) {
+        let unit = self.files.get::<TerragruntUnit>(directory);
+        self.edges.extend(Edge::all(Reason::Runs, &unit.modules));
+        self.edges.extend(of_generated(&unit, self.files));
+
+        let unit_file = config_in(directory, self.files);
+        let stack_file = self.files.file(directory, STACK_FILE);
+        for file in unit_file.into_iter().chain(stack_file) {
+            self.configs.insert(PlanConfig {
+                file,
+                unit: run_in.to_owned(),
+                role: ConfigRole::Run,
+            });
         }
     }
 
-    /// Adds the paths in the expressions of a configuration, and visits the configurations among them.
-    fn add_paths(&mut self, document: Document<'_>, config: Config<'_>, is_run: bool) {
+    /// Adds the paths in the expressions of a configuration, and the sources that it runs.
+    fn visit(&mut self, PlanConfig { file, unit, role }: &PlanConfig) {
+        let parsed = self.files.get::<ParsedFile>(file);
+        let Some(document) = parsed.document() else { return };
+        let evaluator = UnitEvaluator::new(self.files);
+        let config = evaluator.config(file, unit);
+
         for item in document.top_level().iter() {
             for edge in config.paths_in(item) {
-                let path = edge.to.to_string_lossy();
-                if edge.reason == Reason::Reads && path.ends_with(UNKNOWN) {
-                    self.add_search(config);
+                if edge.reason == Reason::Reads {
+                    self.add_read_configs(&edge.to.to_string_lossy(), item, config, *role);
                 }
+                self.add_path(edge, config);
+            }
+        }
 
-                for start in [config.unit, parent(config.file)] {
-                    let targets = if edge.reason == Reason::Reads {
-                        configs_at(start, &path, config.files)
-                    } else {
-                        Vec::new()
-                    };
-                    for file in targets {
-                        // A file that is read is evaluated in its own directory.
-                        let unit =
-                            if item.is("include") { config.unit } else { parent(&file) }.to_owned();
-                        self.visits.insert(Visit {
-                            file,
-                            unit,
-                            is_run: is_run && item.is("include"),
-                        });
-                    }
-                    if edge.reason != Reason::Names && !path.starts_with(UNKNOWN) {
-                        self.edges.push(Edge { to: absolute(start, &edge.to), ..edge });
-                    }
-                }
-                self.edges.push(edge);
+        if *role == ConfigRole::Run {
+            for block in document.top_level().blocks("terraform", 0) {
+                self.edges.extend(source_edges(block, config));
+            }
+            for component in StackComponent::all(file, document) {
+                self.add_component(component, config);
             }
         }
     }
 
-    /// Adds the module of a unit, and the units of a stack.
-    fn add_sources(&mut self, document: Document<'_>, config: Config<'_>) {
-        let Config { files, file, unit, .. } = config;
-        self.edges.extend(
-            document.top_level().blocks("terraform", 0).flat_map(|block| sources_of(block, config)),
-        );
+    /// Adds the configurations that a top-level `item` may read at `path`. `role` is that of `config`.
+    fn add_read_configs(
+        &mut self,
+        path: &str,
+        item: Node<'_>,
+        config: UnitConfig<'_>,
+        role: ConfigRole,
+    ) {
+        if path.ends_with(UNKNOWN) {
+            self.add_search(config.unit);
+        }
 
-        for component in Component::all(file, document) {
-            let destination = component.destination(files);
-            let copy = unit.join(destination.strip_prefix(parent(file)).unwrap_or(&destination));
-            for source in sources_of(component.block, config) {
-                self.add_unit(&source.to, &copy, files);
-                self.edges.push(Edge {
-                    to: source.to.join(component.file_name()),
-                    reason: Reason::Reads,
-                    ..source
-                });
-                self.edges.push(source);
-            }
-
-            // By convention, a remote unit includes the nearest `root.hcl`.
-            if component.configuration(files).is_none() {
-                let root = files.ancestors(unit).find_map(|above| files.file(above, "root.hcl"));
-                self.visits.extend(root.map(|file| Visit { file, unit: copy, is_run: true }));
-                self.add_search(config);
+        for start in [config.unit, parent(config.file)] {
+            for file in configs_at(start, path, self.files) {
+                let target = if item.is("include") {
+                    PlanConfig { file, unit: config.unit.to_owned(), role }
+                } else {
+                    // A file that is read is evaluated in its own directory.
+                    PlanConfig { unit: parent(&file).to_owned(), file, role: ConfigRole::Read }
+                };
+                self.configs.insert(target);
             }
         }
     }
 
-    /// Records that unknown code may read the files above the unit, as `find_in_parent_folders` does.
-    fn add_search(&mut self, config: Config<'_>) {
-        self.edges.extend(Edge::all(Reason::Searches, config.files.ancestors(config.unit)));
+    /// Adds the edge for a path as it is written. A relative path can start at the unit or at the file.
+    fn add_path(&mut self, edge: Edge, config: UnitConfig<'_>) {
+        if edge.reason != Reason::Names && !edge.to.to_string_lossy().starts_with(UNKNOWN) {
+            for start in [config.unit, parent(config.file)] {
+                self.edges.push(Edge { to: absolute(start, &edge.to), ..edge });
+            }
+        }
+        self.edges.push(edge);
+    }
+
+    /// Adds the unit or the stack that a block of the stack `config` generates.
+    fn add_component(&mut self, component: StackComponent<'_>, config: UnitConfig<'_>) {
+        let UnitConfig { files, file, unit, .. } = config;
+
+        // The stack itself may be run in a copy.
+        let destination = component.destination(files);
+        let copy = unit.join(destination.strip_prefix(parent(file)).unwrap_or(&destination));
+
+        for source in source_edges(component.block, config) {
+            self.add_unit(&source.to, &copy);
+
+            let copied_file = source.to.join(component.file_name());
+            self.edges.push(Edge { to: copied_file, reason: Reason::Reads, ..source });
+            self.edges.push(source);
+        }
+
+        // The code of a remote source is not known.
+        if component.configuration(files).is_none() {
+            if let Some(file) = nearest_root_config(unit, files) {
+                self.configs.insert(PlanConfig { file, unit: copy, role: ConfigRole::Run });
+            }
+            self.add_search(unit);
+        }
+    }
+
+    /// Records that unknown code may read the files above a unit, as `find_in_parent_folders` does.
+    fn add_search(&mut self, unit: &Path) {
+        self.edges.extend(Edge::all(Reason::Searches, self.files.ancestors(unit)));
     }
 }
 
-/// Returns the configurations that a path with gaps may name.
+/// Returns the configurations that a path may name. It can have unknown parts, as in `../${stage}/env.hcl`.
 fn configs_at(start: &Path, path: &str, files: Files<'_>) -> Vec<PathBuf> {
-    let mut found = Vec::from_iter(config_at(start, path, files));
+    let mut configs = Vec::from_iter(config_at(start, path, files));
+
     if path.contains(UNKNOWN) && !path.ends_with(UNKNOWN) {
         let pattern = Edge::new(Reason::Reads, absolute(start, path.as_ref()));
-        found.extend(
-            files
-                .tree(start)
-                .files()
-                .map(|entry| &entry.path)
-                .filter(|file| pattern.fits(file))
-                .cloned(),
-        );
+        for entry in files.tree(start).files() {
+            if pattern.fits(&entry.path) {
+                configs.push(entry.path.clone());
+            }
+        }
     }
-    found.retain(|file| file.to_string_lossy().contains(".hcl"));
-    found
+
+    configs.retain(|file| file.to_string_lossy().contains(".hcl"));
+    configs
 }
 
 /// Returns the edges to the directories that the `source` in a block may name.
-fn sources_of(block: Node<'_>, config: Config<'_>) -> Vec<Edge> {
-    let Config { files, file, unit, .. } = config;
-    let texts =
-        block.attribute("source").map(|source| evaluate_source(source, config)).unwrap_or_default();
+fn source_edges(block: Node<'_>, config: UnitConfig<'_>) -> Vec<Edge> {
+    let UnitConfig { files, file, unit, .. } = config;
+    let Some(attribute) = block.attribute("source") else { return Vec::new() };
 
     let mut edges = Vec::new();
-    for SourcePath { is_remote, path } in texts.iter().filter_map(|text| SourcePath::of(text)) {
+    for source in evaluate_source(attribute, config) {
+        let Some(SourcePath { is_remote, path }) = SourcePath::parse(&source) else { continue };
+
         if is_remote {
             // It may be a copy of this repository.
-            edges.extend(
-                sources(Reason::Runs, &files.repository(unit), path, files)
-                    .into_iter()
-                    .map(Edge::possible),
-            );
+            let in_repository = sources(Reason::Runs, &files.repository(unit), path, files);
+            edges.extend(in_repository.into_iter().map(Edge::possible));
         } else {
             // In a copy that does not exist yet, a relative source starts at the original.
-            let start = if files.directory(unit, "").is_some() { unit } else { parent(file) };
-            edges.extend(
-                [unit, start]
-                    .into_iter()
-                    .flat_map(|start| sources(Reason::Runs, start, path, files)),
-            );
+            let original = if files.directory(unit, "").is_some() { unit } else { parent(file) };
+            for start in [unit, original] {
+                edges.extend(sources(Reason::Runs, start, path, files));
+            }
         }
     }
     edges

@@ -2,10 +2,10 @@
 //! come from other files: the variables and outputs of modules, imported local values, and `values`.
 
 use super::checks::{dependency_outputs, resolve_import};
-use super::components::{Component, ReadValues};
+use super::components::{ReadValues, StackComponent};
 use super::symbols::module_names;
 use super::unit::config_in;
-use super::{STACK, STACK_FILE, TERRAGRUNT, Terragrunt, Unit, rename};
+use super::{STACK, STACK_FILE, TERRAGRUNT, Terragrunt, TerragruntUnit, rename};
 use crate::analysis::editor::{Cursor, Editor};
 use crate::analysis::symbols::{Rename, Symbols};
 use crate::db::{Files, ParsedFile, parent};
@@ -26,15 +26,15 @@ impl Symbols for Terragrunt {
         file: &Arc<ParsedFile>,
         files: Files<'_>,
     ) -> Vec<Occurrence> {
-        let mut all = TableAnalyzer.occurrences(path, file, files);
+        let mut occurrences = TableAnalyzer.occurrences(path, file, files);
 
-        // `module_names` reads the stored file, so its spans only fit if `file` is that one.
-        let unit = files.get::<Unit>(parent(path));
+        // `module_names` reads the stored file, so its spans only fit if `file` is the stored file.
+        let unit = files.get::<TerragruntUnit>(parent(path));
         if unit.is_configured_by(path) && Arc::ptr_eq(file, &files.get(path)) {
-            all.extend(module_names(&unit, path, files).found);
-            sort::by_key(&mut all, |found| found.name);
+            occurrences.extend(module_names(&unit, path, files).occurrences);
+            sort::by_key(&mut occurrences, |occurrence| occurrence.name);
         }
-        all
+        occurrences
     }
 
     fn home(&self, path: &Path, symbol: &Symbol, files: Files<'_>) -> Option<PathBuf> {
@@ -53,79 +53,6 @@ impl Symbols for Terragrunt {
 
     fn complete_rename(&self, rename: &mut Rename<'_>, files: Files<'_>) -> Result<(), String> {
         rename.uses.homes.iter().try_for_each(|home| rename::check(rename, home, files))
-    }
-}
-
-/// Returns the attribute `inputs` with the variables of the module of the unit as its type.
-fn typed_inputs(cursor: &Cursor<'_>) -> Option<Item> {
-    let unit = cursor.files.get::<Unit>(parent(&cursor.path));
-    let module = unit.module()?;
-    if !cursor.blocks.is_empty() || !unit.is_configured_by(&cursor.path) {
-        return None;
-    }
-
-    let variables = terraform::editor::inputs(module, cursor.files);
-    let fields = variables.into_iter().filter_map(|variable| {
-        Some(schema::types::Field {
-            name: variable.name.into_owned(),
-            of: variable.rules?.of,
-            optional: !variable.required,
-        })
-    });
-
-    let mut inputs = TERRAGRUNT.top_level().attribute("inputs")?.clone();
-    inputs.rules.as_mut()?.of = schema::types::Type::Object(fields.collect());
-    Some(Item::Attribute(inputs))
-}
-
-/// Returns the attribute `values` of the `unit` or `stack` block at the cursor. Its type has the names that
-/// the source of the block reads.
-fn typed_values(cursor: &Cursor<'_>) -> Option<Item> {
-    let Cursor { path, files, .. } = cursor;
-    let [header] = &cursor.blocks[..] else { return None };
-
-    // The cursor is in the last block that starts before it.
-    let file = files.get::<ParsedFile>(path);
-    let component = Component::all(path, file.document()?)
-        .filter(|component| (component.block.header().start as usize) < cursor.offset)
-        .max_by_key(|component| component.block.header())?;
-
-    let read = ReadValues::of(&component.configuration(*files)?, *files);
-    let field = |name: &String| schema::types::Field {
-        name: name.clone(),
-        of: schema::types::Type::default(),
-        optional: !read.required.contains(name),
-    };
-
-    let block = STACK.top_level().block(&header.block_type)?;
-    let mut values = STACK.body(block.body).attribute("values")?.clone();
-    values.rules.as_mut()?.of = schema::types::Type::Object(read.names.iter().map(field).collect());
-    Some(Item::Attribute(values))
-}
-
-/// Returns the type of a reference that the tables do not describe, such as `dependency.vpc.outputs`.
-fn type_of_reference(cursor: &Cursor<'_>, source: &str) -> Option<Type> {
-    let Cursor { path, files, .. } = cursor;
-
-    let steps: Vec<&str> = source.split('.').collect();
-    match steps[..] {
-        ["values"] => {
-            let read = ReadValues::of(path, *files);
-            let names: Vec<&str> = read.names.iter().map(String::as_str).collect();
-            Some(object(&names, &Type::UNKNOWN))
-        }
-        ["dependency", _] => Some(object(&["outputs"], &Type::UNKNOWN)),
-        ["feature", _] => Some(object(&["value"], &Type::UNKNOWN)),
-        ["dependency", label, "outputs"] => dependency_outputs(path, label, *files),
-        [root @ ("include" | "local"), name]
-            if resolve_import(path, root, name, *files).is_some() =>
-        {
-            Some(object(&["inputs", "locals"], &Type::UNKNOWN))
-        }
-        [root @ ("include" | "local"), name, "locals"] => {
-            Some(resolve_import(path, root, name, *files)?.locals)
-        }
-        _ => None,
     }
 }
 
@@ -157,5 +84,79 @@ impl Editor for Terragrunt {
 
     fn main_file(&self, directory: &Path, files: Files<'_>) -> Option<PathBuf> {
         files.file(directory, STACK_FILE).or_else(|| config_in(directory, files))
+    }
+}
+
+/// Returns the attribute `inputs`. Its type has the variables of the unit's module.
+fn typed_inputs(cursor: &Cursor<'_>) -> Option<Item> {
+    let unit = cursor.files.get::<TerragruntUnit>(parent(&cursor.path));
+    let module = unit.module()?;
+    if !cursor.blocks.is_empty() || !unit.is_configured_by(&cursor.path) {
+        return None;
+    }
+
+    let variables = terraform::editor::inputs(module, cursor.files);
+    let fields = variables.into_iter().filter_map(|variable| {
+        Some(schema::types::Field {
+            name: variable.name.into_owned(),
+            of: variable.rules?.of,
+            optional: !variable.required,
+        })
+    });
+
+    let mut inputs = TERRAGRUNT.top_level().attribute("inputs")?.clone();
+    inputs.rules.as_mut()?.of = schema::types::Type::Object(fields.collect());
+    Some(Item::Attribute(inputs))
+}
+
+/// Returns the attribute `values` of the `unit` or `stack` block at the cursor. Its type has the names that
+/// the source of the block reads.
+fn typed_values(cursor: &Cursor<'_>) -> Option<Item> {
+    let Cursor { path, files, .. } = cursor;
+    let [header] = &cursor.blocks[..] else { return None };
+
+    // The cursor is in the last block that starts before it.
+    let file = files.get::<ParsedFile>(path);
+    let component = StackComponent::all(path, file.document()?)
+        .filter(|component| (component.block.header().start as usize) < cursor.offset)
+        .max_by_key(|component| component.block.header())?;
+
+    let read_values = ReadValues::of(&component.configuration(*files)?, *files);
+    let field = |name: &String| schema::types::Field {
+        name: name.clone(),
+        of: schema::types::Type::default(),
+        optional: !read_values.required.contains(name),
+    };
+
+    let block = STACK.top_level().block(&header.block_type)?;
+    let mut values = STACK.body(block.body).attribute("values")?.clone();
+    values.rules.as_mut()?.of =
+        schema::types::Type::Object(read_values.names.iter().map(field).collect());
+    Some(Item::Attribute(values))
+}
+
+/// Returns the type of a reference that the tables do not describe, such as `dependency.vpc.outputs`.
+fn type_of_reference(cursor: &Cursor<'_>, source: &str) -> Option<Type> {
+    let Cursor { path, files, .. } = cursor;
+
+    let steps: Vec<&str> = source.split('.').collect();
+    match steps[..] {
+        ["values"] => {
+            let read_values = ReadValues::of(path, *files);
+            let names: Vec<&str> = read_values.names.iter().map(String::as_str).collect();
+            Some(object(&names, &Type::UNKNOWN))
+        }
+        ["dependency", _] => Some(object(&["outputs"], &Type::UNKNOWN)),
+        ["feature", _] => Some(object(&["value"], &Type::UNKNOWN)),
+        ["dependency", label, "outputs"] => dependency_outputs(path, label, *files),
+        [root @ ("include" | "local"), name]
+            if resolve_import(path, root, name, *files).is_some() =>
+        {
+            Some(object(&["inputs", "locals"], &Type::UNKNOWN))
+        }
+        [root @ ("include" | "local"), name, "locals"] => {
+            Some(resolve_import(path, root, name, *files)?.locals)
+        }
+        _ => None,
     }
 }

@@ -2,9 +2,10 @@
 //! checks of its configurations.
 //!
 //! A configuration is a file that Terragrunt evaluates. A unit is a directory with a `terragrunt.hcl`,
-//! which is its own configuration. It can include others, such as a shared `root.hcl`.
+//! which is its own configuration. It can include other configurations, such as a shared `root.hcl`.
 
 mod analyzer;
+mod arguments;
 mod checks;
 mod components;
 pub(crate) mod edges;
@@ -12,20 +13,30 @@ mod editor;
 mod evaluation;
 mod known_inputs;
 mod module_rename;
+mod objects;
 mod orchestrator;
+mod placement;
 mod readers;
+mod reads;
 mod rename;
 mod secrets;
 mod settings;
 mod stacks;
 mod symbols;
 mod unit;
+mod unit_values;
 
 pub(crate) use analyzer::Terragrunt;
 pub(crate) use checks::{STACK, TERRAGRUNT, tool_of};
 pub(crate) use readers::Readers;
-use stacks::{STACK_FILE, Stacks};
-use unit::{Unit, Units};
+use stacks::StackIndex;
+use unit::{TerragruntUnit, UnitIndex};
+
+/// The own configuration of a unit, in native syntax.
+const UNIT_FILE: &str = "terragrunt.hcl";
+
+/// The file that lists the units and the nested stacks of a stack.
+const STACK_FILE: &str = "terragrunt.stack.hcl";
 
 /// The file in which a stack gives a generated unit its `values`.
 const VALUES_FILE: &str = "terragrunt.values.hcl";

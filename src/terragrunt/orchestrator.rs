@@ -1,67 +1,58 @@
 //! Answers the questions of the Terraform code about the units that run a module.
 
+use super::arguments::may_pass_variable;
 use super::components::ReadValues;
-use super::settings::may_pass_variable;
 use super::symbols::ModuleNames;
 use super::unit::{config_in, mentions_directory};
-use super::{Readers, STACK_FILE, Stacks};
-use super::{Terragrunt, Unit, Units, known_inputs, module_rename};
+use super::unit_values::unit_values;
+use super::{
+    Readers, STACK_FILE, StackIndex, Terragrunt, TerragruntUnit, UnitIndex, VALUES_FILE,
+    module_rename,
+};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::diagnostic::omission::UnknownUnitInputs;
 use crate::terraform::deployment::{Deployment, Orchestrator, UnitValues};
 use crate::terraform::editor::{UseSearch, Verdict};
 use crate::terraform::evaluation::Purpose;
 use crate::terraform::model::{Declaration, Module};
-use crate::terragrunt::VALUES_FILE;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 impl Orchestrator for Terragrunt {
     fn deployment_in(&self, directory: &Path, files: Files<'_>) -> Arc<Deployment> {
-        Arc::clone(&files.get::<Unit>(directory).deployment)
+        Arc::clone(&files.get::<TerragruntUnit>(directory).deployment)
     }
 
     fn plans(&self, directory: &Path, files: Files<'_>) -> bool {
-        let is_planned = |config: PathBuf| {
-            let lacks_values = !ReadValues::of(&config, files).required.is_empty()
-                && files.file(directory, VALUES_FILE).is_none();
-            !is_only_included(&config, files) && !lacks_values && !is_in_catalog(&config, files)
-        };
-        config_in(directory, files)
-            .into_iter()
-            .chain(files.file(directory, STACK_FILE))
-            .any(is_planned)
+        let unit_file = config_in(directory, files);
+        let stack_file = files.file(directory, STACK_FILE);
+        unit_file.iter().chain(&stack_file).any(|config| is_planned_in(directory, config, files))
     }
 
     fn deployments_of(&self, module: &Path, files: Files<'_>) -> Vec<Arc<Deployment>> {
-        Units::around(module, files)
+        UnitIndex::around(module, files)
             .running(module)
             .map(|unit| Arc::clone(&unit.deployment))
             .collect()
     }
 
     fn is_template(&self, path: &Path, files: Files<'_>) -> bool {
-        Units::around(parent(path), files).templates.contains(path)
+        UnitIndex::around(parent(path), files).templates.contains(path)
     }
 
     fn may_set_variable(&self, module: &Path, name: &str, files: Files<'_>) -> bool {
-        let may_have_input = |path: &PathBuf| {
-            let keys = files.get::<InputKeys>(path);
-            keys.are_computed || keys.names.iter().any(|key| key == name)
-        };
-
-        Units::around(module, files).running(module).any(|unit| {
+        UnitIndex::around(module, files).running(module).any(|unit| {
             unit.has_unknown_include
-                || unit.configs.iter().any(may_have_input)
+                || unit.configs.iter().any(|path| files.get::<InputKeys>(path).may_have(name))
                 || may_pass_variable(unit, name, files)
         })
     }
 
     fn generated_texts(&self, module: &Path, files: Files<'_>) -> Vec<Arc<str>> {
-        let units = Units::around(module, files);
-        let calls = units.generated_calls.iter().filter(|text| mentions_directory(text, module));
-        let own = units.running(module).flat_map(|unit| &unit.generated).map(|file| &file.text);
-        calls.chain(own).cloned().collect()
+        let index = UnitIndex::around(module, files);
+        let calls = index.generated_calls.iter().filter(|text| mentions_directory(text, module));
+        let added = index.running(module).flat_map(|unit| &unit.generated).map(|file| &file.text);
+        calls.chain(added).cloned().collect()
     }
 
     fn values_of(
@@ -70,7 +61,7 @@ impl Orchestrator for Terragrunt {
         purpose: Purpose,
         files: Files<'_>,
     ) -> Result<UnitValues, UnknownUnitInputs> {
-        known_inputs::unit_values(deployment, purpose, files)
+        unit_values(deployment, purpose, files)
     }
 
     fn check_rename(&self, search: &UseSearch<'_>) -> Verdict {
@@ -78,20 +69,48 @@ impl Orchestrator for Terragrunt {
     }
 }
 
+/// Checks whether the unit or the stack in `directory`, whose configuration is `config`, is planned there.
+fn is_planned_in(directory: &Path, config: &Path, files: Files<'_>) -> bool {
+    let lacks_values = !ReadValues::of(config, files).required.is_empty()
+        && files.file(directory, VALUES_FILE).is_none();
+    !lacks_values && !is_only_included(config, files) && !is_in_catalog(config, files)
+}
+
 /// Checks whether other units include a configuration, and nothing shows that it is run itself.
 fn is_only_included(config: &Path, files: Files<'_>) -> bool {
-    let (readers, unit) = (Readers::around(config, files), files.get::<Unit>(parent(config)));
-    let deploys = |block: &Declaration| block.resource().is_some() || block.call().is_some();
+    let readers = Readers::around(config, files);
+    if !readers.is_included(config) {
+        return false;
+    }
 
-    readers.is_included(config)
-        && match unit.modules.first().map(|module| files.get::<Module>(module)) {
-            Some(own) if own.directory == unit.directory => !own.declarations.iter().any(deploys),
-            Some(source) => !source.has_primary_file(),
-            None => readers
-                .units_using(config, files)
-                .iter()
-                .all(|child| child.directory.starts_with(&unit.directory)),
-        }
+    let unit = files.get::<TerragruntUnit>(parent(config));
+    let Some(source) = unit.modules.first() else {
+        // Without a local module, it counts as a parent if all units that include it are below it.
+        let includers = readers.units_using(config, files);
+        return includers.iter().all(|includer| includer.directory.starts_with(&unit.directory));
+    };
+
+    let module = files.get::<Module>(source);
+    if module.directory == unit.directory {
+        !module.declarations.iter().any(is_resource_or_call)
+    } else {
+        !module.has_primary_file()
+    }
+}
+
+fn is_resource_or_call(declaration: &Declaration) -> bool {
+    declaration.resource().is_some() || declaration.call().is_some()
+}
+
+/// Checks whether a unit or a stack only exists for stacks to copy it. It has to be in a directory for that
+/// purpose, since a source in another place may also run on its own.
+fn is_in_catalog(config: &Path, files: Files<'_>) -> bool {
+    let directory = parent(config);
+    let collection = if config.ends_with(STACK_FILE) { "stacks" } else { "units" };
+
+    let is_in_collection = directory.starts_with(files.repository(directory).join(collection))
+        || files.ancestors(directory).any(|above| above.ends_with("catalog"));
+    is_in_collection && StackIndex::copies(directory, files)
 }
 
 /// The keys of the `inputs` of a configuration.
@@ -110,17 +129,13 @@ impl Derived for InputKeys {
 
         // The keys are listed once for each module, so any single directory gives their names.
         let inputs = ModuleNames::of_inputs(document, &[PathBuf::new()]);
-        let names = inputs.found.into_iter().map(|key| key.symbol.name).collect();
+        let names = inputs.occurrences.into_iter().map(|key| key.symbol.name).collect();
         Self { names, are_computed: inputs.computed_inputs.is_some() }
     }
 }
 
-/// Checks whether a unit or a stack only exists for stacks to copy it. One in another place may also run on its own.
-fn is_in_catalog(config: &Path, files: Files<'_>) -> bool {
-    let directory = parent(config);
-    let collection = if config.ends_with(STACK_FILE) { "stacks" } else { "units" };
-
-    let is_in_collection = directory.starts_with(files.repository(directory).join(collection))
-        || files.ancestors(directory).any(|above| above.ends_with("catalog"));
-    is_in_collection && Stacks::copies(directory, files)
+impl InputKeys {
+    fn may_have(&self, name: &str) -> bool {
+        self.are_computed || self.names.iter().any(|key| key == name)
+    }
 }

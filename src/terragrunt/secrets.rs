@@ -1,4 +1,13 @@
-//! Finds the values that a configuration passes to secret variables of its modules, and the credentials of its backend.
+//! Finds the values that a configuration passes to secret variables of its modules, and the credentials
+//! of its backend.
+//!
+//! ```hcl
+//! locals {
+//!   key = "abc" # secret, since it is passed to a secret variable
+//! }
+//!
+//! inputs = { password = local.key }
+//! ```
 
 use super::Readers;
 use super::evaluation::local_attributes;
@@ -17,29 +26,33 @@ use std::sync::LazyLock;
 
 /// Returns the spans of the values of secret inputs, and of the local values that are passed to them
 /// unchanged.
-pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
+pub(super) fn secret_spans(path: &Path, files: Files<'_>) -> Vec<Span> {
     let readers = Readers::around(path, files);
     let mut secret_in_readers = HashSet::default();
     for reader in readers.readers_of(path) {
-        secret_in_readers.extend(files.get::<ImportedSecrets>(reader).0.iter().cloned());
+        secret_in_readers.extend(files.get::<ImportedSecrets>(reader).names.iter().cloned());
     }
-    Secrets::find(path, &secret_in_readers, files).spans
+    SecretFinder::search(path, &secret_in_readers, files).spans
 }
 
-/// The names of the values that a configuration may take from the files that it reads, and pass to secret variables.
+/// The names of the values that a configuration may take from the files that it reads, and pass to secret
+/// variables.
 #[derive(PartialEq, Eq)]
-struct ImportedSecrets(HashSet<String>);
+struct ImportedSecrets {
+    names: HashSet<String>,
+}
 
 impl Derived for ImportedSecrets {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        Self(Secrets::find(path, &HashSet::default(), files).imported)
+        Self { names: SecretFinder::search(path, &HashSet::default(), files).imported }
     }
 }
 
+/// The search for the secrets in one configuration.
 #[derive(Default)]
-struct Secrets {
+struct SecretFinder {
     spans: Vec<Span>,
     /// See [`ImportedSecrets`].
     imported: HashSet<String>,
@@ -47,8 +60,9 @@ struct Secrets {
     pending_locals: Vec<String>,
 }
 
-impl Secrets {
-    fn find(path: &Path, secret_in_readers: &HashSet<String>, files: Files<'_>) -> Self {
+impl SecretFinder {
+    /// Searches the file at `path`. `secret_in_readers` are the [`ImportedSecrets`] of the files that read it.
+    fn search(path: &Path, secret_in_readers: &HashSet<String>, files: Files<'_>) -> Self {
         let file = files.get::<ParsedFile>(path);
         let units = Readers::around(path, files).units_using(path, files);
         let modules: HashSet<PathBuf> =
@@ -62,31 +76,40 @@ impl Secrets {
         };
 
         // `inputs = local.env.locals` passes values without naming them.
-        let mut secrets =
+        let mut finder =
             Self { imported: names.declared().map(str::to_owned).collect(), ..Self::default() };
         for part in parts_with_inputs(&file) {
-            secrets.add_named(&file.text, part, is_secret);
+            finder.add_named(&file.text, part, is_secret);
         }
 
-        let Some(document) = file.document() else { return secrets };
+        let Some(document) = file.document() else { return finder };
         for part in parts_with_credentials(document) {
-            secrets.add_named(&file.text, part, is_named_like_secret);
-            secrets.spans.extend(credentials_in_flags(&file.text, part));
+            finder.add_named(&file.text, part, is_named_like_secret);
+            finder.spans.extend(credentials_in_flags(&file.text, part));
         }
 
-        // For `password = local.key`, the secret is written in the definition of `key`.
+        finder.add_pending_locals(document);
+        finder
+    }
+
+    /// Adds the definitions of the secret local values. For `password = local.key`, the secret is written in
+    /// the definition of `key`.
+    fn add_pending_locals(&mut self, document: Document<'_>) {
         let mut unvisited: HashMap<_, _> =
             local_attributes(document).map(|local| (local.name(), local)).collect();
-        while let Some(name) = secrets.pending_locals.pop() {
+
+        while let Some(name) = self.pending_locals.pop() {
             let Some(local) = unvisited.remove(name.as_str()) else { continue };
+
             // The arguments of a call, such as the path of a file, are not its result.
-            if local.literal().is_some() || local.entries().is_some() || local.elements().is_some()
-            {
-                secrets.spans.push(local.value_span());
+            let is_written_out = local.literal().is_some()
+                || local.entries().is_some()
+                || local.elements().is_some();
+            if is_written_out {
+                self.spans.push(local.value_span());
             }
-            secrets.follow(local.text(local.value_span()));
+            self.follow(local.text(local.value_span()));
         }
-        secrets
     }
 
     /// Adds the values with a secret name in a `part` of the `text` of a file.
@@ -103,23 +126,32 @@ impl Secrets {
     /// Records the values that the expression in `source` passes on unchanged.
     fn follow(&mut self, source: &str) {
         let Some(tree) = expression(source) else { return };
-        for passed in passed_references(&tree, &|_| true) {
-            if passed.root == "local" {
-                self.pending_locals.extend(passed.name.map(str::to_owned));
+
+        let any_key = |_: &str| true;
+        for reference in passed_references(&tree, &any_key) {
+            // `local.key`
+            if reference.root == "local"
+                && let Some(name) = reference.name
+            {
+                self.pending_locals.push(name.to_owned());
             }
+
             // `local.env.locals.key` and `include.root.locals.key`
-            if matches!(passed.root, "local" | "include") && passed.attribute.is_some() {
-                self.imported.extend(passed.last.map(str::to_owned));
+            if matches!(reference.root, "local" | "include")
+                && reference.attribute.is_some()
+                && let Some(name) = reference.last
+            {
+                self.imported.insert(name.to_owned());
             }
         }
 
         // `read_terragrunt_config(…).locals.key`
-        if let Some(traversal) =
-            unwrapped(&tree).as_traversal().filter(|found| found.expr.is_func_call())
+        if let Some(traversal) = unwrapped(&tree).as_traversal()
+            && traversal.expr.is_func_call()
+            && let Some(last_step) = traversal.operators.last()
+            && let Some(name) = step_name(last_step)
         {
-            self.imported.extend(
-                traversal.operators.last().and_then(|step| step_name(step)).map(str::to_owned),
-            );
+            self.imported.insert(name.to_owned());
         }
     }
 }
@@ -130,11 +162,16 @@ fn parts_with_inputs(file: &ParsedFile) -> Vec<Span> {
 
     // Inputs are often collected in `locals`, under the same names. A name in any other block is unrelated
     // to the variables.
-    let items = document.top_level().iter();
-    items.filter(|item| item.is("inputs") || item.is("locals")).map(Node::extent).collect()
+    document
+        .top_level()
+        .iter()
+        .filter(|item| item.is("inputs") || item.is("locals"))
+        .map(Node::extent)
+        .collect()
 }
 
-/// Returns the parts of a file that can configure a backend: `remote_state`, `terraform`, and the code in `generate` blocks.
+/// Returns the parts of a file that can configure a backend: `remote_state`, `terraform`, and the code in
+/// `generate` blocks.
 fn parts_with_credentials(document: Document<'_>) -> Vec<Span> {
     let items = document.top_level();
     let mut parts: Vec<Span> = items
@@ -160,7 +197,8 @@ fn credentials_in_flags(text: &str, part: Span) -> Vec<Span> {
             .expect("the pattern is valid")
     });
 
-    let flags = FLAG.captures_iter(&text[part.range()]);
-    let credentials = flags.filter(|flag| is_named_like_secret(&flag["name"]));
-    credentials.map(|flag| Span::from(flag.get_match().range()).shifted(part.start)).collect()
+    FLAG.captures_iter(&text[part.range()])
+        .filter(|flag| is_named_like_secret(&flag["name"]))
+        .map(|flag| Span::from(flag.get_match().range()).shifted(part.start))
+        .collect()
 }

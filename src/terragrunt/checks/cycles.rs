@@ -1,15 +1,14 @@
 //! Reports cycles of dependencies between units.
 
-use super::dependencies::Dependency;
-use super::{CHECKED_FILE, Dependencies};
+use super::{CHECKED_FILE, UnitDependencies};
 use crate::analysis::cycles::{Cycle, TooManyVertices, components, shortest_cycle};
 use crate::db::{Derived, Files};
 use crate::diagnostic::Diagnostic;
 use crate::messages::reference_cycle;
+use crate::path::{relative_path, with_slashes};
 use crate::table_checker::Checker;
-use crate::terragrunt::evaluation::{relative_path, with_slashes};
-use crate::terragrunt::readers::runs_in_place;
-use crate::terragrunt::{Unit, Units};
+use crate::terragrunt::placement::runs_in_place;
+use crate::terragrunt::{TerragruntUnit, UnitIndex};
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 
@@ -17,7 +16,7 @@ use std::path::{Path, PathBuf};
 const MAX_VISITED: usize = 32;
 
 /// Reports a cycle that starts at a block of the unit's own configuration.
-pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
+pub(super) fn check(checker: &mut Checker<'_>, unit: &TerragruntUnit) {
     let files = checker.files;
     if let Some(cycle) = find_cycle(unit, files)
         && runs_in_place(&checker.unit.paths[CHECKED_FILE], files)
@@ -28,14 +27,17 @@ pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
 
 /// Returns the diagnostic for the shortest cycle that starts at `unit`. Falls back to [`find_long_cycle`] if
 /// the search visits too many units.
-fn find_cycle(unit: &Unit, files: Files<'_>) -> Option<Diagnostic> {
+fn find_cycle(unit: &TerragruntUnit, files: Files<'_>) -> Option<Diagnostic> {
     let root = files.repository(&unit.directory);
     let edges_from = |directory: &PathBuf| {
-        let dependencies = files.get::<Dependencies>(directory);
-        // A cycle is reported at its first `dependency` block, so that block must be in the unit's own file.
-        let can_follow = |next: &&Dependency| *directory != unit.directory || next.header.is_some();
-        let followed = dependencies.all.iter().filter(can_follow);
-        followed.map(|next| (next.directory.clone(), next.header)).collect()
+        let mut edges = Vec::new();
+        for dependency in &files.get::<UnitDependencies>(directory).targets {
+            // A cycle is reported at its first block, so that block must be in the unit's own file.
+            if *directory != unit.directory || dependency.header.is_some() {
+                edges.push((dependency.directory.clone(), dependency.header));
+            }
+        }
+        edges
     };
 
     match shortest_cycle(&unit.directory, edges_from, MAX_VISITED) {
@@ -51,15 +53,15 @@ fn find_cycle(unit: &Unit, files: Files<'_>) -> Option<Diagnostic> {
 
 /// Returns the diagnostic for the first dependency of `unit` that leads back to it. The components are
 /// computed once for the repository at `root`, but do not show the other units of the cycle.
-fn find_long_cycle(unit: &Unit, root: &Path, files: Files<'_>) -> Option<Diagnostic> {
-    let components = files.get::<Components>(root);
+fn find_long_cycle(unit: &TerragruntUnit, root: &Path, files: Files<'_>) -> Option<Diagnostic> {
+    let components = files.get::<DependencyComponents>(root);
 
-    for next in &files.get::<Dependencies>(&unit.directory).all {
-        if let Some(header) = next.header
-            && components.are_connected(&unit.directory, &next.directory)
+    for dependency in &files.get::<UnitDependencies>(&unit.directory).targets {
+        if let Some(header) = dependency.header
+            && components.are_connected(&unit.directory, &dependency.directory)
         {
             let from = unit_name(root, &unit.directory);
-            let to = unit_name(root, &next.directory);
+            let to = unit_name(root, &dependency.directory);
             return Some(reference_cycle::long_cycle(header, &from, &to));
         }
     }
@@ -71,29 +73,30 @@ fn unit_name(root: &Path, directory: &Path) -> String {
     with_slashes(&relative_path(root, directory))
 }
 
-/// The strongly connected components of the units of a repository: a number for each directory.
+/// The strongly connected components of the units of a repository.
 #[derive(PartialEq, Eq)]
-struct Components {
+struct DependencyComponents {
+    /// The number of the component of each unit, by its directory.
     numbers: HashMap<PathBuf, usize>,
 }
 
-impl Components {
+impl DependencyComponents {
     /// Checks whether each of two units depends on the other.
     fn are_connected(&self, a: &Path, b: &Path) -> bool {
         self.numbers.get(a).is_some_and(|component| self.numbers.get(b) == Some(component))
     }
 }
 
-impl Derived for Components {
+impl Derived for DependencyComponents {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
-        let units = files.get::<Units>(root);
-        let targets_of = |unit: &PathBuf| {
-            files.get::<Dependencies>(unit).all.iter().map(|next| next.directory.clone()).collect()
+        let index = files.get::<UnitIndex>(root);
+        let directories = index.units.iter().map(|unit| unit.directory.clone());
+        let targets_of = |directory: &PathBuf| {
+            let dependencies = files.get::<UnitDependencies>(directory);
+            dependencies.targets.iter().map(|target| target.directory.clone()).collect()
         };
-        Self {
-            numbers: components(units.all.iter().map(|unit| unit.directory.clone()), targets_of),
-        }
+        Self { numbers: components(directories, targets_of) }
     }
 }

@@ -1,7 +1,8 @@
 //! Finds the local values of a file that other files may use, so that they are not reported as unused.
 
 use crate::db::{Derived, Files};
-use crate::terragrunt::readers::{names_read_from, own_unit};
+use crate::terragrunt::reads::names_read_from;
+use crate::terragrunt::unit::own_unit;
 use crate::terragrunt::{Readers, STACK_FILE};
 use foldhash::HashSet;
 use std::path::Path;
@@ -15,23 +16,15 @@ pub(super) enum ExportedLocals {
 impl Derived for ExportedLocals {
     fn derive(path: &Path, files: Files<'_>) -> Self {
         let readers = Readers::around(path, files);
-
-        // All local values count as used if the file may have readers that are not known. That is so if it is
-        // a shared file without any known reader, if generated units read it, or if symlinks lead to it.
-        let is_shared = own_unit(path, files).is_none() && !path.ends_with(STACK_FILE);
-        if (is_shared && !readers.is_used(path))
-            || readers.is_read_by_generated_units(path)
-            || files.aliases(path).len() > 1
-        {
+        if may_have_unknown_readers(path, &readers, files) {
             return Self::All;
         }
 
         let mut names = HashSet::default();
         for reader in readers.readers_of(path) {
-            match &files.get::<UsedImports>(reader).0 {
-                None => return Self::All,
-                Some(selected) => names.extend(selected.iter().cloned()),
-            }
+            let imports = files.get::<UsedImports>(reader);
+            let Some(used_names) = &imports.names else { return Self::All };
+            names.extend(used_names.iter().cloned());
         }
         Self::Named(names)
     }
@@ -46,11 +39,29 @@ impl ExportedLocals {
     }
 }
 
-/// The local values of other files that a file may use, or `None` if it may use any.
-struct UsedImports(Option<Vec<String>>);
+/// Checks whether files that `readers` does not list may read the file at `path`.
+fn may_have_unknown_readers(path: &Path, readers: &Readers, files: Files<'_>) -> bool {
+    // A shared file only exists to be read or included.
+    let is_shared = own_unit(path, files).is_none() && !path.ends_with(STACK_FILE);
+    if is_shared && !readers.is_used(path) {
+        return true;
+    }
+    if readers.is_read_by_generated_units(path) {
+        return true;
+    }
+
+    // Symlinks give the file other paths, under which it can be read.
+    files.aliases(path).len() > 1
+}
+
+/// The local values of other files that a file may use.
+struct UsedImports {
+    /// `None` if it may use any local value.
+    names: Option<Vec<String>>,
+}
 
 impl Derived for UsedImports {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        Self(names_read_from("locals", path, files))
+        Self { names: names_read_from("locals", path, files) }
     }
 }

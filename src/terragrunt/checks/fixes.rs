@@ -8,10 +8,11 @@ use crate::syntax::parse::unwrapped;
 use crate::syntax::reach::visit_parts;
 use crate::table_checker::Item;
 use crate::terragrunt::Readers;
+use crate::terragrunt::evaluation::takes_include_label;
 use crate::terragrunt::settings::may_merge_deeply;
 use crate::types::constant_bool;
 use hcl_edit::Span as _;
-use hcl_edit::expr::{Expression, TraversalOperator};
+use hcl_edit::expr::{Expression, Traversal, TraversalOperator};
 use std::path::Path;
 
 /// The deprecated boolean attribute of a `dependency` block.
@@ -19,7 +20,7 @@ pub(super) const MERGE_SWITCH: &str = "mock_outputs_merge_with_state";
 /// The attribute that replaces [`MERGE_SWITCH`].
 pub(super) const MERGE_STRATEGY: &str = "mock_outputs_merge_strategy_with_state";
 
-/// The labels for an `include` without one. The fix takes the first that no other `include` has.
+/// The labels that the fix can give to an `include`. It takes the first label that is still free.
 const LABELS: [&str; 4] = ["root", "parent", "base", "common"];
 
 /// Returns the fix that replaces the [`MERGE_SWITCH`] by a strategy.
@@ -38,7 +39,7 @@ pub(super) fn merge_strategy(switch: Item<'_>, files: Files<'_>) -> Option<Fix> 
     Some(Fix::risky(format!("write `{MERGE_STRATEGY} = {strategy}`"), edits))
 }
 
-/// Checks whether a unit may deeply merge the file at `path` with another one that sets [`MERGE_STRATEGY`].
+/// Checks whether a unit may deeply merge the file at `path` with another file that sets [`MERGE_STRATEGY`].
 fn may_merge_with_strategy(path: &Path, files: Files<'_>) -> bool {
     for unit in Readers::around(path, files).units_using(path, files) {
         let Some(own_config) = unit.configs.first() else { continue };
@@ -67,7 +68,7 @@ pub(super) fn include_label(include: Item<'_>) -> Option<Fix> {
     let document = include.node.document();
     let labels: Vec<_> = document.top_level().blocks("include", 1).map(Node::label).collect();
 
-    // With several blocks without a label, it is not known which one a reference means.
+    // With several blocks without a label, it is not known which block a reference means.
     let unlabeled_count = labels.iter().filter(|label| label.is_none()).count();
     if unlabeled_count > 1 {
         return None;
@@ -76,26 +77,27 @@ pub(super) fn include_label(include: Item<'_>) -> Option<Fix> {
     let is_free = |label: &&str| labels.iter().flatten().all(|taken| taken.text != *label);
     let label = LABELS.into_iter().find(is_free)?;
 
+    let syntax = if labels.len() == 1 { IncludeSyntax::Bare } else { IncludeSyntax::EmptyIndex };
     let mut edits = vec![Edit::insert(include.key().span.end as usize, format!(" \"{label}\""))];
-    let is_only_include = labels.len() == 1;
-    edits.extend(reference_edits(document, label, is_only_include)?);
+    edits.extend(reference_edits(document, label, syntax)?);
     Some(Fix::risky(format!("add the label `{label}`"), edits))
 }
 
-/// Returns the edits that add `label` to the references to the `include` without one, or `None` if a use of
+/// Returns the edits that add `label` to the references to the unlabeled `include`, or `None` if a use of
 /// the block cannot be rewritten.
 fn reference_edits(
     document: Document<'_>,
     label: &str,
-    is_only_include: bool,
+    syntax: IncludeSyntax,
 ) -> Option<Vec<Edit>> {
+    // This search only skips the values that cannot use the block.
     let may_use_include =
         |source: &str| source.contains("include") || source.contains("get_parent");
 
     let mut edits = Vec::new();
     let mut is_unfixable = false;
     document.visit_trees(may_use_include, |tree| {
-        let mut uses = IncludeUses { is_only_include, ..IncludeUses::default() };
+        let mut uses = IncludeUses { syntax, label_spans: Vec::new(), is_unfixable: false };
         visit_parts(tree.expression(), &mut |part, _| uses.add(part));
 
         is_unfixable |= uses.is_unfixable;
@@ -107,44 +109,65 @@ fn reference_edits(
     if is_unfixable { None } else { Some(edits) }
 }
 
+/// How references select an `include` without a label.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum IncludeSyntax {
+    /// `include.locals`, if the file has no other `include` block.
+    Bare,
+    /// `include[""].locals`
+    EmptyIndex,
+}
+
 /// The uses of the `include` without a label in an expression.
-#[derive(Default)]
 struct IncludeUses {
-    /// Whether the file has no other `include` block. A reference is then written `include.locals`, and
-    /// otherwise `include[""].locals`.
-    is_only_include: bool,
+    syntax: IncludeSyntax,
     /// The spans that `.label` replaces: each `[""]`, or the empty span after `include`.
     label_spans: Vec<Span>,
-    /// Whether the edits would be wrong or incomplete: a loop variable named `include` shadows the block, or
-    /// a computed index or a call such as `path_relative_to_include("")` may select it by its empty label.
+    /// Whether the edits would be wrong or incomplete.
     is_unfixable: bool,
 }
 
 impl IncludeUses {
     fn add(&mut self, expression: &Expression) {
-        let is_include =
-            |root: &Expression| root.as_variable().is_some_and(|name| name.as_str() == "include");
-
-        if self.is_only_include && is_include(expression) {
-            self.label_spans.extend(expression.span().map(|range| Span::at(range.end)));
-        } else if let Expression::Traversal(traversal) = expression
-            && let Some(step) = traversal.operators.first()
-            && is_include(unwrapped(&traversal.expr))
-            && let TraversalOperator::Index(key) = step.value()
-        {
-            match unwrapped(key).as_str() {
-                Some("") => self.label_spans.extend(step.span().map(Span::from)),
-                Some(_) => {}
-                None => self.is_unfixable = true,
+        match expression {
+            Expression::Variable(_)
+                if self.syntax == IncludeSyntax::Bare && is_include(expression) =>
+            {
+                self.label_spans.extend(expression.span().map(|range| Span::at(range.end)));
             }
-        } else if let Expression::FuncCall(call) = expression {
-            let name = call.name.name.as_str();
-            let takes_label = name.ends_with("_include") || name == "get_parent_terragrunt_dir";
-            self.is_unfixable |=
-                takes_label && call.args.iter().any(|label| unwrapped(label).as_str() == Some(""));
-        } else if let Expression::ForExpr(each) = expression {
-            let mut names = each.intro.key_var.iter().chain([&each.intro.value_var]);
-            self.is_unfixable |= names.any(|name| name.as_str() == "include");
+            Expression::Traversal(traversal) => self.add_index(traversal),
+            // `path_relative_to_include("")` selects the block by its empty label.
+            Expression::FuncCall(call) if takes_include_label(call) => {
+                self.is_unfixable |=
+                    call.args.iter().any(|label| unwrapped(label).as_str() == Some(""));
+            }
+            // `[for include in list : include.name]` shadows the block.
+            Expression::ForExpr(for_expr) => {
+                let intro = &for_expr.intro;
+                let mut variables = intro.key_var.iter().chain([&intro.value_var]);
+                self.is_unfixable |= variables.any(|name| name.as_str() == "include");
+            }
+            _ => {}
         }
     }
+
+    /// Adds a traversal if it starts with `include[key]`.
+    fn add_index(&mut self, traversal: &Traversal) {
+        if !is_include(unwrapped(&traversal.expr)) {
+            return;
+        }
+        let Some(step) = traversal.operators.first() else { return };
+        let TraversalOperator::Index(key) = step.value() else { return };
+
+        match unwrapped(key).as_str() {
+            Some("") => self.label_spans.extend(step.span().map(Span::from)),
+            Some(_) => {}
+            // A computed key may be the empty label.
+            None => self.is_unfixable = true,
+        }
+    }
+}
+
+fn is_include(expression: &Expression) -> bool {
+    expression.as_variable().is_some_and(|name| name.as_str() == "include")
 }

@@ -2,119 +2,43 @@
 //! and `values.x`.
 
 use super::INCLUDE;
+use super::references::{ResolvedStart, fitting_names};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::messages::unknown_symbol;
-use crate::syntax::document::{Node, ValueTree};
+use crate::syntax::document::ValueTree;
 use crate::syntax::parse::unwrapped;
-use crate::table_checker::{
-    Checker, Item, LOCAL, Mention, failure, fits_step, named_step, unknown_name,
-};
+use crate::table_checker::{Checker, Item, LOCAL, Mention, failure, named_step, unknown_name};
 use crate::terragrunt::VALUES_FILE;
 use crate::terragrunt::evaluation::{CertainText, local_attributes, tree_of};
-use crate::terragrunt::readers::{READ_CONFIG, config_at, own_unit, runs_in_place};
+use crate::terragrunt::placement::runs_in_place;
+use crate::terragrunt::reads::{READ_CONFIG, config_at, read_config_path};
+use crate::terragrunt::unit::own_unit;
 use crate::types::{Field, Marks, Problem, Reference, Type, infer_constant};
 use foldhash::HashMap;
 use hcl_edit::expr::Expression;
 use std::path::{Path, PathBuf};
 
-/// Returns an object with an unknown attribute for each item.
-fn object_of<'t>(items: impl Iterator<Item = Node<'t>>) -> Type {
-    Type::object(items.map(|item| Field::new(item.name(), Type::UNKNOWN)))
-}
+/// Checks a reference that starts with `include`. Its block has to exist, and to be exposed.
+pub(super) fn check_include<'a>(
+    checker: &mut Checker<'a>,
+    attribute: Item<'a>,
+    reference: &Reference<'_>,
+    problems: &mut Vec<Problem>,
+) -> Option<ResolvedStart> {
+    checker.resolve(&INCLUDE, attribute, reference, problems);
 
-/// The local values of a file.
-struct Locals {
-    /// An object with their names and [outlines](Type::outline), unless the file has syntax errors.
-    object: Option<Type>,
-}
-
-impl Derived for Locals {
-    fn derive(path: &Path, files: Files<'_>) -> Self {
-        let file = files.get::<ParsedFile>(path);
-        let Some(document) = file.valid_document() else { return Self { object: None } };
-
-        let fields = local_attributes(document).map(|local| {
-            Field::new(local.name(), infer_constant(local).of.outline().marked(Marks::DEFERRED))
-        });
-        Self { object: Some(Type::object(fields)) }
-    }
-}
-
-/// The files that the own configuration of a unit certainly includes or reads.
-#[derive(Default)]
-struct Imports {
-    /// The keys are references such as `include.root` and `local.env`.
-    by_address: HashMap<String, PathBuf>,
-}
-
-impl Derived for Imports {
-    fn derive(path: &Path, files: Files<'_>) -> Self {
-        let file = files.get::<ParsedFile>(path);
-        if own_unit(path, files).is_none() {
-            return Self::default();
-        }
-        let Some(document) = file.document() else { return Self::default() };
-
-        let unit = parent(path);
-        let resolve_config = |tree: &ValueTree<'_>, expression: &Expression| {
-            let value = CertainText::of(tree, expression, path, unit, files)?;
-            config_at(unit, &value.text, files)
-        };
-
-        let mut by_address = HashMap::default();
-        for block in document.top_level().blocks("include", 1) {
-            if let Some(label) = block.label()
-                && let Some(tree) = block.attribute("path").and_then(tree_of)
-                && let Some(included) = resolve_config(&tree, tree.expression())
-            {
-                by_address.insert(format!("include.{}", label.text), included);
-            }
-        }
-
-        for local in local_attributes(document).filter(|local| local.has_name_in_code(READ_CONFIG))
-        {
-            if let Some(tree) = tree_of(local)
-                && let Expression::FuncCall(call) = unwrapped(tree.expression())
-                && call.name.name.as_str() == READ_CONFIG
-                && let Some(argument) = call.args.get(0)
-                && let Some(read) = resolve_config(&tree, argument)
-            {
-                by_address.insert(format!("local.{}", local.name()), read);
-            }
-        }
-        Self { by_address }
-    }
-}
-
-/// A configuration that another one reads or includes.
-pub(crate) struct ImportedConfig {
-    path: PathBuf,
-    /// An object with the names of its local values.
-    pub(crate) locals: Type,
-}
-
-/// Returns the file that `root.name`, such as `include.root`, refers to in the unit file at `path`.
-pub(crate) fn resolve_import(
-    path: &Path,
-    root: &str,
-    name: &str,
-    files: Files<'_>,
-) -> Option<ImportedConfig> {
-    let path = files.get::<Imports>(path).by_address.get(&format!("{root}.{name}"))?.clone();
-    Some(ImportedConfig { locals: files.get::<Locals>(&path).object.clone()?, path })
-}
-
-/// Returns the `values` of the unit's configuration at `path` as an object, if a `terragrunt.values.hcl` next
-/// to it defines them.
-pub(super) fn read_values_file(path: &Path, files: Files<'_>) -> Option<Type> {
-    let directory = &own_unit(path, files)?.directory;
-    let file = files.get::<ParsedFile>(&files.file(directory, VALUES_FILE)?);
-    let document = file.valid_document()?;
-    if !runs_in_place(path, files) {
-        return None;
+    let label = named_step(reference, 0)?;
+    let block = checker.defining(checker.definition(&INCLUDE, label.name, attribute.file)?);
+    if let Some(expose) = block.attribute("expose")
+        && checker.type_of(expose).as_bool() != Some(false)
+    {
+        return check_imported_local(checker, attribute, reference, problems);
     }
 
-    Some(object_of(document.top_level().iter().filter(|item| !item.is_block())))
+    let address = format!("include.{}", label.name);
+    let help = "add `expose = true` to the `include` block";
+    problems.push(failure(unknown_symbol::unavailable(reference.span_to(1), &address, help)));
+    None
 }
 
 /// Checks a reference such as `include.root.locals.x`, and records it as a use of the local value `x` in the
@@ -124,7 +48,7 @@ pub(super) fn check_imported_local<'a>(
     attribute: Item<'a>,
     reference: &Reference<'_>,
     problems: &mut Vec<Problem>,
-) -> Option<(Type, usize)> {
+) -> Option<ResolvedStart> {
     /// The number of steps in `include.root.locals.x`.
     const STEPS: usize = 3;
 
@@ -147,9 +71,8 @@ pub(super) fn check_imported_local<'a>(
         return Some((local_type.clone(), STEPS));
     }
 
-    let fields = imported.locals.fields().unwrap_or_default().iter();
-    let fitting = fields.filter(|field| fits_step(&field.of, reference, STEPS));
-    let suggestion = checker.searches.similar_name(local.name, fitting.map(|field| &*field.name));
+    let candidates = fitting_names(&imported.locals, reference, STEPS);
+    let suggestion = checker.searches.similar_name(local.name, candidates);
 
     let label = format!("not defined in `{}`", checker.files.shown(&imported.path).display());
     let unknown = unknown_name(attribute, local.span, LOCAL.noun, local.name, suggestion);
@@ -157,24 +80,101 @@ pub(super) fn check_imported_local<'a>(
     None
 }
 
-/// Checks a reference that starts with `include`, like [`check_imported_local`].
-pub(super) fn check_include<'a>(
-    checker: &mut Checker<'a>,
-    attribute: Item<'a>,
-    reference: &Reference<'_>,
-    problems: &mut Vec<Problem>,
-) -> Option<(Type, usize)> {
-    checker.resolve(&INCLUDE, attribute, reference, problems);
+/// A configuration that another configuration reads or includes.
+pub(crate) struct ImportedConfig {
+    path: PathBuf,
+    /// An object with the names of its local values.
+    pub(crate) locals: Type,
+}
 
-    let label = named_step(reference, 0)?;
-    let id = checker.definition(&INCLUDE, label.name, attribute.file)?;
-    let expose = checker.defining(id).attribute("expose");
-    if expose.is_some_and(|expose| checker.type_of(expose).as_bool() != Some(false)) {
-        return check_imported_local(checker, attribute, reference, problems);
+/// Returns the file that `root.name`, such as `include.root`, refers to in the unit file at `path`.
+pub(crate) fn resolve_import(
+    path: &Path,
+    root: &str,
+    name: &str,
+    files: Files<'_>,
+) -> Option<ImportedConfig> {
+    let imports = files.get::<ConfigImports>(path);
+    let imported_path = imports.by_address.get(&format!("{root}.{name}"))?;
+    let locals = files.get::<LocalOutlines>(imported_path).object.clone()?;
+    Some(ImportedConfig { path: imported_path.clone(), locals })
+}
+
+/// The files that the own configuration of a unit certainly includes or reads.
+#[derive(Default)]
+struct ConfigImports {
+    /// The keys are references such as `include.root` and `local.env`.
+    by_address: HashMap<String, PathBuf>,
+}
+
+impl Derived for ConfigImports {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        if own_unit(path, files).is_none() {
+            return Self::default();
+        }
+        let file = files.get::<ParsedFile>(path);
+        let Some(document) = file.document() else { return Self::default() };
+
+        let unit = parent(path);
+        let resolve_config = |tree: &ValueTree<'_>, expression: &Expression| {
+            let value = CertainText::evaluate(tree, expression, path, unit, files)?;
+            config_at(unit, &value.text, files)
+        };
+
+        // `include "root" { path = "../root.hcl" }`
+        let mut by_address = HashMap::default();
+        for block in document.top_level().blocks("include", 1) {
+            if let Some(label) = block.label()
+                && let Some(tree) = block.attribute("path").and_then(tree_of)
+                && let Some(included) = resolve_config(&tree, tree.expression())
+            {
+                by_address.insert(format!("include.{}", label.text), included);
+            }
+        }
+
+        // `env = read_terragrunt_config("env.hcl")`
+        // The search for the name of the function only saves the parsing of other values.
+        for local in local_attributes(document) {
+            if local.has_name_in_code(READ_CONFIG)
+                && let Some(tree) = tree_of(local)
+                && let Some(argument) = read_config_path(unwrapped(tree.expression()))
+                && let Some(read_file) = resolve_config(&tree, argument)
+            {
+                by_address.insert(format!("local.{}", local.name()), read_file);
+            }
+        }
+        Self { by_address }
+    }
+}
+
+/// The local values of a file.
+struct LocalOutlines {
+    /// An object with their names and [outlines](Type::outline), unless the file has syntax errors.
+    object: Option<Type>,
+}
+
+impl Derived for LocalOutlines {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        let file = files.get::<ParsedFile>(path);
+        let Some(document) = file.valid_document() else { return Self { object: None } };
+
+        let fields = local_attributes(document).map(|local| {
+            Field::new(local.name(), infer_constant(local).of.outline().marked(Marks::DEFERRED))
+        });
+        Self { object: Some(Type::object(fields)) }
+    }
+}
+
+/// Returns the `values` of the unit's configuration at `path` as an object, if a `terragrunt.values.hcl` next
+/// to it defines them.
+pub(super) fn read_values_file(path: &Path, files: Files<'_>) -> Option<Type> {
+    let directory = &own_unit(path, files)?.directory;
+    let file = files.get::<ParsedFile>(&files.file(directory, VALUES_FILE)?);
+    let document = file.valid_document()?;
+    if !runs_in_place(path, files) {
+        return None;
     }
 
-    let address = format!("include.{}", label.name);
-    let help = "add `expose = true` to the `include` block";
-    problems.push(failure(unknown_symbol::unavailable(reference.span_to(1), &address, help)));
-    None
+    let attributes = document.top_level().iter().filter(|item| !item.is_block());
+    Some(Type::object(attributes.map(|attribute| Field::new(attribute.name(), Type::UNKNOWN))))
 }

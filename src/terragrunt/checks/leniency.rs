@@ -12,8 +12,8 @@ use crate::messages::{
 };
 use crate::table_checker::Item;
 use crate::terragrunt::Readers;
-use crate::terragrunt::readers::own_unit;
 use crate::terragrunt::settings::may_merge_deeply;
+use crate::terragrunt::unit::own_unit;
 use crate::version::{Constraint, Release};
 use std::path::Path;
 
@@ -21,28 +21,30 @@ use std::path::Path;
 /// it.
 pub(super) fn adjust_diagnostic(
     item: Item<'_>,
-    found: Diagnostic,
+    diagnostic: Diagnostic,
     files: Files<'_>,
 ) -> Option<Diagnostic> {
     let is_top_level = item.parent().is_none();
-    let is_about_name = item.key().span == found.span;
+    let is_about_name = item.key().span == diagnostic.span;
 
-    match found.lint {
+    match diagnostic.lint {
         // Terragrunt only reads the merge strategy once the dependency has a state.
-        value_not_permitted::NAME if item.name() == fixes::MERGE_STRATEGY => Some(found.warning()),
+        value_not_permitted::NAME if item.name() == fixes::MERGE_STRATEGY => {
+            Some(diagnostic.warning())
+        }
         unknown_attribute::NAME | unknown_block::NAME
             if is_about_name && is_directly_in_component(item) =>
         {
-            Some(found.warning())
+            Some(diagnostic.warning())
         }
         // An `include` without a label is only deprecated.
         invalid_label::NAME
             if is_top_level && item.name() == "include" && item.labels().is_empty() =>
         {
-            Some(found.warning().fix_if_any(fixes::include_label(item)))
+            Some(diagnostic.warning().fix_if_any(fixes::include_label(item)))
         }
         deprecated_attribute::NAME if item.name() == fixes::MERGE_SWITCH => {
-            Some(found.fix_if_any(fixes::merge_strategy(item, files)))
+            Some(diagnostic.fix_if_any(fixes::merge_strategy(item, files)))
         }
         // Version 0.93 has removed deprecated attributes such as `skip` and `retryable_errors`.
         deprecated_attribute::NAME
@@ -51,12 +53,14 @@ pub(super) fn adjust_diagnostic(
                 && required_version(item.path(), files).is_at_least(Release::new(0, 93)) =>
         {
             let removed = unknown_attribute::not_allowed(item.key(), "the required version");
-            Some(removed.help(found.message))
+            Some(removed.help(diagnostic.message))
         }
-        missing_attribute::NAME if is_top_level && may_get_path_from_merge(item, &found, files) => {
+        missing_attribute::NAME
+            if is_top_level && may_get_path_from_merge(item, &diagnostic, files) =>
+        {
             None
         }
-        _ => Some(found),
+        _ => Some(diagnostic),
     }
 }
 
@@ -77,7 +81,10 @@ fn may_get_path_from_merge(block: Item<'_>, missing: &Diagnostic, files: Files<'
     }
 
     let units = Readers::around(path, files).units_using(path, files);
-    units.iter().filter_map(|unit| unit.configs.first()).any(|own| may_merge_deeply(own, files))
+    units
+        .iter()
+        .filter_map(|unit| unit.configs.first())
+        .any(|own_config| may_merge_deeply(own_config, files))
 }
 
 /// Returns the `terragrunt_version_constraint` that applies to the configuration at `path`.
@@ -87,11 +94,11 @@ pub(super) fn required_version(path: &Path, files: Files<'_>) -> Constraint {
         None => vec![path.to_owned()],
     };
 
-    // The unit's own constraint comes first, and overrides those that it includes.
-    let first = configs.iter().find_map(|config| {
-        let file = files.get::<ParsedFile>(config);
-        let attribute = file.document()?.top_level().attribute("terragrunt_version_constraint")?;
-        Constraint::parse(&attribute.literal()?.text).ok()
-    });
-    first.unwrap_or_default()
+    // The unit's own constraint comes first, and overrides the included constraints.
+    configs.iter().find_map(|config| version_constraint(&files.get(config))).unwrap_or_default()
+}
+
+fn version_constraint(file: &ParsedFile) -> Option<Constraint> {
+    let attribute = file.document()?.top_level().attribute("terragrunt_version_constraint")?;
+    Constraint::parse(&attribute.literal()?.text).ok()
 }

@@ -6,53 +6,57 @@ use crate::messages::duplicate_definition;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::table_checker::{Checker, Item};
-use crate::terragrunt::Unit;
-use crate::terragrunt::evaluation::Evaluator;
+use crate::terragrunt::TerragruntUnit;
+use crate::terragrunt::evaluation::UnitEvaluator;
+use crate::terragrunt::settings::MergeStrategy;
 use foldhash::HashMap;
 use std::path::{Path, PathBuf};
 
-/// Reports the `generate` blocks with a name that an included file has too, unless one replaces the other.
-pub(super) fn check(checker: &mut Checker<'_>, unit: &Unit) {
+/// Reports the `generate` blocks with a name that an included file has too, unless one block replaces the
+/// other.
+pub(super) fn check(checker: &mut Checker<'_>, unit: &TerragruntUnit) {
     let files = checker.files;
     let includes = checker.unit.select("include");
-    let own = checker.unit.select("generate");
+    let own_blocks = checker.unit.select("generate");
+
     // A clash needs two files with `generate` blocks.
-    if own.is_empty() && includes.len() < 2 {
+    if own_blocks.is_empty() && includes.len() < 2 {
         return;
     }
 
     // The place of each name in the unit's own file: its label, or the `include` that adds it.
-    let labels = own.iter().flat_map(|block| block.labels());
+    let labels = own_blocks.iter().flat_map(|block| block.labels());
     let mut places: HashMap<String, Span> =
         labels.map(|label| (label.text.to_string(), label.span)).collect();
 
     for include in includes {
-        let Some(path) = shallowly_merged(checker, include, unit) else { continue };
+        let Some(path) = shallowly_merged_file(checker, include, unit) else { continue };
         for (name, span) in generated_names(&path, files) {
             let Some(place) = places.insert(name.clone(), include.span()) else { continue };
 
-            let other = Location { file: Some(files.get::<RelatedFile>(&path)), span };
+            let in_included_file = Location { file: Some(files.get::<RelatedFile>(&path)), span };
             let help = "rename one, or add `merge_strategy = \"deep\"` to the `include`";
-            let duplicate = duplicate_definition::duplicate(place, "generated file", &name, other);
+            let duplicate =
+                duplicate_definition::duplicate(place, "generated file", &name, in_included_file);
             checker.report(include, duplicate.help(help));
         }
     }
 }
 
 /// Returns the file of an `include` block, if it is merged in the default way.
-fn shallowly_merged<'a>(
+fn shallowly_merged_file<'a>(
     checker: &mut Checker<'a>,
     include: Item<'a>,
-    unit: &Unit,
+    unit: &TerragruntUnit,
 ) -> Option<PathBuf> {
     if let Some(strategy) = include.attribute("merge_strategy")
-        && checker.type_of(strategy).as_str() != Some("shallow")
+        && MergeStrategy::from_value(&checker.type_of(strategy)) != MergeStrategy::Shallow
     {
         return None;
     }
 
     let path = include.attribute("path")?;
-    Evaluator::new(checker.files).config(include.path(), &unit.directory).file_of(path.node)
+    UnitEvaluator::new(checker.files).config(include.path(), &unit.directory).file_of(path.node)
 }
 
 /// Returns the labels of the `generate` blocks in the file at `path`, with their spans.

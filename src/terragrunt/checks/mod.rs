@@ -7,48 +7,53 @@ mod cycles;
 mod dependencies;
 mod dependency_references;
 mod exported_locals;
+mod file_calls;
 mod fixes;
 mod imports;
+mod input_types;
 mod inputs;
 mod leniency;
 mod merging;
+mod mocks;
 mod passed_outputs;
 mod paths;
 mod read_inputs;
+mod references;
 mod stack;
 mod unit_module;
 
-pub(super) use dependencies::{Dependencies, dependency_outputs};
+pub(super) use dependencies::{UnitDependencies, dependency_outputs};
 pub(super) use imports::resolve_import;
 pub(super) use inputs::reason_for_unchecked_inputs;
 
 use super::evaluation::tree_of;
-use super::readers::{is_template, own_unit};
-use super::{Readers, STACK_FILE, Unit};
+use super::placement::is_template;
+use super::unit::own_unit;
+use super::{Readers, STACK_FILE, TerragruntUnit, VALUES_FILE};
 use crate::db::{Files, ParsedFile};
-use crate::diagnostic::Severity;
 use crate::id::FileId;
 use crate::languages::Family;
-use crate::messages::{invalid_label, unknown_block, unknown_symbol};
+use crate::messages::{invalid_label, unknown_block};
 use crate::schema::built_in::BuiltIn;
 use crate::syntax::parse::calls_any;
 use crate::table_checker::{
     Call, Checker, Definer, DiagnosticFilter, Item, Kind, LOCAL, Rules, Tool, failure, functions,
-    object,
 };
-use crate::terragrunt::VALUES_FILE;
 use crate::types::{Problem, Reference, Type};
 use crate::version::Release;
 use exported_locals::ExportedLocals;
+use references::ResolvedStart;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
+/// The tables and rules for all configurations except stacks.
 pub(crate) static TERRAGRUNT: Tool = tool(
     "terragrunt",
     include_str!("terragrunt.schema.hcl"),
     &[&LOCAL, &DEPENDENCY, &INCLUDE, &FEATURE],
 );
 
+/// The tables and rules for `terragrunt.stack.hcl`.
 pub(crate) static STACK: Tool =
     tool("terragrunt-stack", include_str!("stack.schema.hcl"), &[&LOCAL]);
 
@@ -58,7 +63,7 @@ const NEWEST: Release = Release::new(1, 2);
 const DEPENDENCY: Kind =
     Kind { is_public: false, ..Kind::block("dependency", &[Definer::label("dependency")]) };
 
-const INCLUDE: Kind =
+pub(super) const INCLUDE: Kind =
     Kind { is_public: false, ..Kind::block("include", &[Definer::label("include")]) };
 
 const FEATURE: Kind = Kind {
@@ -66,15 +71,9 @@ const FEATURE: Kind = Kind {
     ..Kind::block("feature", &[Definer::label("feature")])
 };
 
-/// The index of the configuration among the files of a [`Checker`]. It is the only one, since each
+/// The index of the configuration among the files of a [`Checker`]. It is the only file, since each
 /// configuration is checked on its own.
 const CHECKED_FILE: FileId = FileId::FIRST;
-
-/// The names that a reference in a stack can start with in some version, besides `local`.
-const STACK_ROOTS: [&str; 5] = ["count", "each", "stack", "unit", "values"];
-
-/// The result for a reference of which nothing is known: its type, and the number of resolved steps.
-const UNKNOWN_REFERENCE: (Type, usize) = (Type::UNKNOWN, 0);
 
 /// The functions that are called for their effect, so that a local value with such a call needs no use.
 const FUNCTIONS_WITH_EFFECTS: [&str; 3] = ["run_cmd", "mark_as_read", "mark_glob_as_read"];
@@ -96,17 +95,18 @@ const fn tool(
     }
 }
 
-/// Returns the tables and rules for the file at `path`: those of a stack, or of any other configuration.
+/// Returns the tables and rules for the file at `path`.
 pub(crate) fn tool_of(path: &Path) -> &'static Tool {
     if path.ends_with(STACK_FILE) { &STACK } else { &TERRAGRUNT }
 }
 
+/// The rules of both [`TERRAGRUNT`] and [`STACK`].
 struct TerragruntRules;
 
 impl Rules for TerragruntRules {
     fn describes(&self, path: &Path, file: &ParsedFile) -> bool {
-        (!file.file_type.is_json || path.ends_with("terragrunt.hcl.json"))
-            && !path.ends_with(VALUES_FILE)
+        let is_other_json = file.file_type.is_json && !path.ends_with("terragrunt.hcl.json");
+        !is_other_json && !path.ends_with(VALUES_FILE)
     }
 
     fn resolve<'a>(
@@ -115,58 +115,8 @@ impl Rules for TerragruntRules {
         attribute: Item<'a>,
         reference: &Reference<'_>,
         problems: &mut Vec<Problem>,
-    ) -> Option<(Type, usize)> {
-        let path = attribute.path();
-        match reference.root {
-            "local" if attribute.is_in("include") && !path.ends_with(STACK_FILE) => {
-                reject_local_in_include(checker, attribute, reference, problems);
-                Some(UNKNOWN_REFERENCE)
-            }
-            // A plain `local.NAME` returns `None` here, and the table checker resolves it.
-            "local" => {
-                let imported =
-                    imports::check_imported_local(checker, attribute, reference, problems)?;
-                checker.resolve(&LOCAL, attribute, reference, problems);
-                Some(imported)
-            }
-            root if path.ends_with(STACK_FILE) => {
-                // An `autoinclude` block is merged into the generated unit, so it can use a unit's names.
-                let is_generated = attribute.ancestors().any(|block| block.name() == "autoinclude");
-                if is_generated || STACK_ROOTS.contains(&root) {
-                    Some(UNKNOWN_REFERENCE)
-                } else {
-                    None
-                }
-            }
-            "values" => {
-                Some((imports::read_values_file(path, checker.files).unwrap_or(Type::UNKNOWN), 0))
-            }
-            "each" | "count" if !attribute.top().select("expansion").is_empty() => {
-                Some(UNKNOWN_REFERENCE)
-            }
-            "dependency" if attribute.top().name() == "locals" => {
-                reject_dependency_in_locals(checker, attribute, reference, problems);
-                Some(UNKNOWN_REFERENCE)
-            }
-            "dependency" => {
-                let output = dependency_references::check(checker, attribute, reference, problems);
-                Some(output.unwrap_or(UNKNOWN_REFERENCE))
-            }
-            "include" => {
-                let local = imports::check_include(checker, attribute, reference, problems);
-                Some(local.unwrap_or(UNKNOWN_REFERENCE))
-            }
-            "feature" => {
-                let (_, steps) = checker.resolve(&FEATURE, attribute, reference, problems);
-                let is_resolved = steps == 1;
-                if is_resolved {
-                    Some((object(&["name", "value"], &Type::UNKNOWN), steps))
-                } else {
-                    Some(UNKNOWN_REFERENCE)
-                }
-            }
-            _ => None,
-        }
+    ) -> Option<ResolvedStart> {
+        references::resolve(checker, attribute, reference, problems)
     }
 
     fn call<'a>(
@@ -175,7 +125,11 @@ impl Rules for TerragruntRules {
         call: Call<'_, 'a>,
         problems: &mut Vec<Problem>,
     ) -> bool {
-        problems.extend(paths::check_call(call, checker.files).map(failure));
+        if let Some(diagnostic) = file_calls::check(call, checker.files) {
+            problems.push(failure(diagnostic));
+        }
+
+        // The table of functions still applies to the call.
         false
     }
 
@@ -197,11 +151,14 @@ impl Rules for TerragruntRules {
     }
 
     fn is_used_elsewhere(&self, item: Item<'_>, name: &str, files: Files<'_>) -> bool {
-        // A local value may only exist to run a program, or for Atlantis, which reads some local values.
-        tree_of(item.node).is_none_or(|tree| {
-            calls_any(tree.expression(), &|name| FUNCTIONS_WITH_EFFECTS.contains(&name))
-        }) || name.contains("atlantis")
-            || files.get::<ExportedLocals>(item.path()).contains(name)
+        let Some(tree) = tree_of(item.node) else { return true };
+
+        // A local value may only exist to run a program.
+        if calls_any(tree.expression(), &|function| FUNCTIONS_WITH_EFFECTS.contains(&function)) {
+            return true;
+        }
+
+        may_be_read_by_atlantis(name) || files.get::<ExportedLocals>(item.path()).contains(name)
     }
 
     fn needs_newer_tool(&self, paths: &[PathBuf], files: Files<'_>) -> bool {
@@ -213,7 +170,7 @@ impl Rules for TerragruntRules {
         let path = &checker.unit.paths[CHECKED_FILE];
         let unit = own_unit(path, files);
 
-        check_top_level_items(checker, unit.is_some());
+        check_top_level_items(checker, unit.as_deref());
         if path.ends_with(STACK_FILE) {
             stack::check(checker);
         }
@@ -234,26 +191,31 @@ impl Rules for TerragruntRules {
         let files = checker.files;
         let is_json = checker.unit.parsed[CHECKED_FILE].file_type.is_json;
 
-        Box::new(move |item, found| {
+        Box::new(move |item, diagnostic| {
             // In JSON, the attributes of an `include` without a label look like labels.
-            if is_json
-                && (found.lint == invalid_label::NAME
-                    || item.is_some_and(|item| item.top().name() == "include"))
-            {
-                return None;
+            if is_json {
+                let is_in_include = item.is_some_and(|item| item.top().name() == "include");
+                if is_in_include || diagnostic.lint == invalid_label::NAME {
+                    return None;
+                }
             }
 
             match item {
-                Some(item) => leniency::adjust_diagnostic(item, found, files),
-                None => Some(found),
+                Some(item) => leniency::adjust_diagnostic(item, diagnostic, files),
+                None => Some(diagnostic),
             }
         })
     }
 }
 
-/// Checks the values of the items at the top level, and reports nested includes. `is_unit` is whether the
-/// file is the own configuration of a unit.
-fn check_top_level_items(checker: &mut Checker<'_>, is_unit: bool) {
+/// Checks whether Atlantis may read a name, as it does with the local value `atlantis_skip`.
+pub(super) fn may_be_read_by_atlantis(name: &str) -> bool {
+    name.contains("atlantis")
+}
+
+/// Checks the values of the items at the top level, and reports nested includes. `unit` is set if the file
+/// is the own configuration of a unit.
+fn check_top_level_items(checker: &mut Checker<'_>, unit: Option<&TerragruntUnit>) {
     let files = checker.files;
     let path = &checker.unit.paths[CHECKED_FILE];
 
@@ -265,7 +227,7 @@ fn check_top_level_items(checker: &mut Checker<'_>, is_unit: bool) {
             "terraform_version_constraint" | "terragrunt_version_constraint" => {
                 checker.expect_versions(item);
             }
-            "include" if !is_unit && Readers::around(path, files).is_included(path) => {
+            "include" if unit.is_none() && Readers::around(path, files).is_included(path) => {
                 // Terragrunt allows only one level of includes.
                 let nested = unknown_block::not_allowed(item.key(), "an included file");
                 checker.report(item, nested);
@@ -275,51 +237,21 @@ fn check_top_level_items(checker: &mut Checker<'_>, is_unit: bool) {
     }
 }
 
-/// Reports `local.NAME` in an `include` block. It still counts as a use of the local value.
-fn reject_local_in_include<'a>(
-    checker: &mut Checker<'a>,
-    attribute: Item<'a>,
-    reference: &Reference<'_>,
-    problems: &mut Vec<Problem>,
-) {
-    checker.resolve(&LOCAL, attribute, reference, &mut Vec::new());
-
-    let reason = "includes are evaluated before local values";
-    problems.push(failure(unknown_symbol::unavailable(reference.span, "local", reason)));
-}
-
-/// Reports `dependency.NAME` in a `locals` block. It still counts as a use of the dependency.
-fn reject_dependency_in_locals<'a>(
-    checker: &mut Checker<'a>,
-    attribute: Item<'a>,
-    reference: &Reference<'_>,
-    problems: &mut Vec<Problem>,
-) {
-    checker.resolve(&DEPENDENCY, attribute, reference, &mut Vec::new());
-
-    // A file that reads or includes this one may have evaluated its own dependencies already.
-    let path = attribute.path();
-    let severity = Severity::warning_if(Readers::around(path, checker.files).is_used(path));
-
-    let reason = "local values are evaluated before dependencies";
-    let unavailable = unknown_symbol::unavailable(reference.span, "dependency", reason);
-    problems.push(failure(unavailable.at_most(severity)));
-}
-
 /// Checks whether a unit may have a block with this type and label.
-fn may_define(unit: &Unit, block_type: &str, label: &str, files: Files<'_>) -> bool {
-    let may_have_block = |path: &PathBuf| {
-        let file = files.get::<ParsedFile>(path);
-        match file.valid_document() {
-            Some(document) if !document.is_json() => {
-                let mut blocks = document.top_level().blocks(block_type, 1);
-                blocks.any(|block| block.label().is_none_or(|written| written.text == label))
-            }
-            _ => true,
-        }
-    };
-
+fn may_define(unit: &TerragruntUnit, block_type: &str, label: &str, files: Files<'_>) -> bool {
     unit.has_unknown_include
-        || unit.configs.iter().any(may_have_block)
+        || unit.configs.iter().any(|path| may_have_block(&files.get(path), block_type, label))
         || unit.configs.first().is_some_and(|config| is_template(config, files))
+}
+
+fn may_have_block(file: &ParsedFile, block_type: &str, label: &str) -> bool {
+    let Some(document) = file.valid_document() else { return true };
+    if document.is_json() {
+        return true;
+    }
+
+    document
+        .top_level()
+        .blocks(block_type, 1)
+        .any(|block| block.label().is_none_or(|block_label| block_label.text == label))
 }

@@ -1,7 +1,7 @@
 //! Checks the inputs that pass on an output unchanged, such as `vpc_id = dependency.vpc.outputs.id`.
 
-use super::dependency_references::allows;
-use super::inputs::as_received;
+use super::input_types::as_received;
+use super::mocks::allows_mocks;
 use super::{CHECKED_FILE, DEPENDENCY};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
@@ -15,9 +15,12 @@ use crate::terraform::identifiers::plain_reference;
 use crate::terraform::model::{Module, References, Sources, SymbolKind};
 use crate::terraform::typing::{Interface, Written};
 use crate::terragrunt::evaluation::tree_of;
-use crate::types::{Problem, Shape, StepBudget, Type};
+use crate::types::{Shape, StepBudget, Type};
 use std::path::Path;
 use std::rc::Rc;
+
+/// The functions with which a module may turn a JSON text into a value.
+const DECODING_FUNCTIONS: [&str; 3] = ["jsondecode", "yamldecode", "templatefile"];
 
 /// Returns the diagnostics for outputs and mocks that do not fit the variables of the module in `source`.
 pub(super) fn check<'a>(
@@ -35,9 +38,9 @@ pub(super) fn check<'a>(
     for input in keys(tree.expression()) {
         let names = plain_reference(input.value).unwrap_or_default();
         let ["dependency", label, "outputs", output] = names[..] else { continue };
-        let Some(variable) = interface.variable(input.name) else { continue };
         let Some(variable_type) = interface.variable_type(input.name) else { continue };
 
+        // A string variable gets a list as JSON text.
         if matches!(variable_type.shape(), Shape::String(_))
             && inputs_type.field(input.name).is_some_and(is_plain_list)
             && !may_decode(input.name, source, files)
@@ -46,17 +49,14 @@ pub(super) fn check<'a>(
         }
 
         // A variable without a type gets any value as text, for which its validations may not be meant.
-        if !variable_type.is_unknown()
-            && let Some((mock, span)) = mock_in_plan(checker, label, output)
-            && let Some(received) = as_received(&mock, variable_type).filter(Type::is_present)
-            && let written = (Written { name: input.name.into(), span, syntax: None })
-            && let problems = variable.check(&written, &received, &budget).problems
-            && let Some(Problem { diagnostic, .. }) =
-                problems.into_iter().find(|found| !found.is_reported_in_try)
-            && !interface.is_secret_variable(input.name)
+        if variable_type.is_unknown() {
+            continue;
+        }
+
+        if let Some(mock) = mock_in_plan(checker, label, output)
+            && let Some(diagnostic) = check_mock(&mock, input.name, &interface, &budget)
         {
             let diagnostic = diagnostic
-                .into_public()
                 .label("a plan fails with this mock until the dependency is applied")
                 .related(tree.span_of(input.value), "passed to the module here");
             diagnostics.push(diagnostic.warning());
@@ -70,43 +70,71 @@ fn is_plain_list(value: &Type) -> bool {
     value.is_sequence() && !value.element().is_keyed() && !value.parts().any(Type::is_keyed)
 }
 
-/// Checks whether the module in `directory` may decode a variable: it is in a call of a function that decodes,
-/// or goes to a place that is not followed.
+/// Checks whether the module in `directory` may decode a variable, itself or in a place that is not followed.
 fn may_decode(variable: &str, directory: &Path, files: Files<'_>) -> bool {
     let module = files.get::<Module>(directory);
     let sources = Sources::new(&module, files);
-    let is_passed_on = |file: FileId, span: Span| {
-        let mut users = module.symbols(SymbolKind::Local).chain(module.symbols(SymbolKind::Module));
-        users.any(|user| user.file == file && user.span.covers(span))
-    };
-    let is_decoded = |file: FileId, span: Span| {
-        let attribute =
-            sources.valid_document(file).and_then(|document| document.attribute_at(span));
-        let tree = attribute.and_then(Node::tree);
-        tree.is_none_or(|tree| {
-            calls_any(tree.expression(), &|name| {
-                matches!(name, "jsondecode" | "yamldecode" | "templatefile")
-            })
-        })
-    };
 
     References::of(&module, files).all().any(|(file, reference)| {
         reference.symbol.kind == SymbolKind::Variable
             && reference.symbol.name() == variable
-            && (is_passed_on(file, reference.span) || is_decoded(file, reference.span))
+            && (is_passed_on(&module, file, reference.span)
+                || may_be_decoded(&sources, file, reference.span))
     })
 }
 
-/// Returns the mock for an output of a dependency with its span, if `plan` certainly may use it.
-fn mock_in_plan(checker: &mut Checker<'_>, label: &str, output: &str) -> Option<(Type, Span)> {
+/// Checks whether the reference at `span` is in a local value or in a `module` block.
+fn is_passed_on(module: &Module, file: FileId, span: Span) -> bool {
+    module
+        .symbols(SymbolKind::Local)
+        .chain(module.symbols(SymbolKind::Module))
+        .any(|declaration| declaration.file == file && declaration.span.covers(span))
+}
+
+/// Checks whether the attribute with the reference at `span` may call one of the [`DECODING_FUNCTIONS`].
+fn may_be_decoded(sources: &Sources<'_>, file: FileId, span: Span) -> bool {
+    let attribute = sources.valid_document(file).and_then(|document| document.attribute_at(span));
+    let Some(tree) = attribute.and_then(Node::tree) else { return true };
+    calls_any(tree.expression(), &|name| DECODING_FUNCTIONS.contains(&name))
+}
+
+/// The value of one key in `mock_outputs`.
+struct MockValue {
+    value: Type,
+    span: Span,
+}
+
+/// Returns the mock for an output of a dependency, if `plan` is certainly allowed to use it.
+fn mock_in_plan(checker: &mut Checker<'_>, label: &str, output: &str) -> Option<MockValue> {
     let block = checker.defining(checker.definition(&DEPENDENCY, label, CHECKED_FILE)?);
     let mocks = block.attribute("mock_outputs")?;
-    if let Some(commands) = block.attribute("mock_outputs_allowed_terraform_commands")
-        && !allows(&checker.type_of(commands), "plan")?
-    {
+    if allows_mocks(checker, block, "plan") != Some(true) {
         return None;
     }
 
-    let (_, written) = mocks.node.entries()?.into_iter().find(|(key, _)| key.text == output)?;
-    Some((checker.type_of(mocks).field(output)?.clone(), written.span()))
+    let (_, syntax) = mocks.node.entries()?.into_iter().find(|(key, _)| key.text == output)?;
+    let value = checker.type_of(mocks).field(output)?.clone();
+    Some(MockValue { value, span: syntax.span() })
+}
+
+/// Returns the first reason why the variable `name` rejects a mock, unless that variable is secret.
+fn check_mock(
+    mock: &MockValue,
+    name: &str,
+    interface: &Interface,
+    budget: &Rc<StepBudget>,
+) -> Option<Diagnostic> {
+    let received = as_received(&mock.value, interface.variable_type(name)?)?;
+    if !received.is_present() {
+        return None;
+    }
+
+    let place = Written { name: name.into(), span: mock.span, syntax: None };
+    let problems = interface.variable(name)?.check(&place, &received, budget).problems;
+    let problem = problems.into_iter().find(|problem| !problem.is_reported_in_try)?;
+
+    if interface.is_secret_variable(name) {
+        return None;
+    }
+    Some(problem.diagnostic.into_public())
 }

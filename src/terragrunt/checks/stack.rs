@@ -10,19 +10,20 @@ use crate::source::absolute;
 use crate::span::Span;
 use crate::table_checker::{Checker, Item};
 use crate::terragrunt::VALUES_FILE;
-use crate::terragrunt::components::{Component, ReadValues};
-use crate::terragrunt::readers::is_template;
+use crate::terragrunt::components::{ReadValues, StackComponent};
+use crate::terragrunt::evaluation::last_name;
+use crate::terragrunt::placement::is_template;
 use crate::terragrunt::settings::may_be_on;
 use crate::types::Type;
 use foldhash::HashMap;
 use std::path::Path;
 
 /// The span of each path so far, by the type of its block and its text.
-type Paths<'a> = HashMap<(&'a str, String), Span>;
+type ComponentPaths<'a> = HashMap<(&'a str, String), Span>;
 
 /// Checks each `unit` and `stack` block at the top level of a stack.
 pub(super) fn check(checker: &mut Checker<'_>) {
-    let mut paths = Paths::default();
+    let mut paths = ComponentPaths::default();
     for block in checker.unit.top_level() {
         if !block.is_block || !matches!(block.name(), "unit" | "stack") {
             continue;
@@ -32,15 +33,11 @@ pub(super) fn check(checker: &mut Checker<'_>) {
             checker.expect_kind(values, Type::is_keyed, "an object");
         }
 
-        // With `enabled` or `expansion`, the block may be generated several times, or not at all.
-        let may_be_off = block
-            .attribute("enabled")
-            .is_some_and(|enabled| checker.type_of(enabled).as_bool() != Some(true));
-        if may_be_off || block.children().any(|item| item.name() == "expansion") {
+        if !is_generated_once(checker, block) {
             continue;
         }
 
-        let component = Component { block: block.node, stack: block.path() };
+        let component = StackComponent { block: block.node, stack: block.path() };
         check_path(checker, block, component, &mut paths);
         check_source(checker, block, component);
         if let Some(copied) = component.configuration(checker.files) {
@@ -49,12 +46,23 @@ pub(super) fn check(checker: &mut Checker<'_>) {
     }
 }
 
-/// Checks that the `path` of a block stays below the stack, and differs from the `earlier` ones.
+/// Checks whether a block certainly generates one copy. With `enabled` or `expansion`, there may be none or
+/// several.
+fn is_generated_once<'a>(checker: &mut Checker<'a>, block: Item<'a>) -> bool {
+    if let Some(enabled) = block.attribute("enabled")
+        && checker.type_of(enabled).as_bool() != Some(true)
+    {
+        return false;
+    }
+    !block.children().any(|item| item.name() == "expansion")
+}
+
+/// Checks that the `path` of a block stays below the stack, and differs from the `earlier` paths.
 fn check_path<'a>(
     checker: &mut Checker<'a>,
     block: Item<'a>,
-    component: Component<'_>,
-    earlier: &mut Paths<'a>,
+    component: StackComponent<'_>,
+    earlier: &mut ComponentPaths<'a>,
 ) {
     let Some(attribute) = block.attribute("path") else { return };
     let inferred = checker.type_of(attribute).as_str().map(str::to_owned);
@@ -63,23 +71,27 @@ fn check_path<'a>(
     };
 
     let stack = parent(block.path());
-    if path.is_empty()
-        || !absolute(stack, path.as_ref()).starts_with(stack)
-        || path.starts_with('/')
-    {
+    let is_below_stack = !path.is_empty()
+        && !path.starts_with('/')
+        && absolute(stack, path.as_ref()).starts_with(stack);
+    if !is_below_stack {
         checker.report_invalid(attribute, "a relative path below the stack");
-    } else if let Some(first) = earlier.insert((block.name(), path.clone()), attribute.span()) {
+        return;
+    }
+
+    if let Some(first) = earlier.insert((block.name(), path.clone()), attribute.span()) {
         let duplicate = duplicate_definition::duplicate(attribute.span(), "path", &path, first);
         checker.report(attribute, duplicate);
     }
 }
 
-/// Checks that the `source` of a block is not empty, and that a local one has a configuration.
-fn check_source<'a>(checker: &mut Checker<'a>, block: Item<'a>, component: Component<'_>) {
+/// Checks that the `source` of a block is not empty, and that a local source has a configuration.
+fn check_source<'a>(checker: &mut Checker<'a>, block: Item<'a>, component: StackComponent<'_>) {
     let files = checker.files;
     let Some(attribute) = block.attribute("source") else { return };
     if checker.type_of(attribute).as_str() == Some("") {
-        return checker.report_invalid(attribute, "a directory or an address");
+        checker.report_invalid(attribute, "a directory or an address");
+        return;
     }
 
     let Some(source) = component.local_source(files) else { return };
@@ -88,8 +100,7 @@ fn check_source<'a>(checker: &mut Checker<'a>, block: Item<'a>, component: Compo
     let name = component.file_name();
 
     let diagnostic = if is_missing(stack, &source, files) {
-        let last_name = source.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
-        invalid_source::not_found(attribute.span(), last_name)
+        invalid_source::not_found(attribute.span(), last_name(&source))
     } else if lacks(name) && lacks(&format!("{name}.json")) && !may_skip_validation(block) {
         invalid_value::expected(attribute.span(), "source", &format!("a directory with `{name}`"))
     } else {
@@ -101,7 +112,7 @@ fn check_source<'a>(checker: &mut Checker<'a>, block: Item<'a>, component: Compo
         return;
     }
 
-    // A computed path can depend on where the repository starts, so only a literal one is an error.
+    // A computed path can depend on where the repository starts, so only a literal path is an error.
     let is_certain = attribute.node.literal().is_some() && has_certain_root(block.path(), files);
     checker.report(attribute, diagnostic.at_most(Severity::error_if(is_certain)));
 }
@@ -111,7 +122,7 @@ fn may_skip_validation(block: Item<'_>) -> bool {
     may_be_on(block.node, "no_validation") || may_be_on(block.node, "no_dot_terragrunt_stack")
 }
 
-/// Compares the values of a block with those that the `copied` configuration reads.
+/// Compares the values of a block with the names that the `copied` configuration reads.
 fn check_values<'a>(checker: &mut Checker<'a>, block: Item<'a>, copied: &Path) {
     let attribute = block.attribute("values");
     let given = match attribute {
@@ -119,28 +130,32 @@ fn check_values<'a>(checker: &mut Checker<'a>, block: Item<'a>, copied: &Path) {
         None => Type::object([]),
     };
 
-    let has_own_values =
+    let has_known_names = given.fields().is_some();
+    let uses_values_of_source =
         attribute.is_none() && checker.files.file(parent(copied), VALUES_FILE).is_some();
-
-    // Nothing is compared if the names are unknown, if the source has its own values, or if an `autoinclude`
-    // may replace the expressions that read them.
-    if given.fields().is_none() || has_own_values || !block.select("autoinclude").is_empty() {
+    if !has_known_names || uses_values_of_source {
         return;
     }
 
-    let read = ReadValues::of(copied, checker.files);
+    // An `autoinclude` may replace the expressions that read the values.
+    if !block.select("autoinclude").is_empty() {
+        return;
+    }
+
+    let read_values = ReadValues::of(copied, checker.files);
     let is_unset = |name: &&str| given.field(name).is_none();
     let mut missing: Vec<&str> =
-        read.required.iter().map(String::as_str).filter(is_unset).collect();
+        read_values.required.iter().map(String::as_str).filter(is_unset).collect();
 
     let mut diagnostics = Vec::new();
-    for (key, _) in attribute.and_then(|attribute| attribute.node.entries()).unwrap_or_default() {
-        if read.names.contains(&*key.text) {
+    let entries = attribute.and_then(|attribute| attribute.node.entries()).unwrap_or_default();
+    for (key, _) in entries {
+        if read_values.names.contains(&*key.text) {
             continue;
         }
 
-        // Other files can read values too, so an unknown one is only reported if it looks like a typo.
-        let unset_names = read.names.iter().map(String::as_str).filter(is_unset);
+        // Other files can read values too, so an unknown name is only reported if it looks like a typo.
+        let unset_names = read_values.names.iter().map(String::as_str).filter(is_unset);
         let Some(intended) = checker.searches.similar_name(&key.text, unset_names) else {
             continue;
         };

@@ -1,16 +1,15 @@
 //! The variables and outputs of the module that a unit runs, including those in the files that the unit
 //! generates or copies into it.
 
-use super::dependency_references::as_stored;
 use crate::db::{Derived, Files};
 use crate::syntax::comments::without_comments;
 use crate::terraform::deployment::{Generated, UNKNOWN_NAME};
 use crate::terraform::environments::value_files::hidden_value_files;
 use crate::terraform::model::{FileDefinitions, Module, ModuleFile, SymbolKind};
 use crate::terraform::typing::Interface;
-use crate::terragrunt::Unit;
+use crate::terragrunt::TerragruntUnit;
 use crate::text::find_word;
-use crate::types::{Field, Type};
+use crate::types::{Field, Type, UNKNOWN_GAP};
 use foldhash::HashSet;
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -27,28 +26,16 @@ pub(super) struct UnitModule {
     pub(super) set_by_tfvars: HashSet<String>,
 }
 
-/// Checks whether a file may define or set a variable, or define an output.
-fn affects_interface(file: &FileDefinitions) -> bool {
-    let is_in_interface = |kind| matches!(kind, SymbolKind::Variable | SymbolKind::Output);
-    file.is_broken()
-        || !file.values.is_empty()
-        || file.definitions.iter().any(|definition| is_in_interface(definition.symbol.kind))
-}
-
-/// Like [`affects_interface`], without parsing the file. Most generated files only configure providers.
-fn may_affect_interface(file: &Generated) -> bool {
-    let has_keyword =
-        |text: &str| ["variable", "output"].iter().any(|word| find_word(text, word).is_some());
-
-    // A file with syntax errors counts as soon as it passes this test, so comments must not.
-    (has_keyword(&file.text) && has_keyword(&without_comments(&file.text)))
-        || file.text.lines().any(|line| line.starts_with(UNKNOWN_NAME))
-        || file.name.to_string_lossy().contains(".tfvars")
+impl UnitModule {
+    /// Checks whether the names of all variables and outputs are known.
+    pub(super) const fn is_known(&self) -> bool {
+        self.outputs.is_some()
+    }
 }
 
 impl Derived for UnitModule {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let unit = files.get::<Unit>(directory);
+        let unit = files.get::<TerragruntUnit>(directory);
         let source = match unit.module() {
             Some(source) if !unit.is_partial => files.get::<Module>(source),
             _ => return Self::default(),
@@ -57,10 +44,10 @@ impl Derived for UnitModule {
         let extended_module = with_added_files(&source, &unit, files);
         let module = extended_module.as_ref().unwrap_or(&source);
 
-        // A file that the unit adds can replace an output. With such files, only the names are known.
         let outputs = if source.may_hide(&["variable", "output"]) || !has_known_interface(module) {
             None
         } else if extended_module.is_some() {
+            // A file that the unit adds can replace an output, so only the names are known.
             Some(outputs_as_object(module, None))
         } else {
             Some(outputs_as_object(module, Some(&Interface::of(&source.directory, files))))
@@ -83,7 +70,7 @@ impl Derived for UnitModule {
 
 /// Returns the module with the files that a unit generates or copies into it, or `None` if there are none.
 /// Generated files only count if they affect its variables or outputs.
-fn with_added_files(source: &Module, unit: &Unit, files: Files<'_>) -> Option<Module> {
+fn with_added_files(source: &Module, unit: &TerragruntUnit, files: Files<'_>) -> Option<Module> {
     let generated = unit.generated.iter().filter(|file| may_affect_interface(file));
     let mut added: Vec<_> = generated.map(|file| ModuleFile::generated(file, files)).collect();
     added.retain(|file| affects_interface(file));
@@ -96,6 +83,32 @@ fn with_added_files(source: &Module, unit: &Unit, files: Files<'_>) -> Option<Mo
         return None;
     }
     Some(source.with_files(source.files.iter().cloned().chain(added).collect()))
+}
+
+/// Checks whether a file may define or set a variable, or define an output.
+fn affects_interface(file: &FileDefinitions) -> bool {
+    let is_in_interface = |kind| matches!(kind, SymbolKind::Variable | SymbolKind::Output);
+    file.is_broken()
+        || !file.values.is_empty()
+        || file.definitions.iter().any(|definition| is_in_interface(definition.symbol.kind))
+}
+
+/// Like [`affects_interface`], without parsing the file. Most generated files only configure providers.
+fn may_affect_interface(file: &Generated) -> bool {
+    let has_keyword =
+        |text: &str| ["variable", "output"].iter().any(|word| find_word(text, word).is_some());
+
+    // A file with syntax errors counts as soon as it has a keyword, so a word in a comment must not count. The
+    // first search only saves the removal of the comments.
+    if has_keyword(&file.text) && has_keyword(&without_comments(&file.text)) {
+        return true;
+    }
+
+    // An unknown part at the start of a line can be any block.
+    if file.text.lines().any(|line| line.starts_with(UNKNOWN_NAME)) {
+        return true;
+    }
+    file.name.to_string_lossy().contains(".tfvars")
 }
 
 /// Checks whether the names of all variables and outputs in the files of a module are known.
@@ -118,6 +131,17 @@ fn outputs_as_object(module: &Module, interface: Option<&Interface>) -> Type {
             None => Field::new(name, Type::UNKNOWN),
         }
     }))
+}
+
+/// Returns the type of an output in the state, which can be older than the code.
+pub(super) fn as_stored(output: &Type) -> Type {
+    // The first letter of a string is kept, since it shows that the text is not JSON.
+    match output.text().and_then(|text| text.chars().next()) {
+        Some(letter) if letter.is_alphabetic() => {
+            Type::partial(&format!("{letter}{UNKNOWN_GAP}")).hidden()
+        }
+        _ => output.erased(),
+    }
 }
 
 /// Returns the variables that the `*.tfvars` files of a module, and of the unit in `directory`, set.

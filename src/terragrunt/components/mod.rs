@@ -1,11 +1,19 @@
-//! The `unit` and `stack` blocks of a stack: which configuration each one copies, and where to.
+//! The `unit` and `stack` blocks of a stack: which configuration each block copies, and where to.
+//!
+//! ```hcl
+//! unit "vpc" {
+//!   source = "../units/vpc"
+//!   path   = "vpc" # copied to `.terragrunt-stack/vpc`
+//!   values = { region = "eu-west-1" }
+//! }
+//! ```
 
 mod read_values;
 
 pub(super) use read_values::ReadValues;
 
-use super::STACK_FILE;
 use super::evaluation::{CertainText, tree_of};
+use super::{STACK_FILE, UNIT_FILE};
 use crate::db::{Files, ParsedFile, parent};
 use crate::syntax::document::{Document, Node};
 use crate::types::constant_bool;
@@ -13,13 +21,13 @@ use std::path::{Path, PathBuf};
 
 /// A `unit` or a `stack` block.
 #[derive(Clone, Copy)]
-pub(super) struct Component<'a> {
+pub(super) struct StackComponent<'a> {
     pub(super) block: Node<'a>,
     /// The file that contains it.
     pub(super) stack: &'a Path,
 }
 
-impl<'a> Component<'a> {
+impl<'a> StackComponent<'a> {
     /// Returns the `unit` blocks of a stack, followed by its `stack` blocks.
     pub(super) fn all(stack: &'a Path, document: Document<'a>) -> impl Iterator<Item = Self> {
         let items = document.top_level();
@@ -29,14 +37,14 @@ impl<'a> Component<'a> {
 
     /// Returns the name of the file that its source must contain.
     pub(super) fn file_name(self) -> &'static str {
-        if self.block.is("stack") { STACK_FILE } else { "terragrunt.hcl" }
+        if self.block.is("stack") { STACK_FILE } else { UNIT_FILE }
     }
 
     /// Returns the text of an attribute, if it is certain.
     pub(super) fn evaluate_text(self, name: &str, files: Files<'_>) -> Option<String> {
         let tree = tree_of(self.block.attribute(name)?)?;
         let value =
-            CertainText::of(&tree, tree.expression(), self.stack, parent(self.stack), files)?;
+            CertainText::evaluate(&tree, tree.expression(), self.stack, parent(self.stack), files)?;
         Some(value.text)
     }
 
@@ -74,9 +82,9 @@ impl<'a> Component<'a> {
 pub(super) fn copied_configurations(path: &Path, files: Files<'_>) -> Vec<Option<PathBuf>> {
     let file = files.get::<ParsedFile>(path);
     match file.document() {
-        Some(document) if path.ends_with(STACK_FILE) => {
-            Component::all(path, document).map(|component| component.configuration(files)).collect()
-        }
+        Some(document) if path.ends_with(STACK_FILE) => StackComponent::all(path, document)
+            .map(|component| component.configuration(files))
+            .collect(),
         _ => Vec::new(),
     }
 }

@@ -1,13 +1,13 @@
 //! Finds the names that a configuration reads from `values`, as in `values.region`. The block of a stack that
 //! copies the configuration has to provide them.
 
-use super::Component;
+use super::StackComponent;
 use crate::db::{Files, ParsedFile};
 use crate::syntax::document::{Document, Node};
 use crate::syntax::parse::{keys, step_name, unwrapped};
 use crate::syntax::reach::{Reach, visit_parts};
 use crate::terragrunt::evaluation::tree_of;
-use crate::terragrunt::unit::{has_only_literal_keys, merged_parts};
+use crate::terragrunt::objects::{has_only_literal_keys, merged_parts};
 use foldhash::HashSet;
 use hcl_edit::expr::Expression;
 use std::collections::BTreeSet;
@@ -35,18 +35,19 @@ impl ReadValues {
         visited: &mut HashSet<PathBuf>,
         files: Files<'_>,
     ) -> Self {
-        let mut read = Self::default();
+        let mut values = Self::default();
         let file = files.get::<ParsedFile>(path);
-        let Some(document) = file.document() else { return read };
+        let Some(document) = file.document() else { return values };
 
-        read.visit_document(document);
-        for component in Component::all(path, document) {
-            read.add_forwarded_values(component, visited, files);
+        values.visit_document(document);
+        for component in StackComponent::all(path, document) {
+            values.add_forwarded_values(component, visited, files);
         }
-        read
+        values
     }
 
     fn visit_document(&mut self, document: Document<'_>) {
+        // This search only skips the items that cannot refer to `values`.
         let may_read = |item: &Node<'_>| item.text(item.extent()).contains(VALUES);
 
         let mut pending: Vec<_> = document.top_level().iter().filter(may_read).collect();
@@ -65,52 +66,56 @@ impl ReadValues {
     /// Adds the values that the source of a block reads, if the block passes on all of `values`.
     fn add_forwarded_values(
         &mut self,
-        component: Component<'_>,
+        component: StackComponent<'_>,
         visited: &mut HashSet<PathBuf>,
         files: Files<'_>,
     ) {
         let Some(attribute) = component.block.attribute(VALUES) else { return };
-        let Some(added) = keys_besides_all_values(attribute) else { return };
+        let Some(added_keys) = keys_besides_all_values(attribute) else { return };
         let Some(copied) = component.configuration(files) else { return };
         if !visited.insert(copied.clone()) {
             return;
         }
 
-        let inner = Self::collect_through_stacks(&copied, visited, files);
+        let forwarded = Self::collect_through_stacks(&copied, visited, files);
 
         // The values are not required if the block may be disabled, or if an `autoinclude` may replace the
         // expressions that read them.
         let items = component.block.items();
         if items.find("enabled").is_none() && items.find("autoinclude").is_none() {
-            self.required.extend(inner.required.difference(&added).cloned());
+            self.required.extend(forwarded.required.difference(&added_keys).cloned());
         }
-        self.names.extend(inner.names);
+        self.names.extend(forwarded.names);
     }
 
     fn add_use(&mut self, part: &Expression, reach: Reach<'_>) {
-        match part {
-            Expression::Traversal(traversal) if is_all_values(&traversal.expr) => {
-                let name =
-                    traversal.operators.first().and_then(|step| step_name(step)).map(str::to_owned);
-                let is_required =
-                    !reach.is_caught && !reach.is_in_loop && reach.conditions().next().is_none();
-                self.required.extend(name.clone().filter(|_| is_required));
-                self.names.extend(name);
+        // `values.region`
+        if let Expression::Traversal(traversal) = part
+            && is_all_values(&traversal.expr)
+            && let Some(first_step) = traversal.operators.first()
+            && let Some(name) = step_name(first_step)
+        {
+            let is_always_evaluated =
+                !reach.is_caught && !reach.is_in_loop && reach.conditions().next().is_none();
+            if is_always_evaluated {
+                self.required.insert(name.to_owned());
             }
-            Expression::FuncCall(call)
-                if call.name.name.as_str() == "lookup"
-                    && call.args.get(0).is_some_and(is_all_values) =>
-            {
-                self.names.extend(
-                    call.args.get(1).and_then(|key| unwrapped(key).as_str()).map(str::to_owned),
-                );
-            }
-            _ => {}
+            self.names.insert(name.to_owned());
+        }
+
+        // `lookup(values, "region", "eu-west-1")`
+        if let Expression::FuncCall(call) = part
+            && call.name.name.as_str() == "lookup"
+            && call.args.get(0).is_some_and(is_all_values)
+            && let Some(key) = call.args.get(1)
+            && let Some(name) = unwrapped(key).as_str()
+        {
+            self.names.insert(name.to_owned());
         }
     }
 }
 
-/// Returns whether an expression is `values` itself.
+/// Checks whether an expression is `values` itself.
 fn is_all_values(expression: &Expression) -> bool {
     unwrapped(expression).as_variable().is_some_and(|name| name.as_str() == VALUES)
 }

@@ -10,30 +10,32 @@ const MAX_ALTERNATIVES: usize = 16;
 /// With two conditions of two branches each, the first evaluation takes the branches `[0, 0]`.
 /// [`Self::next`] then gives `[0, 1]`, `[1, 0]` and `[1, 1]`.
 #[derive(Default)]
-pub(super) struct Choices {
-    taken: Vec<Choice>,
+pub(super) struct BranchChoices {
+    taken: Vec<BranchChoice>,
     /// The number of conditions that the current evaluation has passed.
     position: usize,
 }
 
-struct Choice {
+/// The branch that is taken at one condition.
+struct BranchChoice {
     branch: usize,
     branch_count: usize,
 }
 
-impl Choices {
+impl BranchChoices {
     /// Returns the branch for the next condition, or `None` if there would be too many alternatives.
     pub(super) fn choose(&mut self, branch_count: usize) -> Option<usize> {
         if self.position == self.taken.len() {
-            let so_far: usize = self.taken.iter().map(|choice| choice.branch_count).product();
-            if so_far * branch_count > MAX_ALTERNATIVES {
+            let alternative_count: usize =
+                self.taken.iter().map(|choice| choice.branch_count).product();
+            if alternative_count * branch_count > MAX_ALTERNATIVES {
                 return None;
             }
-            self.taken.push(Choice { branch: 0, branch_count });
+            self.taken.push(BranchChoice { branch: 0, branch_count });
         }
 
         // If an earlier evaluation skipped this condition because of the limit, the entry belongs to a later
-        // one, which has a different number of branches.
+        // condition, which has a different number of branches.
         let choice = &self.taken[self.position];
         if choice.branch_count != branch_count {
             return None;

@@ -1,14 +1,15 @@
 //! The functions whose results depend on the unit or on files.
 
-use super::Config;
-use super::scope::{ConfigScope, Run};
+use super::scope::{ConfigScope, EvaluationState};
+use super::{EnvVariables, UnitConfig};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::path::{relative_path, with_slashes};
 use crate::source::absolute;
 use crate::syntax::parse::expression;
 use crate::syntax::template::JsonTemplate;
 use crate::terraform::evaluation::request::Request;
-use crate::terragrunt::readers::{READ_CONFIG, config_at};
+use crate::terragrunt::UNIT_FILE;
+use crate::terragrunt::reads::{READ_CONFIG, config_at};
 use crate::types::{
     Field, File, FileRequest, Marks, Scope, Type, decode_yaml, encode_json, infer_constant,
 };
@@ -16,10 +17,11 @@ use hcl_edit::expr::FuncCall;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+/// The result of `get_terraform_commands_that_need_vars()`.
 const COMMANDS_WITH_VARIABLES: [&str; 7] =
     ["apply", "console", "destroy", "import", "plan", "push", "refresh"];
 
-/// The value in a YAML file. Hundreds of units can decode the same one.
+/// The value in a YAML file. Hundreds of units can decode the same file.
 struct DecodedYaml(Type);
 
 impl Derived for DecodedYaml {
@@ -39,12 +41,8 @@ impl ConfigScope<'_, '_> {
                 default.clone()
             }
             (READ_CONFIG, [path, ..]) => self.read_terragrunt_config(call, path)?,
-            ("get_env", [_, default])
-                if self.run.has_empty_environment || self.config.evaluator.uses_defaults =>
-            {
-                default.clone()
-            }
-            ("find_in_parent_folders", []) => Type::string(self.find_above("terragrunt.hcl")?),
+            ("get_env", [_, default]) if self.has_empty_environment() => default.clone(),
+            ("find_in_parent_folders", []) => Type::string(self.find_above(UNIT_FILE)?),
             ("find_in_parent_folders", [name, fallback @ ..]) => {
                 match self.find_above(name.as_str()?) {
                     Some(path) => Type::string(path),
@@ -55,23 +53,29 @@ impl ConfigScope<'_, '_> {
                 let (text, marks) = self.read_text(path.as_str()?)?;
                 Type::string(text).marked(marks)
             }
-            ("read_tfvars_file", [path]) => self.read_values(path.as_str()?)?,
-            ("fileexists", [path]) => Type::bool(self.find_file(path.as_str()?).map(|_| true)?),
+            ("read_tfvars_file", [path]) => self.read_tfvars_file(path.as_str()?)?,
+            ("fileexists", [path]) => match self.find_file(path.as_str()?) {
+                Some(_) => Type::bool(true),
+                // `Scope::file` decides whether the file is certainly missing.
+                None => return None,
+            },
             ("get_terraform_commands_that_need_vars", []) => {
                 Type::tuple(COMMANDS_WITH_VARIABLES.map(Type::string))
             }
-            ("templatefile", [path, variables]) => self.render(path.as_str()?, variables)?,
+            ("templatefile", [path, variables]) => {
+                self.render_template(path.as_str()?, variables)?
+            }
             ("yamldecode", [text]) => self.decode_last_file(text.as_str()?)?,
             ("abspath", [path]) => {
                 let path = Path::new(path.as_str()?);
                 path_value(&absolute(self.config.unit, path))
             }
             // Any other function may name a directory, as `get_repo_root()` and
-            // `path_relative_to_include("root")` do. `directory` returns `None` if it does not.
-            (function, []) => path_value(&self.directory(function, None)?),
+            // `path_relative_to_include("root")` do. `named_directory` returns `None` if it does not.
+            (function, []) => path_value(&self.named_directory(function, None)?),
             (function, [label]) => {
                 let label = label.as_str()?;
-                path_value(&self.directory(function, Some(label))?)
+                path_value(&self.named_directory(function, Some(label))?)
             }
             _ => return None,
         };
@@ -80,15 +84,21 @@ impl ConfigScope<'_, '_> {
         Some(arguments.iter().fold(result, |result, argument| result.marked(argument.marks())))
     }
 
-    /// Returns the result of a function that names a directory. `label` is that of an `include` block.
-    fn directory(&self, function: &str, label: Option<&str>) -> Option<PathBuf> {
-        let Config { files, unit, file, .. } = self.config;
+    /// Checks whether `get_env` returns its default.
+    fn has_empty_environment(&self) -> bool {
+        self.state.env_variables == EnvVariables::Unset
+            || self.config.evaluator.env_variables == EnvVariables::Unset
+    }
+
+    /// Returns the result of a function that names a directory. `label` selects an `include` block.
+    fn named_directory(&self, function: &str, label: Option<&str>) -> Option<PathBuf> {
+        let UnitConfig { files, unit, file, .. } = self.config;
         let included_directory =
             || parent(self.included_file(label).as_deref().unwrap_or(file)).to_owned();
 
         Some(match function {
             "get_terragrunt_dir" => unit.to_owned(),
-            "get_original_terragrunt_dir" if !self.run.is_in_read_config => unit.to_owned(),
+            "get_original_terragrunt_dir" if !self.state.is_in_read_config => unit.to_owned(),
             "get_parent_terragrunt_dir" => included_directory(),
             "get_repo_root" => files.repository(unit),
             "get_path_from_repo_root" => relative_path(&files.repository(unit), unit),
@@ -101,29 +111,35 @@ impl ConfigScope<'_, '_> {
 
     /// Returns the path of the nearest entry with this name in the directories above the unit.
     pub(super) fn find_above(&self, name: &str) -> Option<String> {
-        let Config { files, unit, .. } = self.config;
-        let mut paths = files.ancestors(unit).skip(1).map(|directory| directory.join(name));
-        paths.find(|path| files.locate(unit, path).is_some()).map(|path| with_slashes(&path))
+        let UnitConfig { files, unit, .. } = self.config;
+        let path = files
+            .ancestors(unit)
+            .skip(1)
+            .map(|directory| directory.join(name))
+            .find(|path| files.locate(unit, path).is_some())?;
+        Some(with_slashes(&path))
     }
 
     /// Returns the result of `read_terragrunt_config`. If the path is unknown, evaluates it again with the
     /// defaults of `get_env`. The result is then a guess, and gets [`Marks::GUARD`].
     fn read_terragrunt_config(&self, call: &FuncCall, path: &Type) -> Option<Type> {
-        let Config { files, unit, .. } = self.config;
+        let UnitConfig { files, unit, .. } = self.config;
         if let Some(path) = path.as_str() {
             return self.evaluate_config(&config_at(unit, path, files)?);
         }
 
-        let mut run = Run { has_empty_environment: true, ..self.nested_run() };
-        let path = ConfigScope::new(self.config, &mut run).infer_in(self.source, call.args.get(0)?);
+        let mut state =
+            EvaluationState { env_variables: EnvVariables::Unset, ..self.nested_state() };
+        let path =
+            ConfigScope::new(self.config, &mut state).infer_in(self.source, call.args.get(0)?);
         let config = self.evaluate_config(&config_at(unit, path.as_str()?, files)?)?;
         Some(config.marked(Marks::GUARD))
     }
 
-    /// Reads a file for `file` or `templatefile`. A relative path starts at the configuration that contains
-    /// the call, or else at the unit. Records the file as read, which [`Self::decode_last_file`] relies on.
+    /// Reads a file for `file` or `templatefile`. Records the file as read, which
+    /// [`Self::decode_last_file`] relies on.
     fn read_text(&self, path: &str) -> Option<(Arc<str>, Marks)> {
-        let Config { evaluator, files, .. } = self.config;
+        let UnitConfig { evaluator, files, .. } = self.config;
         let path = self.find_file(path)?;
         let text = files.text_up_to(&path, File::MAX_TEXT_SIZE)?;
         let marks = Request::marks_of_file(&path, files) & Marks::ORIGIN;
@@ -132,24 +148,30 @@ impl ConfigScope<'_, '_> {
     }
 
     /// Returns the result of `read_tfvars_file`, which is JSON.
-    fn read_values(&self, path: &str) -> Option<Type> {
+    fn read_tfvars_file(&self, path: &str) -> Option<Type> {
         let path = self.find_file(path)?;
         let file = self.config.files.get::<ParsedFile>(&path);
-        let items = file.valid_document()?.top_level().iter();
-        let values = items.map(|item| Field::new(item.name(), infer_constant(item).of));
+        let document = file.valid_document()?;
         self.config.evaluator.text_files.borrow_mut().push(path);
-        Some(Type::string(encode_json(&Type::object(values))?).marked(Marks::ORIGIN))
+
+        let fields = document
+            .top_level()
+            .iter()
+            .map(|item| Field::new(item.name(), infer_constant(item).of));
+        let json = encode_json(&Type::object(fields))?;
+        Some(Type::string(json).marked(Marks::ORIGIN))
     }
 
+    /// Resolves a path from the configuration that contains the call, or else from the unit.
     fn find_file(&self, path: &str) -> Option<PathBuf> {
-        let Config { files, unit, file, .. } = self.config;
+        let UnitConfig { files, unit, file, .. } = self.config;
         files.file(parent(file), path).or_else(|| files.file(unit, path))
     }
 
     /// Returns the cached result of `yamldecode(file(…))`, or `None` if `text` is not the content of the file
     /// that was read last.
     fn decode_last_file(&self, text: &str) -> Option<Type> {
-        let Config { evaluator, files, .. } = self.config;
+        let UnitConfig { evaluator, files, .. } = self.config;
         let path = evaluator.text_files.borrow().last()?.clone();
         if files.text(&path).as_deref() != Some(text) {
             return None;
@@ -158,7 +180,7 @@ impl ConfigScope<'_, '_> {
     }
 
     /// Returns the result of `templatefile`.
-    fn render(&mut self, path: &str, variables: &Type) -> Option<Type> {
+    fn render_template(&mut self, path: &str, variables: &Type) -> Option<Type> {
         let (text, marks) = self.read_text(path)?;
         self.config.evaluator.budget.spend(text.len());
 
@@ -169,7 +191,7 @@ impl ConfigScope<'_, '_> {
 
         let scope = ConfigScope {
             template_variables: Some(variables),
-            ..ConfigScope::new(self.config, self.run)
+            ..ConfigScope::new(self.config, self.state)
         };
         let rendered = scope.infer_in(&heredoc, &template);
 
@@ -179,6 +201,13 @@ impl ConfigScope<'_, '_> {
         let result = if rendered.is_constant() { Type::string(text) } else { Type::partial(text) };
         Some(result.marked(rendered.marks() | marks))
     }
+}
+
+/// Checks whether the called function can take the label of an `include`, as in
+/// `path_relative_to_include("root")`.
+pub(crate) fn takes_include_label(call: &FuncCall) -> bool {
+    let name = call.name.name.as_str();
+    name.ends_with("_include") || name == "get_parent_terragrunt_dir"
 }
 
 /// Returns a path as a string value.

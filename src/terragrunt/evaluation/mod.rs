@@ -7,18 +7,18 @@ mod choices;
 mod functions;
 mod scope;
 
-pub(super) use crate::path::{relative_path, with_slashes};
+pub(super) use functions::takes_include_label;
 
 use crate::analysis::{Edge, PathCollector};
 use crate::db::Files;
 use crate::syntax::document::{Document, Node, ValueTree};
 use crate::table_checker::has_placeholder;
 use crate::types::{Causes, Field, Marks, StepBudget, Type, convert};
-use choices::Choices;
+use choices::BranchChoices;
 use foldhash::HashMap;
 use hcl_edit::expr::Expression;
 use indexmap::IndexSet;
-use scope::{ConfigScope, Run};
+use scope::{ConfigScope, EvaluationState};
 use std::cell::RefCell;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
@@ -29,13 +29,13 @@ pub(super) const UNKNOWN: &str = crate::types::partial::UNKNOWN_TEXT;
 
 /// The texts that an expression can have, such as `a` and `b` for `x ? "a" : "b"`. There is at least one, and
 /// each can contain [`UNKNOWN`].
-pub(super) type Texts = Vec<String>;
+pub(super) type PossibleTexts = Vec<String>;
 
-pub(super) fn unknown_texts() -> Texts {
+pub(super) fn unknown_texts() -> PossibleTexts {
     vec![UNKNOWN.to_owned()]
 }
 
-/// Returns the tree of the value of an attribute. Those in JSON are not evaluated.
+/// Returns the tree of the value of an attribute, or `None` in JSON, whose values are not evaluated.
 pub(super) fn tree_of(attribute: Node<'_>) -> Option<ValueTree<'_>> {
     if attribute.is_json() { None } else { attribute.tree() }
 }
@@ -45,13 +45,27 @@ pub(super) fn local_attributes(document: Document<'_>) -> impl Iterator<Item = N
     document.top_level().blocks("locals", 0).flat_map(|block| block.items().iter())
 }
 
+/// Checks whether nothing is at `path`, which starts at the directory `from`, and no build creates it.
+pub(super) fn is_certainly_absent(from: &Path, path: &str, files: Files<'_>) -> bool {
+    files.locate(from, path.as_ref()).is_none() && !files.is_build_product(from, path.as_ref())
+}
+
+/// What an evaluation assumes about the environment variables that `get_env` reads.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum EnvVariables {
+    /// They can have any value.
+    #[default]
+    Unknown,
+    /// None is set, so `get_env("STAGE", "dev")` returns its default.
+    Unset,
+}
+
 /// The state that the evaluations for one unit share.
-pub(super) struct Evaluator<'a> {
+pub(super) struct UnitEvaluator<'a> {
     pub(super) files: Files<'a>,
-    /// Set if a user asks for the values.
+    /// The reasons why values are unknown. They are only recorded if a user asks for the values.
     causes: Option<Arc<Causes>>,
-    /// Whether `get_env` always returns its default.
-    uses_defaults: bool,
+    env_variables: EnvVariables,
     budget: Rc<StepBudget>,
     /// The files that were read with `file` or `templatefile`.
     text_files: RefCell<Vec<PathBuf>>,
@@ -59,30 +73,31 @@ pub(super) struct Evaluator<'a> {
     config_cache: RefCell<HashMap<PathBuf, Type>>,
 }
 
-impl<'a> Evaluator<'a> {
+impl<'a> UnitEvaluator<'a> {
     pub(super) fn new(files: Files<'a>) -> Self {
         Self {
             files,
             causes: None,
-            uses_defaults: false,
+            env_variables: EnvVariables::Unknown,
             budget: Rc::new(StepBudget::for_size(0)),
             text_files: RefCell::default(),
             config_cache: RefCell::default(),
         }
     }
 
-    pub(super) fn for_answer(uses_defaults: bool, files: Files<'a>) -> Self {
-        Self { causes: Some(files.get(Path::new(""))), uses_defaults, ..Self::new(files) }
+    /// Returns an evaluator for a user who asks for the values, as with `rf eval`.
+    pub(super) fn for_answer(env_variables: EnvVariables, files: Files<'a>) -> Self {
+        Self { causes: Some(files.get(Path::new(""))), env_variables, ..Self::new(files) }
     }
 
-    /// Checks whether a user has asked for the values, as with `rf eval`.
+    /// Checks whether a user has asked for the values.
     pub(super) const fn is_answering(&self) -> bool {
         self.causes.is_some()
     }
 
     /// Returns the configuration in `file`, as a part of the unit in the directory `unit`.
-    pub(super) fn config(&'a self, file: &'a Path, unit: &'a Path) -> Config<'a> {
-        Config { evaluator: self, files: self.files, unit, file }
+    pub(super) fn config(&'a self, file: &'a Path, unit: &'a Path) -> UnitConfig<'a> {
+        UnitConfig { evaluator: self, files: self.files, unit, file }
     }
 
     /// If `value` is the `locals` object of a file that `read_terragrunt_config` has read, returns that file.
@@ -90,9 +105,15 @@ impl<'a> Evaluator<'a> {
         let has_same_locals = |config: &Type| {
             config.field("locals").is_some_and(|locals| locals.shape() == value.shape())
         };
+
+        // Several files can have the same local values. The choice must not depend on the order of the map.
         let configs = self.config_cache.borrow();
-        let alike = configs.iter().filter(|(_, config)| has_same_locals(config));
-        alike.map(|(path, _)| path).min().cloned()
+        configs
+            .iter()
+            .filter(|(_, config)| has_same_locals(config))
+            .map(|(path, _)| path)
+            .min()
+            .cloned()
     }
 
     /// Returns the files whose text was read.
@@ -106,26 +127,29 @@ impl<'a> Evaluator<'a> {
 
 /// A configuration that is evaluated for a unit.
 #[derive(Clone, Copy)]
-pub(super) struct Config<'a> {
-    pub(super) evaluator: &'a Evaluator<'a>,
+pub(super) struct UnitConfig<'a> {
+    pub(super) evaluator: &'a UnitEvaluator<'a>,
     pub(super) files: Files<'a>,
     /// The directory of the unit, where relative paths start.
     pub(super) unit: &'a Path,
-    /// The unit's own file, or one that it includes.
+    /// The unit's own file, or a file that it includes.
     pub(super) file: &'a Path,
 }
 
-impl Config<'_> {
+impl UnitConfig<'_> {
     /// Returns what is known of an expression in `tree`, whichever branches are taken.
     pub(super) fn value(self, tree: &ValueTree<'_>, expression: &Expression) -> Type {
-        ConfigScope::new(self, &mut Run::default()).infer(tree, expression)
+        ConfigScope::new(self, &mut EvaluationState::default()).infer(tree, expression)
     }
 
+    /// Returns the local values of the file.
     pub(super) fn locals(self) -> Vec<Field> {
-        let all = ConfigScope::new(self, &mut Run::default()).evaluate_all_locals(self.file);
-        all.as_ref().and_then(Type::fields).unwrap_or_default().to_vec()
+        let mut state = EvaluationState::default();
+        let object = ConfigScope::new(self, &mut state).evaluate_all_locals(self.file);
+        object.as_ref().and_then(Type::fields).unwrap_or_default().to_vec()
     }
 
+    /// Like [`Self::value`], for the whole value of an attribute.
     pub(super) fn value_of(self, attribute: Node<'_>) -> Type {
         match tree_of(attribute) {
             Some(tree) => self.value(&tree, tree.expression()),
@@ -136,45 +160,55 @@ impl Config<'_> {
     /// Returns the values that an expression has with the different branches of its conditions.
     pub(super) fn alternatives(self, tree: &ValueTree<'_>, expression: &Expression) -> Vec<Type> {
         let mut values = Vec::new();
-        let mut next = Some(Choices::default());
-        while let Some(choices) = next {
-            let mut run = Run { choices: Some(choices), ..Run::default() };
-            let value = ConfigScope::new(self, &mut run).infer(tree, expression);
+        let mut next_choices = Some(BranchChoices::default());
+        while let Some(choices) = next_choices {
+            let mut state =
+                EvaluationState { choices: Some(choices), ..EvaluationState::default() };
+            let value = ConfigScope::new(self, &mut state).infer(tree, expression);
             if !values.contains(&value) {
                 values.push(value);
             }
-            next = run.choices.and_then(Choices::next);
+            next_choices = state.choices.and_then(BranchChoices::next);
         }
         values
     }
 
     /// Returns the texts that an expression can have.
-    pub(super) fn texts(self, tree: &ValueTree<'_>, expression: &Expression) -> Texts {
+    pub(super) fn texts(self, tree: &ValueTree<'_>, expression: &Expression) -> PossibleTexts {
         texts_of_values(self.alternatives(tree, expression))
     }
 
     /// Like [`Self::texts`], without the branches that are `null`.
-    pub(super) fn texts_unless_null(self, tree: &ValueTree<'_>) -> Texts {
+    pub(super) fn texts_unless_null(self, tree: &ValueTree<'_>) -> PossibleTexts {
         let mut values = self.alternatives(tree, tree.expression());
         values.retain(|value| !value.is_null());
         texts_of_values(values)
     }
 
-    pub(super) fn texts_of(self, attribute: Node<'_>) -> Texts {
+    /// Like [`Self::texts`], for the whole value of an attribute.
+    pub(super) fn texts_of(self, attribute: Node<'_>) -> PossibleTexts {
         match tree_of(attribute) {
             Some(tree) => self.texts(&tree, tree.expression()),
             None => unknown_texts(),
         }
     }
 
-    /// Returns the paths that a top-level item may read, with any environment variables and with their defaults.
+    /// Returns the texts of the attribute `name` of a block. They are unknown if the attribute is missing.
+    pub(super) fn required_texts(self, block: Node<'_>, name: &str) -> PossibleTexts {
+        match block.attribute(name) {
+            Some(attribute) => self.texts_of(attribute),
+            None => unknown_texts(),
+        }
+    }
+
+    /// Returns the paths that a top-level item may read, with and without environment variables.
     pub(super) fn paths_in(self, item: Node<'_>) -> IndexSet<Edge> {
         let mut edges = Vec::new();
-        for has_empty_environment in [false, true] {
-            let run = &mut Run { has_empty_environment, ..Run::default() };
-            let scope = &mut ConfigScope::new(self, run);
-            PathCollector { scope, directory: self.unit, edges: &mut edges }
-                .add_item(item, &item.name());
+        for env_variables in [EnvVariables::Unknown, EnvVariables::Unset] {
+            let mut state = EvaluationState { env_variables, ..EvaluationState::default() };
+            let scope = &mut ConfigScope::new(self, &mut state);
+            let mut collector = PathCollector { scope, directory: self.unit, edges: &mut edges };
+            collector.add_item(item, &item.name());
         }
         edges.into_iter().collect()
     }
@@ -187,18 +221,20 @@ impl Config<'_> {
 
     /// Returns the text of a path, in which each `get_env` has its default.
     pub(super) fn default_path(self, tree: &ValueTree<'_>, path: &Expression) -> Option<String> {
-        let mut run = Run { has_empty_environment: true, ..Run::default() };
-        Some(ConfigScope::new(self, &mut run).infer(tree, path).as_str()?.to_owned())
+        let mut state =
+            EvaluationState { env_variables: EnvVariables::Unset, ..EvaluationState::default() };
+        let value = ConfigScope::new(self, &mut state).infer(tree, path);
+        value.as_str().map(str::to_owned)
     }
 }
 
 /// Returns the different texts of values.
-pub(super) fn texts_of_values(values: impl IntoIterator<Item = Type>) -> Texts {
-    let mut texts = Texts::new();
+pub(super) fn texts_of_values(values: impl IntoIterator<Item = Type>) -> PossibleTexts {
+    let mut texts = PossibleTexts::new();
     for value in values {
         let string = convert(&value, &Type::STRING).unwrap_or(Type::UNKNOWN);
         let text = string.text().unwrap_or(UNKNOWN);
-        if !texts.iter().any(|known| known == text) {
+        if !texts.iter().any(|earlier| earlier == text) {
             texts.push(text.to_owned());
         }
     }
@@ -208,20 +244,20 @@ pub(super) fn texts_of_values(values: impl IntoIterator<Item = Type>) -> Texts {
 /// The only text that an expression can have.
 pub(super) struct CertainText {
     pub(super) text: String,
-    /// Whether it may contain the text of a file, or a value from a confidential one.
+    /// Whether it may contain the text of a file, or a value from a confidential file.
     pub(super) is_secret: bool,
 }
 
 impl CertainText {
     /// Evaluates an expression in `file` for the unit in the directory `unit`.
-    pub(super) fn of(
+    pub(super) fn evaluate(
         tree: &ValueTree<'_>,
         expression: &Expression,
         file: &Path,
         unit: &Path,
         files: Files<'_>,
     ) -> Option<Self> {
-        let value = Evaluator::new(files).config(file, unit).value(tree, expression);
+        let value = UnitEvaluator::new(files).config(file, unit).value(tree, expression);
         let text = value.as_str()?;
 
         // `GUARD` marks a value from a file that was chosen by a default of `get_env`, so it is a guess.
@@ -239,7 +275,11 @@ impl CertainText {
 
     /// Returns the last name of a path for a message.
     pub(super) fn last_name(&self) -> &str {
-        let path = self.display_text();
-        path.trim_end_matches('/').rsplit('/').next().unwrap_or(path)
+        last_name(self.display_text())
     }
+}
+
+/// Returns the last name of a path, such as `vpc` for `../modules/vpc/`.
+pub(super) fn last_name(path: &str) -> &str {
+    path.trim_end_matches('/').rsplit('/').next().unwrap_or(path)
 }

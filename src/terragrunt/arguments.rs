@@ -1,0 +1,212 @@
+//! The variables and variable files that a unit gives to Terraform besides its `inputs`.
+//!
+//! ```hcl
+//! terraform {
+//!   extra_arguments "values" {
+//!     commands           = ["plan", "apply"]
+//!     arguments          = ["-var", "stage=dev"]
+//!     required_var_files = ["common.tfvars"]
+//!   }
+//! }
+//! ```
+
+use super::evaluation::{UNKNOWN, UnitConfig, UnitEvaluator, is_certainly_absent};
+use super::settings::may_skip_merge;
+use crate::config::terraform::InlineVariable;
+use crate::db::{Files, ParsedFile};
+use crate::syntax::document::{Document, Node};
+use crate::terraform::deployment::{Deployment, UNKNOWN_NAME};
+use crate::terraform::environments::declared::ValueSource;
+use crate::terraform::environments::guess::Guess;
+use crate::types::{Marks, Type};
+use indexmap::IndexMap;
+use std::path::Path;
+
+/// The attribute with the variable files that are only passed if they exist.
+const OPTIONAL_FILES: &str = "optional_var_files";
+
+/// Returns what the plan of a unit gets besides its `inputs`, in the order of precedence: the variable files
+/// that it copies into its module, and its `extra_arguments`. Returns `None` if these may set anything.
+pub(super) fn value_sources(
+    unit: &Deployment,
+    evaluator: &UnitEvaluator<'_>,
+) -> Option<Vec<ValueSource>> {
+    let files = evaluator.files;
+    let (own_config, included) = unit.configs.split_first()?;
+
+    // A block replaces an included block with the same label.
+    let mut sources_by_label = IndexMap::new();
+    for path in included.iter().chain([own_config]) {
+        let file = files.get::<ParsedFile>(path);
+        let Some(document) = file.document() else { continue };
+
+        for block in extra_arguments(document) {
+            let config = evaluator.config(path, &unit.directory);
+            let sources = ExtraArguments { block, config }.value_sources()?;
+
+            // It is not known whether the block of an included file applies.
+            if !sources.is_empty() && path != own_config && may_skip_merge(own_config, files) {
+                return None;
+            }
+            sources_by_label.insert(block.label()?.text.into_owned(), sources);
+        }
+    }
+
+    let mut sources = Vec::new();
+    if !unit.modules.contains(&unit.directory) {
+        let copied_files = Guess::of(&files.get(&unit.directory), files).automatic;
+        sources.extend(copied_files.into_iter().map(ValueSource::File));
+    }
+    sources.extend(sources_by_label.into_values().flatten());
+    Some(sources)
+}
+
+/// Checks whether a unit may set a variable without its `inputs`.
+pub(super) fn may_pass_variable(unit: &Deployment, name: &str, files: Files<'_>) -> bool {
+    // An optional file may only exist where the unit is run.
+    if unit.configs.iter().any(|path| may_have_optional_files(path, files)) {
+        return true;
+    }
+
+    match value_sources(unit, &UnitEvaluator::new(files)) {
+        Some(sources) => sources.iter().any(|source| source.may_set(name, files)),
+        None => true,
+    }
+}
+
+/// Checks whether an `extra_arguments` block in the file at `path` may have [`OPTIONAL_FILES`].
+fn may_have_optional_files(path: &Path, files: Files<'_>) -> bool {
+    // This search only skips the files that cannot have the attribute.
+    if !files.may_contain(path, OPTIONAL_FILES) {
+        return false;
+    }
+
+    let file = files.get::<ParsedFile>(path);
+    let Some(document) = file.valid_document() else { return true };
+    extra_arguments(document).any(|block| block.attribute(OPTIONAL_FILES).is_some())
+}
+
+fn extra_arguments(document: Document<'_>) -> impl Iterator<Item = Node<'_>> {
+    document
+        .top_level()
+        .blocks("terraform", 0)
+        .flat_map(|block| block.items().blocks("extra_arguments", 1))
+}
+
+/// An `extra_arguments` block. Its methods return `None` if a value is not known well enough.
+struct ExtraArguments<'a> {
+    block: Node<'a>,
+    config: UnitConfig<'a>,
+}
+
+impl ExtraArguments<'_> {
+    fn value_sources(&self) -> Option<Vec<ValueSource>> {
+        let mut sources = self.environment_variables()?;
+        sources.extend(self.flags()?);
+        sources.extend(self.required_files()?);
+        sources.extend(self.optional_files()?);
+
+        if !sources.is_empty() && !self.applies_to_plan() {
+            return None;
+        }
+        Some(sources)
+    }
+
+    /// Reads `env_vars = { TF_VAR_name = … }`.
+    fn environment_variables(&self) -> Option<Vec<ValueSource>> {
+        let environment = self.setting("env_vars")?;
+
+        let mut sources = Vec::new();
+        for key in environment.names() {
+            let Some(name) = key.strip_prefix("TF_VAR_") else { continue };
+
+            // The value is left unknown, since a variable file may take precedence over it.
+            sources.push(ValueSource::Variable(InlineVariable {
+                name: name.to_owned(),
+                text: UNKNOWN_NAME.to_owned(),
+                is_expression: true,
+            }));
+        }
+        Some(sources)
+    }
+
+    /// Reads `-var` and `-var-file` in `arguments`.
+    fn flags(&self) -> Option<Vec<ValueSource>> {
+        let arguments = self.setting("arguments")?;
+        let mut words = arguments.parts().map(|word| word.text().unwrap_or(UNKNOWN));
+
+        let mut sources = Vec::new();
+        while let Some(word) = words.next() {
+            // The value is attached, as in `"-var-file=a.tfvars"`, or is the next word.
+            let (flag, attached_value) = match word.split_once('=') {
+                Some((flag, value)) => (flag, Some(value)),
+                None => (word, None),
+            };
+
+            match flag.trim_start_matches('-') {
+                "var-file" => {
+                    let path = attached_value.or_else(|| words.next())?;
+                    sources.push(self.variable_file(path)?);
+                }
+                "var" if arguments.all_marks().has(Marks::SECRET) => return None,
+                "var" => {
+                    let assignment = attached_value.or_else(|| words.next())?;
+                    sources.push(parse_assignment(assignment)?);
+                }
+                _ if flag.contains(UNKNOWN) => return None,
+                _ => {}
+            }
+        }
+        Some(sources)
+    }
+
+    fn required_files(&self) -> Option<Vec<ValueSource>> {
+        let paths = self.setting("required_var_files")?;
+        paths.parts().map(|path| self.variable_file(path.as_str()?)).collect()
+    }
+
+    fn optional_files(&self) -> Option<Vec<ValueSource>> {
+        let paths = self.setting(OPTIONAL_FILES)?;
+
+        let mut sources = Vec::new();
+        for path in paths.parts() {
+            let path = path.as_str()?;
+            if !is_certainly_absent(self.config.unit, path, self.config.files) {
+                sources.push(self.variable_file(path)?);
+            }
+        }
+        Some(sources)
+    }
+
+    fn applies_to_plan(&self) -> bool {
+        let Some(commands) = self.setting("commands") else { return false };
+        commands.parts().any(|command| command.as_str() == Some("plan"))
+    }
+
+    /// Returns the value of an attribute. A missing attribute counts as an empty list.
+    fn setting(&self, name: &str) -> Option<Type> {
+        let value = match self.block.attribute(name) {
+            Some(attribute) => self.config.value_of(attribute),
+            None => Type::tuple([]),
+        };
+        value.is_present().then_some(value)
+    }
+
+    fn variable_file(&self, path: &str) -> Option<ValueSource> {
+        self.config.files.file(self.config.unit, path).map(ValueSource::File)
+    }
+}
+
+/// Parses the `name=value` after `-var`, if all of it is known.
+fn parse_assignment(assignment: &str) -> Option<ValueSource> {
+    if assignment.contains(UNKNOWN) {
+        return None;
+    }
+
+    let (name, text) = assignment.split_once('=')?;
+    Some(ValueSource::Variable(InlineVariable {
+        name: name.to_owned(),
+        text: text.to_owned(),
+        is_expression: false,
+    }))
+}

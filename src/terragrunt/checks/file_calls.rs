@@ -1,0 +1,142 @@
+//! Reports calls that fail because a file does not exist, such as `find_in_parent_folders("root.hcl")`.
+
+use super::paths::{has_certain_root, is_missing};
+use crate::db::{Files, parent};
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::messages::{invalid_source, missing_file};
+use crate::source::absolute;
+use crate::table_checker::Call;
+use crate::terragrunt::UNIT_FILE;
+use crate::terragrunt::evaluation::{CertainText, tree_of};
+use crate::terragrunt::placement::runs_in_place;
+use crate::terragrunt::reads::READ_CONFIG;
+use crate::terragrunt::unit::own_unit;
+use std::path::Path;
+
+/// A function that fails if a file does not exist.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum FileFunction {
+    /// `find_in_parent_folders`.
+    FindInParents,
+    /// A function that reads the contents of a file, such as `file`.
+    ReadText,
+    /// `read_terragrunt_config`.
+    ReadConfig,
+}
+
+impl FileFunction {
+    fn named(name: &str) -> Option<Self> {
+        match name {
+            "find_in_parent_folders" => Some(Self::FindInParents),
+            "file" | "filebase64" | "sops_decrypt_file" | "templatefile" => Some(Self::ReadText),
+            READ_CONFIG => Some(Self::ReadConfig),
+            _ => None,
+        }
+    }
+}
+
+/// Checks a call that fails without a file, in the own configuration of a unit.
+pub(super) fn check(call: Call<'_, '_>, files: Files<'_>) -> Option<Diagnostic> {
+    let function = FileFunction::named(call.function())?;
+    let path = call.attribute.path();
+    let unit = &own_unit(path, files)?.directory;
+    let wanted = required_file(call, function, unit, files)?;
+
+    let diagnostic = match function {
+        FileFunction::FindInParents => check_find_in_parents(call, unit, &wanted, files)?,
+        FileFunction::ReadText => check_read_text(call, unit, &wanted, files)?,
+        FileFunction::ReadConfig => check_read_config(call, unit, &wanted, files)?,
+    };
+
+    // An included or copied file runs in a different directory, where the path may exist. This is checked
+    // last, since it searches the repository.
+    if runs_in_place(path, files) { Some(diagnostic) } else { None }
+}
+
+/// Returns the path of the file that a call needs, or `None` if it is not certain or there is a fallback.
+fn required_file(
+    call: Call<'_, '_>,
+    function: FileFunction,
+    unit: &Path,
+    files: Files<'_>,
+) -> Option<CertainText> {
+    let arguments = &call.expression.args;
+    if arguments.is_empty() && function == FileFunction::FindInParents {
+        return Some(CertainText { text: UNIT_FILE.to_owned(), is_secret: false });
+    }
+
+    // `find_in_parent_folders` and `read_terragrunt_config` take a fallback for a missing file as their
+    // second argument.
+    if arguments.len() != 1 && function != FileFunction::ReadText {
+        return None;
+    }
+
+    let tree = tree_of(call.attribute.node)?;
+    CertainText::evaluate(&tree, arguments.get(0)?, call.attribute.path(), unit, files)
+}
+
+/// Checks that the file exists whose text a function such as `file` reads.
+fn check_read_text(
+    call: Call<'_, '_>,
+    unit: &Path,
+    wanted: &CertainText,
+    files: Files<'_>,
+) -> Option<Diagnostic> {
+    // Secrets and keys are often kept outside of the repository, or written by a script.
+    let is_in_repository = !wanted.text.starts_with('~')
+        && absolute(unit, wanted.text.as_ref()).starts_with(files.repository(unit));
+    if !is_in_repository || !is_missing(unit, &wanted.text, files) {
+        return None;
+    }
+    Some(missing_file::missing(call.span, wanted.last_name()).warning())
+}
+
+/// Checks that the configuration exists that `read_terragrunt_config` reads.
+fn check_read_config(
+    call: Call<'_, '_>,
+    unit: &Path,
+    wanted: &CertainText,
+    files: Files<'_>,
+) -> Option<Diagnostic> {
+    if !is_missing(unit, &wanted.text, files) {
+        return None;
+    }
+
+    let severity = Severity::error_if(has_certain_root(call.attribute.path(), files));
+    Some(invalid_source::not_found(call.span, wanted.last_name()).at_most(severity))
+}
+
+/// Checks that the wanted file is in a directory above `unit`.
+fn check_find_in_parents(
+    call: Call<'_, '_>,
+    unit: &Path,
+    wanted: &CertainText,
+    files: Files<'_>,
+) -> Option<Diagnostic> {
+    let name = wanted.text.as_str();
+    let parents = || files.ancestors(unit).skip(1);
+
+    // The search may end above the project root, if that is guessed or is the unit itself.
+    if !has_certain_root(call.attribute.path(), files) || parents().next().is_none() {
+        return None;
+    }
+
+    // Fast path: `is_missing` also finds an existing file, but may search the repository first.
+    if parents().any(|directory| files.locate(directory, name.as_ref()).is_some()) {
+        return None;
+    }
+    if !parents().all(|directory| is_missing(directory, name, files)) {
+        return None;
+    }
+
+    // Only a missing configuration is an error, since other files may be kept outside of the repository. If
+    // the name exists elsewhere, the unit may be an example that users copy below that file.
+    let is_elsewhere = files
+        .tree(unit)
+        .files()
+        .any(|entry| entry.path.ends_with(name) && parent(&entry.path) != unit);
+    let is_configuration = call.attribute.top().name() == "include"
+        || Path::new(name).extension().is_some_and(|extension| extension == "hcl");
+    let severity = Severity::error_if(is_configuration && !is_elsewhere);
+    Some(invalid_source::not_above(call.span, wanted.display_text()).at_most(severity))
+}

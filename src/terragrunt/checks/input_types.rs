@@ -1,0 +1,91 @@
+//! Checks the inputs of a unit against the types of the variables of its module.
+//!
+//! Inputs reach the module as text: strings as they are, and all other values as JSON. So a `string` variable
+//! accepts a list, and a `list(number)` variable accepts the string `"[1, 2]"`.
+
+use super::unit_module::UnitModule;
+use crate::db::Files;
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::table_checker::{Checker, Item};
+use crate::terraform::model::module_paths;
+use crate::terraform::typing::{Interface, Written};
+use crate::terragrunt::TerragruntUnit;
+use crate::terragrunt::arguments::may_pass_variable;
+use crate::types::{Shape, Type, convert, may_equal};
+use foldhash::HashMap;
+use std::borrow::Cow;
+use std::path::Path;
+
+/// Returns the diagnostics for the inputs that do not fit the variables of the module in `source`.
+pub(super) fn check<'a>(
+    checker: &mut Checker<'a>,
+    inputs: Item<'a>,
+    unit: &TerragruntUnit,
+    source: &Path,
+) -> Vec<Diagnostic> {
+    let files = checker.files;
+    let interface = Interface::of(source, files);
+    let inputs_type = checker.type_of(inputs);
+
+    let Some(whole_value) = inputs.value() else { return Vec::new() };
+    let entries = inputs.node.entries().unwrap_or_default();
+    let values_by_key: HashMap<_, _> =
+        entries.into_iter().map(|(key, value)| (key.text, value)).collect();
+
+    let mut diagnostics = Vec::new();
+    for field in inputs_type.fields().unwrap_or_default() {
+        let name = &*field.name;
+        let Some(variable_type) = interface.variable_type(name) else { continue };
+        let Some(received) = as_received(&field.of, variable_type) else { continue };
+        let received =
+            if interface.is_secret_variable(name) { received.hidden() } else { received };
+
+        let value = values_by_key.get(name).copied().unwrap_or(whole_value);
+        let syntax = Some((inputs.node.document().text(), value));
+        let place = Written { name: Cow::Borrowed(name), span: value.span(), syntax };
+
+        for problem in place.convert(&received, variable_type).problems {
+            // A wrong type is only a warning if the input may never meet this variable.
+            let severity = Severity::warning_if(may_be_replaced(name, unit, source, files));
+            let is_evaluated = true;
+            diagnostics.push(problem.into_diagnostic(is_evaluated).into_public().at_most(severity));
+        }
+    }
+    diagnostics
+}
+
+/// Checks whether something may replace the variable `name` of the module in `source`, or its input.
+fn may_be_replaced(name: &str, unit: &TerragruntUnit, source: &Path, files: Files<'_>) -> bool {
+    // A file that is copied from the unit can replace the declaration.
+    if source != unit.directory && !module_paths(&unit.directory, files).is_empty() {
+        return true;
+    }
+
+    // A variable file or `extra_arguments` can replace the value.
+    files.get::<UnitModule>(&unit.directory).set_by_tfvars.contains(name)
+        || may_pass_variable(unit, name, files)
+}
+
+/// Returns the value that Terraform converts to `variable_type` for an input, if that value is known.
+pub(super) fn as_received(input: &Type, variable_type: &Type) -> Option<Type> {
+    let text = convert(input, &Type::STRING).ok();
+    if matches!(variable_type.shape(), Shape::String(_)) {
+        return text;
+    }
+
+    match text {
+        Some(text) if may_be_code(&text) => None,
+        Some(text) if variable_type.is_primitive() => Some(text),
+        _ => Some(input.clone()),
+    }
+}
+
+/// Checks whether a string may be the source of a list, an object or `null`, such as `"[1, 2]"`.
+fn may_be_code(string: &Type) -> bool {
+    if let Some(text) = string.as_str() {
+        return text.contains(['[', '{']) || text == "null";
+    }
+
+    let Some(partial_text) = string.text() else { return true };
+    !partial_text.starts_with(char::is_alphabetic) || may_equal(partial_text, "null")
+}

@@ -1,0 +1,123 @@
+//! Resolves the references in a configuration by their first name, and reports the references that are not
+//! available where they are written.
+
+use super::{DEPENDENCY, FEATURE, dependency_references, imports};
+use crate::diagnostic::Severity;
+use crate::messages::unknown_symbol;
+use crate::table_checker::{Checker, Item, LOCAL, failure, fits_step, object};
+use crate::terragrunt::{Readers, STACK_FILE};
+use crate::types::{Problem, Reference, Type};
+
+/// The type of the start of a reference, and the number of steps that this start has after the first name.
+pub(super) type ResolvedStart = (Type, usize);
+
+/// The result for a reference of which nothing is known.
+const UNKNOWN_REFERENCE: ResolvedStart = (Type::UNKNOWN, 0);
+
+/// The names that a reference in a stack can start with in some version, besides `local`.
+const STACK_ROOTS: [&str; 5] = ["count", "each", "stack", "unit", "values"];
+
+/// Resolves a reference in `attribute`. Returns `None` to leave it to the table checker.
+pub(super) fn resolve<'a>(
+    checker: &mut Checker<'a>,
+    attribute: Item<'a>,
+    reference: &Reference<'_>,
+    problems: &mut Vec<Problem>,
+) -> Option<ResolvedStart> {
+    let is_in_stack = attribute.path().ends_with(STACK_FILE);
+
+    // An arm without a result still accepts the reference, whose type is then unknown.
+    let resolved = match reference.root {
+        "local" if !is_in_stack && attribute.is_in("include") => {
+            reject_local_in_include(checker, attribute, reference, problems);
+            None
+        }
+        "local" => {
+            // A plain `local.NAME` is left to the table checker.
+            let imported = imports::check_imported_local(checker, attribute, reference, problems)?;
+            checker.resolve(&LOCAL, attribute, reference, problems);
+            Some(imported)
+        }
+        root if is_in_stack => return resolve_in_stack(attribute, root),
+        "values" => {
+            imports::read_values_file(attribute.path(), checker.files).map(|values| (values, 0))
+        }
+        "each" | "count" if !attribute.top().select("expansion").is_empty() => None,
+        "dependency" if attribute.top().name() == "locals" => {
+            reject_dependency_in_locals(checker, attribute, reference, problems);
+            None
+        }
+        "dependency" => dependency_references::check(checker, attribute, reference, problems),
+        "include" => imports::check_include(checker, attribute, reference, problems),
+        "feature" => resolve_feature(checker, attribute, reference, problems),
+        _ => return None,
+    };
+    Some(resolved.unwrap_or(UNKNOWN_REFERENCE))
+}
+
+/// Accepts a name other than `local` in a stack, or returns `None` if it is not defined there.
+fn resolve_in_stack(attribute: Item<'_>, root: &str) -> Option<ResolvedStart> {
+    // An `autoinclude` block is merged into the generated unit, so it can use a unit's names.
+    let is_generated = attribute.ancestors().any(|block| block.name() == "autoinclude");
+    if is_generated || STACK_ROOTS.contains(&root) { Some(UNKNOWN_REFERENCE) } else { None }
+}
+
+/// Returns the type of `feature.NAME`, if there is such a block.
+fn resolve_feature<'a>(
+    checker: &mut Checker<'a>,
+    attribute: Item<'a>,
+    reference: &Reference<'_>,
+    problems: &mut Vec<Problem>,
+) -> Option<ResolvedStart> {
+    let (_, resolved_steps) = checker.resolve(&FEATURE, attribute, reference, problems);
+    if resolved_steps != 1 {
+        return None;
+    }
+    Some((object(&["name", "value"], &Type::UNKNOWN), resolved_steps))
+}
+
+/// Reports `local.NAME` in an `include` block. It still counts as a use of the local value.
+fn reject_local_in_include<'a>(
+    checker: &mut Checker<'a>,
+    attribute: Item<'a>,
+    reference: &Reference<'_>,
+    problems: &mut Vec<Problem>,
+) {
+    checker.resolve(&LOCAL, attribute, reference, &mut Vec::new());
+
+    let reason = "includes are evaluated before local values";
+    problems.push(failure(unknown_symbol::unavailable(reference.span, "local", reason)));
+}
+
+/// Reports `dependency.NAME` in a `locals` block. It still counts as a use of the dependency.
+fn reject_dependency_in_locals<'a>(
+    checker: &mut Checker<'a>,
+    attribute: Item<'a>,
+    reference: &Reference<'_>,
+    problems: &mut Vec<Problem>,
+) {
+    checker.resolve(&DEPENDENCY, attribute, reference, &mut Vec::new());
+
+    // A file that reads or includes this one may have evaluated its own dependencies already.
+    let path = attribute.path();
+    let severity = Severity::warning_if(Readers::around(path, checker.files).is_used(path));
+
+    let reason = "local values are evaluated before dependencies";
+    let unavailable = unknown_symbol::unavailable(reference.span, "dependency", reason);
+    problems.push(failure(unavailable.at_most(severity)));
+}
+
+/// Returns the attributes of an object that a misspelled name may mean: those that can take the step of
+/// `reference` after that name, which has the index `next_step`.
+pub(super) fn fitting_names<'t>(
+    object: &'t Type,
+    reference: &Reference<'_>,
+    next_step: usize,
+) -> impl Iterator<Item = &'t str> {
+    object
+        .fields()
+        .unwrap_or_default()
+        .iter()
+        .filter(move |field| fits_step(&field.of, reference, next_step))
+        .map(|field| &*field.name)
+}

@@ -1,0 +1,23 @@
+//! The shapes in which objects such as `inputs` and `values` are written.
+
+use crate::syntax::parse::{keys, unwrapped};
+use hcl_edit::expr::Expression;
+
+/// Returns the arguments of `merge` at any depth, or else the expression itself.
+///
+/// For `merge(a, merge(b, { c = 1 }))`, these are `a`, `b` and `{ c = 1 }`.
+pub(super) fn merged_parts(expression: &Expression) -> Vec<&Expression> {
+    match unwrapped(expression) {
+        Expression::FuncCall(call)
+            if call.name.name.as_str() == "merge" && !call.args.expand_final() =>
+        {
+            call.args.iter().flat_map(merged_parts).collect()
+        }
+        other => vec![other],
+    }
+}
+
+/// Checks whether an expression is an object literal without computed keys.
+pub(super) fn has_only_literal_keys(expression: &Expression) -> bool {
+    expression.as_object().is_some_and(|object| object.len() == keys(expression).count())
+}

@@ -1,0 +1,87 @@
+//! Units, which are directories with a `terragrunt.hcl`: the files that each unit includes and generates,
+//! and the Terraform module that it runs.
+
+mod index;
+mod reader;
+mod source;
+
+pub(super) use index::UnitIndex;
+pub(super) use source::{SourcePath, evaluate_source};
+
+use super::UNIT_FILE;
+use crate::db::{Derived, Files, Listing, parent};
+use crate::terraform::deployment::Deployment;
+use crate::text::find_word;
+use reader::UnitReader;
+use source::ModulePattern;
+use std::ops::Deref;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// A directory with a `terragrunt.hcl`. For any other directory, it has no configurations and no modules.
+#[derive(PartialEq, Eq)]
+pub(crate) struct TerragruntUnit {
+    pub(super) deployment: Arc<Deployment>,
+    /// The modules that it may run, if the source is partly unknown or may be a remote copy of this
+    /// repository.
+    possible_modules: Vec<ModulePattern>,
+    /// Whether the file of one of its `include` blocks was not found.
+    pub(super) has_unknown_include: bool,
+    /// Whether its source depends on a condition.
+    has_several_sources: bool,
+}
+
+impl Derived for TerragruntUnit {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        UnitReader::read(directory, files)
+    }
+}
+
+impl Deref for TerragruntUnit {
+    type Target = Deployment;
+
+    fn deref(&self) -> &Deployment {
+        &self.deployment
+    }
+}
+
+impl TerragruntUnit {
+    /// Returns the directory of the local module that the unit certainly runs.
+    pub(super) fn module(&self) -> Option<&Path> {
+        if self.has_several_sources {
+            return None;
+        }
+        self.modules.first().map(PathBuf::as_path)
+    }
+
+    /// Checks whether a module is one of the unit's sources.
+    pub(super) fn certainly_runs(&self, module: &Path) -> bool {
+        self.modules.iter().any(|source| source == module)
+    }
+
+    /// Checks whether the file at `path` is the unit's own configuration.
+    pub(super) fn is_configured_by(&self, path: &Path) -> bool {
+        self.configs.first().is_some_and(|config| config == path)
+    }
+}
+
+/// Returns the unit whose own configuration is at `path`.
+pub(super) fn own_unit(path: &Path, files: Files<'_>) -> Option<Arc<TerragruntUnit>> {
+    path.ends_with(UNIT_FILE).then(|| files.get(parent(path)))
+}
+
+/// Returns the configuration of the unit in `directory`, if there is one.
+pub(super) fn config_in(directory: &Path, files: Files<'_>) -> Option<PathBuf> {
+    let listing = files.get::<Listing>(directory);
+    [UNIT_FILE, "terragrunt.hcl.json"]
+        .iter()
+        .map(|name| directory.join(name))
+        .find(|path| listing.entry(path).is_some())
+}
+
+/// Checks whether a text contains the name of a directory.
+pub(super) fn mentions_directory(text: &str, directory: &Path) -> bool {
+    directory.file_name().is_some_and(|name| find_word(text, &name.to_string_lossy()).is_some())
+}

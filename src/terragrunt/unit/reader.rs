@@ -1,0 +1,220 @@
+//! Reads the includes, the source and the generated files of a unit from its configurations.
+//!
+//! ```hcl
+//! include "root" { path = find_in_parent_folders("root.hcl") }
+//!
+//! terraform { source = "../modules/vpc" }
+//!
+//! generate "provider" {
+//!   path     = "provider.tf"
+//!   contents = "provider \"aws\" {}"
+//! }
+//! ```
+
+use super::source::{ModulePattern, SourcePath, evaluate_source};
+use super::{TerragruntUnit, config_in};
+use crate::db::{Files, ParsedFile};
+use crate::span::Span;
+use crate::syntax::document::{Document, Items, Node};
+use crate::syntax::parse::{keys, unwrapped};
+use crate::terraform::deployment::{Deployment, Generated, UNKNOWN_NAME};
+use crate::terragrunt::evaluation::{
+    PossibleTexts, UNKNOWN, UnitConfig, UnitEvaluator, texts_of_values, tree_of,
+};
+use crate::terragrunt::objects::has_only_literal_keys;
+use crate::terragrunt::settings::may_copy_files;
+use crate::types::Type;
+use std::path::Path;
+use std::sync::Arc;
+
+/// A [`TerragruntUnit`] whose configurations are being read.
+pub(super) struct UnitReader<'a> {
+    deployment: Deployment,
+    possible_modules: Vec<ModulePattern>,
+    has_unknown_include: bool,
+    has_several_sources: bool,
+    files: Files<'a>,
+}
+
+/// A `generate` block, or an entry of the attribute `generate`.
+struct FileGenerator {
+    header: Span,
+    paths: PossibleTexts,
+    contents: PossibleTexts,
+}
+
+impl UnitReader<'_> {
+    pub(super) fn read(directory: &Path, files: Files<'_>) -> TerragruntUnit {
+        let evaluator = UnitEvaluator::new(files);
+        let mut reader = UnitReader {
+            deployment: Deployment { directory: directory.to_owned(), ..Deployment::default() },
+            possible_modules: Vec::new(),
+            has_unknown_include: false,
+            has_several_sources: false,
+            files,
+        };
+
+        if let Some(own_config) = config_in(directory, files) {
+            reader.read_configs(evaluator.config(&own_config, directory));
+        }
+        reader.deployment.templates = evaluator.text_files();
+
+        TerragruntUnit {
+            deployment: Arc::new(reader.deployment),
+            possible_modules: reader.possible_modules,
+            has_unknown_include: reader.has_unknown_include,
+            has_several_sources: reader.has_several_sources,
+        }
+    }
+
+    /// Reads the unit's own configuration and the files that it includes.
+    fn read_configs(&mut self, own_config: UnitConfig<'_>) {
+        self.deployment.configs.push(own_config.file.to_owned());
+        self.add_includes(own_config);
+
+        let own_sources = self.read_config(own_config);
+        let included_files = self.deployment.configs[1..].to_vec();
+        let mut included_sources = None;
+        for file in &included_files {
+            if let Some(sources) = self.read_config(UnitConfig { file, ..own_config }) {
+                included_sources = Some(sources);
+            }
+        }
+
+        // The unit overrides what it includes, and a later include overrides an earlier include.
+        let Some(sources) = own_sources.or(included_sources) else {
+            // Without a `source`, the unit runs the Terraform files in its own directory.
+            self.deployment.modules.push(own_config.unit.to_owned());
+            return;
+        };
+
+        self.has_several_sources = sources.len() > 1;
+        for source in &sources {
+            self.add_source(source);
+        }
+    }
+
+    /// Adds the files that the unit's own configuration includes. Terragrunt allows only one level.
+    fn add_includes(&mut self, config: UnitConfig<'_>) {
+        let parsed = self.files.get::<ParsedFile>(config.file);
+        let Some(document) = parsed.document() else { return };
+
+        for block in document.top_level().blocks("include", 0) {
+            if let Some(included) = block.attribute("path").and_then(|path| config.file_of(path)) {
+                self.deployment.configs.push(included);
+            } else {
+                self.has_unknown_include = true;
+                self.deployment.is_partial = true;
+            }
+        }
+    }
+
+    /// Adds the files that a configuration generates. Returns the possible values of its `source`, if it
+    /// has one.
+    fn read_config(&mut self, config: UnitConfig<'_>) -> Option<PossibleTexts> {
+        let parsed = self.files.get::<ParsedFile>(config.file);
+        self.deployment.is_partial |= parsed.valid_document().is_none_or(Document::is_json);
+        let items = parsed.document()?.top_level();
+
+        let source = items.blocks("terraform", 0).find_map(|block| block.attribute("source"));
+        let sources = source.map(|source| evaluate_source(source, config));
+
+        self.add_generate_blocks(items, config);
+        self.add_generate_attribute(items, config);
+        self.deployment.is_partial |=
+            items.blocks("terraform", 0).any(|block| may_copy_files(block, config));
+
+        sources
+    }
+
+    /// Adds the module that one value of `source` names or may name.
+    fn add_source(&mut self, source: &str) {
+        let Some(SourcePath { is_remote, path }) = SourcePath::parse(source) else { return };
+
+        // A remote source may be a copy of this repository.
+        let directory = &self.deployment.directory;
+        let base = if is_remote { self.files.repository(directory) } else { directory.clone() };
+
+        if let Some(pattern) = ModulePattern::partly_unknown(&base, path) {
+            self.possible_modules.push(pattern);
+            return;
+        }
+
+        let Some(module) = self.files.directory(&base, path) else { return };
+        if is_remote {
+            self.possible_modules.push(ModulePattern::exact(module));
+        } else if !self.deployment.modules.contains(&module) {
+            self.deployment.modules.push(module);
+        }
+    }
+
+    fn add_generate_blocks(&mut self, items: Items<'_>, config: UnitConfig<'_>) {
+        for block in items.blocks("generate", 1) {
+            if is_disabled(block, config) {
+                continue;
+            }
+
+            let generator = FileGenerator {
+                header: block.header(),
+                paths: config.required_texts(block, "path"),
+                contents: config.required_texts(block, "contents"),
+            };
+            self.add_generated_files(config.file, &generator);
+        }
+    }
+
+    /// Adds the files of `generate = { provider = { path = …, contents = … } }`.
+    fn add_generate_attribute(&mut self, items: Items<'_>, config: UnitConfig<'_>) {
+        let Some(tree) = items.attribute("generate").and_then(tree_of) else { return };
+        let object = unwrapped(tree.expression());
+        self.deployment.is_partial |= !has_only_literal_keys(object);
+
+        for key in keys(object) {
+            let alternatives = config.alternatives(&tree, key.value);
+            let generator = FileGenerator {
+                header: tree.place(key.span),
+                paths: texts_of_field(&alternatives, "path"),
+                contents: texts_of_field(&alternatives, "contents"),
+            };
+            self.add_generated_files(config.file, &generator);
+        }
+    }
+
+    /// Adds a file for each combination of a path and its contents, if that is a Terraform file.
+    fn add_generated_files(&mut self, origin: &Path, generator: &FileGenerator) {
+        for path in &generator.paths {
+            // With an unknown extension, it may be a Terraform file.
+            self.deployment.is_partial |= path.ends_with(UNKNOWN);
+            if !is_terraform_file(path) {
+                continue;
+            }
+
+            for text in &generator.contents {
+                self.deployment.generated.push(Generated {
+                    origin: origin.to_owned(),
+                    header: generator.header,
+                    name: path.into(),
+                    text: text.replace(UNKNOWN, UNKNOWN_NAME).into(),
+                });
+            }
+        }
+    }
+}
+
+/// Checks whether a `generate` block certainly has `disable = true`.
+fn is_disabled(block: Node<'_>, config: UnitConfig<'_>) -> bool {
+    let Some(disable) = block.attribute("disable") else { return false };
+    config.value_of(disable).as_bool() == Some(true)
+}
+
+/// Returns the texts that the attribute `name` has in the alternatives of an object.
+fn texts_of_field(objects: &[Type], name: &str) -> PossibleTexts {
+    texts_of_values(
+        objects.iter().map(|object| object.field(name).cloned().unwrap_or(Type::UNKNOWN)),
+    )
+}
+
+fn is_terraform_file(name: &str) -> bool {
+    let native_name = name.trim_end_matches(".json");
+    [".tf", ".tofu", ".tfvars"].iter().any(|extension| native_name.ends_with(extension))
+}

@@ -3,10 +3,10 @@
 //! A module can have [gaps](Gap): parts that cannot be read, such as the template `main.tf.j2`. A name that
 //! seems to be undefined may be defined there.
 //!
-//! A check stays on unless a further file could refute its finding. So a check that reports something as missing
-//! asks [`Module::lacks`], and one that relies on a known definition asks [`Module::may_be_overridden`].
+//! A check stays on unless a further file could refute its diagnostic. A check that reports something as missing
+//! asks [`Module::lacks`]. A check that relies on a known definition asks [`Module::may_be_overridden`].
 
-use super::gaps::{Extent, Gap};
+use super::gaps::{Gap, GapExtent};
 use super::{Module, Symbol, SymbolKind};
 use crate::diagnostic::Severity;
 use crate::suggest::{MOST, similar_name};
@@ -39,14 +39,14 @@ impl Module {
         }
 
         match self.gaps.iter().map(|gap| gap.extent).max() {
-            None | Some(Extent::Nothing) => Absence::Certain,
-            Some(Extent::Doubtful) => Absence::Probable,
-            Some(Extent::Anything | Extent::Overrides) => Absence::Possible,
+            None | Some(GapExtent::Nothing) => Absence::Certain,
+            Some(GapExtent::Doubtful) => Absence::Probable,
+            Some(GapExtent::Anything | GapExtent::Overrides) => Absence::Possible,
         }
     }
 
-    /// Returns the severity of a finding that a file with the word `name` would refute, or `None` if there may well
-    /// be such a file.
+    /// Returns the severity of a diagnostic that a file with the word `name` would refute, or `None` if there may
+    /// well be such a file.
     pub(crate) fn lacks(&self, name: &str) -> Option<Severity> {
         match self.absence(name) {
             Absence::Certain => Some(Severity::Error),
@@ -60,7 +60,7 @@ impl Module {
         names.iter().any(|name| self.lacks(name).is_none())
     }
 
-    /// Returns a file of the module that is there, but of which not even the words are known. It may use any name.
+    /// Returns a file of the module that exists, but whose text is not known. It may use any name.
     pub(crate) fn unreadable_file(&self) -> Option<&Gap> {
         self.gaps.iter().find(|gap| gap.is_unreadable)
     }
@@ -69,7 +69,7 @@ impl Module {
     pub(crate) fn may_be_overridden(&self) -> bool {
         self.has_broken_override
             || !self.has_primary_file()
-            || self.gaps.iter().any(|gap| gap.extent == Extent::Overrides)
+            || self.gaps.iter().any(|gap| gap.extent == GapExtent::Overrides)
     }
 
     /// Returns the defined symbol that was probably meant by the undefined `symbol`. It has a different
@@ -106,13 +106,13 @@ impl Module {
         let candidates = || {
             self.symbols(symbol.kind)
                 .map(|declaration| &declaration.symbol)
-                .filter(|known| known.type_name() == symbol.type_name())
+                .filter(|candidate| candidate.type_name() == symbol.type_name())
         };
 
         // One more than the limit is enough for `similar_name` to see that there are too many.
         let names: Vec<_> = candidates().map(Symbol::name).take(MOST + 1).collect();
         let name = similar_name(symbol.name(), &names)?;
-        candidates().find(|known| known.name() == name)
+        candidates().find(|candidate| candidate.name() == name)
     }
 
     /// Finds `module.network` for `network.id`, which is read as a resource of the type `network`.
@@ -131,14 +131,23 @@ impl Module {
     /// mistake even if the module has gaps, so it is stricter than [`Self::intended`].
     pub(crate) fn typo_correction(&self, symbol: &Symbol) -> Option<&Symbol> {
         let (prefix, name) = symbol.address.rsplit_once('.')?;
-        let is_close = |known: &&Symbol| match known.address.rsplit_once('.') {
-            Some((known_prefix, known_name)) if known_prefix == prefix => is_typo(name, known_name),
-            Some((known_prefix, known_name)) => known_name == name && is_typo(prefix, known_prefix),
-            None => false,
+
+        // The typo is in one of the two parts, as in `var.nmae` or `aws_vcp.main`.
+        let is_meant = |candidate: &&Symbol| {
+            let Some((defined_prefix, defined_name)) = candidate.address.rsplit_once('.') else {
+                return false;
+            };
+            if defined_prefix == prefix {
+                is_typo(name, defined_name)
+            } else {
+                defined_name == name && is_typo(prefix, defined_prefix)
+            }
         };
 
-        let known = self.definitions().map(|(_, definition)| &definition.symbol);
-        known.take(MAX_CANDIDATES).find(is_close)
+        self.definitions()
+            .map(|(_, definition)| &definition.symbol)
+            .take(MAX_CANDIDATES)
+            .find(is_meant)
     }
 
     /// Like [`Self::typo_correction`], for the name of a variable or an output.
@@ -148,11 +157,11 @@ impl Module {
 }
 
 /// Checks whether two names are similar, and are not two of a series such as `zone_1` and `zone_2`.
-fn is_typo(name: &str, known: &str) -> bool {
-    name != known
-        && name.len().abs_diff(known.len()) <= 2
-        && similar_name(name, &[known]).is_some()
-        && without_counter(name) != without_counter(known)
+fn is_typo(name: &str, defined: &str) -> bool {
+    name != defined
+        && name.len().abs_diff(defined.len()) <= 2
+        && similar_name(name, &[defined]).is_some()
+        && without_counter(name) != without_counter(defined)
 }
 
 /// Removes the number or letter at the end of a name: `zone_1` and `zone_a` both become `zone`.

@@ -1,6 +1,8 @@
 //! Finds the files that may call a module of their own repository, without parsing them.
 //!
-//! Who calls a module is a question about the whole repository, and most calls in a large one are of remote packages.
+//! Finding the callers of a module needs a search of the whole repository. Most calls in a large repository are of
+//! remote packages, so most files can be skipped. The search of the text only skips work: the files that remain are
+//! parsed.
 
 use super::files::terraform_files;
 use super::module_source::subdirectory_in;
@@ -26,40 +28,59 @@ impl Derived for CallingFiles {
                 files.text(path).is_some_and(|text| may_call_own_module(&text))
             }
         };
-        Self(
-            terraform_files(&files.get::<Listing>(directory))
-                .filter(may_call)
-                .map(Path::to_owned)
-                .collect(),
-        )
+
+        let listing = files.get::<Listing>(directory);
+        Self(terraform_files(&listing).filter(may_call).map(Path::to_owned).collect())
     }
 }
 
+/// Checks whether a text in native syntax may have a call of anything but a whole remote package.
 fn may_call_own_module(text: &str) -> bool {
     static FINDER: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(KEYWORD));
 
     FINDER.find_iter(text.as_bytes()).any(|start| {
         let before = text[..start].trim_end_matches([' ', '\t']);
         let after = &text[start + KEYWORD.len()..];
+
         let is_in_prose = before.ends_with(|c: char| c.is_alphanumeric() || "_-#".contains(c));
         let may_have_label = after.starts_with([' ', '\t', '"', '/']);
-        !is_in_prose && may_have_label && !usual_source(after).is_some_and(is_whole_package)
+        !is_in_prose && may_have_label && !leading_source(after).is_some_and(is_whole_package)
     })
 }
 
-/// Returns the source of a call if it is a plain string in the first line of the body. `text` follows the keyword.
-fn usual_source(text: &str) -> Option<&str> {
-    let is_empty = |line: &str| line.is_empty() || line.starts_with('#') || line.starts_with("//");
+/// Returns the source of a call if it is a plain string in the first line of the body:
+///
+/// ```hcl
+/// module "network" {
+///   source = "example/network/aws"
+/// ```
+fn leading_source(after_keyword: &str) -> Option<&str> {
+    let mut lines = after_keyword.lines().map(str::trim);
 
-    let mut lines = text.lines().map(str::trim);
-    lines.next().filter(|header| header.ends_with('{') && !header.contains(['#', '/', '}']))?;
+    // After a comment or a closing brace, the next line may not be in the body.
+    let header = lines.next()?;
+    if !header.ends_with('{') || header.contains(['#', '/', '}']) {
+        return None;
+    }
 
-    let attribute = lines.find(|line| !is_empty(line))?;
+    let attribute = lines.find(|line| !is_blank_or_comment(line))?;
     let value = attribute.strip_prefix("source")?.trim_start().strip_prefix('=')?.trim_start();
     let (source, rest) = value.strip_prefix('"')?.split_once('"')?;
-    (is_empty(rest.trim_start()) && !source.contains(['\\', '$', '%'])).then_some(source)
+
+    // The string can be the start of a longer expression, as in `"a/b/c" == local.a ? "./a" : local.b`.
+    if !is_blank_or_comment(rest.trim_start()) {
+        return None;
+    }
+
+    let may_have_escape_or_template = source.contains(['\\', '$', '%']);
+    if may_have_escape_or_template { None } else { Some(source) }
 }
 
+fn is_blank_or_comment(line: &str) -> bool {
+    line.is_empty() || line.starts_with('#') || line.starts_with("//")
+}
+
+/// Checks whether a source is remote, and does not select a directory with `//`.
 fn is_whole_package(source: &str) -> bool {
     !source.starts_with('.') && subdirectory_in(source).is_none()
 }
@@ -98,7 +119,7 @@ mod tests {
             let may_be_own = |call: &Call| {
                 call.source.as_ref().is_none_or(|source| source.local_path().is_some() || source.subdirectory().is_some())
             };
-            let has_own_call = file.definitions.iter().filter_map(|found| found.call()).any(may_be_own);
+            let has_own_call = file.definitions.iter().filter_map(|definition| definition.call()).any(may_be_own);
             prop_assert!(!has_own_call || may_call_own_module(&text), "{text}");
         }
     }

@@ -16,7 +16,9 @@ const MAX_DEPTH: usize = 24;
 /// The scope in which only local values and paths are known.
 pub(crate) struct Constants<'a> {
     sources: &'a Sources<'a>,
+    /// The local values that have been evaluated.
     locals: HashMap<DeclarationId, Type>,
+    /// The number of attributes that are being evaluated.
     depth: usize,
 }
 
@@ -26,17 +28,22 @@ impl<'a> Constants<'a> {
     }
 
     pub(super) fn value_of(&mut self, attribute: Node<'_>) -> Type {
+        if self.depth + 1 >= MAX_DEPTH {
+            return Type::UNKNOWN;
+        }
+
         self.depth += 1;
-        let inferred = (self.depth < MAX_DEPTH).then(|| infer_attribute(self, attribute)).flatten();
+        let inferred = infer_attribute(self, attribute);
         self.depth -= 1;
+
         inferred.map_or(Type::UNKNOWN, |inferred| inferred.of)
     }
 
     fn local(&mut self, name: &str) -> Option<Type> {
         let module = self.sources.module;
         let local = module.resolve(module.named(SymbolKind::Local, &[name])?, Flavor::OpenTofu)?;
-        if let Some(known) = self.locals.get(&local.id) {
-            return Some(known.clone());
+        if let Some(value) = self.locals.get(&local.id) {
+            return Some(value.clone());
         }
 
         let value = self.value_of(self.sources.nodes(local).last()?);
@@ -59,7 +66,7 @@ impl Scope for Constants<'_> {
         Some(&STANDARD_FUNCTIONS)
     }
 
-    /// Returns another spelling of the same place, since the real one depends on where Terraform runs.
+    /// Evaluates functions for paths to an equivalent path, since the real result depends on where Terraform runs.
     fn evaluate_call(&mut self, call: &FuncCall, arguments: &[Type]) -> Option<Type> {
         match call.name.name.as_str() {
             "abspath" | "pathexpand" => Some(Type::partial(arguments[0].text()?)),

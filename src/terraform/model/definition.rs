@@ -51,9 +51,10 @@ pub(crate) enum Details {
     Provider(ProviderBlock),
 }
 
+/// The details of a `resource`, `data` or `ephemeral` block.
 #[derive(Clone, Debug)]
 pub(crate) struct Resource {
-    /// The name of the provider, if it is not the first word of the type.
+    /// The local name in its `provider` argument, such as `aws` for `provider = aws.west`.
     pub(crate) provider: Option<Box<str>>,
     /// Whether there are conditions, which are checked even if nothing refers to the resource.
     pub(crate) has_conditions: bool,
@@ -61,6 +62,7 @@ pub(crate) struct Resource {
     pub(crate) check_block: Option<Span>,
 }
 
+/// The details of a `provider` block, or of an entry of `configuration_aliases`.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct ProviderBlock {
     pub(crate) version: Option<VersionText>,
@@ -150,10 +152,10 @@ impl Call {
     /// Returns the local names in the called module that get a provider with a different name, such as
     /// `google` in `google = google-beta`.
     pub(super) fn replaced_providers(&self) -> impl Iterator<Item = &str> {
-        let passed = self.passed_providers().iter();
-        let renamed =
-            passed.filter(|provider| provider.name_in_module() != provider.name_in_caller());
-        renamed.map(PassedProvider::name_in_module)
+        self.passed_providers()
+            .iter()
+            .filter(|provider| provider.name_in_module() != provider.name_in_caller())
+            .map(PassedProvider::name_in_module)
     }
 
     /// Returns the entries of `providers` that are known.
@@ -203,21 +205,41 @@ impl Definition {
     }
 
     /// Applies a definition of the same symbol in an override file.
-    pub(super) fn apply_override(&mut self, other: &Self) {
-        self.repetition = other.repetition.or(self.repetition);
-        match (&mut self.details, &other.details) {
-            (Details::Variable(base), Details::Variable(other)) => base.combine(*other),
-            (Details::Output { has_description }, Details::Output { has_description: other }) => {
-                *has_description |= other;
+    pub(super) fn apply_override(&mut self, change: &Self) {
+        self.repetition = change.repetition.or(self.repetition);
+
+        match (&mut self.details, &change.details) {
+            (Details::Variable(base), Details::Variable(change)) => base.combine(*change),
+            (Details::Output { has_description }, Details::Output { has_description: true }) => {
+                *has_description = true;
             }
-            (Details::Resource(base), Details::Resource(other)) => {
-                base.provider = other.provider.clone().or(base.provider.take());
+            (Details::Resource(base), Details::Resource(change)) => {
+                base.provider = change.provider.clone().or(base.provider.take());
             }
-            (Details::Call(base), Details::Call(other)) => {
-                base.source = other.source.clone().or(base.source.take());
-                base.version = other.version.clone().or(base.version.take());
-                base.providers = other.providers.clone().or(base.providers.take());
-                base.arguments.extend_from_slice(&other.arguments);
+            (Details::Call(base), Details::Call(change)) => {
+                base.source = change.source.clone().or(base.source.take());
+                base.version = change.version.clone().or(base.version.take());
+                base.providers = change.providers.clone().or(base.providers.take());
+                base.arguments.extend_from_slice(&change.arguments);
+            }
+            _ => {}
+        }
+    }
+
+    /// Weakens this definition so that it also holds for an alternative with the same address. For example, a
+    /// variable is optional if either definition has a default.
+    pub(super) fn merge_alternative(&mut self, alternative: &Self) {
+        match (&mut self.details, &alternative.details) {
+            (Details::Variable(variable), Details::Variable(alternative)) => {
+                variable.combine(*alternative);
+            }
+            (Details::Call(call), Details::Call(alternative)) => {
+                // The source is only known if the calls agree on it.
+                let text = call.source.as_ref().map(|source| &source.text);
+                let alternative_text = alternative.source.as_ref().map(|source| &source.text);
+                if text != alternative_text {
+                    call.source = None;
+                }
             }
             _ => {}
         }
@@ -225,8 +247,8 @@ impl Definition {
 }
 
 impl Variable {
-    /// Merges the properties of another definition of the variable into these.
-    pub(super) fn combine(&mut self, other: Self) {
+    /// Merges the properties of another definition of the variable into `self`.
+    fn combine(&mut self, other: Self) {
         self.has_type |= other.has_type;
         self.collection = other.collection.or(self.collection);
         self.has_default |= other.has_default;

@@ -1,4 +1,4 @@
-//! The files of a module: those in its directory, and those that Terragrunt copies or generates.
+//! The files of a module. They are in its directory, or Terragrunt copies or generates them.
 
 use super::{FileDefinitions, FileReferences, Gap, Role};
 use crate::db::{Derived, Entry, EntryKind, Files, Listing, ParsedFile, parent};
@@ -7,6 +7,7 @@ use crate::languages::{FileType, Semantics};
 use crate::path::{is_hidden, is_same_path};
 use crate::terraform::deployment::Generated;
 use std::collections::VecDeque;
+use std::iter;
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -31,7 +32,7 @@ pub(crate) enum FileOrigin {
     Own,
     /// Terragrunt copies it from the directory of a unit.
     Copied,
-    Generated(Arc<GeneratedFile>),
+    Generated(Arc<ParsedGeneratedFile>),
 }
 
 /// The runs of a module that certainly read one of its files, from the fewest to the most.
@@ -45,7 +46,7 @@ pub(crate) enum Audience {
 }
 
 /// A file that only exists as a text in a configuration of Terragrunt.
-pub(crate) struct GeneratedFile {
+pub(crate) struct ParsedGeneratedFile {
     name: PathBuf,
     parsed: Arc<ParsedFile>,
     definitions: Arc<FileDefinitions>,
@@ -54,7 +55,7 @@ pub(crate) struct GeneratedFile {
 
 /// The files that were last generated from one configuration. Many units generate identical files.
 #[derive(Default)]
-struct RecentlyGenerated(Mutex<VecDeque<Arc<GeneratedFile>>>);
+struct RecentlyGenerated(Mutex<VecDeque<Arc<ParsedGeneratedFile>>>);
 
 impl Derived for RecentlyGenerated {
     fn derive(_: &Path, _: Files<'_>) -> Self {
@@ -64,7 +65,7 @@ impl Derived for RecentlyGenerated {
 
 impl RecentlyGenerated {
     /// Returns the parsed form of a generated file, from the cache if possible.
-    fn get_or_parse(&self, Generated { name, text, .. }: &Generated) -> Arc<GeneratedFile> {
+    fn get_or_parse(&self, Generated { name, text, .. }: &Generated) -> Arc<ParsedGeneratedFile> {
         let mut recent = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(file) =
             recent.iter().find(|file| file.name == *name && file.parsed.text == *text)
@@ -73,7 +74,7 @@ impl RecentlyGenerated {
         }
 
         let parsed = Arc::new(ParsedFile::new(Arc::clone(text), FileType::of(name)));
-        let file = Arc::new(GeneratedFile {
+        let file = Arc::new(ParsedGeneratedFile {
             name: name.clone(),
             definitions: Arc::new(FileDefinitions::of_file(&parsed, name)),
             references: Arc::new(FileReferences::new(parsed.document(), name)),
@@ -123,10 +124,12 @@ impl ModuleFile {
     }
 
     pub(crate) fn audience(&self) -> Audience {
-        match self.role {
-            _ if !self.is_own() || self.is_replaced => Audience::Some,
-            Role::OpenTofu => Audience::OpenTofu,
-            _ => Audience::All,
+        if !self.is_own() || self.is_replaced {
+            Audience::Some
+        } else if self.role == Role::OpenTofu {
+            Audience::OpenTofu
+        } else {
+            Audience::All
         }
     }
 
@@ -177,7 +180,7 @@ impl ModuleFile {
     }
 }
 
-/// Checks for a file such as `.old.tf`, which Terraform does not read. It does read hidden files of values.
+/// Checks for a file such as `.old.tf`, which Terraform does not read. It does read hidden variable files.
 pub(crate) fn is_hidden_code(path: &Path) -> bool {
     is_hidden(path) && Role::of_file(path) != Role::Values
 }
@@ -214,41 +217,66 @@ fn is_run_from_above(path: &Path, files: Files<'_>) -> bool {
     let directory = parent(path);
     let tests = parent(directory);
 
-    // A directory without a module can still run the modules that its tests name.
-    let runs_in_place = || {
-        let runs = &files.get::<FileReferences>(path).runs;
-        runs.iter().any(|run| files.directory(directory, &*run.source).is_some())
-    };
-    // Tests often have a file that only sets up the providers.
-    let is_module = |directory: &Path| {
-        terraform_files(&files.get::<Listing>(directory)).any(|path| {
-            let defines = |file: &FileDefinitions| {
-                file.is_broken() || file.definitions.iter().any(|found| found.provider().is_none())
-            };
-            Role::of_file(path).is_configuration() && defines(&files.get(path))
-        })
-    };
-    !is_module(directory)
-        && !is_module(tests)
+    !defines_more_than_providers(directory, files)
+        && !defines_more_than_providers(tests, files)
         && has_configuration(parent(tests), files)
-        && !runs_in_place()
+        && !can_run_in_place(path, files)
+}
+
+/// Checks whether `directory` is a module in its own right. Tests often have a file that only sets up the
+/// providers, and such a file does not count.
+fn defines_more_than_providers(directory: &Path, files: Files<'_>) -> bool {
+    for path in terraform_files(&files.get::<Listing>(directory)) {
+        if !Role::of_file(path).is_configuration() {
+            continue;
+        }
+
+        let file = files.get::<FileDefinitions>(path);
+        if file.is_broken()
+            || file.definitions.iter().any(|definition| definition.provider().is_none())
+        {
+            return true;
+        }
+    }
+    false
+}
+
+/// Checks whether a `run` block in a test names a module relative to the directory of the test. The test can then
+/// run in that directory, even if the directory is not a module.
+fn can_run_in_place(test: &Path, files: Files<'_>) -> bool {
+    let directory = parent(test);
+    let references = files.get::<FileReferences>(test);
+    references.runs.iter().any(|run| files.directory(directory, &*run.source).is_some())
 }
 
 /// Returns the paths of the files of the module in `directory`.
 pub(crate) fn module_paths(directory: &Path, files: Files<'_>) -> Vec<PathBuf> {
+    let listing = files.get::<Listing>(directory);
+    let test_listings = list_test_directories(directory, &listing, files);
+
+    // The directories of tests can be modules too. Only their tests belong to the module above them.
+    iter::once(&listing)
+        .chain(&test_listings)
+        .flat_map(|listing| terraform_files(listing))
+        .filter(|path| is_same_path(module_directory(path, files), directory))
+        .map(Path::to_owned)
+        .collect()
+}
+
+/// Returns the listing of `tests` in `directory`, followed by the listings of its subdirectories.
+fn list_test_directories(
+    directory: &Path,
+    listing: &Listing,
+    files: Files<'_>,
+) -> Vec<Arc<Listing>> {
     let is_directory = |entry: &&Entry| entry.kind == EntryKind::Directory;
-    let listing_of = |entry: &Entry| files.get::<Listing>(&entry.path);
+    let Some(tests) = listing.entry(&directory.join("tests")).filter(is_directory) else {
+        return Vec::new();
+    };
 
-    let own = files.get::<Listing>(directory);
-    let tests = own.entry(&directory.join("tests")).filter(is_directory).map(listing_of);
-    let in_tests = tests.iter().flat_map(|tests| &tests.entries);
-    let suites: Vec<_> = in_tests.filter(is_directory).map(listing_of).collect();
-
-    // These directories can be modules too: only their tests belong to the module above them.
-    let listings = [&own].into_iter().chain(&tests).chain(&suites);
-    let paths = listings.flat_map(|listing| terraform_files(listing));
-    let own = paths.filter(|path| is_same_path(module_directory(path, files), directory));
-    own.map(Path::to_owned).collect()
+    let tests = files.get::<Listing>(&tests.path);
+    let suites = tests.entries.iter().filter(is_directory).map(|entry| files.get(&entry.path));
+    iter::once(Arc::clone(&tests)).chain(suites).collect()
 }
 
 /// Checks whether `directory` has a file such as `main.tf`, and not only variable files or tests.

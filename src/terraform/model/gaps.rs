@@ -9,6 +9,7 @@ use crate::db::{AllEntries, Files, Listing, SMALL_FILE};
 use crate::diagnostic::omission::GapReason;
 use crate::syntax::tags;
 use crate::text::find_word;
+use std::ffi::OsStr;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -28,14 +29,14 @@ pub(crate) struct Gap {
     pub(crate) reason: GapReason,
     /// The text of the template or the broken file, if it can be read.
     pub(super) text: Option<Arc<str>>,
-    pub(super) extent: Extent,
-    /// Whether it is a file that is there, and of which not even the words are known.
+    pub(super) extent: GapExtent,
+    /// Whether it is a file that exists, but whose text is not known, such as an encrypted file.
     pub(super) is_unreadable: bool,
 }
 
 /// The names that a gap can define besides those in its text.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(super) enum Extent {
+pub(super) enum GapExtent {
     /// No further names.
     Nothing,
     /// Any name, but the file probably does not exist for this module.
@@ -49,12 +50,12 @@ pub(super) enum Extent {
 impl Gap {
     /// Returns a gap that can consist of any files.
     pub(crate) const fn unknown(reason: GapReason) -> Self {
-        Self { reason, text: None, extent: Extent::Overrides, is_unreadable: false }
+        Self { reason, text: None, extent: GapExtent::Overrides, is_unreadable: false }
     }
 
     /// Returns the gap for one file that can define any name.
     pub(super) const fn file(reason: GapReason) -> Self {
-        Self { reason, text: None, extent: Extent::Anything, is_unreadable: false }
+        Self { reason, text: None, extent: GapExtent::Anything, is_unreadable: false }
     }
 
     /// Returns the gap for an entry of `generated-files`.
@@ -67,19 +68,12 @@ impl Gap {
         }
     }
 
-    /// Returns the gap for a template. It only defines the names in its text, unless tags compute others.
+    /// Returns the gap for a template. It only defines the names in its text, unless tags compute further names.
     fn template(name: &str, text: Option<Arc<str>>) -> Self {
-        // A tag in a value, as in `region = "{{ region }}"`, cannot add a definition. A tag or a placeholder
-        // such as `$NAME` before the `=`, or on a line without `=`, can.
-        let computes_items = |line: &str| {
-            let before_value = line.split('=').next().unwrap_or(line);
-            let is_comment = ["#", "//"].iter().any(|start| line.trim_start().starts_with(start));
-            tags::has_opening(before_value)
-                || (!is_comment && before_value.contains(['$', '@', '%']))
-        };
+        let may_define_anything =
+            text.as_ref().is_none_or(|text| text.lines().any(may_compute_definitions));
+        let extent = if may_define_anything { GapExtent::Anything } else { GapExtent::Nothing };
 
-        let may_define_anything = text.as_ref().is_none_or(|text| text.lines().any(computes_items));
-        let extent = if may_define_anything { Extent::Anything } else { Extent::Nothing };
         Self {
             reason: GapReason::Template { name: name.to_owned() },
             is_unreadable: text.is_none(),
@@ -90,7 +84,7 @@ impl Gap {
 
     /// Checks whether the gap probably does not exist, so that the module counts as complete.
     pub(super) fn is_doubtful(&self) -> bool {
-        self.extent == Extent::Doubtful
+        self.extent == GapExtent::Doubtful
     }
 
     /// Checks whether its text contains `name` as a whole word.
@@ -99,18 +93,43 @@ impl Gap {
     }
 }
 
+/// Checks whether a line of a template has a tag or a placeholder that can add a definition.
+///
+/// ```text
+/// region = "{{ region }}"     # no, since the tag is in a value
+/// {{ name }} = "eu-west-1"    # yes
+/// $MORE_VARIABLES             # yes
+/// ```
+fn may_compute_definitions(line: &str) -> bool {
+    let before_value = line.split('=').next().unwrap_or(line);
+    let is_comment = ["#", "//"].iter().any(|start| line.trim_start().starts_with(start));
+    tags::has_opening(before_value) || (!is_comment && before_value.contains(['$', '@', '%']))
+}
+
+/// The way to find the files that a build generates.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum GeneratedFileSearch {
+    /// The setting `generated-files` lists them, so templates are not evidence.
+    Configured,
+    /// They are guessed from templates and from `.gitignore`.
+    Guessed,
+}
+
 /// Returns a gap for each file that a build adds to the module in `directory`, and that is not there yet.
 pub(super) fn missing_files(directory: &Path, files: Files<'_>) -> Vec<Gap> {
     let listing = files.get::<Listing>(directory);
-    let declared = missing_generated_files(directory, files);
+    let generated_files = missing_generated_files(directory, files);
+    let search = match generated_files {
+        Some(_) => GeneratedFileSearch::Configured,
+        None => GeneratedFileSearch::Guessed,
+    };
 
-    let mut gaps =
-        find_templates_and_encrypted_files(directory, &listing, declared.is_none(), files);
-    if let Some(declared) = declared {
-        gaps.extend(declared.iter().map(|file| Gap::generated(&file.name)));
+    let mut gaps = find_templates_and_encrypted_files(directory, &listing, search, files);
+    if let Some(generated_files) = generated_files {
+        gaps.extend(generated_files.iter().map(|file| Gap::generated(&file.name)));
     } else {
         gaps.extend(ignored_files::gaps(directory, &listing, files));
-        gaps.extend(find_terraspace_templates(directory, files).unwrap_or_default());
+        gaps.extend(find_terraspace_templates(directory, files));
     }
     gaps
 }
@@ -121,24 +140,25 @@ pub(crate) fn missing_generated_files(
     files: Files<'_>,
 ) -> Option<Vec<GeneratedFile>> {
     let config = files.config_in(directory);
-    let all = config.more.terraform.generated_files.as_ref()?;
+    let generated_files = config.more.terraform.generated_files.as_ref()?;
 
-    let is_missing = |file: &&GeneratedFile| {
-        file.directories.matches(directory)
-            && !files
-                .get::<AllEntries>(directory)
-                .0
-                .keys()
-                .any(|name| file.name_glob.matches(name.as_ref()))
+    let exists = |file: &GeneratedFile| {
+        let AllEntries(entries) = &*files.get::<AllEntries>(directory);
+        entries.keys().any(|name| file.name_glob.matches(name.as_ref()))
     };
-    Some(all.iter().filter(is_missing).cloned().collect())
+    let missing = generated_files
+        .iter()
+        .filter(|file| file.directories.matches(directory) && !exists(file))
+        .cloned()
+        .collect();
+    Some(missing)
 }
 
 /// Returns a gap for each file such as `main.tf.j2` or `main.tf.enc` that has no `main.tf` next to it.
 fn find_templates_and_encrypted_files(
     directory: &Path,
     listing: &Listing,
-    counts_templates: bool,
+    search: GeneratedFileSearch,
     files: Files<'_>,
 ) -> Vec<Gap> {
     let mut gaps = Vec::new();
@@ -149,7 +169,7 @@ fn find_templates_and_encrypted_files(
             continue;
         }
 
-        if counts_templates && TEMPLATE_EXTENSIONS.contains(&extension) {
+        if search == GeneratedFileSearch::Guessed && TEMPLATE_EXTENSIONS.contains(&extension) {
             gaps.push(Gap::template(&name, files.text_up_to(&entry.path, SMALL_FILE)));
         } else if ENCRYPTED_EXTENSIONS.contains(&extension) {
             let reason = GapReason::EncryptedFile { name: name.to_string() };
@@ -159,22 +179,31 @@ fn find_templates_and_encrypted_files(
     gaps
 }
 
-/// Returns a gap for each file that Terraspace renders into the directory, if it is one of its stacks.
-fn find_terraspace_templates(directory: &Path, files: Files<'_>) -> Option<Vec<Gap>> {
-    // A stack is `app/stacks/NAME` in a project that has `config/app.rb`.
-    let is_stack = directory.parent()?.ends_with("app/stacks")
-        && files.file(directory, "../../../config/app.rb").is_some();
-    if !is_stack {
-        return None;
+/// Returns a gap for each file that Terraspace renders into `directory`, if the directory is a stack.
+fn find_terraspace_templates(directory: &Path, files: Files<'_>) -> Vec<Gap> {
+    if !is_terraspace_stack(directory, files) {
+        return Vec::new();
     }
+    let Some(templates) = files.directory(directory, "../../../config/terraform") else {
+        return Vec::new();
+    };
 
-    let shared = files.get::<Listing>(&files.directory(directory, "../../../config/terraform")?);
-    let gaps = shared.entries.iter().filter_map(|entry| {
-        let name = entry.path.file_name()?.to_str().filter(|name| can_define_names(name))?;
-        let text = files.text_up_to(&entry.path, SMALL_FILE);
-        Some(Gap::template(&format!("config/terraform/{name}"), text))
-    });
-    Some(gaps.collect())
+    let mut gaps = Vec::new();
+    for entry in &files.get::<Listing>(&templates).entries {
+        if let Some(name) = entry.path.file_name().and_then(OsStr::to_str)
+            && can_define_names(name)
+        {
+            let text = files.text_up_to(&entry.path, SMALL_FILE);
+            gaps.push(Gap::template(&format!("config/terraform/{name}"), text));
+        }
+    }
+    gaps
+}
+
+/// Checks whether `directory` is `app/stacks/NAME` in a project that has `config/app.rb`.
+fn is_terraspace_stack(directory: &Path, files: Files<'_>) -> bool {
+    directory.parent().is_some_and(|parent| parent.ends_with("app/stacks"))
+        && files.file(directory, "../../../config/app.rb").is_some()
 }
 
 /// Checks whether a file with this name can add definitions. Override files cannot.

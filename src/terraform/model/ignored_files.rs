@@ -1,7 +1,7 @@
 //! Finds the files that a build probably generates for a module, from lines such as `*.gen.tf` in
 //! `.gitignore`.
 
-use super::gaps::{Extent, Gap, can_define_names};
+use super::gaps::{Gap, GapExtent, can_define_names};
 use crate::db::{Derived, Files, Listing, SMALL_FILE};
 use crate::diagnostic::omission::GapReason;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
@@ -14,8 +14,7 @@ pub(super) fn gaps(directory: &Path, listing: &Listing, files: Files<'_>) -> Vec
     lines.iter().filter_map(|line| line.gap(directory, listing)).collect()
 }
 
-/// Checks whether a name in `.gitignore` looks like that of a generated file, as `_*.tf`, `zones.gen.tf` and
-/// `*.tf.json` do.
+/// Checks whether a name in `.gitignore` suggests a generated file, as `_*.tf`, `zones.gen.tf` and `*.tf.json` do.
 fn looks_generated(name: &str) -> bool {
     let mut words = name.split(|c: char| !c.is_alphabetic());
     name.starts_with('_')
@@ -37,13 +36,18 @@ impl IgnoredFile {
     /// generated file with definitions.
     fn parse(line: &str, directory: &Path) -> Option<Self> {
         let name = line.rsplit('/').next().unwrap_or(line);
-        // A file such as `backend.tf` is taken to only configure the backend, which defines no names.
+        let is_comment_or_exception = line.starts_with(['#', '!']);
+        if is_comment_or_exception || !can_define_names(name) {
+            return None;
+        }
+
         // A pattern such as `*.local.tf` is for personal settings, which no committed file needs.
-        if !can_define_names(name)
-            || (name.contains('*') && !looks_generated(name))
-            || name.starts_with("backend.")
-            || line.starts_with(['#', '!'])
-        {
+        if name.contains('*') && !looks_generated(name) {
+            return None;
+        }
+
+        // A file such as `backend.tf` is taken to only configure the backend, which defines no names.
+        if name.starts_with("backend.") {
             return None;
         }
 
@@ -70,13 +74,13 @@ impl IgnoredFile {
         Some(Gap {
             reason: GapReason::IgnoredFile { name: self.name.to_string() },
             text: None,
-            extent: if is_doubtful { Extent::Doubtful } else { Extent::Anything },
+            extent: if is_doubtful { GapExtent::Doubtful } else { GapExtent::Anything },
             is_unreadable: false,
         })
     }
 }
 
-/// The lines for generated files in the `.gitignore` of a directory and in those above it.
+/// The lines for generated files in the `.gitignore` files of a directory and of its ancestors in the repository.
 struct IgnoredFiles(Vec<IgnoredFile>);
 
 impl Derived for IgnoredFiles {

@@ -3,8 +3,7 @@
 //! Each root module has a manifest of all calls below it. The key of a call is the path of the names of
 //! the calls that lead to it, such as `app.network`.
 
-use super::calls::Directories;
-use super::{ModuleSource, callers, reachable};
+use super::{Directories, ModuleSource, callers, reachable};
 use crate::db::{Derived, Files, Listing, SMALL_FILE};
 use crate::source::absolute;
 use crate::version::{Constraint, Version};
@@ -20,23 +19,56 @@ const MAX_MANIFEST_SIZE: usize = 16 * SMALL_FILE;
 /// The value of `TF_DATA_DIR`, as an option of a workspace. It can be relative to each root module.
 pub(crate) struct DataDirectory(pub(crate) PathBuf);
 
-/// Returns the data directories in which a root module may have its modules.
-fn data_directories(files: Files<'_>) -> impl Iterator<Item = &Path> {
-    let configured = files.option::<DataDirectory>().map(|directory| directory.0.as_path());
-    configured.into_iter().chain([Path::new(DEFAULT_DATA_DIRECTORY)])
+/// A call of a module that is not local.
+pub(super) struct RemoteCall<'a> {
+    pub(super) name: &'a str,
+    pub(super) source: &'a ModuleSource,
+    pub(super) version: Option<Constraint>,
+}
+
+impl RemoteCall<'_> {
+    /// Returns the directory that was installed for this call, which is in the module in `caller`.
+    pub(super) fn installed_directory(&self, caller: &Path, files: Files<'_>) -> Option<PathBuf> {
+        // The caller's own manifest comes first, since finding other roots searches the repository.
+        if let Some(directory) = self.find_in_manifest(caller, caller, files) {
+            return Some(directory);
+        }
+
+        let InstallingRoots(roots) = &*files.get::<InstallingRoots>(caller);
+        roots.iter().find_map(|root| self.find_in_manifest(root, caller, files))
+    }
+
+    /// Looks this call up in the manifest of the root module in `root`.
+    fn find_in_manifest(&self, root: &Path, caller: &Path, files: Files<'_>) -> Option<PathBuf> {
+        let manifest = files.get::<ModuleManifest>(root);
+        manifest
+            .calls(caller, self.name)
+            .filter(|record| self.accepts(record))
+            .find_map(|record| files.directory(&manifest.data_directory, &record.dir))
+    }
+
+    /// Checks whether an installed module still has the source and a version that the call asks for.
+    fn accepts(&self, record: &ManifestRecord) -> bool {
+        if !self.source.is_recorded_as(&record.source) {
+            return false;
+        }
+
+        let Some(constraint) = &self.version else { return true };
+        Version::parse(&record.version).is_some_and(|installed| constraint.allows(&installed))
+    }
 }
 
 /// The content of `modules.json`.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct ManifestFile {
-    modules: Vec<Record>,
+    modules: Vec<ManifestRecord>,
 }
 
 /// An entry of `modules.json`: one call, and the directory of its module.
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
-struct Record {
+struct ManifestRecord {
     key: String,
     source: String,
     #[serde(default)]
@@ -46,20 +78,20 @@ struct Record {
 
 /// The manifest of the root module in a directory. It is empty if there is none.
 #[derive(Default)]
-struct Manifest {
+struct ModuleManifest {
     data_directory: PathBuf,
     /// The records by their keys, with absolute directories.
-    records: HashMap<String, Record>,
+    records: HashMap<String, ManifestRecord>,
     /// For the directory of each module, the keys of the calls that lead to it.
     keys: HashMap<PathBuf, Vec<String>>,
 }
 
-impl Derived for Manifest {
+impl Derived for ModuleManifest {
     fn derive(root: &Path, files: Files<'_>) -> Self {
         // The listing is already known, and shows that most modules were never initialized.
-        let usual = absolute(root, DEFAULT_DATA_DIRECTORY.as_ref());
+        let default_directory = absolute(root, DEFAULT_DATA_DIRECTORY.as_ref());
         if files.option::<DataDirectory>().is_none()
-            && files.get::<Listing>(root).any_entry(&usual).is_none()
+            && files.get::<Listing>(root).any_entry(&default_directory).is_none()
         {
             return Self::default();
         }
@@ -70,7 +102,7 @@ impl Derived for Manifest {
     }
 }
 
-impl Manifest {
+impl ModuleManifest {
     fn read(root: &Path, data_directory: PathBuf, files: Files<'_>) -> Option<Self> {
         let path = files.file(&data_directory, "modules/modules.json")?;
         let text = files.text_up_to(&path, MAX_MANIFEST_SIZE)?;
@@ -89,10 +121,14 @@ impl Manifest {
     }
 
     /// Returns the records of the call `name` in the module in `directory`.
-    fn calls<'a>(&'a self, directory: &Path, name: &'a str) -> impl Iterator<Item = &'a Record> {
-        self.keys.get(directory).into_iter().flatten().filter_map(move |parent| {
-            let separator = if parent.is_empty() { "" } else { "." };
-            self.records.get(&format!("{parent}{separator}{name}"))
+    fn calls<'a>(
+        &'a self,
+        directory: &Path,
+        name: &'a str,
+    ) -> impl Iterator<Item = &'a ManifestRecord> {
+        self.keys.get(directory).into_iter().flatten().filter_map(move |caller_key| {
+            let separator = if caller_key.is_empty() { "" } else { "." };
+            self.records.get(&format!("{caller_key}{separator}{name}"))
         })
     }
 }
@@ -111,7 +147,7 @@ impl Derived for InstallingRoots {
             None => reachable(directory, |module| callers(module, files)).skip(1).collect(),
         };
 
-        let has_manifest = |root: &PathBuf| !files.get::<Manifest>(root).records.is_empty();
+        let has_manifest = |root: &PathBuf| !files.get::<ModuleManifest>(root).records.is_empty();
         Self(roots.into_iter().filter(has_manifest).collect())
     }
 }
@@ -119,43 +155,21 @@ impl Derived for InstallingRoots {
 /// Returns the root module whose data directory contains `directory`, such as `app` for
 /// `app/.terraform/modules/network`.
 fn root_of_installed(directory: &Path, files: Files<'_>) -> Option<PathBuf> {
-    data_directories(files).find_map(|data| {
-        let data: PathBuf = data.components().skip_while(|part| part.as_os_str() == ".").collect();
-        let data_directory = directory.ancestors().find(|above| above.ends_with(&data))?;
-        let root = data_directory.ancestors().nth(data.components().count())?;
-        Some(root.to_owned())
-    })
-}
+    for data_path in data_directories(files) {
+        let suffix: PathBuf =
+            data_path.components().skip_while(|part| part.as_os_str() == ".").collect();
 
-/// A call of a module that is not local.
-pub(super) struct RemoteCall<'a> {
-    pub(super) name: &'a str,
-    pub(super) source: &'a ModuleSource,
-    pub(super) version: Option<Constraint>,
-}
-
-impl RemoteCall<'_> {
-    /// Checks whether an installed module still has the source and a version that the call asks for.
-    fn accepts(&self, record: &Record) -> bool {
-        if !self.source.is_recorded_as(&record.source) {
-            return false;
+        if let Some(data_directory) = directory.ancestors().find(|above| above.ends_with(&suffix))
+            && let Some(root) = data_directory.ancestors().nth(suffix.components().count())
+        {
+            return Some(root.to_owned());
         }
-
-        let Some(constraint) = &self.version else { return true };
-        Version::parse(&record.version).is_some_and(|installed| constraint.allows(&installed))
     }
+    None
 }
 
-/// Returns the directory that was installed for a call in the module in `directory`.
-pub(super) fn find(directory: &Path, call: &RemoteCall<'_>, files: Files<'_>) -> Option<PathBuf> {
-    let in_manifest_of = |root: &Path| {
-        let manifest = files.get::<Manifest>(root);
-        let mut current =
-            manifest.calls(directory, call.name).filter(|record| call.accepts(record));
-        current.find_map(|record| files.directory(&manifest.data_directory, &record.dir))
-    };
-
-    in_manifest_of(directory).or_else(|| {
-        files.get::<InstallingRoots>(directory).0.iter().find_map(|root| in_manifest_of(root))
-    })
+/// Returns the data directories in which a root module may have its modules.
+fn data_directories(files: Files<'_>) -> impl Iterator<Item = &Path> {
+    let configured = files.option::<DataDirectory>().map(|directory| directory.0.as_path());
+    configured.into_iter().chain([Path::new(DEFAULT_DATA_DIRECTORY)])
 }

@@ -5,6 +5,7 @@
 //! freed after the module is checked.
 
 mod absence;
+mod call_graph;
 mod calling_files;
 mod calls;
 mod constants;
@@ -24,11 +25,11 @@ mod sources;
 mod symbol;
 
 pub(crate) use absence::Absence;
-pub(crate) use calling_files::CallingFiles;
-pub(crate) use calls::{
+pub(crate) use call_graph::{
     Directories, LocalCalls, called_directories, callers, has_finite_calls, local_calls, reachable,
     runs,
 };
+pub(crate) use calling_files::CallingFiles;
 pub(crate) use constants::Constants;
 pub(crate) use definition::{
     Argument, Call, Definition, Details, PassedProviders, ProviderBlock, Repetition, Resource,

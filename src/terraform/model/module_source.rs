@@ -12,6 +12,7 @@ const REPOSITORY_PREFIXES: [&str; 6] =
 const IMPLIED_PREFIXES: [&str; 5] =
     ["registry.terraform.io/", "registry.opentofu.org/", "git::", "https://", "ssh://"];
 
+/// The `source` of a module call whose text is known.
 #[derive(Clone, Debug)]
 pub(crate) struct ModuleSource {
     pub(crate) text: Box<str>,
@@ -20,6 +21,7 @@ pub(crate) struct ModuleSource {
     pub(crate) kind: SourceKind,
 }
 
+/// The kind of place that a module comes from.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum SourceKind {
     /// A relative path.
@@ -66,7 +68,7 @@ fn is_in_registry(source: &str) -> bool {
     }
 }
 
-/// Returns the text after the `//` of a remote source, unless that is the `//` of a scheme such as `https://`.
+/// Returns the directory after the `//` of a remote source, such as `vpc` in `https://example.com/a.zip//vpc`.
 pub(super) fn subdirectory_in(source: &str) -> Option<&str> {
     let location = source.split('?').next()?;
     if !location.contains("//") {
@@ -90,7 +92,8 @@ impl ModuleSource {
             }
             SourceKind::Local => Some(Cow::Borrowed(&self.text)),
             // `.` and `..` without a slash are reported as invalid, but it is clear which directory is meant.
-            _ => matches!(&*self.text, "." | "..").then_some(Cow::Borrowed(&self.text)),
+            _ if matches!(&*self.text, "." | "..") => Some(Cow::Borrowed(&self.text)),
+            _ => None,
         }
     }
 
@@ -136,8 +139,11 @@ impl NormalForm {
         }
         let (location, query) = source.split_once('?').unwrap_or((source, ""));
 
-        let named = location.split(['/', ':']).filter(|segment| !matches!(*segment, "" | "."));
-        let segments = named.map(|segment| segment.trim_end_matches(".git").to_owned()).collect();
+        let segments = location
+            .split(['/', ':'])
+            .filter(|segment| !matches!(*segment, "" | "."))
+            .map(|segment| segment.trim_end_matches(".git").to_owned())
+            .collect();
 
         let decoded = query.replace("%2F", "/").replace("%2B", "+").replace("%40", "@");
         let mut parameters: Vec<_> = decoded.split('&').map(str::to_owned).collect();

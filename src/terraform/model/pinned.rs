@@ -9,6 +9,7 @@ use crate::version::Version;
 use std::path::Path;
 use std::sync::Arc;
 
+/// The file in which version managers look for the version of each tool.
 const VERSION_FILES: [(Tool, &str); 2] =
     [(Tool::Terraform, ".terraform-version"), (Tool::OpenTofu, ".opentofu-version")];
 
@@ -17,9 +18,11 @@ pub(crate) fn pinned_version(directory: &Path, files: Files<'_>) -> Option<Versi
     files.get::<Pins>(directory).of(Tool::Terraform)?.version.clone()
 }
 
+/// The selections of a tool and its version that apply to a directory.
 pub(crate) struct Pins {
+    /// The pin in `rf-lint.toml`.
     pub(crate) configured: Option<Pin>,
-    /// Those of the nearest directory with a version file. It can have one for each tool.
+    /// The pins of the nearest directory with a version file. That directory can have a file for each tool.
     pub(crate) in_files: Vec<Pin>,
 }
 
@@ -38,10 +41,13 @@ impl Derived for Pins {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let mut in_files = Vec::new();
         if files.get::<Listing>(directory).has_version_file {
-            in_files.extend(VERSION_FILES.iter().filter_map(|(tool, name)| {
-                Some(read(*tool, &files.file(directory, name)?, files))
-            }));
+            for (tool, name) in VERSION_FILES {
+                if let Some(path) = files.file(directory, name) {
+                    in_files.push(read_version_file(tool, &path, files));
+                }
+            }
         }
+
         if in_files.is_empty()
             && let Some(parent) = files.ancestors(directory).nth(1)
         {
@@ -53,16 +59,14 @@ impl Derived for Pins {
 }
 
 /// Reads a version file. With a text such as `latest`, it only selects the tool.
-fn read(tool: Tool, path: &Path, files: Files<'_>) -> Pin {
+fn read_version_file(tool: Tool, path: &Path, files: Files<'_>) -> Pin {
     let text = files.text_up_to(path, SMALL_FILE).unwrap_or_default();
     let version = Version::parse(strip_bom(&text).trim());
 
-    // The file can be a link to any other, so only a version is quoted.
-    let shown = if version.is_some() { &*text } else { "" };
-    let file = Arc::new(RelatedFile::new(files.shown(path), shown));
-    Pin {
-        tool,
-        version,
-        location: Location { file: Some(file), span: Span::new(0, shown.trim_end().len()) },
-    }
+    // The file can be a link to any other file, so its text is only quoted if it is a version.
+    let excerpt = if version.is_some() { &*text } else { "" };
+    let file = Arc::new(RelatedFile::new(files.shown(path), excerpt));
+    let span = Span::new(0, excerpt.trim_end().len());
+
+    Pin { tool, version, location: Location { file: Some(file), span } }
 }

@@ -16,6 +16,7 @@ use std::sync::Arc;
 pub(crate) struct Requirements {
     /// The addresses of the required providers by their local names. An unknown address is empty.
     pub(crate) declared: BTreeMap<String, String>,
+    /// The version constraints that are known and valid.
     pub(crate) demands: Vec<Demand>,
     /// The local names in called modules to which a call passes a provider with a different name, such as
     /// `google` in `providers = { google = google-beta }`.
@@ -117,7 +118,7 @@ impl Requirements {
     pub(crate) fn new<'a>(files: impl IntoIterator<Item = &'a ModuleFile>) -> Self {
         let mut files: Vec<_> =
             files.into_iter().filter(|file| file.role.is_configuration()).collect();
-        // Later files replace entries of earlier ones, so override files come last.
+        // A later file replaces the entries of earlier files, so override files come last.
         sort::by_key(&mut files, |file| (file.role == Role::Override, !file.is_own()));
 
         let mut requirements = Self::default();
@@ -176,17 +177,17 @@ impl Requirements {
 
     /// Returns the lower bound of the constraints for a provider, if they have one.
     pub(crate) fn oldest(&self, address: &str) -> Option<Version> {
-        let mut all = Constraint::default();
-        self.constrain(address, &mut all);
-        all.oldest().cloned()
+        let mut versions = Constraint::default();
+        self.constrain(address, &mut versions);
+        versions.oldest().cloned()
     }
 
-    /// Adds the clauses of the constraints for a provider to `all`, without duplicates.
-    pub(crate) fn constrain(&self, address: &str, all: &mut Constraint) {
+    /// Adds the clauses of the constraints for a provider to `versions`, without duplicates.
+    pub(crate) fn constrain(&self, address: &str, versions: &mut Constraint) {
         let demands = self.demands.iter().filter(|demand| demand.address == address);
         for clause in demands.flat_map(|demand| &demand.constraint.clauses) {
-            if !all.clauses.contains(clause) {
-                all.clauses.push(clause.clone());
+            if !versions.clauses.contains(clause) {
+                versions.clauses.push(clause.clone());
             }
         }
     }

@@ -11,11 +11,11 @@ pub enum Role {
     Terraform,
     /// Configuration that only OpenTofu reads, instead of a `*.tf` file with the same name: `*.tofu`.
     OpenTofu,
-    /// Configuration that is merged into that of the other files: `override.tf`, `*_override.tf`.
+    /// Configuration that is merged into the other files: `override.tf`, `*_override.tf`.
     Override,
     /// Values of variables: `*.tfvars`.
     Values,
-    /// Tests and what belongs to them: `*.tftest.hcl`, `*.tfmock.hcl`.
+    /// Tests and their mocks: `*.tftest.hcl`, `*.tfmock.hcl`.
     Test,
 }
 

@@ -12,6 +12,7 @@ use std::sync::Arc;
 /// A module with its parsed files.
 pub(crate) struct Sources<'m> {
     pub(crate) module: &'m Module,
+    /// In the order of [`Module::files`].
     parsed: Vec<Arc<ParsedFile>>,
     has_experiments: OnceCell<bool>,
 }
@@ -57,12 +58,12 @@ impl<'m> Sources<'m> {
         is_wanted: impl Fn(&ModuleFile) -> bool,
     ) -> Vec<Node<'_>> {
         let mut blocks = Vec::new();
-        for (index, file) in FileId::enumerate(&self.module.files) {
+        for (file_id, file) in FileId::enumerate(&self.module.files) {
             if file.is_own()
                 && is_wanted(file)
-                && let Some(document) = self.valid_document(index)
+                && let Some(document) = self.valid_document(file_id)
             {
-                let body = document.top_level_of_file(index);
+                let body = document.top_level_of_file(file_id);
                 blocks.extend(body.blocks(block_type, label_count(block_type)));
             }
         }
@@ -84,15 +85,19 @@ impl<'m> Sources<'m> {
 
     /// Returns the attribute at any depth that contains a span.
     pub(crate) fn attribute_at(&self, file: FileId, span: Span) -> Option<Node<'_>> {
-        self.node(file, Some(self.parsed[file].document()?.attribute_at(span)?.id()))
+        let attribute = self.parsed[file].document()?.attribute_at(span)?;
+        self.node(file, Some(attribute.id()))
     }
 
     /// Returns the node of a declaration, followed by the nodes that override it. The node is a block, or an
     /// attribute for a local value.
     pub(crate) fn nodes(&self, declaration: &Declaration) -> impl Iterator<Item = Node<'_>> {
-        let overrides =
-            declaration.overrides.iter().filter_map(|other| self.node(other.file, other.node));
-        self.node(declaration.file, declaration.node).into_iter().chain(overrides)
+        let base = self.node(declaration.file, declaration.node);
+        let overrides = declaration
+            .overrides
+            .iter()
+            .filter_map(|definition| self.node(definition.file, definition.node));
+        base.into_iter().chain(overrides)
     }
 
     /// Returns an argument of a declaration, after override files are applied.

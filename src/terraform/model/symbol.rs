@@ -38,7 +38,8 @@ impl SymbolKind {
         }
     }
 
-    /// Checks whether the address contains a type, or for a provider with an alias its name.
+    /// Checks whether the address can have a type before the name, such as `aws_vpc` in `aws_vpc.main`. In the
+    /// provider configuration `aws.west`, `aws` counts as the type.
     const fn has_type(self) -> bool {
         matches!(self, Self::Resource | Self::Data | Self::Ephemeral | Self::Provider)
     }
@@ -63,13 +64,13 @@ impl SymbolKind {
 pub struct Symbol {
     /// The kind.
     pub kind: SymbolKind,
-    /// The address, such as `var.region` or `data.aws_ami.linux`. Those of outputs and providers
+    /// The address, such as `var.region` or `data.aws_ami.linux`. The addresses of outputs and providers
     /// begin with `output.` and `provider.`, which is not valid in an expression.
     pub address: Box<str>,
 }
 
 impl Symbol {
-    /// Creates a symbol from its names: one, or the type and the name.
+    /// Creates a symbol from the names after its prefix, such as `["region"]` or `["aws_vpc", "main"]`.
     pub(crate) fn new(kind: SymbolKind, names: &[&str]) -> Self {
         let address = match names {
             [name] => [kind.prefix(), name].concat(),
@@ -85,18 +86,20 @@ impl Symbol {
         names: &[&str],
         read: impl FnOnce(&[u8]) -> T,
     ) -> T {
-        // The dots between the names are already there.
+        // The buffer is filled with dots, so that skipping a byte leaves a separator.
         let mut buffer = [b'.'; 128];
         let prefix = kind.prefix();
         buffer[..prefix.len()].copy_from_slice(prefix.as_bytes());
 
-        let (mut start, mut end) = (prefix.len(), prefix.len());
+        let mut start = prefix.len();
+        let mut end = start;
         for name in names {
             end = start + name.len();
-            let Some(room) = buffer.get_mut(start..end) else {
+            let Some(slot) = buffer.get_mut(start..end) else {
+                // The address is too long for the buffer.
                 return read(Self::new(kind, names).address.as_bytes());
             };
-            room.copy_from_slice(name.as_bytes());
+            slot.copy_from_slice(name.as_bytes());
             start = end + 1;
         }
         read(&buffer[..end])
@@ -160,7 +163,7 @@ pub struct Reference {
     pub span: Span,
     /// The span of the name, which is the last part of the address.
     pub name: Span,
-    /// The output, if the reference is to one of a module.
+    /// The output that is selected from a module call, such as `id` in `module.network.id`.
     pub output: Option<Place>,
     /// How the reference is used.
     pub usage: Usage,

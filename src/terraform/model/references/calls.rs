@@ -1,14 +1,18 @@
 //! References into other modules: the output in `module.network.id`, and the resource in an address such
 //! as `module.network.aws_vpc.main`.
 
-use super::expression::{ExpressionVisitor, Step, Word};
+use super::expression::{ExpressionVisitor, NameRef, TraversalStep};
 use super::uses::{CallUse, Mention};
 use crate::terraform::model::{Place, Symbol, SymbolKind, Usage};
 
 impl ExpressionVisitor<'_> {
     /// Records the `steps` that follow `module.NAME`. Returns the first attribute, which names the output,
     /// unless the traversal is an address.
-    pub(super) fn add_call(&mut self, call: Word<'_>, steps: &[Step<'_>]) -> Option<Place> {
+    pub(super) fn add_call(
+        &mut self,
+        call: NameRef<'_>,
+        steps: &[TraversalStep<'_>],
+    ) -> Option<Place> {
         let mut names = steps.iter().filter_map(|step| step.attribute());
         if self.usage == Usage::Address {
             self.add_address(call, names);
@@ -16,12 +20,12 @@ impl ExpressionVisitor<'_> {
         }
 
         let selectors = steps.iter().map(|step| step.selector()).collect();
-        self.found.call_uses.push(CallUse::direct(call.place(), selectors, self.usage));
-        names.next().map(Word::place)
+        self.collected.call_uses.push(CallUse::direct(call.place(), selectors, self.usage));
+        names.next().map(NameRef::place)
     }
 
     /// Adds the module calls and the resource in an address such as `module.a.module.b.aws_vpc.main`.
-    fn add_address<'s>(&mut self, call: Word<'_>, mut names: impl Iterator<Item = Word<'s>>) {
+    fn add_address<'s>(&mut self, call: NameRef<'_>, mut names: impl Iterator<Item = NameRef<'s>>) {
         let mut calls = vec![call.text.into()];
         while let Some(first) = names.next() {
             let (kind, type_name) = match first.text {
@@ -34,12 +38,7 @@ impl ExpressionVisitor<'_> {
 
             let parts: Vec<&str> = type_name.iter().chain([&last]).map(|part| part.text).collect();
             let symbol = Symbol::new(kind, &parts);
-            self.found.mentions.push(Mention {
-                source: None,
-                calls: calls.clone(),
-                symbol,
-                name: last.span,
-            });
+            self.collected.mentions.push(Mention::new(calls.clone(), symbol, last.span));
 
             // Any names after a resource are its attributes.
             if kind != SymbolKind::Module {
@@ -53,15 +52,15 @@ impl ExpressionVisitor<'_> {
     pub(super) fn add_test_output<'s>(
         &mut self,
         root: &str,
-        mut steps: impl Iterator<Item = Step<'s>>,
+        mut steps: impl Iterator<Item = TraversalStep<'s>>,
     ) {
         if !self.is_in_test {
             return;
         }
 
         let mut next_name = || match steps.next()? {
-            Step::Attribute(name) | Step::Key(name) => Some(name),
-            Step::Index | Step::Splat => None,
+            TraversalStep::Attribute(name) | TraversalStep::Key(name) => Some(name),
+            TraversalStep::Index | TraversalStep::Splat => None,
         };
 
         // The source of the module that has the output. `None` is the module of the enclosing `run` block.
@@ -69,21 +68,24 @@ impl ExpressionVisitor<'_> {
             "output" => None,
             "run" => {
                 let Some(label) = next_name() else { return };
-                let run = self.found.runs.iter().find(|run| *run.label == *label.text);
-                // Only runs with a `module` block are recorded. The others run the module under test.
-                Some(run.map_or("./".into(), |run| run.source.clone()))
+                Some(self.source_of_run(label.text))
             }
             _ => return,
         };
 
         if let Some(output) = next_name() {
             let symbol = Symbol::new(SymbolKind::Output, &[output.text]);
-            self.found.mentions.push(Mention {
-                source,
-                calls: Vec::new(),
-                symbol,
-                name: output.span,
-            });
+            let mention = Mention { source, calls: Vec::new(), symbol, name: output.span };
+            self.collected.mentions.push(mention);
+        }
+    }
+
+    /// Returns the source of the module that the earlier `run` block with a label runs.
+    fn source_of_run(&self, label: &str) -> Box<str> {
+        match self.collected.runs.iter().find(|run| *run.label == *label) {
+            Some(run) => run.source.clone(),
+            // Only runs with a `module` block are recorded. All other runs use the module under test.
+            None => "./".into(),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Follows the instances of a module call through loops and functions. In `[for m in module.app : m.id]` and
 //! `one(module.app).id`, the name `id` is an output of `module.app`.
 
-use super::expression::{ExpressionVisitor, Step};
+use super::expression::{ExpressionVisitor, TraversalStep};
 use super::uses::{CallUse, Selector};
 use crate::syntax::parse::unwrapped;
 use hcl_edit::expr::{Expression, FuncCall};
@@ -23,8 +23,8 @@ fn argument_of<'e>(expression: &'e Expression, function: &str) -> Option<&'e Exp
 }
 
 impl CallUse {
-    /// Turns the use of a whole collection into one that only iterates over it, and so passes on none of the
-    /// outputs in it. Returns the start of a use of one element.
+    /// Records that this use only iterates over a collection, and so passes on none of the outputs in it. Returns
+    /// the start of a use of one element.
     fn split_off_element(&mut self) -> Self {
         // A trailing splat, as in `module.app[*]`, already selects the elements.
         if !matches!(self.selectors.last(), Some(Selector::Splat)) {
@@ -41,7 +41,7 @@ impl CallUse {
 impl ExpressionVisitor<'_> {
     /// Visits a collection of which only the elements or keys are used.
     ///
-    /// If it is a module call or a part of its value, returns the use of one element. That is not recorded yet,
+    /// If it is a module call or a part of its value, returns the use of one element. This use is not recorded yet,
     /// because its selectors follow elsewhere: for `[for m in module.app : m.id]`, the caller appends `.id`.
     pub(super) fn visit_collection(&mut self, collection: &Expression) -> Option<CallUse> {
         // `values` keeps the elements.
@@ -51,14 +51,14 @@ impl ExpressionVisitor<'_> {
         Some(collection_use.split_off_element())
     }
 
-    /// Visits an expression. If it selects from a module call, returns the use that this has recorded for it.
+    /// Visits an expression. If it selects from a module call, returns the use that was recorded for it.
     fn visit_and_find_own_use(&mut self, expression: &Expression) -> Option<&mut CallUse> {
-        // A traversal is recorded before the uses in its indexes, so its own use is the first new one.
-        let first_new = self.found.call_uses.len();
+        // A traversal is recorded before the uses in its indexes, so its own use comes first.
+        let first_new = self.collected.call_uses.len();
         self.visit_expr(expression);
 
         if self.starts_with_module_call(expression) {
-            self.found.call_uses.get_mut(first_new)
+            self.collected.call_uses.get_mut(first_new)
         } else {
             None
         }
@@ -77,7 +77,11 @@ impl ExpressionVisitor<'_> {
     }
 
     /// Visits the start of a traversal that is not a name, as in `values(module.m)[*].id`.
-    pub(super) fn visit_traversal_start(&mut self, start: &Expression, steps: &[Step<'_>]) {
+    pub(super) fn visit_traversal_start(
+        &mut self,
+        start: &Expression,
+        steps: &[TraversalStep<'_>],
+    ) {
         let (collection, steps_in_element) = if let Some(collection) = argument_of(start, "one") {
             (collection, steps)
         } else if let Some(collection) = argument_of(start, "values") {
@@ -90,7 +94,7 @@ impl ExpressionVisitor<'_> {
 
         if let Some(mut element) = self.visit_collection(collection) {
             element.selectors.extend(steps_in_element.iter().map(|step| step.selector()));
-            self.found.call_uses.push(element);
+            self.collected.call_uses.push(element);
         }
     }
 }

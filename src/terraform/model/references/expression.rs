@@ -13,35 +13,11 @@ use hcl_edit::template::ForTemplateExpr;
 use hcl_edit::visit::{self, Visit};
 use hcl_edit::{Decorated, Ident};
 use smallvec::SmallVec;
-use std::mem;
-
-/// Checks whether the first name of a traversal is built in, like `path`, and so is not the type of a
-/// resource. Some of these names, such as `run`, only exist in tests.
-fn is_built_in(root: &str) -> bool {
-    matches!(
-        root,
-        "action"
-            | "check"
-            | "count"
-            | "each"
-            | "key_provider"
-            | "list"
-            | "method"
-            | "output"
-            | "path"
-            | "run"
-            | "self"
-            | "state_store"
-            | "symbols"
-            | "template"
-            | "terraform"
-            | "tofu"
-    )
-}
+use std::{iter, mem};
 
 /// The way in which Terraform interprets a value.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Meaning {
+pub(super) enum AttributeMeaning {
     Expression,
     /// One or more addresses, which can be quoted.
     Addresses(Usage),
@@ -51,12 +27,12 @@ pub(super) enum Meaning {
 
 /// A name in an expression, without quotes.
 #[derive(Clone, Copy)]
-pub(super) struct Word<'a> {
+pub(super) struct NameRef<'a> {
     pub(super) text: &'a str,
     pub(super) span: Span,
 }
 
-impl Word<'_> {
+impl NameRef<'_> {
     pub(super) fn place(self) -> Place {
         Place { name: self.text.into(), span: self.span }
     }
@@ -64,18 +40,19 @@ impl Word<'_> {
 
 /// A step of a traversal.
 #[derive(Clone, Copy)]
-pub(super) enum Step<'a> {
+pub(super) enum TraversalStep<'a> {
     /// `.name`
-    Attribute(Word<'a>),
+    Attribute(NameRef<'a>),
     /// `["name"]`
-    Key(Word<'a>),
+    Key(NameRef<'a>),
     /// Any other index.
     Index,
+    /// `[*]` or `.*`
     Splat,
 }
 
-impl<'a> Step<'a> {
-    pub(super) fn attribute(self) -> Option<Word<'a>> {
+impl<'a> TraversalStep<'a> {
+    pub(super) fn attribute(self) -> Option<NameRef<'a>> {
         if let Self::Attribute(name) = self { Some(name) } else { None }
     }
 
@@ -89,7 +66,7 @@ impl<'a> Step<'a> {
 }
 
 /// A name that a `for` or an enclosing block binds, such as `each`.
-pub(super) struct Binding {
+pub(super) struct BoundName {
     pub(super) name: String,
     /// Whether the element is in its attribute `value`, as in `each.value`.
     pub(super) is_iterator: bool,
@@ -97,7 +74,7 @@ pub(super) struct Binding {
     pub(super) element: Option<CallUse>,
 }
 
-impl Binding {
+impl BoundName {
     /// Creates a binding that has nothing to do with a module call.
     pub(super) fn plain(name: &str) -> Self {
         Self { name: name.to_owned(), is_iterator: false, element: None }
@@ -109,24 +86,29 @@ pub(super) struct ExpressionVisitor<'a> {
     /// The tree that is visited. It is `None` for [`Self::try_add_plain_traversal`], which reads tokens.
     pub(super) tree: Option<&'a ValueTree<'a>>,
     /// The iterators of the blocks around the expression, followed by the variables of `for` expressions.
-    pub(super) bindings: &'a mut Vec<Binding>,
+    pub(super) bindings: &'a mut Vec<BoundName>,
     pub(super) usage: Usage,
     /// Whether names refer to provider configurations.
     pub(super) refers_to_providers: bool,
     pub(super) is_in_test: bool,
-    pub(super) found: &'a mut FileReferences,
+    pub(super) collected: &'a mut FileReferences,
 }
 
 impl ExpressionVisitor<'_> {
     /// Returns the innermost binding of a name.
-    pub(super) fn binding(&self, name: &str) -> Option<&Binding> {
+    pub(super) fn binding(&self, name: &str) -> Option<&BoundName> {
         self.bindings.iter().rfind(|binding| binding.name == name)
     }
 
     /// Adds the reference in a traversal, if it has one.
-    fn add_traversal<'s>(&mut self, root: Word<'s>, mut steps: impl Iterator<Item = Step<'s>>) {
+    fn add_traversal<'s>(
+        &mut self,
+        root: NameRef<'s>,
+        mut steps: impl Iterator<Item = TraversalStep<'s>>,
+    ) {
         if self.refers_to_providers {
-            return self.add_reference(SymbolKind::Provider, root, steps);
+            self.add_reference(SymbolKind::Provider, root, steps);
+            return;
         }
 
         // A bound name is not a reference, but it can stand for an element of a module call.
@@ -136,15 +118,15 @@ impl ExpressionVisitor<'_> {
             // In `each.value.id`, the selectors of the element start after `value`. `each.key` does not use
             // the element.
             if binding.is_iterator
-                && let Some(Step::Attribute(field)) = steps.next()
+                && let Some(TraversalStep::Attribute(field)) = steps.next()
                 && field.text == "key"
             {
                 return;
             }
 
             element.call.span = root.span;
-            element.selectors.extend(steps.map(Step::selector));
-            self.found.call_uses.push(element);
+            element.selectors.extend(steps.map(TraversalStep::selector));
+            self.collected.call_uses.push(element);
             return;
         }
 
@@ -164,13 +146,13 @@ impl ExpressionVisitor<'_> {
     fn add_reference<'s>(
         &mut self,
         kind: SymbolKind,
-        root: Word<'s>,
-        mut steps: impl Iterator<Item = Step<'s>>,
+        root: NameRef<'s>,
+        mut steps: impl Iterator<Item = TraversalStep<'s>>,
     ) {
-        // `var["size"]` is reported as an error, but shows that the variable is meant to be used.
         let mut usage = self.usage;
         let mut next_name = || match steps.next()? {
-            Step::Key(name)
+            // `var["size"]` is reported as an error, but shows that the variable is meant to be used.
+            TraversalStep::Key(name)
                 if matches!(kind, SymbolKind::Variable | SymbolKind::Local | SymbolKind::Data) =>
             {
                 usage = Usage::Address;
@@ -178,6 +160,8 @@ impl ExpressionVisitor<'_> {
             }
             step => step.attribute(),
         };
+
+        // The type is a step in `data.aws_ami.main` and `resource.aws_vpc.main`, and the root in `aws_vpc.main`.
         let type_name = match kind {
             SymbolKind::Data | SymbolKind::Ephemeral => next_name(),
             SymbolKind::Resource if root.text == "resource" => next_name(),
@@ -194,7 +178,7 @@ impl ExpressionVisitor<'_> {
             SymbolKind::Module => self.add_call(name, &steps.collect::<Vec<_>>()),
             _ => None,
         };
-        self.found.references.push(Reference {
+        self.collected.references.push(Reference {
             symbol,
             span: root.span.to(name.span),
             name: name.span,
@@ -203,8 +187,8 @@ impl ExpressionVisitor<'_> {
         });
     }
 
-    /// Adds the reference in `tokens` if they are a traversal that consists only of names, and
-    /// returns whether they are. Many values are of this form, and parsing them takes much longer.
+    /// Adds the reference in a traversal that consists only of names, such as `aws_vpc.main.id`. Returns `false` if
+    /// `tokens` have any other form. Many values are of this form, and parsing them takes much longer.
     pub(super) fn try_add_plain_traversal(&mut self, text: &str, tokens: &[Token]) -> bool {
         let Some((root, rest)) = tokens.split_first() else { return true };
         let is_step = |pair: &[Token]| match pair {
@@ -215,39 +199,41 @@ impl ExpressionVisitor<'_> {
             return false;
         }
 
-        let word = |token: &Token| Word { text: token.text(text), span: token.span };
-        let names = rest.iter().skip(1).step_by(2).map(word);
-        self.add_traversal(word(root), names.map(Step::Attribute));
+        let name_ref = |token: &Token| NameRef { text: token.text(text), span: token.span };
+        let names = rest.iter().skip(1).step_by(2).map(name_ref);
+        self.add_traversal(name_ref(root), names.map(TraversalStep::Attribute));
         true
     }
 
     /// Returns `text` with the span of `node` in the file.
-    fn word<'e>(&self, text: &'e str, node: &impl hcl_edit::Span) -> Word<'e> {
-        Word { text, span: self.tree.map(|tree| tree.span_of(node)).unwrap_or_default() }
+    fn name_ref<'e>(&self, text: &'e str, node: &impl hcl_edit::Span) -> NameRef<'e> {
+        NameRef { text, span: self.tree.map(|tree| tree.span_of(node)).unwrap_or_default() }
     }
 
-    fn read_step<'e>(&self, operator: &'e TraversalOperator) -> Step<'e> {
+    fn read_step<'e>(&self, operator: &'e TraversalOperator) -> TraversalStep<'e> {
         match operator {
-            TraversalOperator::GetAttr(name) => Step::Attribute(self.word(name, name)),
+            TraversalOperator::GetAttr(name) => TraversalStep::Attribute(self.name_ref(name, name)),
             TraversalOperator::Index(key) => match unwrapped(key) {
                 Expression::String(key) => self.read_string_index(key),
-                _ => Step::Index,
+                _ => TraversalStep::Index,
             },
-            TraversalOperator::LegacyIndex(_) => Step::Index,
-            TraversalOperator::AttrSplat(_) | TraversalOperator::FullSplat(_) => Step::Splat,
+            TraversalOperator::LegacyIndex(_) => TraversalStep::Index,
+            TraversalOperator::AttrSplat(_) | TraversalOperator::FullSplat(_) => {
+                TraversalStep::Splat
+            }
         }
     }
 
-    /// Reads `["name"]`. It is only a [`Step::Key`] if the text between the quotes is the name itself, so
+    /// Reads `["name"]`. It is only a [`TraversalStep::Key`] if the text between the quotes is the name itself, so
     /// that the name has a span.
-    fn read_string_index<'e>(&self, key: &'e Decorated<String>) -> Step<'e> {
-        let Span { start, end } = self.word(key, key).span;
+    fn read_string_index<'e>(&self, key: &'e Decorated<String>) -> TraversalStep<'e> {
+        let Span { start, end } = self.name_ref(key, key).span;
         let quoted_length = key.len() + 2;
         let has_escapes = (end - start) as usize != quoted_length;
         if key.is_empty() || has_escapes {
-            return Step::Index;
+            return TraversalStep::Index;
         }
-        Step::Key(Word { text: key, span: Span { start: start + 1, end: end - 1 } })
+        TraversalStep::Key(NameRef { text: key, span: Span { start: start + 1, end: end - 1 } })
     }
 
     /// Visits the collection of a `for`, and then its body with the names of the key and the value.
@@ -261,8 +247,8 @@ impl ExpressionVisitor<'_> {
         let element = self.visit_collection(collection);
 
         let outer_count = self.bindings.len();
-        self.bindings.extend(key.map(|key| Binding::plain(key)));
-        self.bindings.push(Binding { element, ..Binding::plain(value) });
+        self.bindings.extend(key.map(|key| BoundName::plain(key)));
+        self.bindings.push(BoundName { element, ..BoundName::plain(value) });
         visit_body(self);
         self.bindings.truncate(outer_count);
     }
@@ -270,15 +256,15 @@ impl ExpressionVisitor<'_> {
 
 impl Visit for ExpressionVisitor<'_> {
     fn visit_traversal(&mut self, node: &Traversal) {
-        let steps: SmallVec<[Step<'_>; 4]> =
+        let steps: SmallVec<[TraversalStep<'_>; 4]> =
             node.operators.iter().map(|operator| self.read_step(operator)).collect();
         match &node.expr {
             Expression::Variable(root) => {
-                self.add_traversal(self.word(root, root), steps.into_iter());
+                self.add_traversal(self.name_ref(root, root), steps.into_iter());
             }
             // In `provider = null.a`, `null` is the name of a provider, but is parsed as a literal.
             Expression::Null(null) if self.refers_to_providers => {
-                self.add_traversal(self.word("null", null), steps.into_iter());
+                self.add_traversal(self.name_ref("null", null), steps.into_iter());
             }
             start => self.visit_traversal_start(start, &steps),
         }
@@ -300,13 +286,13 @@ impl Visit for ExpressionVisitor<'_> {
         }
         let Some((provider, alias)) = node.split_once('.') else { return };
 
-        let after_quote = self.word(node, node).span.start + 1;
-        let word_at = |start: usize, text| Word {
-            text,
-            span: Span::new(start, start + str::len(text)).shifted(after_quote),
-        };
-        let alias = word_at(provider.len() + 1, alias);
-        self.add_traversal(word_at(0, provider), [Step::Attribute(alias)].into_iter());
+        let after_quote = self.name_ref(node, node).span.start + 1;
+        let provider_span = Span::new(0, provider.len()).shifted(after_quote);
+        let alias_span = Span::new(provider.len() + 1, node.len()).shifted(after_quote);
+
+        let root = NameRef { text: provider, span: provider_span };
+        let step = TraversalStep::Attribute(NameRef { text: alias, span: alias_span });
+        self.add_traversal(root, iter::once(step));
     }
 
     fn visit_object_key(&mut self, node: &ObjectKey) {
@@ -317,17 +303,19 @@ impl Visit for ExpressionVisitor<'_> {
     }
 
     fn visit_func_call(&mut self, node: &FuncCall) {
-        let usage = self.usage;
+        let outer_usage = self.usage;
         if catches_failures(node) {
             self.usage = Usage::Fallback;
         }
 
         // `keys(module.app)` and `length(module.app)` do not use the outputs of the instances.
-        match only_argument(node, &["keys", "length"]) {
-            Some(collection) => drop(self.visit_collection(collection)),
-            None => visit::visit_func_call(self, node),
+        if let Some(collection) = only_argument(node, &["keys", "length"]) {
+            self.visit_collection(collection);
+        } else {
+            visit::visit_func_call(self, node);
         }
-        self.usage = usage;
+
+        self.usage = outer_usage;
     }
 
     fn visit_for_expr(&mut self, node: &ForExpr) {
@@ -364,8 +352,34 @@ impl Visit for ExpressionVisitor<'_> {
 
     fn visit_expr(&mut self, node: &Expression) {
         match node {
-            Expression::Variable(name) => self.add_traversal(self.word(name, name), [].into_iter()),
+            Expression::Variable(name) => {
+                self.add_traversal(self.name_ref(name, name), iter::empty());
+            }
             _ => visit::visit_expr(self, node),
         }
     }
+}
+
+/// Checks whether the first name of a traversal is built in, like `path`, and so is not the type of a
+/// resource. Some of these names, such as `run`, only exist in tests.
+fn is_built_in(root: &str) -> bool {
+    matches!(
+        root,
+        "action"
+            | "check"
+            | "count"
+            | "each"
+            | "key_provider"
+            | "list"
+            | "method"
+            | "output"
+            | "path"
+            | "run"
+            | "self"
+            | "state_store"
+            | "symbols"
+            | "template"
+            | "terraform"
+            | "tofu"
+    )
 }

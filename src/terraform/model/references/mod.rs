@@ -16,15 +16,16 @@ use crate::db::{Derived, Files, ParsedFile};
 use crate::id::{FileId, Id};
 use crate::span::Span;
 use crate::syntax::document::Document;
-use collector::Collector;
+use collector::ReferenceCollector;
 use std::path::Path;
 use std::sync::Arc;
-use uses::{Mention, TestRun};
+use uses::{Mention, RunWithModule};
 
 /// The references in one file.
 #[derive(Default, Debug)]
 pub(crate) struct FileReferences {
     pub(crate) references: Vec<Reference>,
+    /// The uses of the values of module calls.
     pub(crate) call_uses: Vec<CallUse>,
     /// The names of symbols that occur in addresses and tests, but are not references into this module.
     pub(crate) mentions: Vec<Mention>,
@@ -32,7 +33,8 @@ pub(crate) struct FileReferences {
     pub(crate) moved: Vec<Span>,
     /// The spans of the addresses in `removed` blocks.
     pub(crate) removed: Vec<Span>,
-    pub(crate) runs: Vec<TestRun>,
+    /// The `run` blocks that have a `module` block.
+    pub(crate) runs: Vec<RunWithModule>,
     /// The spans of the values whose references are unknown, because hcl-edit rejects them.
     pub(crate) unread: Vec<Span>,
 }
@@ -52,9 +54,11 @@ impl Derived for FileReferences {
 impl FileReferences {
     /// Reads a document. The name of the file at `path` says what it is for.
     pub(crate) fn new(document: Option<Document<'_>>, path: &Path) -> Self {
-        match (document, Role::of_file(path)) {
-            (None, _) | (_, Role::Values) => Self::default(),
-            (Some(document), role) => Collector::collect(document, role),
+        let Some(document) = document else { return Self::default() };
+
+        match Role::of_file(path) {
+            Role::Values => Self::default(),
+            role => ReferenceCollector::collect(document, role),
         }
     }
 }
@@ -82,16 +86,16 @@ impl References {
 
     /// Returns all references, each with the index of its file.
     pub(crate) fn all(&self) -> impl Iterator<Item = (FileId, &Reference)> {
-        let files = FileId::enumerate(&self.files);
-        files.flat_map(|(index, file)| {
-            file.references.iter().map(move |reference| (index, reference))
+        FileId::enumerate(&self.files).flat_map(|(file_id, file)| {
+            file.references.iter().map(move |reference| (file_id, reference))
         })
     }
 
     /// Returns all uses of the values of module calls, each with the index of its file.
     pub(crate) fn call_uses(&self) -> impl Iterator<Item = (FileId, &CallUse)> {
-        let files = FileId::enumerate(&self.files);
-        files.flat_map(|(index, file)| file.call_uses.iter().map(move |used| (index, used)))
+        FileId::enumerate(&self.files).flat_map(|(file_id, file)| {
+            file.call_uses.iter().map(move |call_use| (file_id, call_use))
+        })
     }
 
     /// Returns the references to symbols that are not defined.
@@ -101,17 +105,18 @@ impl References {
     ) -> impl Iterator<Item = (FileId, &'a Reference)> {
         let test_symbols = module.test_symbols();
         self.all().filter(move |(file, Reference { symbol, usage, .. })| {
-            // A test defines variables by setting them.
-            let is_defined_by_test = || {
-                module.files[*file].role == Role::Test
-                    && (symbol.kind == SymbolKind::Variable || test_symbols.contains(symbol))
-            };
-
             // An address, as in a `moved` block, can name a symbol that no longer exists.
-            *usage != Usage::Address
-                && symbol.kind != SymbolKind::Provider
-                && module.symbol(&symbol.address).is_none()
-                && !is_defined_by_test()
+            if *usage == Usage::Address || symbol.kind == SymbolKind::Provider {
+                return false;
+            }
+            if module.symbol(&symbol.address).is_some() {
+                return false;
+            }
+
+            // A test defines variables by setting them.
+            let is_defined_by_test = module.files[*file].role == Role::Test
+                && (symbol.kind == SymbolKind::Variable || test_symbols.contains(symbol));
+            !is_defined_by_test
         })
     }
 
@@ -120,17 +125,19 @@ impl References {
         &'a self,
         module: &'a Module,
     ) -> impl Iterator<Item = RequiredOutput<'a>> {
-        // An output in `try` or `can` may be missing, so only `Usage::Value` requires it.
-        let direct =
-            self.call_uses().filter(|(_, used)| used.is_direct && used.usage == Usage::Value);
-        direct.filter_map(|(file, used)| match used.output(module)? {
-            Selector::Name(output) => Some(RequiredOutput {
+        self.call_uses().filter_map(|(file, call_use)| {
+            // An output in `try` or `can` may be missing, so only `Usage::Value` requires it.
+            if !call_use.is_direct || call_use.usage != Usage::Value {
+                return None;
+            }
+            let Selector::Name(output) = call_use.output(module)? else { return None };
+
+            Some(RequiredOutput {
                 file,
-                call: &used.call.name,
+                call: &call_use.call.name,
                 output,
-                is_dependency: used.is_dependency,
-            }),
-            Selector::Element | Selector::Splat => None,
+                is_dependency: call_use.is_dependency,
+            })
         })
     }
 
@@ -145,8 +152,9 @@ impl References {
             return None;
         }
 
-        self.all().find(|(file, found)| {
-            found.symbol.kind == SymbolKind::Variable && module.files[*file].role.is_configuration()
+        self.all().find(|(file, reference)| {
+            reference.symbol.kind == SymbolKind::Variable
+                && module.files[*file].role.is_configuration()
         })
     }
 }

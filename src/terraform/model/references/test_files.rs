@@ -1,71 +1,59 @@
 //! References in the blocks that only test files have: `run`, `variables` and `override_module`.
 
-use super::collector::{Collector, Level};
-use super::uses::{Mention, TestRun};
-use crate::span::Span;
+use super::FileReferences;
+use super::collector::{ParentBlock, ReferenceCollector};
+use super::uses::{Mention, RunWithModule};
 use crate::syntax::document::Node;
 use crate::terraform::model::{Symbol, SymbolKind};
 
-impl<'t> Collector<'t> {
+impl<'t> ReferenceCollector<'t> {
     /// Visits a `run` block. With a `module` block, its expressions refer to that module.
     pub(super) fn visit_run(&mut self, block: Node<'t>) {
-        let first_reference = self.found.references.len();
-        let first_mention = self.found.mentions.len();
-        let first_call_use = self.found.call_uses.len();
+        let first_reference = self.collected.references.len();
+        let first_mention = self.collected.mentions.len();
+        let first_call_use = self.collected.call_uses.len();
 
-        let mut source: Option<Box<str>> = None;
+        let mut source = None;
         for item in block.items().iter() {
             match &*item.name() {
-                "module" if item.is_block() => {
-                    let literal = item.attribute("source").and_then(Node::literal);
-                    // A source that is not a literal becomes the empty string.
-                    source = Some(literal.map(|literal| literal.text.into()).unwrap_or_default());
-                }
+                "module" if item.is_block() => source = Some(read_source(item)),
                 "variables" | "override_module" if item.is_block() => {
                     for nested in item.blocks(0) {
                         self.visit_test_block(nested);
                     }
                 }
-                _ => self.visit_item(item, Level::Resource),
+                _ => self.visit_item(item, ParentBlock::Resource),
             }
         }
 
         // With a `module` block, the names that were found belong to the module at `source`, not to the
         // module under test. So they only count as mentions.
         let Some(source) = source else { return };
-        self.found.call_uses.truncate(first_call_use);
+        self.collected.call_uses.truncate(first_call_use);
         self.references_to_mentions(first_reference);
-        for mention in &mut self.found.mentions[first_mention..] {
+        for mention in &mut self.collected.mentions[first_mention..] {
             mention.source.get_or_insert_with(|| source.clone());
         }
 
         if let Some(label) = block.label() {
-            self.found.runs.push(TestRun { label: label.text.into(), source });
+            self.collected.runs.push(RunWithModule { label: label.text.into(), source });
         }
     }
 
-    /// Turns the references from `first` on into mentions, except for those to providers.
+    /// Turns the references from the index `first` on into mentions. References to providers stay.
     fn references_to_mentions(&mut self, first: usize) {
-        let foreign = self
-            .found
-            .references
-            .extract_if(first.., |found| found.symbol.kind != SymbolKind::Provider);
+        let FileReferences { references, mentions, .. } = &mut self.collected;
+        let foreign_references = references
+            .extract_if(first.., |reference| reference.symbol.kind != SymbolKind::Provider);
 
-        for reference in foreign {
+        for reference in foreign_references {
+            // `module.network.id` also mentions the output `id` of the call `network`.
             if let Some(output) = reference.output {
-                self.found.mentions.push(Mention {
-                    source: None,
-                    calls: vec![reference.symbol.name().into()],
-                    symbol: Symbol::new(SymbolKind::Output, &[&output.name]),
-                    name: output.span,
-                });
+                let calls = vec![reference.symbol.name().into()];
+                let symbol = Symbol::new(SymbolKind::Output, &[&output.name]);
+                mentions.push(Mention::new(calls, symbol, output.span));
             }
-            self.found.mentions.push(Mention {
-                source: None,
-                calls: Vec::new(),
-                symbol: reference.symbol,
-                name: reference.name,
-            });
+            mentions.push(Mention::new(Vec::new(), reference.symbol, reference.name));
         }
     }
 
@@ -81,12 +69,19 @@ impl<'t> Collector<'t> {
     fn visit_variables(&mut self, block: Node<'t>) {
         for variable in block.items().iter() {
             let symbol = Symbol::new(SymbolKind::Variable, &[&variable.name()]);
-            self.add_mention(&[], symbol, variable.name_span());
+            self.collected.mentions.push(Mention::new(Vec::new(), symbol, variable.name_span()));
             self.visit_ordinary_item(variable);
         }
     }
 
     /// Visits a block that sets the outputs of the module call in its `target`.
+    ///
+    /// ```hcl
+    /// override_module {
+    ///   target  = module.network
+    ///   outputs = { id = "vpc-1" }
+    /// }
+    /// ```
     fn visit_override_module(&mut self, block: Node<'t>) {
         let calls = self.visit_target(block);
         for outputs in block.items().iter().filter(|item| !item.is("target")) {
@@ -99,26 +94,32 @@ impl<'t> Collector<'t> {
             };
             for key in keys {
                 let symbol = Symbol::new(SymbolKind::Output, &[&key.text]);
-                self.add_mention(&calls, symbol, self.document.without_quotes(key.span));
+                let name = self.document.without_quotes(key.span);
+                self.collected.mentions.push(Mention::new(calls.clone(), symbol, name));
             }
         }
     }
 
     /// Visits the `target` of a block, and returns the names of the calls in it.
     fn visit_target(&mut self, block: Node<'t>) -> Vec<Box<str>> {
-        let first_reference = self.found.references.len();
-        let first_mention = self.found.mentions.len();
+        let first_reference = self.collected.references.len();
+        let first_mention = self.collected.mentions.len();
         if let Some(target) = block.items().find("target") {
-            self.visit_item(target, Level::Plain);
+            self.visit_item(target, ParentBlock::Plain);
         }
 
         // In `module.a.module.b`, `a` is recorded as a reference and `b` as a mention.
-        let outermost = self.found.references[first_reference..].iter().map(|found| &found.symbol);
-        let nested = self.found.mentions[first_mention..].iter().map(|found| &found.symbol);
+        let FileReferences { references, mentions, .. } = &self.collected;
+        let outermost = references[first_reference..].iter().map(|reference| &reference.symbol);
+        let nested = mentions[first_mention..].iter().map(|mention| &mention.symbol);
         outermost.chain(nested).map(|call| call.name().into()).collect()
     }
+}
 
-    fn add_mention(&mut self, calls: &[Box<str>], symbol: Symbol, name: Span) {
-        self.found.mentions.push(Mention { source: None, calls: calls.to_vec(), symbol, name });
+/// Returns the `source` of the `module` block in a run, or the empty string if it is not a literal.
+fn read_source(block: Node<'_>) -> Box<str> {
+    match block.attribute("source").and_then(Node::literal) {
+        Some(literal) => literal.text.into(),
+        None => Box::default(),
     }
 }

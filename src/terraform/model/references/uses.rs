@@ -36,8 +36,8 @@ impl CallUse {
         Self { call, selectors, usage, escapes: true, is_direct: true, is_dependency: false }
     }
 
-    /// Returns the selector of the output. It follows the key of the instance, if the call in `module`
-    /// has several: it is `id` in both `module.a.id` and `module.a["x"].id`.
+    /// Returns the selector of the output, which is `id` in both `module.a.id` and `module.a["x"].id`. If the
+    /// call in `module` has several instances, the key of an instance comes first.
     pub(crate) fn output(&self, module: &Module) -> Option<&Selector> {
         let repetition =
             module.named(SymbolKind::Module, &[&self.call.name]).and_then(|call| call.repetition);
@@ -63,12 +63,21 @@ pub(crate) struct Mention {
     /// The module calls that lead to the symbol.
     pub(crate) calls: Vec<Box<str>>,
     pub(crate) symbol: Symbol,
+    /// The span of the name of the symbol.
     pub(crate) name: Span,
+}
+
+impl Mention {
+    /// Creates a mention of a symbol in the module that `calls` lead to.
+    pub(super) fn new(calls: Vec<Box<str>>, symbol: Symbol, name: Span) -> Self {
+        Self { source: None, calls, symbol, name }
+    }
 }
 
 /// A `run` block of a test that has a module of its own.
 #[derive(Debug)]
-pub(crate) struct TestRun {
+pub(crate) struct RunWithModule {
     pub(super) label: Box<str>,
+    /// The `source` in its `module` block. It is empty if that is not a literal.
     pub(crate) source: Box<str>,
 }

@@ -1,0 +1,203 @@
+//! Reads the definitions and version requirements of one file.
+//!
+//! Nearly all of them can be read from the outline of the file (its block headers and attribute names), so
+//! hardly any expression has to be parsed.
+
+mod blocks;
+mod required_providers;
+
+pub(crate) use required_providers::{ProviderSource, RequiredProvider};
+
+use super::{Argument, Definition, Details, Place, Role, Symbol, SymbolKind, VersionText};
+use crate::db::{Derived, Files, ParsedFile};
+use crate::span::Span;
+use crate::syntax::document::{Document, Node};
+use crate::types::infer_constant;
+use blocks::{
+    is_non_empty_text, name_in, read_argument, read_local, read_module_call, read_provider_block,
+    read_repetition, read_resource, read_variable, read_version,
+};
+use smallvec::SmallVec;
+use std::path::Path;
+use std::sync::Arc;
+
+/// The definitions and requirements in one file, before override files are applied.
+#[derive(Default, Debug)]
+pub(crate) struct FileDefinitions {
+    pub(crate) role: Role,
+    /// The name of the file, without extensions.
+    pub(crate) stem: Box<str>,
+    pub(crate) definitions: Vec<Arc<Definition>>,
+    /// The variables that a `*.tfvars` file sets.
+    pub(crate) values: Vec<Argument>,
+    /// The texts in `deprecated` of variables and outputs, each after the header of its block.
+    pub(crate) deprecations: Vec<(Span, Box<str>)>,
+    pub(crate) required_providers: Vec<RequiredProvider>,
+    pub(crate) required_versions: Vec<VersionText>,
+    /// The headers of the `terraform` blocks.
+    pub(crate) settings: Vec<Span>,
+    /// The header of the first block that only a root module has: `backend` or `cloud`.
+    pub(crate) backend: Option<Span>,
+    /// The labels of the `check` blocks.
+    pub(crate) checks: Vec<Place>,
+    /// Whether it has a top-level block of another type, such as `moved` or `import`. Few files do.
+    pub(crate) has_other_blocks: bool,
+    /// Whether a variable has a type in quotes, as in `type = "string"`.
+    pub(crate) has_quoted_type: bool,
+    /// The text, if definitions may be missing because it cannot be read or has syntax errors.
+    pub(crate) broken_text: Option<Arc<str>>,
+}
+
+impl Derived for FileDefinitions {
+    const IS_SHARED: bool = true;
+
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        Self::of_file(&files.get(path), path)
+    }
+}
+
+impl FileDefinitions {
+    pub(crate) fn of_file(file: &ParsedFile, path: &Path) -> Self {
+        let mut definitions = Self::new(file.document(), path);
+        if file.valid_document().is_none() {
+            definitions.broken_text = Some(Arc::clone(&file.text));
+        }
+        definitions
+    }
+
+    /// Reads a document. The name of the file at `path` says what it is for.
+    pub(crate) fn new(document: Option<Document<'_>>, path: &Path) -> Self {
+        let (role, stem) = Role::of(path);
+        let mut file = Self { role, stem: stem.into(), ..Self::default() };
+
+        for item in document.iter().flat_map(|document| document.top_level().iter()) {
+            if role == Role::Values {
+                file.values.push(read_argument(item));
+                continue;
+            }
+
+            let block_type = item.name();
+            for block in item.blocks(label_count(&block_type)) {
+                file.add_block(&block_type, block);
+            }
+        }
+
+        // These lists are kept for the whole run.
+        file.definitions.shrink_to_fit();
+        file.required_providers.shrink_to_fit();
+        file.required_versions.shrink_to_fit();
+        file
+    }
+
+    /// Checks whether definitions and references may be missing.
+    pub(crate) fn is_broken(&self) -> bool {
+        self.broken_text.is_some()
+    }
+
+    fn add_block(&mut self, block_type: &str, block: Node<'_>) {
+        if matches!(block_type, "variable" | "output")
+            && let Some(deprecated) = block.attribute("deprecated")
+            && let Some(text) = infer_constant(deprecated).of.as_str()
+        {
+            self.deprecations.push((block.header(), text.into()));
+        }
+
+        match block_type {
+            "variable" => self.add_variable(block),
+            "output" => {
+                let has_description = block.attribute("description").is_some_and(is_non_empty_text);
+                self.define(SymbolKind::Output, block, Details::Output { has_description });
+            }
+            "locals" => self.definitions.extend(block.items().iter().map(read_local).map(Arc::new)),
+            "module" => {
+                let call = Box::new(read_module_call(block));
+                self.define(SymbolKind::Module, block, Details::Call(call));
+            }
+            "resource" => self.add_resource(SymbolKind::Resource, block, None),
+            "data" => self.add_resource(SymbolKind::Data, block, None),
+            "ephemeral" => self.add_resource(SymbolKind::Ephemeral, block, None),
+            "provider" => self.definitions.extend(read_provider_block(block).map(Arc::new)),
+            "terraform" => self.add_terraform_block(block),
+            "check" => self.add_check(block),
+            _ => self.has_other_blocks = true,
+        }
+    }
+
+    /// Adds a definition whose names are the labels of `block`.
+    fn define(&mut self, kind: SymbolKind, block: Node<'_>, details: Details) {
+        let labels = block.labels();
+        let Some(last) = labels.last() else { return };
+
+        // A resource needs both its type and its name.
+        let is_resource = matches!(details, Details::Resource(_));
+        if is_resource && labels.len() != 2 {
+            return;
+        }
+
+        let names: SmallVec<[&str; 2]> = labels.iter().map(|label| &*label.text).collect();
+        let can_repeat = is_resource || kind == SymbolKind::Module;
+        self.definitions.push(Arc::new(Definition {
+            symbol: Symbol::new(kind, &names),
+            name: block.document().without_quotes(last.span),
+            header: block.header(),
+            span: block.extent(),
+            node: Some(block.id()),
+            repetition: if can_repeat { read_repetition(block) } else { None },
+            details,
+        }));
+    }
+
+    fn add_variable(&mut self, block: Node<'_>) {
+        let is_quoted = |attribute: Node<'_>| !attribute.is_json() && attribute.literal().is_some();
+        self.has_quoted_type |= block.attribute("type").is_some_and(is_quoted);
+        self.define(SymbolKind::Variable, block, Details::Variable(read_variable(block)));
+    }
+
+    /// Adds the label of a `check` block, and the data sources in it.
+    fn add_check(&mut self, block: Node<'_>) {
+        if let Some(label) = block.label() {
+            self.checks.push(name_in(block, &label));
+        }
+        for data in block.items().blocks("data", 2) {
+            self.add_resource(SymbolKind::Data, data, Some(block.extent()));
+        }
+    }
+
+    fn add_resource(&mut self, kind: SymbolKind, block: Node<'_>, check_block: Option<Span>) {
+        self.define(kind, block, Details::Resource(read_resource(block, check_block)));
+    }
+
+    fn add_terraform_block(&mut self, block: Node<'_>) {
+        self.settings.push(block.header());
+
+        for item in block.items().iter() {
+            match &*item.name() {
+                "required_version" => self.required_versions.push(read_version(item)),
+                "required_providers" => {
+                    for entry in item.items().iter() {
+                        self.add_required_provider(entry);
+                    }
+                }
+                "backend" => self.add_backend(item.blocks(1).first()),
+                "cloud" => self.add_backend(item.blocks(0).first()),
+                _ => {}
+            }
+        }
+    }
+
+    /// Records a `backend` or `cloud` block, unless the file has an earlier such block.
+    fn add_backend(&mut self, block: Option<&Node<'_>>) {
+        if self.backend.is_none() {
+            self.backend = block.map(|block| block.header());
+        }
+    }
+}
+
+/// Returns the number of labels of a top-level block. JSON needs it to tell labels from the block's body.
+pub(crate) fn label_count(block_type: &str) -> usize {
+    match block_type {
+        "action" | "data" | "ephemeral" | "list" | "resource" => 2,
+        "check" | "mock_provider" | "module" | "output" | "provider" | "run" | "variable" => 1,
+        _ => 0,
+    }
+}

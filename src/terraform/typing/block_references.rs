@@ -50,29 +50,42 @@ pub(super) fn resolve_block(
         return Type::UNKNOWN;
     }
 
-    // A scenario records the whole value of a call, but only the instance keys of a resource.
-    match (&evaluator.values.of[declaration.id], declaration.repetition) {
-        (Some(planned), _) if is_call || !planned.is_present() => planned.clone(),
-        (Some(planned), _)
-            if evaluator.values.causes.is_some()
-                && has_selected_attribute(
-                    evaluator,
-                    declaration,
-                    planned,
-                    reference,
-                    address_steps,
-                ) =>
-        {
-            planned.clone().marked(instance.marks() & Marks::SECRET)
-        }
-        (Some(keys), Some(_)) => with_instances(keys, &instance),
-        (None, Some(repetition)) => any_instances(repetition, instance),
-        (_, None) => instance,
-    }
+    value_of_block(evaluator, declaration, reference, address_steps, instance)
 }
 
-/// Checks whether the `planned` value of a resource has what a reference may select. Without a schema, it only has the
-/// written arguments.
+/// Returns the value of a whole resource or call, given the type of one `instance`.
+fn value_of_block(
+    evaluator: &Evaluator<'_>,
+    declaration: &Declaration,
+    reference: &Reference<'_>,
+    address_steps: usize,
+    instance: Type,
+) -> Type {
+    let Some(planned) = &evaluator.values.of[declaration.id] else {
+        return match declaration.repetition {
+            Some(repetition) => any_instances(repetition, instance),
+            None => instance,
+        };
+    };
+
+    // A scenario records the whole value of a call.
+    if declaration.call().is_some() || !planned.is_present() {
+        return planned.clone();
+    }
+
+    // For the question of a user, it also records the written arguments of a resource.
+    if evaluator.values.is_answering()
+        && has_selected_attribute(evaluator, declaration, planned, reference, address_steps)
+    {
+        return planned.clone().marked(instance.marks() & Marks::SECRET);
+    }
+
+    // Otherwise only the instance keys of the resource are used.
+    if declaration.repetition.is_some() { with_instances(planned, &instance) } else { instance }
+}
+
+/// Checks whether the `planned` value of a resource has what a reference may select. Without a schema, the value only
+/// has the written arguments.
 fn has_selected_attribute(
     evaluator: &Evaluator<'_>,
     resource: &Declaration,
@@ -80,12 +93,14 @@ fn has_selected_attribute(
     reference: &Reference<'_>,
     address_steps: usize,
 ) -> bool {
+    let selected = (address_steps..reference.steps.len()).find_map(|step| reference.name(step));
+    let Some(name) = selected else {
+        return evaluator.facts.matches.of_resource(resource).is_some();
+    };
+
     let instance =
         if resource.repetition.is_some() { planned.parts().next() } else { Some(planned) };
-    match (address_steps..reference.steps.len()).find_map(|step| reference.name(step)) {
-        Some(name) => instance.is_some_and(|instance| instance.field(name).is_some()),
-        None => evaluator.facts.matches.of_resource(resource).is_some(),
-    }
+    instance.is_some_and(|instance| instance.field(name).is_some())
 }
 
 /// Returns the type of one instance of a resource, and checks the steps of a reference to it after
@@ -106,36 +121,34 @@ pub(super) fn resolve_resource_instance(
     let instances = if is_self { None } else { resource.repetition.map(collection_of) };
     let steps = &reference.steps[address_steps..];
     let address = reference.span_to(address_steps);
-    let mut followed = schema_fit.follow(resource, member, instances, Some(address), steps);
+    let mut outcome = schema_fit.follow(resource, member, instances, Some(address), steps);
 
     // An output with the whole resource also exports its deprecated attributes.
     let is_exported_whole =
         instances.is_none() && steps.is_empty() && evaluator.context.output_value == Some(address);
-    if is_exported_whole && followed.deprecation.is_none() {
-        followed.deprecation = schema_fit.exported(address, member);
+    if is_exported_whole && outcome.deprecation.is_none() {
+        outcome.deprecation = schema_fit.exported(address, member);
     }
 
-    let instance = followed.instance.or_else(|| evaluator.walk.guess_instance(member));
+    let instance = outcome.instance.or_else(|| evaluator.walk.guess_instance(member));
     if schema_fit.is_uncertain() && instance.is_some() {
         evaluator.values.has_guess.set(true);
     }
 
-    if let Some(path) = followed.unchecked {
+    if let Some(path) = outcome.unchecked {
         evaluator.omissions().add(OmissionKind::Arguments, schema_fit.unchecked_reason(), [path]);
     }
-    if let Some(path) = followed.unchecked_deprecation {
-        evaluator.omissions().add(
-            OmissionKind::Arguments,
-            schema_fit.unchecked_deprecation_reason(),
-            [path],
-        );
+    if let Some(path) = outcome.unchecked_deprecation {
+        let reason = schema_fit.unchecked_deprecation_reason();
+        evaluator.omissions().add(OmissionKind::Arguments, reason, [path]);
     }
-    if let Some(diagnostic) = followed.deprecation {
+    if let Some(diagnostic) = outcome.deprecation {
         evaluator.report(diagnostic);
     }
+
     // After a splat or a computed index, Terraform only finds the mistake if it evaluates the path.
-    match followed.mistake {
-        Some(diagnostic) if followed.is_computed => {
+    match outcome.mistake {
+        Some(diagnostic) if outcome.is_computed => {
             problems.push(Problem::failure(Certainty::Possible, diagnostic));
         }
         Some(diagnostic) => evaluator.report(diagnostic),
@@ -147,7 +160,10 @@ pub(super) fn resolve_resource_instance(
 
 /// Returns the type of one instance of a call.
 pub(crate) fn call_instance(call: &Declaration, facts: &Facts<'_>) -> Type {
-    facts.called[call.id].as_ref().map_or_else(open_object, |called| called.instance())
+    match &facts.called[call.id] {
+        Some(called) => called.instance(),
+        None => open_object(),
+    }
 }
 
 /// Returns the collection that holds the instances of a repeated resource.
@@ -198,35 +214,43 @@ fn index_beyond_count(
 }
 
 /// Returns the problem of a reference that lacks an instance key although its declaration is repeated,
-/// or that has one although it is not.
+/// or that has a key although its declaration is not repeated.
 fn instance_key_problem(
     declaration: &Declaration,
     reference: &Reference<'_>,
     address_steps: usize,
     instance: &Type,
 ) -> Option<Problem> {
-    let is_call = declaration.call().is_some();
     let address = &declaration.symbol.address;
-    let rest = &reference.steps[address_steps..];
-    let access = rest.first()?.access;
+    let steps_after_address = &reference.steps[address_steps..];
+    let access = steps_after_address.first()?.access;
     let span = || reference.span_to(address_steps + 1);
-    let failure = |certainty, diagnostic: Diagnostic| Some(Problem::failure(certainty, diagnostic));
 
+    // `aws_vpc.main[0]` without `count` or `for_each`
     let Some(repetition) = declaration.repetition else {
-        let certainty = certainty_of_instance_key(access, is_call)?;
-        return failure(certainty, invalid_reference::unexpected_key(span(), address));
+        let certainty = certainty_of_instance_key(access, declaration)?;
+        return Some(Problem::failure(
+            certainty,
+            invalid_reference::unexpected_key(span(), address),
+        ));
     };
 
-    let missing = || invalid_reference::missing_key(span(), address, repetition.argument());
-    let selects_attribute = rest.len() == 2 && reference.name(address_steps + 1).is_some();
+    let missing_key = || invalid_reference::missing_key(span(), address, repetition.argument());
+    let is_call = declaration.call().is_some();
+    let selects_attribute =
+        steps_after_address.len() == 2 && reference.name(address_steps + 1).is_some();
+
     match access {
+        // `aws_instance.web.id`
         Access::Attribute(_) if !is_call || repetition == Repetition::Count => {
-            failure(Certainty::Always, missing())
+            Some(Problem::failure(Certainty::Always, missing_key()))
         }
         // On a call with `for_each`, the `id` in `module.db.id` can also be the key of an instance. It is
         // only suspicious if the module has an output with this name.
-        Access::Attribute(name) if rest.len() == 1 && instance.field(name).is_some() => {
-            failure(Certainty::Possible, missing())
+        Access::Attribute(name)
+            if steps_after_address.len() == 1 && instance.field(name).is_some() =>
+        {
+            Some(Problem::failure(Certainty::Possible, missing_key()))
         }
         // A splat such as `aws_instance.web[*].id` does not iterate over a map.
         Access::Splat | Access::LegacySplat
@@ -234,7 +258,7 @@ fn instance_key_problem(
         {
             let diagnostic =
                 invalid_reference::splat_of_map(span(), reference.span_to(address_steps));
-            failure(Certainty::Possible, diagnostic)
+            Some(Problem::failure(Certainty::Possible, diagnostic))
         }
         _ => None,
     }
@@ -242,7 +266,9 @@ fn instance_key_problem(
 
 /// Returns how certain it is that the step after an address is an instance key, such as `[0]` or
 /// `[count.index]`. Returns `None` if the step may select an attribute or an output.
-fn certainty_of_instance_key(access: Access<'_>, is_call: bool) -> Option<Certainty> {
+fn certainty_of_instance_key(access: Access<'_>, declaration: &Declaration) -> Option<Certainty> {
+    let is_call = declaration.call().is_some();
+
     // On a call, a string or `each.key` can be the name of an output: `module.db["id"]`.
     match access {
         Access::LegacyIndex(_) | Access::Index(Expression::Number(_)) => Some(Certainty::Always),

@@ -13,20 +13,62 @@ use crate::providers::{Kind, Member, Rules, flag};
 use crate::sort;
 use crate::span::Span;
 use crate::syntax::document::{Dynamic, Node};
-use crate::terraform::model::{Declaration, callers};
+use crate::terraform::model::Declaration;
 use crate::terraform::providers::{SchemaFit, meta_arguments};
 use crate::types::{Certainty, infer_constant};
 
+/// Checks the body of a resource, and the blocks in it.
+pub(crate) fn check_body_rules(
+    evaluator: &mut Evaluator<'_>,
+    resource: &Declaration,
+    items: &[Node<'_>],
+) {
+    let Some(bound) = evaluator.facts.matches.of_resource(resource) else { return };
+    let newest_schema = bound.member.newest.as_deref().unwrap_or(bound.member);
+    if !newest_schema.contains(flag::BODY_RULES) {
+        return;
+    }
+
+    // `items` is not the whole body if there are overrides in other files, or an escaping block
+    // `_ { … }` with further arguments.
+    if !resource.overrides.is_empty() || items.iter().any(|item| item.is("_")) {
+        return;
+    }
+
+    let body = ProviderBody {
+        items,
+        dynamic: &dynamic_blocks(items),
+        schema: bound.member,
+        schema_fit: bound.schema_fit,
+        file: resource.file,
+        header: resource.header,
+        is_generated: false,
+    };
+    let count_before = evaluator.mistakes_so_far();
+    check_body(evaluator, &body);
+    let reported_count = evaluator.mistakes_so_far() - count_before;
+
+    // Of several major versions, the newest can have rules that the older versions lack.
+    if bound.member.newest.is_some() {
+        let newest_body = ProviderBody { schema: newest_schema, ..body };
+        if evaluator.count_mistakes(|inner| check_body(inner, &newest_body)) > reported_count {
+            let reason = bound.schema_fit.unchecked_value_reason();
+            let address = resource.symbol.address.to_string();
+            evaluator.omissions().add(OmissionKind::Values, reason, [address]);
+        }
+    }
+}
+
 /// The state of an argument or a nested block in a body.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Presence {
+enum MemberPresence {
     /// It is not written, or is `null`.
     Absent,
     /// Its value is not known, and can be `null`.
     Unknown,
     /// It depends on a `dynamic` block.
     Dynamic,
-    /// It is set. The certainty is that of a mistake that depends on it being set.
+    /// It is set. A mistake that depends on it being set has this certainty.
     Set(Certainty),
 }
 
@@ -37,15 +79,16 @@ enum GroupRule {
     AtLeastOne,
 }
 
-/// A member of a group that is [`Presence::Set`].
+/// A member of a group that is [`MemberPresence::Set`].
 struct SetMember {
-    name: Span,
+    name_span: Span,
     certainty: Certainty,
 }
 
 /// The body of a resource or of a nested block, with its schema.
-struct Body<'a, 'm> {
+struct ProviderBody<'a, 'm> {
     items: &'a [Node<'m>],
+    /// The `dynamic` blocks among the items.
     dynamic: &'a [Dynamic<'m>],
     schema: &'a Member,
     schema_fit: &'a SchemaFit,
@@ -55,7 +98,7 @@ struct Body<'a, 'm> {
     is_generated: bool,
 }
 
-impl<'m> Body<'_, 'm> {
+impl<'m> ProviderBody<'_, 'm> {
     fn item(&self, name: &str) -> Option<Node<'m>> {
         self.items.iter().copied().find(|item| item.is(name))
     }
@@ -68,80 +111,36 @@ impl<'m> Body<'_, 'm> {
         self.item(name).is_some() || self.has_dynamic(name)
     }
 
-    /// Returns the nested blocks with a name, without those that `dynamic` blocks generate.
+    /// Returns the nested blocks with a name, without the blocks that `dynamic` blocks generate.
     fn written_blocks(&self, name: &str) -> impl Iterator<Item = Node<'m>> {
-        let items = self.items.iter().filter(move |item| item.is(name) && item.is_block());
-        items.flat_map(|item| item.blocks(0))
+        self.items
+            .iter()
+            .filter(move |item| item.is(name) && item.is_block())
+            .flat_map(|item| item.blocks(0))
     }
 
-    /// Returns whether the rules of the member `name` list `other` as a conflict.
+    /// Checks whether the rules of the member `name` list `other` as a conflict.
     fn lists_conflict(&self, name: &str, other: &str) -> bool {
         let Some(member) = self.schema.get(name) else { return false };
         let Some(rules) = member.rules() else { return false };
         rules.conflicts.iter().any(|conflict| conflict == other)
     }
 
-    /// Returns whether the body has a name that the rules lack. That can be a typo for what seems to be
+    /// Checks whether the body has a name that the rules lack. Such a name can be a typo for what seems to be
     /// missing, or an alternative of a later version.
     fn has_unknown_item(&self) -> bool {
-        let written = self.items.iter().filter(|item| !item.is("dynamic")).map(|item| item.name());
-        let mut names =
-            written.chain(self.dynamic.iter().map(|dynamic| dynamic.label.text.clone()));
-        names.any(|name| {
+        let written_names =
+            self.items.iter().filter(|item| !item.is("dynamic")).map(|item| item.name());
+        let generated_names = self.dynamic.iter().map(|dynamic| dynamic.label.text.clone());
+
+        written_names.chain(generated_names).any(|name| {
             self.schema.get(&name).is_none_or(|member| member.is(flag::NEW))
                 && !meta_arguments(Kind::Resource).contains(&&*name)
         })
     }
 }
 
-fn dynamic_blocks<'m>(items: &[Node<'m>]) -> Vec<Dynamic<'m>> {
-    items.iter().flat_map(|item| item.dynamic_blocks()).collect()
-}
-
-/// Checks the body of a resource, and the blocks in it.
-pub(crate) fn check_body_rules(
-    evaluator: &mut Evaluator<'_>,
-    resource: &Declaration,
-    items: &[Node<'_>],
-) {
-    let Some(bound) = evaluator.facts.matches.of_resource(resource) else { return };
-
-    // `items` is not the whole body if there are overrides in other files, or an escaping block
-    // `_ { … }` with further arguments.
-    if !bound.member.newest.as_ref().unwrap_or(bound.member).contains(flag::BODY_RULES)
-        || !resource.overrides.is_empty()
-        || items.iter().any(|item| item.is("_"))
-    {
-        return;
-    }
-
-    let body = Body {
-        items,
-        dynamic: &dynamic_blocks(items),
-        schema: bound.member,
-        schema_fit: bound.schema_fit,
-        file: resource.file,
-        header: resource.header,
-        is_generated: false,
-    };
-    let before = evaluator.mistakes_so_far();
-    check_body(evaluator, &body);
-    let reported = evaluator.mistakes_so_far() - before;
-
-    // Of several major versions, the newest can have rules that the others lack.
-    if let Some(schema) = &bound.member.newest
-        && evaluator.count_mistakes(|inner| check_body(inner, &Body { schema, ..body })) > reported
-    {
-        let reason = bound.schema_fit.unchecked_value_reason();
-        evaluator.omissions().add(
-            OmissionKind::Values,
-            reason,
-            [resource.symbol.address.to_string()],
-        );
-    }
-}
-
-fn check_body(evaluator: &mut Evaluator<'_>, body: &Body<'_, '_>) {
+fn check_body(evaluator: &mut Evaluator<'_>, body: &ProviderBody<'_, '_>) {
     if let Some(rules) = body.schema.rules()
         && body.schema.is(flag::BODY_RULES)
     {
@@ -169,47 +168,60 @@ fn check_body(evaluator: &mut Evaluator<'_>, body: &Body<'_, '_>) {
     }
 }
 
-/// Checks the bodies of the nested blocks of one type, both written and generated ones.
-fn check_nested_blocks(evaluator: &mut Evaluator<'_>, body: &Body<'_, '_>, member: &Member) {
-    let written = body.written_blocks(&member.name).map(|block| (block, false));
-    let dynamic = body.dynamic.iter().filter(|dynamic| *dynamic.label.text == *member.name);
-    let generated = dynamic.flat_map(Dynamic::generated).map(|block| (block, true));
-
-    for (block, is_generated) in written.chain(generated) {
-        if !evaluator.needs(block) {
-            continue;
+/// Checks the bodies of the nested blocks of one type, whether they are written or generated.
+fn check_nested_blocks(
+    evaluator: &mut Evaluator<'_>,
+    body: &ProviderBody<'_, '_>,
+    member: &Member,
+) {
+    for block in body.written_blocks(&member.name) {
+        if evaluator.needs(block) {
+            check_nested_block(evaluator, body, block, member);
         }
-
-        let items: Vec<_> = block.items().iter().collect();
-        evaluator.with_saved_context(|evaluator| {
-            if is_generated {
-                evaluator.context.limit(Occasions::ForSomeInputs);
-            }
-            check_body(
-                evaluator,
-                &Body {
-                    items: &items,
-                    dynamic: &dynamic_blocks(&items),
-                    schema: member,
-                    header: block.header(),
-                    is_generated: is_generated || body.is_generated,
-                    ..*body
-                },
-            );
-        });
     }
+
+    let dynamic_blocks = body.dynamic.iter().filter(|dynamic| *dynamic.label.text == *member.name);
+    for content in dynamic_blocks.flat_map(Dynamic::generated) {
+        if evaluator.needs(content) {
+            evaluator.with_saved_context(|evaluator| {
+                evaluator.context.limit(Occasions::ForSomeInputs);
+                let parent = ProviderBody { is_generated: true, ..*body };
+                check_nested_block(evaluator, &parent, content, member);
+            });
+        }
+    }
+}
+
+fn check_nested_block(
+    evaluator: &mut Evaluator<'_>,
+    parent: &ProviderBody<'_, '_>,
+    block: Node<'_>,
+    schema: &Member,
+) {
+    let items: Vec<_> = block.items().iter().collect();
+    let body = ProviderBody {
+        items: &items,
+        dynamic: &dynamic_blocks(&items),
+        schema,
+        schema_fit: parent.schema_fit,
+        file: parent.file,
+        header: block.header(),
+        is_generated: parent.is_generated,
+    };
+    check_body(evaluator, &body);
 }
 
 /// Checks the rules of one argument or type of nested blocks.
 fn check_member(
     evaluator: &mut Evaluator<'_>,
-    body: &Body<'_, '_>,
+    body: &ProviderBody<'_, '_>,
     member: &Member,
     rules: &Rules,
 ) {
     let name = &*member.name;
     let Some(item) = body.item(name) else {
-        return check_missing_member(evaluator, body, member, rules);
+        check_missing_member(evaluator, body, member, rules);
+        return;
     };
 
     check_number_of_blocks(evaluator, body, member, rules);
@@ -220,7 +232,7 @@ fn check_member(
 /// Reports a member that is not written if only the rules require it, and the schema does not.
 fn check_missing_member(
     evaluator: &mut Evaluator<'_>,
-    body: &Body<'_, '_>,
+    body: &ProviderBody<'_, '_>,
     member: &Member,
     rules: &Rules,
 ) {
@@ -240,22 +252,24 @@ fn check_missing_member(
 /// Reports the members that are set although they conflict with `item`.
 fn check_conflicts(
     evaluator: &mut Evaluator<'_>,
-    body: &Body<'_, '_>,
+    body: &ProviderBody<'_, '_>,
     item: Node<'_>,
     name: &str,
     rules: &Rules,
 ) {
-    for other in rules.conflicts.iter().filter_map(|other| body.item(other)) {
-        // If both members list the conflict, it is reported once, when the later one is checked.
-        let is_item_later = other.name_span() < item.name_span();
-        if !is_item_later && body.lists_conflict(&other.name(), name) {
+    for other_item in rules.conflicts.iter().filter_map(|conflict| body.item(conflict)) {
+        // If both members list the conflict, it is reported once, when the later member is checked.
+        let is_item_later = other_item.name_span() < item.name_span();
+        if !is_item_later && body.lists_conflict(&other_item.name(), name) {
             continue;
         }
 
-        if let Presence::Set(certainty) = infer_presence(evaluator, body, name)
-            && let Presence::Set(other_certainty) = infer_presence(evaluator, body, &other.name())
+        if let MemberPresence::Set(certainty) = infer_presence(evaluator, body, name)
+            && let MemberPresence::Set(other_certainty) =
+                infer_presence(evaluator, body, &other_item.name())
         {
-            let (first, second) = if is_item_later { (other, item) } else { (item, other) };
+            let (first, second) =
+                if is_item_later { (other_item, item) } else { (item, other_item) };
             let diagnostic = conflicting_attributes::conflict(&first.key(), &second.key());
             report_broken_rule(evaluator, body, certainty.min(other_certainty), diagnostic);
         }
@@ -265,26 +279,24 @@ fn check_conflicts(
 /// Reports the members that are missing although they have to be set together with `item`.
 fn check_companions(
     evaluator: &mut Evaluator<'_>,
-    body: &Body<'_, '_>,
+    body: &ProviderBody<'_, '_>,
     item: Node<'_>,
     name: &str,
     rules: &Rules,
 ) {
     for companion in &rules.requires {
-        if infer_presence(evaluator, body, companion) != Presence::Absent || body.has_unknown_item()
-        {
+        if infer_presence(evaluator, body, companion) != MemberPresence::Absent {
+            continue;
+        }
+        if body.has_unknown_item() {
             continue;
         }
 
         let certainty = match infer_presence(evaluator, body, name) {
-            Presence::Set(certainty) => certainty,
+            MemberPresence::Set(certainty) => certainty,
             // `terraform validate` also demands the companion of an unknown value. In a called module,
             // it knows the arguments of the call, so the value may turn out to be `null`.
-            Presence::Unknown
-                if callers(&evaluator.facts.module.directory, evaluator.facts.files).is_empty() =>
-            {
-                Certainty::Possible
-            }
+            MemberPresence::Unknown if !evaluator.facts.has_callers() => Certainty::Possible,
             _ => continue,
         };
         let diagnostic = missing_companion::missing(item.name_span(), name, companion);
@@ -295,7 +307,7 @@ fn check_companions(
 /// Reports the first block above the maximum of the rules, unless the schema has its own maximum.
 fn check_number_of_blocks(
     evaluator: &mut Evaluator<'_>,
-    body: &Body<'_, '_>,
+    body: &ProviderBody<'_, '_>,
     member: &Member,
     rules: &Rules,
 ) {
@@ -305,14 +317,15 @@ fn check_number_of_blocks(
     }
 
     let blocks: Vec<_> = body.written_blocks(&member.name).collect();
-    let allowed = (0..blocks.len()).take_while(|index| f64::from(*index as u32) < max).count();
-    let Some(first_excess) = blocks.get(allowed) else { return };
+    let allowed_count =
+        (0..blocks.len()).take_while(|index| f64::from(*index as u32) < max).count();
+    let Some(first_excess) = blocks.get(allowed_count) else { return };
 
     let diagnostic = too_many_blocks::too_many(
         first_excess.header(),
         &member.name,
         Some(&body.schema.name),
-        (blocks.len(), allowed),
+        (blocks.len(), allowed_count),
         None,
     );
     report_broken_rule(evaluator, body, Certainty::Always, diagnostic);
@@ -321,61 +334,71 @@ fn check_number_of_blocks(
 /// Checks how many of the members in `group` are set.
 fn check_group(
     evaluator: &mut Evaluator<'_>,
-    body: &Body<'_, '_>,
+    body: &ProviderBody<'_, '_>,
     group: &[String],
     rule: GroupRule,
 ) {
-    let written: Vec<&String> = group.iter().filter(|name| body.may_have(name)).collect();
+    let written_names: Vec<&String> = group.iter().filter(|name| body.may_have(name)).collect();
 
     // A scenario has nothing new to report if it does not affect any member of the group.
-    let mut items = written.iter().filter_map(|name| body.item(name));
+    let mut items = written_names.iter().filter_map(|name| body.item(name));
     if evaluator.walk.has_inputs() && !items.any(|item| evaluator.needs(item)) {
         return;
     }
 
     let mut are_all_absent = true;
     let mut set_members = Vec::new();
-    for name in &written {
+    for name in &written_names {
         let presence = infer_presence(evaluator, body, name);
-        are_all_absent &= presence == Presence::Absent;
-        if let Presence::Set(certainty) = presence
+        are_all_absent &= presence == MemberPresence::Absent;
+        if let MemberPresence::Set(certainty) = presence
             && let Some(item) = body.item(name)
         {
-            set_members.push(SetMember { name: item.name_span(), certainty });
+            set_members.push(SetMember { name_span: item.name_span(), certainty });
         }
     }
 
     if are_all_absent && !body.has_unknown_item() {
         let diagnostic = attribute_group::missing(body.header, group, Some(&body.schema.name));
         // Members that are written are absent because they evaluate to `null`.
-        let certainty = if written.is_empty() { Certainty::Always } else { Certainty::Evaluated };
-        return report_broken_rule(evaluator, body, certainty, diagnostic);
+        let certainty =
+            if written_names.is_empty() { Certainty::Always } else { Certainty::Evaluated };
+        report_broken_rule(evaluator, body, certainty, diagnostic);
+        return;
     }
 
-    sort::by_key(&mut set_members, |member| member.name);
+    sort::by_key(&mut set_members, |member| member.name_span);
     if rule == GroupRule::ExactlyOne
         && let [first, second, ..] = &set_members[..]
     {
-        let diagnostic = attribute_group::several(first.name, second.name, group);
+        let diagnostic = attribute_group::several(first.name_span, second.name_span, group);
         report_broken_rule(evaluator, body, first.certainty.min(second.certainty), diagnostic);
     }
 }
 
-/// Returns whether the member `name` is set in a body. An argument that is `null` is not.
-fn infer_presence(evaluator: &mut Evaluator<'_>, body: &Body<'_, '_>, name: &str) -> Presence {
+/// Finds out whether the member `name` is set in a body. An argument that is `null` does not count as set.
+fn infer_presence(
+    evaluator: &mut Evaluator<'_>,
+    body: &ProviderBody<'_, '_>,
+    name: &str,
+) -> MemberPresence {
     let Some(item) = body.item(name) else {
-        return if body.has_dynamic(name) { Presence::Dynamic } else { Presence::Absent };
+        return if body.has_dynamic(name) {
+            MemberPresence::Dynamic
+        } else {
+            MemberPresence::Absent
+        };
     };
 
     let is_block =
         body.schema.get(name).is_some_and(|member| member.is(flag::BLOCK)) && item.is_block();
     if is_block && !item.blocks(0).is_empty() {
-        return Presence::Set(Certainty::Always);
+        return MemberPresence::Set(Certainty::Always);
     }
 
-    // In a generated body, only constants are inferred. That would take a template in JSON for plain text.
+    // In a generated body, only constants are inferred, and a template in JSON would be taken for plain text.
     if body.is_generated && item.is_json() {
-        return Presence::Dynamic;
+        return MemberPresence::Dynamic;
     }
 
     let value = if body.is_generated {
@@ -385,23 +408,31 @@ fn infer_presence(evaluator: &mut Evaluator<'_>, body: &Body<'_, '_>, name: &str
     };
 
     if value.is_null() {
-        Presence::Absent
+        MemberPresence::Absent
     } else if !value.is_present() {
-        if value.is_never_null() { Presence::Set(Certainty::Possible) } else { Presence::Unknown }
+        if value.is_never_null() {
+            MemberPresence::Set(Certainty::Possible)
+        } else {
+            MemberPresence::Unknown
+        }
     } else if !value.is_constant() && !evaluator.walk.has_inputs() {
         // `terraform validate` assumes that a string whose text is unknown may be `null`.
-        Presence::Set(Certainty::Possible)
+        MemberPresence::Set(Certainty::Possible)
     } else {
-        Presence::Set(Certainty::of(&value))
+        MemberPresence::Set(Certainty::of(&value))
     }
 }
 
 fn report_broken_rule(
     evaluator: &mut Evaluator<'_>,
-    body: &Body<'_, '_>,
+    body: &ProviderBody<'_, '_>,
     certainty: Certainty,
     diagnostic: Diagnostic,
 ) {
     evaluator.file = body.file;
     evaluator.fail(certainty, body.schema_fit.adjust_rule_violation(diagnostic));
+}
+
+fn dynamic_blocks<'m>(items: &[Node<'m>]) -> Vec<Dynamic<'m>> {
+    items.iter().flat_map(|item| item.dynamic_blocks()).collect()
 }

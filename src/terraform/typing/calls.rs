@@ -31,8 +31,12 @@ pub(super) fn called_modules(
 ) -> (Vec<Option<Arc<Interface>>>, Omissions) {
     let mut called = vec![None; module.declarations.len()];
     let mut omissions = Omissions::default();
-    let calls = module.declarations.iter().filter(|found| found.symbol.kind == SymbolKind::Module);
-    for call in calls.filter(|call| !module.lacks_base(call)) {
+
+    for call in &module.declarations {
+        if call.symbol.kind != SymbolKind::Module || module.lacks_base(call) {
+            continue;
+        }
+
         let reason = match module.target(call, files) {
             Ok(directory) if has_finite_calls(&directory, files) => {
                 called[call.id] = Some(Interface::of(&directory, files));
@@ -58,7 +62,7 @@ pub(super) fn check_call(evaluator: &mut Evaluator<'_>, call: &Declaration) -> V
     check_arguments(evaluator, call, items)
 }
 
-/// Checks the arguments among the items of a call, and returns those for known variables.
+/// Checks the arguments among the items of a call, and returns the arguments for known variables.
 pub(crate) fn check_arguments(
     evaluator: &mut Evaluator<'_>,
     call: &Declaration,
@@ -103,6 +107,7 @@ fn check_argument(
 ) -> Type {
     let mut value = evaluator.infer(argument);
     let Some(input) = called.input(variable) else { return Type::UNKNOWN };
+
     // In an example, `name = ""` is a blank for the reader to fill in.
     if value.as_str() == Some("")
         && is_example(&evaluator.facts.module.directory, evaluator.facts.files)
@@ -131,12 +136,12 @@ fn check_argument(
     // With `name = var.name`, the values that callers give `var.name` also have to fit `input`.
     let is_valid = checked.problems.is_empty() && !is_exposed;
     if is_valid && evaluator.context.occasions == Occasions::Always {
-        evaluator
-            .walk
-            .note(Note::Passed(argument, Forward { module: Arc::clone(called), variable }));
+        let forward = Forward { module: Arc::clone(called), variable };
+        evaluator.walk.note(Note::Passed(argument, forward));
     }
+
     for problem in checked.problems {
         evaluator.report_in_argument(argument, problem);
     }
-    checked.value.filter(|_| is_valid).unwrap_or(Type::UNKNOWN)
+    if is_valid { checked.value.unwrap_or(Type::UNKNOWN) } else { Type::UNKNOWN }
 }

@@ -8,7 +8,8 @@ use std::rc::Rc;
 /// The surroundings of the value that is being checked.
 #[derive(Clone, Default)]
 pub(crate) struct Context {
-    /// The part of the owner through which the value makes it depend on others, such as one argument of a call.
+    /// The part of the owner through which the value makes it depend on other declarations, such as one argument
+    /// of a call.
     pub(crate) carrier: Carrier,
     pub(crate) section: Section,
     pub(crate) occasions: Occasions,
@@ -18,7 +19,7 @@ pub(crate) struct Context {
     pub(crate) index: Option<Type>,
     /// Whether it is in an action, which can refer to its `caller`.
     pub(crate) is_in_action: bool,
-    /// Whether it is in a `run` block of a test file that runs this module, and not a different one.
+    /// Whether it is in a `run` block of a test file that runs this module.
     pub(crate) is_in_own_run: bool,
     /// Whether it is in a `provider` block that nothing uses.
     pub(crate) is_in_unused_provider: bool,
@@ -30,7 +31,31 @@ pub(crate) struct Context {
     pub(crate) output_value: Option<Span>,
 }
 
-/// The name and the type of the element of a `dynamic` block.
+impl Context {
+    /// Returns the keys of the current instance and of the elements of the `dynamic` blocks, as far as they are known.
+    pub(crate) fn keys(&self) -> Vec<Type> {
+        let iterators = self.iterators.iter().map(|iterator| &iterator.of);
+        self.each
+            .iter()
+            .chain(iterators)
+            .filter_map(key_of_element)
+            .chain(self.index.clone())
+            .filter(Type::is_constant)
+            .collect()
+    }
+
+    /// Records that the following values are evaluated at most this often. An earlier, stricter limit stays.
+    pub(super) fn limit(&mut self, occasions: Occasions) {
+        self.occasions = self.occasions.max(occasions);
+    }
+}
+
+/// Returns the `key` of `each` or of an iterator, with the marks of the whole element.
+fn key_of_element(element: &Type) -> Option<Type> {
+    Some(element.field("key")?.clone().marked(element.marks()))
+}
+
+/// The name and the type of the element of a `dynamic` block, such as `ingress` in `dynamic "ingress"`.
 #[derive(Clone)]
 pub(crate) struct BlockIterator {
     pub(crate) name: Rc<str>,
@@ -85,20 +110,5 @@ impl Occasions {
     /// Checks whether `validate` evaluates the value, and no guard keeps a plan from evaluating it.
     pub(crate) const fn is_validated_without_guard(self) -> bool {
         matches!(self, Self::Always | Self::InSomePlans)
-    }
-}
-
-impl Context {
-    /// Returns the keys of the current instance and of the elements of the `dynamic` blocks, as far as they are known.
-    pub(crate) fn keys(&self) -> Vec<Type> {
-        let elements = self.each.iter().chain(self.iterators.iter().map(|iterator| &iterator.of));
-        let keys = elements
-            .filter_map(|element| Some(element.field("key")?.clone().marked(element.marks())));
-        keys.chain(self.index.clone()).filter(Type::is_constant).collect()
-    }
-
-    /// Records that the following values are evaluated at most this often. An earlier, stricter limit stays.
-    pub(super) fn limit(&mut self, occasions: Occasions) {
-        self.occasions = self.occasions.max(occasions);
     }
 }

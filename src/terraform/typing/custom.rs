@@ -11,6 +11,7 @@ use foldhash::HashMap;
 /// A top-level block that a custom lint may be about.
 pub(crate) struct Subject<'m> {
     pub(crate) block: KnownBlock<'m>,
+    /// The declaration of the block. Blocks such as `moved` have none.
     pub(crate) declaration: Option<&'m Declaration>,
 }
 
@@ -23,19 +24,22 @@ impl Typing {
         sources: &'m Sources<'m>,
     ) -> Vec<Subject<'m>> {
         let module = sources.module;
-        let by_header: HashMap<_, _> =
-            module.declarations.iter().map(|found| ((found.file, found.header), found)).collect();
+        let by_header: HashMap<_, _> = module
+            .declarations
+            .iter()
+            .map(|declaration| ((declaration.file, declaration.header), declaration))
+            .collect();
 
         let mut subjects = Vec::new();
-        for (index, file) in FileId::enumerate(&module.files) {
-            let is_checked = file.is_own() && file.role != Role::Override;
-            let Some(document) = sources.valid_document(index).filter(|_| is_checked) else {
+        for (file_id, file) in FileId::enumerate(&module.files) {
+            if !file.is_own() || file.role == Role::Override {
                 continue;
-            };
+            }
+            let Some(document) = sources.valid_document(file_id) else { continue };
 
             let schema = BlockSchema::of(grammar::of_file(&file.path).map(BuiltIn::root));
-            for mut block in check.blocks(document.top_level_of_file(index), schema) {
-                let declaration = by_header.get(&(index, block.node.header())).copied();
+            for mut block in check.blocks(document.top_level_of_file(file_id), schema) {
+                let declaration = by_header.get(&(file_id, block.node.header())).copied();
                 if let Some(declaration) = declaration {
                     block.schema.member = self.schema(declaration);
                     if !declaration.overrides.is_empty() {

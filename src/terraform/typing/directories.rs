@@ -35,61 +35,79 @@ pub(super) fn split_path<'p>(
     if text.contains('\\') {
         return None;
     }
+
     if path.is_constant() {
         let is_absolute = text.starts_with('~')
-            || (text.starts_with('/') && evaluator.values.causes.is_none())
+            || (text.starts_with('/') && !evaluator.values.is_answering())
             || text.contains(':');
         return if is_absolute { None } else { Some((ROOT_GAP, Path::new(text))) };
     }
 
-    let base = text.chars().next()?;
-    let rest = text.strip_prefix(base)?;
-    let is_separate = rest.is_empty() || rest.starts_with('/');
-    is_separate.then(|| (base, Path::new(rest.trim_start_matches('/'))))
+    let gap = text.chars().next()?;
+    let rest = text.strip_prefix(gap)?;
+
+    // In `"${path.module}-old/a"`, the path does not start in the directory of the gap.
+    if !rest.is_empty() && !rest.starts_with('/') {
+        return None;
+    }
+    Some((gap, Path::new(rest.trim_start_matches('/'))))
 }
 
 /// Returns the directory that a gap stands for, if that is certain.
 pub(super) fn directory_of(evaluator: &mut Evaluator<'_>, gap: char) -> Option<PathBuf> {
-    let own = &evaluator.facts.module.directory;
+    let module_directory = &evaluator.facts.module.directory;
     if gap == MODULE_GAP {
-        return Some(own.clone());
+        return Some(module_directory.clone());
     }
 
-    let chain = evaluator.walk.read_callers();
+    let call_chain = evaluator.walk.read_callers();
     if gap != ROOT_GAP {
-        let depth = CALLER_GAPS.iter().position(|caller| *caller == gap)?;
-        return chain.get(depth).cloned();
+        let depth = CALLER_GAPS.iter().position(|caller_gap| *caller_gap == gap)?;
+        return call_chain.get(depth).cloned();
     }
 
     // A module with callers can be run from the directory of any of them.
-    let outermost = chain.first().unwrap_or(own);
-    (evaluator.values.causes.is_some() || callers(outermost, evaluator.facts.files).is_empty())
-        .then(|| outermost.clone())
+    let outermost = call_chain.first().unwrap_or(module_directory);
+    if !evaluator.values.is_answering() && !callers(outermost, evaluator.facts.files).is_empty() {
+        return None;
+    }
+    Some(outermost.clone())
 }
 
-/// Returns `path.module`, `path.root` or `path.cwd`. An answer assumes that Terraform runs in the root module.
-pub(super) fn path_attribute(evaluator: &mut Evaluator<'_>, name: &str) -> Type {
-    let root = evaluator.values.causes.as_ref().and_then(|_| directory_of(evaluator, ROOT_GAP));
-    match (name, root) {
-        ("module", Some(root)) => {
-            Type::string(with_slashes(&relative_path(&root, &evaluator.facts.module.directory)))
-        }
-        ("module", None) => Type::gap(MODULE_GAP),
-        ("root", Some(_)) => Type::string("."),
-        ("root", None) => Type::gap(ROOT_GAP),
-        _ => absolute_path(evaluator, ".").unwrap_or_else(|| {
-            evaluator
-                .explain(Type::STRING, &|| "`path.cwd` depends on where Terraform runs".to_owned())
-        }),
+/// Returns the value of `path.module`.
+pub(super) fn module_path(evaluator: &mut Evaluator<'_>) -> Type {
+    let Some(root) = assumed_working_directory(evaluator) else { return Type::gap(MODULE_GAP) };
+    Type::string(with_slashes(&relative_path(&root, &evaluator.facts.module.directory)))
+}
+
+/// Returns the value of `path.root`.
+pub(super) fn root_path(evaluator: &mut Evaluator<'_>) -> Type {
+    match assumed_working_directory(evaluator) {
+        Some(_) => Type::string("."),
+        None => Type::gap(ROOT_GAP),
     }
 }
 
-/// Applies `abspath` for an answer, unless Terragrunt may run the module in a copy.
+/// Returns the value of `path.cwd`.
+pub(super) fn working_directory(evaluator: &mut Evaluator<'_>) -> Type {
+    let reason = || "`path.cwd` depends on where Terraform runs".to_owned();
+    absolute_path(evaluator, ".").unwrap_or_else(|| evaluator.explain(Type::STRING, &reason))
+}
+
+/// Applies `abspath`, for the answer to the question of a user.
 pub(super) fn absolute_path(evaluator: &mut Evaluator<'_>, path: &str) -> Option<Type> {
     let files = evaluator.facts.files;
-    let root = evaluator.values.causes.as_ref().and_then(|_| directory_of(evaluator, ROOT_GAP))?;
-    orchestrator(files)
-        .deployments_of(&root, files)
-        .is_empty()
-        .then(|| Type::string(with_slashes(&absolute(&root, path.as_ref()))))
+    let root = assumed_working_directory(evaluator)?;
+
+    // Terragrunt may run the module in a copy.
+    if !orchestrator(files).deployments_of(&root, files).is_empty() {
+        return None;
+    }
+    Some(Type::string(with_slashes(&absolute(&root, path.as_ref()))))
+}
+
+/// Returns the directory in which Terraform runs. The answer to the question of a user assumes that this is the
+/// root module. Lints assume nothing.
+fn assumed_working_directory(evaluator: &mut Evaluator<'_>) -> Option<PathBuf> {
+    if evaluator.values.is_answering() { directory_of(evaluator, ROOT_GAP) } else { None }
 }

@@ -1,18 +1,17 @@
 //! The evaluation of one declaration. The checks of each kind of block are functions that drive an [`Evaluator`].
 
+use super::context::{Context, Section};
+use super::facts::{Facts, Values};
+use super::walk::{Note, Walk};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{OmissionKind, Omissions, SchemaLimit, UncheckedValues};
 use crate::id::FileId;
+use crate::messages::wrong_type;
 use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
-
-use super::context::{Context, Section};
-use super::facts::{Facts, Values};
-use super::walk::{Note, Walk};
-use crate::messages::wrong_type;
 use crate::terraform::reporter::Finding;
-use crate::types::{Certainty, Inferred, Problem, Type, constant_bool, convert, infer_attribute};
+use crate::types::{Certainty, Inferred, Problem, Type, convert, infer_attribute};
 
 /// The evaluation of one declaration, or of one other top-level block.
 pub(crate) struct Evaluator<'a> {
@@ -50,20 +49,6 @@ pub(super) struct ReferenceCounts {
     pub(super) to_owner: usize,
 }
 
-/// Returns the item with a name.
-pub(crate) fn find<'m>(items: &[Node<'m>], name: &str) -> Option<Node<'m>> {
-    items.iter().find(|item| item.is(name)).copied()
-}
-
-/// Returns the value of a boolean attribute, `default` if it is not set, or `None` if the value is not
-/// constant.
-pub(super) fn flag(items: &[Node<'_>], name: &str, default: bool) -> Option<bool> {
-    match find(items, name) {
-        Some(attribute) => constant_bool(attribute),
-        None => Some(default),
-    }
-}
-
 impl<'a> Evaluator<'a> {
     /// Runs `check` on a new evaluator, and returns its result with the problems.
     pub(crate) fn run<T>(
@@ -83,7 +68,9 @@ impl<'a> Evaluator<'a> {
             reference_counts: ReferenceCounts::default(),
             problems: Problems::default(),
         };
-        (check(&mut evaluator), evaluator.problems)
+
+        let result = check(&mut evaluator);
+        (result, evaluator.problems)
     }
 
     /// Evaluates code whose mistakes are reported by another check, and only returns its value.
@@ -111,9 +98,10 @@ impl<'a> Evaluator<'a> {
     /// Returns the declaration that names refer to in the current file, if that is certain.
     pub(super) fn declaration(&self, kind: SymbolKind, names: &[&str]) -> Option<&'a Declaration> {
         let declaration = self.facts.resolve(self.file, kind, names)?;
-        self.walk.trusts(declaration, self.facts.module).then_some(declaration)
+        if self.walk.trusts(declaration, self.facts.module) { Some(declaration) } else { None }
     }
 
+    /// Checks whether `declaration` is the declaration that is evaluated.
     pub(super) fn is_in(&self, declaration: &Declaration) -> bool {
         self.owner.is_some_and(|owner| owner.id == declaration.id)
     }
@@ -136,16 +124,16 @@ impl<'a> Evaluator<'a> {
     /// Like [`Self::infer`], for an attribute that is in no file of the module.
     pub(crate) fn infer_from_outside(&mut self, attribute: Node<'_>) -> Type {
         // The file decides whether names refer to the declarations for Terraform or for OpenTofu.
-        self.file =
-            self.facts.module.configuration().next().map_or(FileId::FIRST, |(file, _)| file);
-
-        let Some(Inferred { of, problems }) = infer_attribute(self, attribute) else {
-            return Type::UNKNOWN;
+        self.file = match self.facts.module.configuration().next() {
+            Some((first_file, _)) => first_file,
+            None => FileId::FIRST,
         };
-        for problem in problems {
+
+        let Some(inferred) = infer_attribute(self, attribute) else { return Type::UNKNOWN };
+        for problem in inferred.problems {
             self.report_problem(problem);
         }
-        of
+        inferred.of
     }
 
     /// Like [`Self::try_infer`], but skips a value that the walk [does not need](Walk::needs_value).
@@ -218,9 +206,8 @@ impl<'a> Evaluator<'a> {
 
     /// Reports a mistake that only a root module can make.
     pub(super) fn report_in_root(&mut self, file: FileId, diagnostic: Diagnostic) {
-        self.problems
-            .findings
-            .push(Finding { only_in_root: true, ..Finding::new(file, diagnostic) });
+        let finding = Finding { only_in_root: true, ..Finding::new(file, diagnostic) };
+        self.problems.findings.push(finding);
     }
 
     /// Reports a problem in an argument whose value was checked with its marks. The argument is the subject, unless
@@ -237,31 +224,34 @@ impl<'a> Evaluator<'a> {
         self.report_problem(problem);
     }
 
-    /// Returns the top-level block with an argument, and the names that lead from it to that.
+    /// Returns the top-level block that contains an argument, and the names that lead from the block to the
+    /// argument.
     pub(super) fn path_to(&self, argument: Node<'_>) -> Option<(Node<'a>, Vec<String>)> {
-        // Blocks such as `action` are evaluated without an owner.
-        let blocks: Vec<_> = match self.owner {
-            Some(owner) => self
-                .facts
-                .sources
+        let sources = self.facts.sources;
+        let has_argument = |block: &Node<'_>| block.extent().covers(argument.extent());
+
+        let block = match self.owner {
+            Some(owner) => sources
                 .nodes(owner)
-                .filter(|block| block.file == argument.file)
-                .collect(),
-            None => self.facts.sources.top_level(argument.file).collect(),
+                .find(|block| block.file == argument.file && has_argument(block))?,
+            // Blocks such as `action` are evaluated without an owner.
+            None => sources.top_level(argument.file).find(has_argument)?,
         };
-        let block = blocks.into_iter().find(|block| block.extent().covers(argument.extent()))?;
         Some((block, block.path_to(argument)?))
     }
 
     /// Reports a problem in the current value.
     pub(super) fn report_problem(&mut self, problem: Problem) {
         // Lists such as `depends_on` are only inferred to record dependencies.
-        let Context { section, occasions, .. } = self.context;
-        if section != Section::Addresses && self.walk.keeps(&problem, occasions) {
-            let finding = Finding::of(self.file, problem, occasions);
-            self.problems
-                .findings
-                .extend(finding.map(|finding| Finding { keys: self.context.keys(), ..finding }));
+        if self.context.section == Section::Addresses {
+            return;
+        }
+
+        let occasions = self.context.occasions;
+        if self.walk.keeps(&problem, occasions)
+            && let Some(finding) = Finding::of(self.file, problem, occasions)
+        {
+            self.problems.findings.push(Finding { keys: self.context.keys(), ..finding });
         }
     }
 
@@ -271,9 +261,10 @@ impl<'a> Evaluator<'a> {
 
     /// Records why the value of an argument is not checked.
     pub(super) fn omit_argument(&mut self, argument: Node<'_>, reason: SchemaLimit) {
-        let path = self
-            .path_to(argument)
-            .map_or_else(|| argument.name().into_owned(), |(_, path)| path.join("."));
+        let path = match self.path_to(argument) {
+            Some((_, names)) => names.join("."),
+            None => argument.name().into_owned(),
+        };
         let address = match self.owner {
             Some(owner) => format!("{}.{path}", owner.symbol.address),
             None => path,
@@ -293,4 +284,9 @@ impl<'a> Evaluator<'a> {
     pub(crate) fn omit(&mut self, reason: UncheckedValues) {
         self.problems.omissions.add(OmissionKind::Values, reason, None);
     }
+}
+
+/// Returns the item with a name.
+pub(crate) fn find<'m>(items: &[Node<'m>], name: &str) -> Option<Node<'m>> {
+    items.iter().find(|item| item.is(name)).copied()
 }

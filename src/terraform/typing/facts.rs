@@ -1,18 +1,17 @@
 //! What an evaluation reads: the [`Facts`] of a module, and the [`Values`] of one scenario.
 
+use super::Interface;
 use crate::db::Files;
 use crate::id::{DeclarationId, FileId};
 use crate::syntax::fingerprint::Fingerprint;
 use crate::terraform::evaluation::request::Request;
+use crate::terraform::model::{Declaration, Flavor, Module, Sources, SymbolKind, callers};
+use crate::terraform::providers::Matches;
 use crate::types::{Causes, Certainty, Collection, StepBudget, Type};
 use foldhash::{HashMap, HashSet};
 use std::cell::Cell;
 use std::rc::Rc;
 use std::sync::Arc;
-
-use super::Interface;
-use crate::terraform::model::{Declaration, Flavor, Module, Sources, SymbolKind};
-use crate::terraform::providers::Matches;
 
 /// The facts about a module that depend on no value, and do not change while it is evaluated.
 #[derive(Clone, Copy)]
@@ -36,6 +35,11 @@ impl<'m> Facts<'m> {
         Request::qualified(&declaration.symbol.address, &self.module.directory, self.files)
     }
 
+    /// Checks whether another module calls this module. Searches the repository.
+    pub(super) fn has_callers(&self) -> bool {
+        !callers(&self.module.directory, self.files).is_empty()
+    }
+
     /// Returns the declaration that names refer to in a file, unless they are ambiguous.
     pub(super) fn resolve(
         &self,
@@ -43,17 +47,19 @@ impl<'m> Facts<'m> {
         kind: SymbolKind,
         names: &[&str],
     ) -> Option<&'m Declaration> {
-        self.module.resolve(self.module.named(kind, names)?, Flavor::of(&self.module.files[file]))
+        let first = self.module.named(kind, names)?;
+        self.module.resolve(first, Flavor::of(&self.module.files[file]))
     }
 }
 
 /// The values of a module in one scenario, or for all inputs.
 pub(crate) struct Values {
-    /// For each declaration, its value once that is evaluated.
+    /// For each declaration, its value once it is evaluated.
     pub(crate) of: Vec<Option<Type>>,
-    /// Set if a user asks. The value of a resource then has its written arguments, and not only its instance keys.
+    /// The reasons why values are unknown. They are only collected if a user asks for a value, as with `rf eval`.
+    /// The value of a resource then has its written arguments, and not only its instance keys.
     pub(crate) causes: Option<Arc<Causes>>,
-    /// Values by their addresses, which a question sees before those of the module.
+    /// Values by their addresses. For the question of a user, they take precedence over the values of the module.
     pub(crate) in_question: HashMap<String, Type>,
     /// See [`crate::types::Scope::witness`].
     pub(crate) witness: Option<Vec<(Fingerprint, bool)>>,
@@ -78,8 +84,13 @@ impl Values {
         }
     }
 
-    /// Returns how certain a type error with `value` is. The type may come from the schema of another
-    /// version of the provider than the one in use.
+    /// Checks whether the values answer the question of a user. Otherwise they are computed for lints.
+    pub(super) const fn is_answering(&self) -> bool {
+        self.causes.is_some()
+    }
+
+    /// Returns how certain a type error with `value` is. The type may come from the schema of a
+    /// provider version that is not in use.
     pub(super) fn certainty(&self, value: &Type) -> Certainty {
         // The origin of a type is not tracked. After any guess, a type can come from a schema unless its
         // value is known, or it is a collection that is not certainly a list, a set or a map.

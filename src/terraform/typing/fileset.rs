@@ -16,6 +16,9 @@ const MAX_ENTRIES: usize = 20_000;
 const STEPS_PER_PATTERN: usize = 2_000;
 const STEPS_PER_FILE: usize = 16;
 
+/// The parts of a pattern that Terraform may read differently: negated classes, escapes and empty alternatives.
+const DOUBTFUL_SYNTAX: [&str; 6] = ["[!", "[^", "\\", "{,", ",,", ",}"];
+
 /// Returns the names of the matching files. Lints get `None` if there are none, since a build probably creates them.
 pub(super) fn evaluate_fileset(
     evaluator: &mut Evaluator<'_>,
@@ -30,21 +33,13 @@ pub(super) fn evaluate_fileset(
         return None;
     }
 
-    let (base, relative) = split_path(evaluator, directory)?;
-    let directory = evaluator.facts.files.directory(&directory_of(evaluator, base)?, relative)?;
-    let pattern =
-        Pattern::parse(pattern.as_str()?.trim_start_matches("./").trim_start_matches('/'))?;
+    let (gap, relative) = split_path(evaluator, directory)?;
+    let start = directory_of(evaluator, gap)?;
+    let directory = evaluator.facts.files.directory(&start, relative)?;
+    let pattern = FilePattern::parse(pattern.as_str()?)?;
 
-    evaluator.values.budget.spend(STEPS_PER_PATTERN);
-    let Some(mut names) = pattern.candidates(&directory, evaluator.facts.files) else {
-        evaluator.omit(UncheckedValues::IncompleteFileset);
-        return None;
-    };
-    evaluator.values.budget.spend(STEPS_PER_FILE * names.len());
-    let glob = GlobBuilder::new(pattern.text).literal_separator(true).build().ok()?;
-    let matcher = glob.compile_matcher();
-    names.retain(|name| matcher.is_match(name));
-    if names.is_empty() && evaluator.values.causes.is_none() {
+    let names = matching_files(evaluator, &directory, &pattern)?;
+    if names.is_empty() && !evaluator.values.is_answering() {
         return None;
     }
 
@@ -54,8 +49,27 @@ pub(super) fn evaluate_fileset(
     Some(set.marked(Marks::DEFERRED | (marks & Marks::ORIGIN)))
 }
 
+/// Returns the relative paths of the files in `directory` that match a pattern, and charges the budget for them.
+fn matching_files(
+    evaluator: &mut Evaluator<'_>,
+    directory: &Path,
+    pattern: &FilePattern<'_>,
+) -> Option<Vec<String>> {
+    evaluator.values.budget.spend(STEPS_PER_PATTERN);
+    let Some(mut paths) = pattern.candidates(directory, evaluator.facts.files) else {
+        evaluator.omit(UncheckedValues::IncompleteFileset);
+        return None;
+    };
+    evaluator.values.budget.spend(STEPS_PER_FILE * paths.len());
+
+    let glob = GlobBuilder::new(pattern.text).literal_separator(true).build().ok()?;
+    let matcher = glob.compile_matcher();
+    paths.retain(|path| matcher.is_match(path));
+    Some(paths)
+}
+
 /// A pattern such as `policies/*/*.json`.
-struct Pattern<'a> {
+struct FilePattern<'a> {
     text: &'a str,
     /// The directories before the first wildcard, such as `policies/`.
     prefix: &'a str,
@@ -63,22 +77,23 @@ struct Pattern<'a> {
     depth: usize,
 }
 
-impl<'a> Pattern<'a> {
-    /// Returns `None` for syntax that Terraform may read differently: negated classes, escapes, empty alternatives, and
-    /// inner parts such as `..`, which it removes.
+impl<'a> FilePattern<'a> {
+    /// Parses a pattern. Returns `None` for syntax that Terraform may read differently.
     fn parse(text: &'a str) -> Option<Self> {
-        let is_doubtful =
-            ["[!", "[^", "\\", "{,", ",,", ",}"].iter().any(|syntax| text.contains(syntax))
-                || text
-                    .trim_start_matches("../")
-                    .split('/')
-                    .any(|part| matches!(part, "" | "." | ".."));
-        if is_doubtful {
+        let text = text.trim_start_matches("./").trim_start_matches('/');
+        if DOUBTFUL_SYNTAX.iter().any(|syntax| text.contains(syntax)) {
+            return None;
+        }
+
+        // Terraform removes inner segments such as the `..` in `a/../b`.
+        let mut segments = text.trim_start_matches("../").split('/');
+        if segments.any(|segment| matches!(segment, "" | "." | "..")) {
             return None;
         }
 
         let wildcard = text.find(['*', '?', '{', '[']).unwrap_or(text.len());
-        let (prefix, rest) = text.split_at(text[..wildcard].rfind('/').map_or(0, |at| at + 1));
+        let prefix_length = text[..wildcard].rfind('/').map_or(0, |slash| slash + 1);
+        let (prefix, rest) = text.split_at(prefix_length);
         let depth = if rest.contains("**") { usize::MAX } else { rest.split('/').count() };
         Some(Self { text, prefix, depth })
     }

@@ -9,7 +9,7 @@ use crate::terraform::model::Declaration;
 use crate::terraform::providers::Bound;
 use crate::types::{Access, Problem, Reference, Scope, Step, Type, infer_tree};
 
-/// Checks the paths in `ignore_changes`, which can be quoted.
+/// Checks the paths in `ignore_changes`, which can be quoted: `[tags["owner"], "ami"]`.
 pub(super) fn check_ignored_changes(evaluator: &mut Evaluator<'_>, list: Node<'_>) {
     evaluator.file = list.file;
     let paths = list.elements().unwrap_or_default();
@@ -17,16 +17,18 @@ pub(super) fn check_ignored_changes(evaluator: &mut Evaluator<'_>, list: Node<'_
     let unquoted = |span| list.text(span).trim_matches('"');
 
     // The keyword `all` cannot be in a list, but a few resources have an attribute with this name.
-    if paths.iter().any(|path| unquoted(path.span()) == "all")
-        && resource.is_none_or(|resource| resource.member.get("all").is_none())
-    {
+    let lists_all = paths.iter().any(|path| unquoted(path.span()) == "all");
+    if lists_all && resource.is_none_or(|resource| resource.member.get("all").is_none()) {
         // Without a schema, this resource may have such an attribute.
         let severity = Severity::error_if(resource.is_some());
         let diagnostic = invalid_address::all_in_list(list.value_span(), list.is_json());
-        return evaluator.report(diagnostic.at_most(severity));
+        evaluator.report(diagnostic.at_most(severity));
+        return;
     }
 
-    let Some((declaration, resource)) = evaluator.owner.zip(resource) else { return };
+    let Some(declaration) = evaluator.owner else { return };
+    let Some(resource) = resource else { return };
+
     let mut scope = ResourceScope { declaration, resource, diagnostics: Vec::new() };
     for path in paths {
         let is_attribute = resource.member.get(unquoted(path.span())).is_some();
@@ -53,11 +55,13 @@ struct ResourceScope<'a> {
 
 impl Scope for ResourceScope<'_> {
     fn resolve(&mut self, reference: &Reference<'_>, _: &mut Vec<Problem>) -> (Type, usize) {
+        // The root of the reference is the first attribute of the resource.
         let first = Step { access: Access::Attribute(reference.root), span: reference.span };
         let steps = [&[first], reference.steps].concat();
+
         let Bound { schema_fit, member } = self.resource;
-        self.diagnostics
-            .extend(schema_fit.follow(self.declaration, member, None, None, &steps).mistake);
+        let outcome = schema_fit.follow(self.declaration, member, None, None, &steps);
+        self.diagnostics.extend(outcome.mistake);
         (Type::UNKNOWN, reference.steps.len())
     }
 }

@@ -1,6 +1,6 @@
 //! The requirements of a variable for its value: a type, and validations.
 
-use super::inputs::{Checked, Written};
+use super::inputs::{Checked, Written, first_failure};
 use super::{FUNCTIONS, Interface};
 use crate::db::ParsedFile;
 use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
@@ -21,8 +21,9 @@ use std::sync::Arc;
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent")]
 pub(crate) struct Input {
     pub(crate) name: Box<str>,
-    /// The file and the span of that name.
+    /// The file and the span of the name in the `variable` block.
     pub(super) declared_at: (FileId, Span),
+    /// The declared type.
     pub(crate) constraint: Type,
     /// The marks that the variable gives its value.
     pub(super) marks: Marks,
@@ -30,46 +31,11 @@ pub(crate) struct Input {
     pub(super) is_secret: bool,
     pub(crate) is_nullable: bool,
     pub(crate) has_default: bool,
+    /// Whether it may have `ephemeral = true`, and so may accept an ephemeral value.
     pub(super) may_be_ephemeral: bool,
     pub(crate) validations: Vec<Validation>,
     /// The variables of called modules to which the value is passed on unchanged.
     pub(super) forwards: Vec<Forward>,
-}
-
-/// A `validation` block. It keeps its parsed file, since it is evaluated with the values of all callers.
-#[derive(Clone)]
-pub(crate) struct Validation {
-    pub(super) file: FileId,
-    pub(super) parsed: Arc<ParsedFile>,
-    pub(super) block: NodeId,
-}
-
-impl Validation {
-    fn block(&self) -> Option<Node<'_>> {
-        self.parsed.document()?.node(self.file, self.block)
-    }
-}
-
-/// A variable of a called module.
-#[derive(Clone)]
-pub(crate) struct Forward {
-    pub(super) module: Arc<Interface>,
-    pub(super) variable: DeclarationId,
-}
-
-impl Forward {
-    pub(super) fn input(&self) -> Option<&Input> {
-        self.module.input(self.variable)
-    }
-}
-
-/// The reason why a validation rejects a value.
-pub(super) struct Rejection {
-    pub(super) message: String,
-    /// Whether the condition cannot be evaluated. Otherwise it is false.
-    pub(super) is_failure: bool,
-    /// The report at the condition.
-    at_condition: UnitDiagnostic,
 }
 
 impl Input {
@@ -92,15 +58,15 @@ impl Input {
 
     /// Checks a value against the type of the variable.
     pub(crate) fn check_type(&self, written: &Written<'_>, value: &Type) -> Checked {
-        let mut checked = Checked::default();
-        if !self.selects_default(value) {
-            checked = written.convert(&self.marked(value), &self.constraint);
+        let mut checked = if !self.selects_default(value) {
+            written.convert(&self.marked(value), &self.constraint)
         } else if self.has_default {
-            checked.value = Some(Type::NULL);
+            Checked { value: Some(Type::NULL), ..Checked::default() }
         } else {
             let diagnostic = wrong_type::not_nullable(written.span, &self.name);
-            checked.problems.push(Problem::failure(Certainty::of(value), diagnostic));
-        }
+            let problems = vec![Problem::failure(Certainty::of(value), diagnostic)];
+            Checked { problems, ..Checked::default() }
+        };
 
         self.reject_if_failed(&mut checked);
         checked
@@ -109,13 +75,13 @@ impl Input {
     /// Repeats the first failure of a value at the variable, unless the value has a rejection already.
     pub(super) fn reject_if_failed(&self, checked: &mut Checked) {
         if checked.rejection.is_none()
-            && let Some(failure) = checked.problems.iter().find(|found| !found.is_reported_in_try)
+            && let Some(failure) = first_failure(&checked.problems)
         {
             checked.rejection = Some(self.rejection(failure.diagnostic.clone()));
         }
     }
 
-    /// Returns a report about a value, moved to the name of the variable.
+    /// Returns a diagnostic about a value, moved to the name of the variable.
     pub(crate) fn rejection(&self, mut diagnostic: FullDiagnostic) -> Arc<UnitDiagnostic> {
         let (file, span) = self.declared_at;
         diagnostic.text_mut().span = span;
@@ -133,31 +99,35 @@ impl Input {
         let mut checked = self.check_type(written, value);
         let Some(value) = checked.value.take().map(Type::bounded) else { return checked };
 
-        if !self.selects_default(&value)
-            && let Some(rejection) = self.find_rejection(&value, &FUNCTIONS, budget)
-        {
-            let is_known = value.is_constant() && !value.all_marks().has(Marks::DEFERRED);
-            let certainty = if is_known { Certainty::Always } else { Certainty::Evaluated };
-            let diagnostic =
-                failed_validation::failed(written.span, &written.name, &rejection.message);
-            let mut problem = Problem::failure(certainty, diagnostic);
-            // The message is about the condition, and not about the value.
-            problem.diagnostic.text_mut().mark_as_quoting_no_secret();
-            checked.problems.push(problem);
-            checked.rejection = Some(Arc::new(rejection.at_condition));
+        let rejection = if self.selects_default(&value) {
+            None
         } else {
+            self.find_rejection(&value, &FUNCTIONS, budget)
+        };
+        let Some(rejection) = rejection else {
             checked.value = Some(value);
-        }
+            return checked;
+        };
+
+        let is_known = value.is_constant() && !value.all_marks().has(Marks::DEFERRED);
+        let certainty = if is_known { Certainty::Always } else { Certainty::Evaluated };
+        let diagnostic = failed_validation::failed(written.span, &written.name, &rejection.message);
+        let mut problem = Problem::failure(certainty, diagnostic);
+        // The message is about the condition, and not about the value.
+        problem.diagnostic.text_mut().mark_as_quoting_no_secret();
+
+        checked.problems.push(problem);
+        checked.rejection = Some(Arc::new(rejection.at_condition));
         checked
     }
 
     /// Checks whether the conditions of all validations are certainly true for a value of the right type.
     pub(crate) fn is_certainly_valid(&self, value: &Type, budget: &Rc<StepBudget>) -> bool {
-        let is_true = |validation: &Validation| {
+        let result_of = |validation: &Validation| {
             let condition = validation.block()?.attribute("condition")?;
             self.evaluate(condition, value, &FUNCTIONS, budget)?.of.as_bool()
         };
-        self.validations.iter().all(|validation| is_true(validation) == Some(true))
+        self.validations.iter().all(|validation| result_of(validation) == Some(true))
     }
 
     /// Returns the result of the first validation that rejects a value of the right type.
@@ -166,7 +136,7 @@ impl Input {
         value: &Type,
         functions: &'static Functions,
         budget: &Rc<StepBudget>,
-    ) -> Option<Rejection> {
+    ) -> Option<ValidationRejection> {
         let is_known = value.is_present() || value.is_null();
         if !is_known || budget.is_exhausted() {
             return None;
@@ -197,41 +167,79 @@ impl Input {
         value: &Type,
         functions: &'static Functions,
         budget: &Rc<StepBudget>,
-    ) -> Option<Rejection> {
+    ) -> Option<ValidationRejection> {
         let block = validation.block()?;
         let condition = block.attribute("condition")?;
         let infer_with = |value: &Type| self.evaluate(condition, value, functions, budget);
         let result = infer_with(value)?;
-
         let source = condition.text(condition.value()?.without_parentheses().span());
 
         // The value is only at fault if the condition can be evaluated for the declared type. A condition
         // that fails for every value is reported where it is written.
         let file = validation.file;
         if let Some(failure) =
-            result.problems.iter().find(|found| found.certainty == Certainty::Always)
+            result.problems.iter().find(|problem| problem.certainty == Certainty::Always)
             && infer_with(&self.constraint)?.problems.is_empty()
         {
             let message = format!("`{}` fails for this value", shorten(source));
             let at_condition = UnitDiagnostic { file, diagnostic: failure.diagnostic.clone() };
-            return Some(Rejection { message, is_failure: true, at_condition });
+            return Some(ValidationRejection { message, is_failure: true, at_condition });
         }
 
         if result.of.as_bool() != Some(false) {
             return None;
         }
 
-        let message = block.attribute("error_message").map(|message| infer_constant(message).of);
-        let message = message.as_ref().and_then(Type::as_str);
-        let diagnostic = failed_validation::unmet(condition.value_span(), "validation", message);
-        let message = match message {
-            Some(message) => message.trim().to_owned(),
+        let message_value =
+            block.attribute("error_message").map(|attribute| infer_constant(attribute).of);
+        let error_message = message_value.as_ref().and_then(Type::as_str);
+        let diagnostic =
+            failed_validation::unmet(condition.value_span(), "validation", error_message);
+
+        let message = match error_message {
+            Some(error_message) => error_message.trim().to_owned(),
             None => format!("`{}` is false", shorten(source)),
         };
-        Some(Rejection {
+        Some(ValidationRejection {
             message,
             is_failure: false,
             at_condition: UnitDiagnostic::new(file, diagnostic),
         })
     }
+}
+
+/// A `validation` block. It keeps its parsed file, since it is evaluated with the values of all callers.
+#[derive(Clone)]
+pub(crate) struct Validation {
+    pub(super) file: FileId,
+    pub(super) parsed: Arc<ParsedFile>,
+    pub(super) block: NodeId,
+}
+
+impl Validation {
+    fn block(&self) -> Option<Node<'_>> {
+        self.parsed.document()?.node(self.file, self.block)
+    }
+}
+
+/// A variable of a called module, to which a value is passed on unchanged, as with `name = var.name`.
+#[derive(Clone)]
+pub(crate) struct Forward {
+    pub(super) module: Arc<Interface>,
+    pub(super) variable: DeclarationId,
+}
+
+impl Forward {
+    pub(super) fn input(&self) -> Option<&Input> {
+        self.module.input(self.variable)
+    }
+}
+
+/// The reason why a validation rejects a value.
+pub(super) struct ValidationRejection {
+    pub(super) message: String,
+    /// Whether the condition cannot be evaluated. Otherwise it is false.
+    pub(super) is_failure: bool,
+    /// The diagnostic at the condition.
+    at_condition: UnitDiagnostic,
 }

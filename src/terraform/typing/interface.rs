@@ -81,18 +81,18 @@ impl Interface {
     /// Returns the id of a variable or an output, if Terraform and OpenTofu agree on its type.
     pub(crate) fn find(&self, kind: SymbolKind, name: &str) -> Option<DeclarationId> {
         let first = self.module.named(kind, &[name])?;
-        let chosen = self.module.resolve(first, Flavor::OpenTofu)?;
-        if !self.module.is_reliable(chosen) {
+        let for_tofu = self.module.resolve(first, Flavor::OpenTofu)?;
+        if !self.module.is_reliable(for_tofu) {
             return None;
         }
 
-        if let Some(other) = self.module.resolve(first, Flavor::Terraform)
-            && other.id != chosen.id
-            && self.type_by_id(other.id) != self.type_by_id(chosen.id)
+        if let Some(for_terraform) = self.module.resolve(first, Flavor::Terraform)
+            && for_terraform.id != for_tofu.id
+            && self.type_by_id(for_terraform.id) != self.type_by_id(for_tofu.id)
         {
             return None;
         }
-        Some(chosen.id)
+        Some(for_tofu.id)
     }
 
     /// Returns the type constraint of a variable, or the type of an output.
@@ -111,6 +111,7 @@ impl Interface {
         self.inputs[id].as_deref()
     }
 
+    /// Checks whether a variable or a local value is secret.
     pub(crate) fn is_secret(&self, id: DeclarationId) -> bool {
         self.secrets.contains(&id)
     }
@@ -121,14 +122,15 @@ impl Interface {
         self.is_secret(first.id) || first.alternatives.iter().any(|id| self.is_secret(*id))
     }
 
-    /// Checks whether a name is that of a secret variable, or a misspelling of one.
+    /// Checks whether `name` is the name of a secret variable, or a misspelling of such a name.
     pub(crate) fn may_mean_secret_variable(&self, name: &str) -> bool {
-        let is_meant =
-            |id: &DeclarationId| is_misspelled(name, self.module.declarations[*id].symbol.name());
         if self.module.named(SymbolKind::Variable, &[name]).is_some() {
             return self.is_secret_variable(name);
         }
-        self.secrets.iter().any(is_meant)
+
+        self.secrets
+            .iter()
+            .any(|id| is_misspelled(name, self.module.declarations[*id].symbol.name()))
     }
 
     /// Returns the requirements of the variable with a name.
@@ -160,8 +162,10 @@ impl Interface {
         &self,
         user: &Declaration,
     ) -> impl Iterator<Item = (&Declaration, FileId, Span)> {
-        let edges = self.graph.references(user.id).iter();
-        edges.map(|edge| (&self.module.declarations[edge.target()], edge.file, edge.span))
+        self.graph
+            .references(user.id)
+            .iter()
+            .map(|edge| (&self.module.declarations[edge.target()], edge.file, edge.span))
     }
 
     /// Returns the declarations that an output depends on, directly or not.
@@ -204,8 +208,12 @@ impl Interface {
 
     /// Returns the variables that the `count` or `for_each` of a block refers to, also through local values.
     pub(crate) fn variables_in_repetition(&self, block: &Declaration) -> Vec<&Declaration> {
-        let edges = self.graph.references(block.id).iter().filter(|edge| edge.is_in_repetition());
-        edges.flat_map(|edge| self.variables_at(block, edge.file, edge.span)).collect()
+        self.graph
+            .references(block.id)
+            .iter()
+            .filter(|edge| edge.is_in_repetition())
+            .flat_map(|edge| self.variables_at(block, edge.file, edge.span))
+            .collect()
     }
 
     /// Like [`Self::variables_at`], but returns declarations of all kinds.
@@ -215,13 +223,16 @@ impl Interface {
         file: FileId,
         span: Span,
     ) -> Vec<&Declaration> {
-        let edges = self.graph.references(user.id).iter();
-        let in_span = edges.filter(|edge| edge.file == file && span.covers(edge.span));
-        let mut pending: Vec<&Declaration> =
-            in_span.map(|edge| &self.module.declarations[edge.target()]).collect();
+        let mut pending: Vec<&Declaration> = self
+            .graph
+            .references(user.id)
+            .iter()
+            .filter(|edge| edge.file == file && span.covers(edge.span))
+            .map(|edge| &self.module.declarations[edge.target()])
+            .collect();
 
         let mut seen = HashSet::default();
-        let mut found = Vec::new();
+        let mut declarations = Vec::new();
         while let Some(declaration) = pending.pop() {
             if !seen.insert(declaration.id) {
                 continue;
@@ -229,9 +240,9 @@ impl Interface {
             if declaration.symbol.kind == SymbolKind::Local {
                 pending.extend(self.referenced_by(declaration));
             }
-            found.push(declaration);
+            declarations.push(declaration);
         }
-        found
+        declarations
     }
 
     /// Returns the type of one instance of the module: the object with its outputs.
@@ -240,23 +251,26 @@ impl Interface {
             return open_object();
         }
 
-        // Terraform only learns the type of an output in a plan, so mistakes with it are warnings.
-        let field = |output: &Declaration| {
-            let name = output.symbol.name();
-            let output_type = match self.output_type(name) {
-                // Terraform can compare `"db://${aws_db_instance.a.id}"` with `""` before the apply. The
-                // known prefix is erased here, so the output must not count as late.
-                Some(value) if value.has_known_prefix() => {
-                    value.erased().marked(value.marks()).unmarked(Marks::LATE)
-                }
-                Some(value) => value.erased().marked(value.marks()),
-                None => Type::UNKNOWN,
-            };
-            Field::new(name, output_type.marked(Marks::DEFERRED))
-        };
+        let instance = self.instance.get_or_init(|| {
+            let fields = self.module.symbols(SymbolKind::Output).map(|output| {
+                let name = output.symbol.name();
+                // Terraform only learns the type of an output in a plan, so mistakes with it are warnings.
+                Field::new(name, self.output_type_for_callers(name).marked(Marks::DEFERRED))
+            });
 
-        // OpenTofu can disable a call, whose value is then `null`.
-        let object = || Type::object(self.module.symbols(SymbolKind::Output).map(field)).or_null();
-        self.instance.get_or_init(object).clone()
+            // OpenTofu can disable a call, whose value is then `null`.
+            Type::object(fields).or_null()
+        });
+        instance.clone()
+    }
+
+    /// Returns the type of an output without its value.
+    fn output_type_for_callers(&self, name: &str) -> Type {
+        let Some(value) = self.output_type(name) else { return Type::UNKNOWN };
+        let erased = value.erased().marked(value.marks());
+
+        // Terraform can compare `"db://${aws_db_instance.a.id}"` with `""` before the apply. The known prefix is
+        // erased here, so the output must not count as late.
+        if value.has_known_prefix() { erased.unmarked(Marks::LATE) } else { erased }
     }
 }

@@ -6,7 +6,7 @@ use crate::terraform::model::{Module, Requirements, callers, pinned_version, rea
 use crate::terraform::reporter::Finding;
 use crate::version::{Clause, Operator, Version};
 
-/// Returns whether a module is written for Terraform before 1.0. It is if it, or a module that calls it:
+/// Checks whether a module is written for Terraform before 1.0. It is if it, or a module that calls it:
 ///
 /// - requires or pins such a version, as in `required_version = "~> 0.13"`, or
 /// - has a minimum version before 0.15, and `findings` show a call of a function that 0.15 removed.
@@ -14,13 +14,14 @@ pub(crate) fn is_legacy(module: &Module, findings: &[Finding], files: Files<'_>)
     let uses_removed_function =
         findings.iter().any(|finding| is_removed_function(finding, module, files));
 
-    let is_old = |clause: &Clause| match clause.operator {
-        _ if clause.version.major > 0 => false,
-        Operator::NotEqual => false,
-        Operator::Greater | Operator::GreaterOrEqual => {
+    let is_old = |clause: &Clause| {
+        if clause.version.major > 0 {
+            false
+        } else if is_lower_bound(clause) {
             uses_removed_function && clause.version.minor < 15
+        } else {
+            is_upper_bound(clause)
         }
-        Operator::Equal | Operator::Less | Operator::LessOrEqual | Operator::Pessimistic => true,
     };
     let requires_old =
         |requirements: &Requirements| requirements.required_version().clauses.iter().any(is_old);
@@ -28,29 +29,35 @@ pub(crate) fn is_legacy(module: &Module, findings: &[Finding], files: Files<'_>)
         return true;
     }
 
-    let mut users = reachable(&module.directory, |called| callers(called, files));
-    users.any(|directory| {
+    reachable(&module.directory, |called| callers(called, files)).any(|directory| {
         pinned_version(&directory, files).is_some_and(|pinned| pinned.major == 0)
             || requires_old(&Requirements::of(&directory, files))
     })
 }
 
-/// Returns whether a module asks for a version before 0.12, in which all primitive values are strings.
+/// Checks whether a module asks for a version before 0.12, in which all primitive values are strings.
 pub(crate) fn is_untyped(module: &Module, files: Files<'_>) -> bool {
     let is_old = |version: &Version| version.major == 0 && version.minor < 12;
-    let is_upper_bound = |clause: &Clause| {
-        !matches!(
-            clause.operator,
-            Operator::NotEqual | Operator::Greater | Operator::GreaterOrEqual
-        )
-    };
 
     let required = module.requirements.required_version();
     required.clauses.iter().any(|clause| is_upper_bound(clause) && is_old(&clause.version))
         || pinned_version(&module.directory, files).is_some_and(|pinned| is_old(&pinned))
 }
 
-/// Returns whether a finding is a call of `list` or `map`, which Terraform 0.15 removed.
+/// Checks whether a clause only rules out earlier versions, as `>= 0.12` does.
+fn is_lower_bound(clause: &Clause) -> bool {
+    matches!(clause.operator, Operator::Greater | Operator::GreaterOrEqual)
+}
+
+/// Checks whether a clause rules out later versions, as `< 0.13` and `~> 0.12.0` do.
+fn is_upper_bound(clause: &Clause) -> bool {
+    matches!(
+        clause.operator,
+        Operator::Equal | Operator::Less | Operator::LessOrEqual | Operator::Pessimistic
+    )
+}
+
+/// Checks whether a finding is a call of `list` or `map`, which Terraform 0.15 removed.
 fn is_removed_function(finding: &Finding, module: &Module, files: Files<'_>) -> bool {
     if finding.diagnostic.lint != unknown_function::NAME {
         return false;

@@ -7,6 +7,7 @@
 pub(super) mod block_references;
 pub(super) mod bodies;
 pub(super) mod body_rules;
+mod built_in_names;
 pub(super) mod calls;
 pub(super) mod context;
 pub(super) mod custom;
@@ -15,7 +16,9 @@ pub(super) mod directories;
 pub(super) mod evaluator;
 pub(super) mod facts;
 mod fileset;
+mod flags;
 mod ignored_changes;
+mod inference;
 pub(super) mod input;
 pub(crate) mod inputs;
 mod interface;
@@ -29,6 +32,7 @@ mod references;
 pub(super) mod remote_state;
 pub(super) mod repetition;
 mod resources;
+mod scope;
 pub(super) mod secrets;
 pub(super) mod template_source;
 mod test_files;
@@ -66,7 +70,7 @@ use validation::GivenValues;
 pub(crate) static OLDER_FUNCTIONS: LazyLock<Functions> =
     LazyLock::new(|| Functions::new(&[STANDARD_TABLE, "contains(list: any, value: any) -> bool"]));
 
-/// The [`FUNCTIONS`] with the one that an experiment added until Terraform 1.3.
+/// The [`FUNCTIONS`] with `defaults`, which an experiment added until Terraform 1.3.
 static EXPERIMENTAL_FUNCTIONS: LazyLock<Functions> = LazyLock::new(|| {
     Functions::new(&[STANDARD_TABLE, "defaults(value: any?, defaults: any) -> any"])
 });
@@ -74,26 +78,31 @@ static EXPERIMENTAL_FUNCTIONS: LazyLock<Functions> = LazyLock::new(|| {
 /// The types of a module, and the mistakes in its values.
 pub(crate) struct Typing {
     pub(crate) interface: Arc<Interface>,
+    /// The type of each expression.
     pub(crate) types: TypeTable,
     /// For each file, the spans of the secret values.
     pub(crate) secrets: Vec<Vec<Span>>,
-    /// The names of the attributes with secret values, also of those whose source shows nothing.
+    /// The names of the attributes with secret values, even if the source shows nothing, as in `password = var.key`.
     secret_attributes: HashSet<(FileId, Span)>,
     /// The data files and templates that were read, each with the id of the declaration that reads it.
     pub(crate) read_files: Vec<(DeclarationId, PathBuf)>,
     pub(crate) omissions: Omissions,
     pub(crate) findings: Vec<Finding>,
-    /// For each file, the values that Terraform may never look at: those in `dynamic` blocks that may
-    /// have no elements, and in unused providers.
+    /// For each file, the values that Terraform may never look at. They are in `dynamic` blocks that may
+    /// have no elements, or in unused providers.
     optional: Vec<Areas>,
 
-    // What the evaluation of scenarios starts from.
+    // The evaluation of scenarios starts from the following fields.
+    /// For each declaration, what is known about its value for all inputs.
     pub(crate) declaration_values: Vec<Option<Type>>,
     pub(crate) given: GivenValues,
+    /// The declarations whose `count` or `for_each` is known without any input.
     pub(crate) with_known_instances: HashSet<DeclarationId>,
     /// For each declaration, the `for_each` values of its `dynamic` blocks that are the same for all inputs.
     pub(crate) known_elements: HashMap<DeclarationId, Vec<(FileId, Span)>>,
+    /// The schemas of the resources and their arguments.
     matches: Matches,
+    /// For each file, whether all its values are secret.
     is_confidential: Vec<bool>,
     /// The part of the step budget that inference has not spent.
     pub(crate) steps_left: usize,
@@ -105,7 +114,7 @@ impl Derived for Typing {
     }
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        recorder::infer_module(&files.get(directory), files)
+        inference::infer_module(&files.get(directory), files)
     }
 }
 
@@ -120,14 +129,21 @@ impl Typing {
         if module.files.iter().all(ModuleFile::is_own) {
             files.get(&module.directory)
         } else {
-            Arc::new(recorder::infer_module(module, files))
+            Arc::new(inference::infer_module(module, files))
         }
     }
 
+    /// Returns the facts that a further evaluation of the module needs.
     pub(crate) fn facts<'m>(&'m self, sources: &'m Sources<'m>, files: Files<'m>) -> Facts<'m> {
-        let Self { matches, is_confidential, interface, .. } = self;
-        let (called, secrets) = (&interface.graph.called, &interface.secrets);
-        Facts { module: sources.module, sources, files, matches, called, is_confidential, secrets }
+        Facts {
+            module: sources.module,
+            sources,
+            files,
+            matches: &self.matches,
+            called: &self.interface.graph.called,
+            is_confidential: &self.is_confidential,
+            secrets: &self.interface.secrets,
+        }
     }
 
     /// Returns what is known about the value of an attribute whatever the inputs of the module are.
@@ -137,7 +153,7 @@ impl Typing {
         inferred.unwrap_or_else(|| infer_constant(attribute).of)
     }
 
-    /// Hides the `value` of an attribute if that is secret.
+    /// Hides the `value` of an attribute if the attribute is secret.
     pub(crate) fn without_secret(&self, attribute: Node<'_>, value: Type) -> Type {
         let is_secret = self.secret_attributes.contains(&(attribute.file, attribute.name_span()));
         if is_secret { value.hidden() } else { value }
@@ -153,7 +169,7 @@ impl Typing {
         self.findings.iter().any(|finding| finding.diagnostic.lint == invalid_reference::NAME)
     }
 
-    /// Returns the default of a variable, if it has a valid one.
+    /// Returns the default of a variable, if the default is valid.
     pub(crate) fn default_of(&self, variable: &Declaration) -> Option<&Type> {
         Some(&self.given.defaults.get(&variable.id)?.value)
     }
@@ -163,7 +179,7 @@ impl Typing {
         self.default_of(variable).is_some_and(Type::is_null)
     }
 
-    /// Returns the definition of an argument by its provider, if that is known.
+    /// Returns the definition of an argument in the schema of its provider, if the schema is known.
     pub(crate) fn argument(&self, argument: Node<'_>) -> Option<&Member> {
         Some(self.matches.of_argument(argument)?.member)
     }
@@ -178,6 +194,7 @@ impl Typing {
         self.matches.of_declaration(declaration)
     }
 
+    /// Returns how well the schema for a declaration fits the version of the provider in use.
     pub(crate) fn schema_fit(&self, declaration: &Declaration) -> Option<&SchemaFit> {
         self.matches.schema_fit(declaration)
     }

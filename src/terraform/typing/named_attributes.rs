@@ -9,7 +9,8 @@ use crate::syntax::document::Node;
 use crate::terraform::model::SymbolKind;
 use crate::types::{Certainty, Problem, Reference, Scope, Type, infer_tree};
 
-/// Returns the problem of a reference that selects an attribute that its resource does not have.
+/// Returns the problem of a reference that selects an attribute that its resource does not have, such as
+/// `aws_instance.web.nmae`.
 pub(super) fn unknown_attribute_in(
     evaluator: &Evaluator<'_>,
     reference: &Reference<'_>,
@@ -32,22 +33,22 @@ pub(super) fn unknown_attribute_in(
     Some(Problem::failure(Certainty::Possible, diagnostic))
 }
 
-/// Checks the attributes in `replace_triggered_by`. Only recent versions of OpenTofu reject unknown ones.
+/// Checks the attributes in `replace_triggered_by`. Only recent versions of OpenTofu reject unknown attributes.
 pub(super) fn check_triggers(evaluator: &mut Evaluator<'_>, list: Node<'_>) {
     add_dependencies(evaluator, list);
 
     for address in list.elements().unwrap_or_default() {
         if let Some(tree) = list.document().unquoted_tree(address) {
-            let inferred = infer_tree(&mut AttributeScope(evaluator), &tree);
+            let inferred = infer_tree(&mut TriggerScope(evaluator), &tree);
             evaluator.finish_inference(list, inferred);
         }
     }
 }
 
-/// A scope that only checks the attributes of resources.
-struct AttributeScope<'a, 'm>(&'a Evaluator<'m>);
+/// The scope for `replace_triggered_by`, which only checks the attributes of resources.
+struct TriggerScope<'a, 'm>(&'a Evaluator<'m>);
 
-impl Scope for AttributeScope<'_, '_> {
+impl Scope for TriggerScope<'_, '_> {
     fn resolve(&mut self, reference: &Reference<'_>, problems: &mut Vec<Problem>) -> (Type, usize) {
         problems.extend(unknown_attribute_in(self.0, reference));
         (Type::UNKNOWN, 0)

@@ -1,5 +1,4 @@
-//! Checks the arguments of resources, and the `identity` of an `import` block, against the schemas of
-//! providers.
+//! Checks the arguments of resources against the schemas of their providers.
 
 use super::evaluator::Evaluator;
 use super::inputs::Written;
@@ -9,53 +8,10 @@ use crate::diagnostic::Diagnostic;
 use crate::messages::{exposed_value, invalid_value, missing_attribute, unknown_attribute};
 use crate::providers::{Kind, Leaf, Member, flag};
 use crate::syntax::document::Node;
-use crate::terraform::address::Address;
-use crate::terraform::model::{SymbolKind, callers};
+use crate::terraform::model::SymbolKind;
 use crate::terraform::providers::{Bound, SchemaFit};
 use crate::types::{Certainty, Collection, Marks, Problem, Type};
-use std::sync::Arc;
-
-/// Checks whether an argument needs more checks than that of its type.
-fn needs_more_checks(member: &Member) -> bool {
-    member.is(flag::READ_ONLY | flag::DEPRECATED | flag::VALUE_RULES) || member.newest.is_some()
-}
-
-/// Checks whether the value of an argument is certainly valid if it only consists of literals.
-fn accepts_literal(member: &Member, argument: Node<'_>) -> bool {
-    let holds_strings = matches!(&member.leaf, Leaf::Value(of) if *of == Type::STRING);
-    if !holds_strings || needs_more_checks(member) {
-        return false;
-    }
-
-    let is_list = || argument.text(argument.value_span()).starts_with('[');
-    match *member.layers {
-        [] => !is_list(),
-        [Collection::List | Collection::Set] => is_list(),
-        _ => false,
-    }
-}
-
-/// Checks whether a value or one of its elements has a different shape than `target`. The shapes are
-/// primitive values, lists and maps: `"a"` differs from `list(string)`, but not from `number`.
-fn differs_in_shape(value: &Type, target: &Type) -> bool {
-    if value.is_unknown() || value.is_null() || target.is_unknown() {
-        return false;
-    }
-    if value.is_primitive() != target.is_primitive() || value.is_keyed() != target.is_keyed() {
-        return true;
-    }
-
-    let is_collection = target.kind().is_some();
-    is_collection && value.parts().any(|part| differs_in_shape(part, &target.element()))
-}
-
-/// Checks quickly for the most common case: a primitive value of exactly the right type.
-fn is_plainly_valid(member: &Member, value: &Type) -> bool {
-    matches!(&member.leaf, Leaf::Value(of) if member.layers.is_empty() && of.noun() == value.noun())
-        && !value.is_null()
-        && !value.all_marks().has(Marks::EPHEMERAL)
-        && !needs_more_checks(member)
-}
+use std::mem;
 
 /// Checks an argument against the schema of its provider. Returns `false`, and checks nothing, if no
 /// schema defines it.
@@ -97,33 +53,44 @@ fn check_argument_value(
 
     let mut problems = adjusted_value_problems(evaluator, argument, value, bound);
     if problems.is_empty() {
-        let path = || schema_path(evaluator, argument, schema_fit.kind);
-        let broken = broken_rules(argument, value, member, schema_fit, &path);
-        let only_newest_rejects = |newest: &Arc<Member>| {
-            let in_newest = broken_rules(argument, value, newest, schema_fit, &path);
-            broken.problems.is_empty() && (in_newest.has_doubt || !in_newest.problems.is_empty())
-        };
-        if broken.has_doubt || member.newest.as_ref().is_some_and(only_newest_rejects) {
-            evaluator.omit_argument(argument, schema_fit.unchecked_value_reason());
-        }
-        problems = broken.problems;
+        problems = rule_problems(evaluator, argument, value, bound);
     }
-    let deprecation = if member.is(flag::DEPRECATED) && !value.is_null() {
-        Some(schema_fit.deprecated(
-            argument.name_span(),
-            &member.name,
-            member.replacement.as_deref(),
-        ))
-    } else {
-        None
-    };
-
     for problem in problems {
         evaluator.report_in_argument(argument, problem);
     }
-    if let Some(deprecation) = deprecation {
+
+    if member.is(flag::DEPRECATED) && !value.is_null() {
+        let replacement = member.replacement.as_deref();
+        let deprecation = schema_fit.deprecated(argument.name_span(), &member.name, replacement);
         evaluator.report_in_argument(argument, Problem::mistake(deprecation));
     }
+}
+
+/// Returns the rules of the provider that a value of the right type breaks. Records an omission if the value breaks a
+/// rule that the version in use may not have.
+fn rule_problems(
+    evaluator: &mut Evaluator<'_>,
+    argument: Node<'_>,
+    value: &Type,
+    Bound { schema_fit, member }: Bound<'_>,
+) -> Vec<Problem> {
+    let path = || schema_path(evaluator, argument, schema_fit.kind);
+    let broken = broken_rules(argument, value, member, schema_fit, &path);
+
+    // Of several major versions, the newest can have rules that the older versions lack.
+    let mut has_doubt = broken.has_doubt;
+    if !has_doubt
+        && broken.problems.is_empty()
+        && let Some(newest) = &member.newest
+    {
+        let in_newest = broken_rules(argument, value, newest, schema_fit, &path);
+        has_doubt = in_newest.has_doubt || !in_newest.problems.is_empty();
+    }
+
+    if has_doubt {
+        evaluator.omit_argument(argument, schema_fit.unchecked_value_reason());
+    }
+    broken.problems
 }
 
 /// Returns the name of the definition that has an argument, and the names that lead from there to the argument.
@@ -135,7 +102,7 @@ fn schema_path(evaluator: &Evaluator<'_>, argument: Node<'_>, kind: Kind) -> Opt
 }
 
 /// Returns the [`value_problems`] of an argument, adjusted to how certain it is that the schema
-/// is that of the provider version in use.
+/// matches the provider version in use.
 fn adjusted_value_problems(
     evaluator: &Evaluator<'_>,
     argument: Node<'_>,
@@ -165,8 +132,8 @@ fn adjusted_value_problems(
         .collect()
 }
 
-/// Returns the problems in the value of an argument: a required argument is `null`, a read-only one is
-/// set, an ephemeral value would be stored, or the type is wrong.
+/// Returns the problems in the value of an argument: a required argument is `null`, a read-only argument
+/// is set, an ephemeral value would be stored, or the type is wrong.
 fn value_problems(
     evaluator: &Evaluator<'_>,
     argument: Node<'_>,
@@ -191,9 +158,7 @@ fn value_problems(
         // Setting a read-only argument to `null` is valid. An unknown value may be `null` if a caller
         // provides it, or if it depends on a test such as `can(…)`.
         let is_guarded = value.marks().has(Marks::GUARD);
-        let has_callers =
-            || !callers(&evaluator.facts.module.directory, evaluator.facts.files).is_empty();
-        let may_be_null = !value.is_present() && (is_guarded || has_callers());
+        let may_be_null = !value.is_present() && (is_guarded || evaluator.facts.has_callers());
 
         let certainty = if may_be_null { Certainty::Possible } else { certainty };
         let diagnostic = unknown_attribute::read_only(argument.name_span(), &member.name);
@@ -216,41 +181,67 @@ fn value_problems(
         && rejects_null_elements(evaluator)
     {
         let diagnostic =
-            invalid_value::expected(argument.value_span(), &member.name, "a list without `null`");
-        return failure(
-            certainty,
-            diagnostic.help("remove such elements with `compact`").warning(),
-        );
+            invalid_value::expected(argument.value_span(), &member.name, "a list without `null`")
+                .help("remove such elements with `compact`");
+        return failure(certainty, diagnostic.warning());
     }
 
-    let marks = Marks::SENSITIVE.when(member.contains(flag::SENSITIVE));
-    Written::of(argument)
-        .convert(&value.clone().marked(marks), &member.constraint_for(value))
-        .problems
+    let marked_value =
+        value.clone().marked(Marks::SENSITIVE.when(member.contains(flag::SENSITIVE)));
+    Written::of(argument).convert(&marked_value, &member.constraint_for(value)).problems
 }
 
 /// Checks for a resource of the older SDK, which rejects `null` in any list. That SDK exports `id` as optional.
 fn rejects_null_elements(evaluator: &Evaluator<'_>) -> bool {
-    let resource = evaluator.owner.and_then(|owner| evaluator.facts.matches.of_resource(owner));
-    let id = resource.and_then(|bound| bound.member.get("id")).filter(|id| id.is(flag::COMPUTED));
-    id.is_some_and(|id| id.is(flag::ADDED_BY_SDK) || !id.is(flag::READ_ONLY))
+    let Some(owner) = evaluator.owner else { return false };
+    let Some(resource) = evaluator.facts.matches.of_resource(owner) else { return false };
+    let Some(id) = resource.member.get("id") else { return false };
+
+    id.is(flag::COMPUTED) && (id.is(flag::ADDED_BY_SDK) || !id.is(flag::READ_ONLY))
 }
 
-/// Checks the `identity` of an `import` block against the resource that `to` names. Returns `None` if
-/// there is nothing to check.
-pub(super) fn check_identity(evaluator: &mut Evaluator<'_>, import: Node<'_>) -> Option<()> {
-    let attribute = import.attribute("identity")?;
-    let value = evaluator.try_infer(attribute)?;
+/// Checks whether an argument needs more checks than the check of its type.
+fn needs_more_checks(member: &Member) -> bool {
+    member.is(flag::READ_ONLY | flag::DEPRECATED | flag::VALUE_RULES) || member.newest.is_some()
+}
 
-    let to = Address::of(import.document().text(), import.attribute("to")?.value()?)?;
-    let resource = to.first_object().filter(|object| object.end == to.steps.len())?;
-    let declaration = evaluator.facts.module.symbol(&to.symbol_of(resource))?;
-    let resource = evaluator.facts.matches.of_resource(declaration)?;
-    let identity = resource.identity()?;
-
-    for problem in Written::of(attribute).convert(&value, &identity.constraint()).problems {
-        let diagnostic = resource.schema_fit.adjust_error(problem.diagnostic);
-        evaluator.report_problem(Problem { diagnostic, ..problem });
+/// Checks whether the value of an argument is certainly valid if it only consists of literals.
+fn accepts_literal(member: &Member, argument: Node<'_>) -> bool {
+    let holds_strings = matches!(&member.leaf, Leaf::Value(of) if *of == Type::STRING);
+    if !holds_strings || needs_more_checks(member) {
+        return false;
     }
-    Some(())
+
+    // This only skips work. A value that is not a plain literal is inferred and checked in any case.
+    let is_list = || argument.text(argument.value_span()).starts_with('[');
+    match *member.layers {
+        [] => !is_list(),
+        [Collection::List | Collection::Set] => is_list(),
+        _ => false,
+    }
+}
+
+/// Checks whether a value or one of its elements has a different shape than `target`. The shapes are
+/// primitive values, lists and maps: `"a"` differs from `list(string)`, but not from `number`.
+fn differs_in_shape(value: &Type, target: &Type) -> bool {
+    if value.is_unknown() || value.is_null() || target.is_unknown() {
+        return false;
+    }
+    if value.is_primitive() != target.is_primitive() || value.is_keyed() != target.is_keyed() {
+        return true;
+    }
+
+    let is_collection = target.kind().is_some();
+    is_collection && value.parts().any(|part| differs_in_shape(part, &target.element()))
+}
+
+/// Checks quickly for the most common case: a primitive value of exactly the right type.
+fn is_plainly_valid(member: &Member, value: &Type) -> bool {
+    let Leaf::Value(expected) = &member.leaf else { return false };
+
+    member.layers.is_empty()
+        && mem::discriminant(expected.shape()) == mem::discriminant(value.shape())
+        && !value.is_null()
+        && !value.all_marks().has(Marks::EPHEMERAL)
+        && !needs_more_checks(member)
 }

@@ -4,9 +4,9 @@ use super::calls::called_modules;
 use super::context::Context;
 use super::evaluator::Evaluator;
 use super::facts::Facts;
-use super::secrets::{Secrets, confidential_files};
+use super::secrets::{ModuleSecrets, confidential_files};
 use super::validation::{Validated, validate};
-use super::walk::Walk;
+use super::walk::{Note, Walk};
 use crate::db::Files;
 use crate::id::{DeclarationId, FileId};
 use crate::providers::Member;
@@ -14,7 +14,6 @@ use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
 use crate::terraform::model::{Declaration, Module, Sources};
 use crate::terraform::providers::{Bindings, Providers};
-use crate::terraform::typing::walk::Note;
 use crate::types::{Type, TypeTable, infer_tree};
 
 /// A position in a module.
@@ -24,9 +23,74 @@ pub(crate) struct Position {
     pub(crate) offset: usize,
 }
 
+/// Returns the smallest expression at a position with its type: for the `b` in `var.a.b.c`, it is
+/// `var.a.b`. On the name in a declaration, returns that name and the type of the symbol.
+pub(crate) fn type_at(
+    module: &Module,
+    files: Files<'_>,
+    position: Position,
+) -> Option<(Span, Type)> {
+    let (validated, walk) =
+        validate_for_editor(module, files, position, |_, validated, walk| (validated, walk));
+
+    let declaration_at_position = module.declarations.iter().find(|declaration| {
+        declaration.file == position.file && declaration.name.contains(position.offset)
+    });
+    if let Some(declaration) = declaration_at_position {
+        let symbol_type = match &validated.inputs[declaration.id] {
+            Some(variable) => &variable.constraint,
+            None => validated.values.of[declaration.id].as_ref()?,
+        };
+        return Some((declaration.name, symbol_type.clone()));
+    }
+
+    let (span, value) = walk.types.innermost(position.file, position.offset)?;
+    Some((span, value.clone()))
+}
+
+/// Returns the type that the expression `source` would have in the attribute at a position.
+pub(crate) fn type_of(
+    module: &Module,
+    files: Files<'_>,
+    position: Position,
+    source: &str,
+) -> Option<Type> {
+    let tree = ValueTree::of_text(source)?;
+    validate_for_editor(module, files, position, |facts, validated, mut walk| {
+        let owner = walk.owner.map(|id| &module.declarations[id]);
+        let context = walk.context.clone();
+        let (value, _) = Evaluator::run(facts, &validated.values, &mut walk, owner, |evaluator| {
+            evaluator.file = position.file;
+            evaluator.context = context;
+            infer_tree(evaluator, &tree).of
+        });
+        Some(value)
+    })
+}
+
+/// Validates a module with a [`PositionWalk`], and passes the results to `answer`.
+fn validate_for_editor<T>(
+    module: &Module,
+    files: Files<'_>,
+    position: Position,
+    answer: impl FnOnce(&Facts<'_>, Validated, PositionWalk) -> T,
+) -> T {
+    let sources = &Sources::new(module, files);
+    let bindings = Bindings::new(sources, Providers::new(module, files), files);
+    let matches = &bindings.matches;
+    let (called, _) = &called_modules(module, files);
+    let is_confidential = &confidential_files(module, files);
+    let secrets = &ModuleSecrets::find(bindings.secrets, called, sources).declarations;
+    let facts = Facts { module, sources, files, matches, called, is_confidential, secrets };
+
+    let mut walk = PositionWalk { position, ..PositionWalk::default() };
+    let validated = validate(&facts, &mut walk);
+    answer(&facts, validated, walk)
+}
+
 /// The walk that finds the types and the [`Context`] at a position.
 #[derive(Default)]
-struct Query {
+struct PositionWalk {
     position: Position,
     types: TypeTable,
     /// The start of the last attribute that starts before the position, with its owner and its context.
@@ -35,7 +99,7 @@ struct Query {
     context: Context,
 }
 
-impl Walk for Query {
+impl Walk for PositionWalk {
     fn observe(&mut self, file: FileId, span: Span, value: &Type) {
         self.types.record(file, span, value);
     }
@@ -63,67 +127,4 @@ impl Walk for Query {
     fn guess_instance(&self, schema: &Member) -> Option<Type> {
         Some(schema.value())
     }
-}
-
-/// Validates a module with a [`Query`], and passes the results to `answer`.
-fn ask<T>(
-    module: &Module,
-    files: Files<'_>,
-    position: Position,
-    answer: impl FnOnce(&Facts<'_>, Validated, Query) -> T,
-) -> T {
-    let sources = &Sources::new(module, files);
-    let bindings = Bindings::new(sources, Providers::new(module, files), files);
-    let matches = &bindings.matches;
-    let (called, _) = &called_modules(module, files);
-    let is_confidential = &confidential_files(module, files);
-    let secrets = &Secrets::of(bindings.secrets, called, sources).declarations;
-    let facts = Facts { module, sources, files, matches, called, is_confidential, secrets };
-
-    let mut query = Query { position, ..Query::default() };
-    answer(&facts, validate(&facts, &mut query), query)
-}
-
-/// Returns the smallest expression at a position with its type: for the `b` in `var.a.b.c`, it is
-/// `var.a.b`. On the name in a declaration, returns that name and the type of the symbol.
-pub(crate) fn type_at(
-    module: &Module,
-    files: Files<'_>,
-    position: Position,
-) -> Option<(Span, Type)> {
-    let (validated, query) = ask(module, files, position, |_, validated, query| (validated, query));
-
-    let named = module.declarations.iter().find(|declaration| {
-        declaration.file == position.file && declaration.name.contains(position.offset)
-    });
-    if let Some(declaration) = named {
-        let of = match &validated.inputs[declaration.id] {
-            Some(variable) => &variable.constraint,
-            None => validated.values.of[declaration.id].as_ref()?,
-        };
-        return Some((declaration.name, of.clone()));
-    }
-
-    let (span, of) = query.types.innermost(position.file, position.offset)?;
-    Some((span, of.clone()))
-}
-
-/// Returns the type that the expression `source` would have in the attribute at a position.
-pub(crate) fn type_of(
-    module: &Module,
-    files: Files<'_>,
-    position: Position,
-    source: &str,
-) -> Option<Type> {
-    let tree = ValueTree::of_text(source)?;
-    ask(module, files, position, |facts, validated, mut query| {
-        let owner = query.owner.map(|id| &module.declarations[id]);
-        let context = query.context.clone();
-        let (value, _) = Evaluator::run(facts, &validated.values, &mut query, owner, |evaluator| {
-            evaluator.file = position.file;
-            evaluator.context = context;
-            infer_tree(evaluator, &tree).of
-        });
-        Some(value)
-    })
 }

@@ -4,6 +4,7 @@
 use super::context::Section;
 use super::directories::{directory_of, split_path};
 use super::evaluator::Evaluator;
+use super::facts::Facts;
 use super::walk::Note;
 use crate::db::{Derived, EntryKind, Files};
 use crate::diagnostic::omission::UncheckedValues;
@@ -11,6 +12,7 @@ use crate::terraform::evaluation::request::Request;
 use crate::terraform::model::{Module, SymbolKind, callers, reachable};
 use crate::types::partial::ROOT_GAP;
 use crate::types::{File, FileRequest, Marks, Type};
+use serde::de::IgnoredAny;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -24,99 +26,127 @@ pub(super) fn find_file(
     path: &Type,
     request: FileRequest,
 ) -> Option<File> {
-    let (base, relative) = split_path(evaluator, path)?;
+    let (gap, relative) = split_path(evaluator, path)?;
     if evaluator.context.section == Section::Test {
         return None;
     }
 
     // In a called module, a path without `path.module` starts in the directory of whichever root module
-    // runs it. Without a scenario, that is not known, so the file cannot be read.
-    let Some(directory) = &directory_of(evaluator, base) else {
-        // A scenario only reports a missing file in a directory that is known to exist; see below.
-        let is_missing = base == ROOT_GAP
+    // runs it. Without a scenario, that directory is not known, so the file cannot be read.
+    let Some(directory) = directory_of(evaluator, gap) else {
+        // A scenario only reports a missing file in a directory that is known to exist; see `missing_file`.
+        let is_missing = gap == ROOT_GAP
             && !evaluator.walk.has_inputs()
             && is_missing_in_all_roots(evaluator, relative);
-        return is_missing.then_some(File::Missing);
+        return if is_missing { Some(File::Missing) } else { None };
     };
 
-    let Some(located) = evaluator.facts.files.locate(directory, relative) else {
-        // A scenario only reports a missing file if its directory exists. Otherwise a build may create
-        // the directory, or the module may be run from a different working directory.
-        if evaluator.walk.has_inputs()
-            && evaluator.values.causes.is_none()
-            && evaluator.facts.files.directory(directory, relative.parent()?).is_none()
-        {
-            return None;
-        }
-        if evaluator.facts.files.is_in_missing_submodule(directory, relative) {
-            evaluator.omit(UncheckedValues::MissingSubmodule);
-            return None;
-        }
-        if is_created_later(evaluator, directory, relative) {
-            if request != FileRequest::Existence {
-                evaluator.omit(UncheckedValues::MissingIgnoredFile);
-            }
-            return None;
-        }
-        return Some(File::Missing);
+    let files = evaluator.facts.files;
+    let file = match files.locate(&directory, relative) {
+        Some((file, EntryKind::File)) => file,
+        Some(_) => return None,
+        None => return missing_file(evaluator, &directory, relative, request),
     };
 
     let is_name_secret = path.marks().has(Marks::HIDDEN);
-    let (path, EntryKind::File) = located else { return None };
     if let Some(owner) = evaluator.owner
         && request != FileRequest::Existence
         && !is_name_secret
     {
-        evaluator.walk.note(Note::ReadFile(owner.id, &path));
+        evaluator.walk.note(Note::ReadFile(owner.id, &file));
     }
 
-    let marks = Request::marks_of_file(&path, evaluator.facts.files);
+    let marks = Request::marks_of_file(&file, files);
     match request {
-        FileRequest::Text => {
-            let is_only_passed = evaluator.values.causes.is_none()
-                && evaluator.owner.is_some_and(|owner| {
-                    owner.symbol.kind != SymbolKind::Local
-                        && !evaluator.facts.sources.text(owner.file)[owner.span.range()]
-                            .contains("decode")
-                });
-            let text = evaluator.facts.files.text_up_to(
-                &path,
-                if is_only_passed { MAX_PASSED_SIZE } else { File::MAX_TEXT_SIZE },
-            );
-            if text.is_none() {
-                evaluator.omit(UncheckedValues::UnreadableDataFile);
-            } else if evaluator.facts.files.get::<IsBrokenJson>(&path).0 {
-                evaluator.omit(UncheckedValues::InvalidJson);
-            }
-            text.map(|text| File::Text(text, marks))
-        }
-        FileRequest::Template => Some(File::Template(evaluator.facts.files.get(&path), marks)),
+        FileRequest::Text => Some(File::Text(read_text(evaluator, &file)?, marks)),
+        FileRequest::Template => Some(File::Template(files.get(&file), marks)),
         FileRequest::Existence => None,
     }
 }
 
-/// Returns whether a file is missing in every root module that runs this module.
-fn is_missing_in_all_roots(evaluator: &Evaluator<'_>, relative: &Path) -> bool {
+/// Returns [`File::Missing`] for a file that does not exist, unless the file may exist when Terraform runs.
+fn missing_file(
+    evaluator: &mut Evaluator<'_>,
+    directory: &Path,
+    relative: &Path,
+    request: FileRequest,
+) -> Option<File> {
     let files = evaluator.facts.files;
+
+    // A scenario only reports a missing file if its directory exists. Otherwise a build may create
+    // the directory, or the module may be run from a different working directory.
+    if evaluator.walk.has_inputs()
+        && !evaluator.values.is_answering()
+        && files.directory(directory, relative.parent()?).is_none()
+    {
+        return None;
+    }
+
+    if files.is_in_missing_submodule(directory, relative) {
+        evaluator.omit(UncheckedValues::MissingSubmodule);
+        return None;
+    }
+
+    if is_created_later(directory, relative, files) {
+        if request != FileRequest::Existence {
+            evaluator.omit(UncheckedValues::MissingIgnoredFile);
+        }
+        return None;
+    }
+    Some(File::Missing)
+}
+
+/// Reads a data file. Records an omission if its content cannot be checked.
+fn read_text(evaluator: &mut Evaluator<'_>, path: &Path) -> Option<Arc<str>> {
+    let files = evaluator.facts.files;
+    let max_size = if is_only_passed_on(evaluator) { MAX_PASSED_SIZE } else { File::MAX_TEXT_SIZE };
+
+    let Some(text) = files.text_up_to(path, max_size) else {
+        evaluator.omit(UncheckedValues::UnreadableDataFile);
+        return None;
+    };
+    if files.get::<IsBrokenJson>(path).0 {
+        evaluator.omit(UncheckedValues::InvalidJson);
+    }
+    Some(text)
+}
+
+/// Checks whether the current block passes on the files that it reads without decoding them, as in
+/// `body = file("api.json")`. Such files are only read up to [`MAX_PASSED_SIZE`].
+fn is_only_passed_on(evaluator: &Evaluator<'_>) -> bool {
+    let Some(owner) = evaluator.owner else { return false };
+
+    // A user may ask for the text, and a local value may be decoded elsewhere.
+    if evaluator.values.is_answering() || owner.symbol.kind == SymbolKind::Local {
+        return false;
+    }
+
+    // The word is a part of `jsondecode`, `yamldecode` and `csvdecode`. Any other match only raises the limit.
+    let source = &evaluator.facts.sources.text(owner.file)[owner.span.range()];
+    !source.contains("decode")
+}
+
+/// Checks whether a file is missing in every root module that runs this module.
+fn is_missing_in_all_roots(evaluator: &Evaluator<'_>, relative: &Path) -> bool {
+    let Facts { module, files, .. } = *evaluator.facts;
+
     let is_root = |directory: &PathBuf| {
         callers(directory, files).is_empty()
             || files.get::<Module>(directory).has_backend()
-            || (evaluator.facts.module.is_deployed
-                && *directory == evaluator.facts.module.directory)
+            || (module.is_deployed && *directory == module.directory)
     };
     let is_missing = |root: PathBuf| {
-        files.locate(&root, relative).is_none() && !is_created_later(evaluator, &root, relative)
+        files.locate(&root, relative).is_none() && !is_created_later(&root, relative, files)
     };
 
-    let users = reachable(&evaluator.facts.module.directory, |directory| callers(directory, files));
-    users.filter(is_root).all(is_missing)
+    reachable(&module.directory, |called| callers(called, files)).filter(is_root).all(is_missing)
 }
 
 /// Checks whether a file that does not exist comes from a build, `terraform init` or a Git submodule.
-fn is_created_later(evaluator: &Evaluator<'_>, directory: &Path, relative: &Path) -> bool {
+fn is_created_later(directory: &Path, relative: &Path, files: Files<'_>) -> bool {
     relative.iter().any(|name| name == ".terraform")
-        || evaluator.facts.files.is_build_product(directory, relative)
-        || evaluator.facts.files.is_in_missing_submodule(directory, relative)
+        || files.is_build_product(directory, relative)
+        || files.is_in_missing_submodule(directory, relative)
 }
 
 /// Whether a file is named like JSON, but has a syntax error.
@@ -124,11 +154,11 @@ struct IsBrokenJson(bool);
 
 impl Derived for IsBrokenJson {
     fn derive(path: &Path, files: Files<'_>) -> Self {
-        let is_broken =
-            |text: Arc<str>| serde_json::from_str::<serde::de::IgnoredAny>(&text).is_err();
-        Self(
-            path.extension() == Some("json".as_ref())
-                && files.text_up_to(path, File::MAX_TEXT_SIZE).is_some_and(is_broken),
-        )
+        if path.extension() != Some("json".as_ref()) {
+            return Self(false);
+        }
+
+        let text = files.text_up_to(path, File::MAX_TEXT_SIZE);
+        Self(text.is_some_and(|text| serde_json::from_str::<IgnoredAny>(&text).is_err()))
     }
 }

@@ -1,4 +1,11 @@
 //! Checks the data source `terraform_remote_state`, whose `config` has the settings of a backend.
+//!
+//! ```hcl
+//! data "terraform_remote_state" "network" {
+//!   backend = "s3"
+//!   config  = { bucket = "states", key = "network" }
+//! }
+//! ```
 
 use super::evaluator::{Evaluator, find};
 use crate::messages::invalid_value::{self, Accepted};
@@ -11,68 +18,80 @@ use crate::types::{Certainty, Marks};
 
 /// Checks the name of the backend and the names of its settings. Does nothing for the items of any other block.
 pub(crate) fn check_remote_state(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]) {
-    if evaluator
-        .owner
-        .is_none_or(|owner| owner.symbol.type_name() != Some("terraform_remote_state"))
-    {
+    let Some(owner) = evaluator.owner else { return };
+    if owner.symbol.type_name() != Some("terraform_remote_state") {
         return;
     }
 
-    // The schema allows any value for these, but Terraform does not.
-    for attribute in items
-        .iter()
-        .filter(|item| (item.is("config") || item.is("defaults")) && item.value().is_some())
-    {
-        let value = evaluator.infer_without_reporting(*attribute);
-        if value.is_present() && !value.is_keyed() {
-            let reason = value.hidden().instead_of("an object");
-            evaluator.file = attribute.file;
-            evaluator.fail(
-                Certainty::of(&value),
-                wrong_type::mismatch(attribute.value_span(), &attribute.name(), &reason, None),
-            );
+    // The schema allows any value for these arguments, but Terraform does not.
+    for &item in items {
+        if (item.is("config") || item.is("defaults")) && item.value().is_some() {
+            expect_object(evaluator, item);
         }
     }
 
     if let Some(backend) = find(items, "backend") {
-        check_settings(evaluator, backend, find(items, "config"));
+        check_backend(evaluator, backend, find(items, "config"));
     }
 }
 
-/// Reports names that no known release has. They are warnings, since a later release may add them.
-fn check_settings(
-    evaluator: &mut Evaluator<'_>,
-    backend: Node<'_>,
-    config: Option<Node<'_>>,
-) -> Option<()> {
-    let backends = grammar::by_label("backend")?;
+fn expect_object(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) {
+    let value = evaluator.infer_without_reporting(attribute);
+    if !value.is_present() || value.is_keyed() {
+        return;
+    }
+
+    let reason = value.hidden().instead_of("an object");
+    let diagnostic = wrong_type::mismatch(attribute.value_span(), &attribute.name(), &reason, None);
+    evaluator.file = attribute.file;
+    evaluator.fail(Certainty::of(&value), diagnostic);
+}
+
+/// Reports a backend or a setting that no known release has. These are warnings, since a later release may add them.
+fn check_backend(evaluator: &mut Evaluator<'_>, backend: Node<'_>, config: Option<Node<'_>>) {
+    let Some(backends) = grammar::by_label("backend") else { return };
+
     let value = evaluator.infer_without_reporting(backend);
-    let name = value.as_str().filter(|_| !value.marks().has(Marks::CONFIDENTIAL))?;
+    let Some(name) = value.as_str() else { return };
+    if value.marks().has(Marks::CONFIDENTIAL) {
+        return;
+    }
 
     let Some((schema, body)) = backends.named(name) else {
-        let similar = similar_name(name, &backends.names())?;
-        let unknown = invalid_value::unknown_word(
-            backend.value_span(),
-            "backend",
-            name,
-            Accepted::Words(&[similar]),
-        );
-        evaluator.file = backend.file;
-        evaluator.fail(Certainty::of(&value), unknown.warning());
-        return None;
+        if let Some(suggestion) = similar_name(name, &backends.names()) {
+            let span = backend.value_span();
+            let diagnostic =
+                invalid_value::unknown_word(span, "backend", name, Accepted::Words(&[suggestion]));
+            evaluator.file = backend.file;
+            evaluator.fail(Certainty::of(&value), diagnostic.warning());
+        }
+        return;
     };
 
-    let (config, body) = (config?, Some(schema.body(body)).filter(|body| !body.open)?);
-    let known: Vec<&str> = body.items.iter().map(Item::key).map(|(_, name)| &**name).collect();
-    let settings = evaluator.infer_without_reporting(config);
-    let fields = settings.fields().filter(|_| !settings.marks().has(Marks::CONFIDENTIAL))?;
+    let body = schema.body(body);
+    if let Some(config) = config
+        && !body.open
+    {
+        let settings: Vec<&str> =
+            body.items.iter().map(Item::key).map(|(_, name)| &**name).collect();
+        check_config(evaluator, config, name, &settings);
+    }
+}
+
+/// Reports the keys in `config` that are not among the `settings` of the backend.
+fn check_config(evaluator: &mut Evaluator<'_>, config: Node<'_>, backend: &str, settings: &[&str]) {
+    let value = evaluator.infer_without_reporting(config);
+    let Some(fields) = value.fields() else { return };
+    if value.marks().has(Marks::CONFIDENTIAL) {
+        return;
+    }
 
     evaluator.file = config.file;
-    for setting in fields.iter().filter(|field| !known.contains(&&*field.name)) {
-        let mut unknown =
-            unknown_attribute::of_named(config.name_span(), name, &setting.name, &known);
-        unknown.fix = None;
-        evaluator.fail(Certainty::of(&settings), unknown.warning());
+    for field in fields.iter().filter(|field| !settings.contains(&&*field.name)) {
+        let mut diagnostic =
+            unknown_attribute::of_named(config.name_span(), backend, &field.name, settings);
+        // The diagnostic points at `config` and not at the key, so a suggested name cannot replace it.
+        diagnostic.fix = None;
+        evaluator.fail(Certainty::of(&value), diagnostic.warning());
     }
-    Some(())
 }

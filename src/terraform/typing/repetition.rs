@@ -10,34 +10,7 @@ use crate::messages::{exposed_value, invalid_repetition, late_repetition};
 use crate::syntax::document::{Node, ValueRef};
 use crate::syntax::parse::unwrapped;
 use crate::syntax::token::TokenKind;
-use crate::types::{Certainty, Collection, Field, Marks, Shape, Type, convert};
-
-/// Returns the object with the `key` and the `value` of an element of `collection`.
-fn iterator_type(key: Type, collection: &Type) -> Type {
-    let value = collection.element().marked(Marks::DEFERRED);
-    Type::object([Field::new("key", key), Field::new("value", value)])
-        .marked(collection.marks() & Marks::ORIGIN)
-}
-
-/// Returns whether the value of `count` or `for_each` is 0 or empty, or depends on a test such as
-/// `can(…)`. Failures in the block can then be intended.
-fn is_guard(value: &Type) -> bool {
-    value.marks().has(Marks::GUARD)
-        || value.length() == Some(0)
-        || value.as_number().is_some_and(Number::is_zero)
-}
-
-/// Returns whether the value of an attribute is a call of `try`.
-fn is_try(attribute: Node<'_>) -> bool {
-    let Some(tree) = attribute.tree() else { return false };
-    unwrapped(tree.expression()).as_func_call().is_some_and(|call| call.name.name.as_str() == "try")
-}
-
-/// Returns whether a fix can wrap a value, as in `toset(…)`. It cannot in JSON, or around a heredoc.
-fn can_be_wrapped(attribute: Node<'_>) -> bool {
-    let Some(ValueRef::Native(tokens)) = attribute.value() else { return false };
-    tokens.iter().all(|token| token.kind != TokenKind::OpenHeredoc)
-}
+use crate::types::{Certainty, Collection, Field, Marks, Problem, Shape, Type, convert};
 
 /// Checks `count` and `for_each` among the items of a block. Updates the context for the remaining items:
 /// it defines `count.index` and `each`, and limits when they are evaluated.
@@ -53,13 +26,14 @@ pub(super) fn check_repetition(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]
         {
             evaluator.walk.note(Note::KnownInstances(owner.id));
         }
+
         // The block may have no instances, and then a plan does not evaluate its body.
         let occasions =
             if is_guard(value) { Occasions::InGuardedPlans } else { Occasions::InSomePlans };
         evaluator.context.limit(occasions);
     }
 
-    evaluator.context.index = count.map(|_| Type::NUMBER);
+    evaluator.context.index = if count.is_some() { Some(Type::NUMBER) } else { None };
     evaluator.context.each =
         collection.map(|collection| iterator_type(Type::STRING.not_null(), &collection));
 }
@@ -96,40 +70,60 @@ pub(crate) fn check_count(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) ->
 /// is invalid.
 pub(crate) fn check_for_each(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) -> Type {
     let value = evaluator.infer(attribute);
+    let Some(problem) = for_each_problem(evaluator, attribute, &value) else { return value };
+
+    evaluator.fail(problem.certainty.min(evaluator.values.certainty(&value)), problem.diagnostic);
+    Type::UNKNOWN
+}
+
+/// Returns the reason why `value` cannot be the `for_each` of a resource or a call.
+fn for_each_problem(
+    evaluator: &Evaluator<'_>,
+    attribute: Node<'_>,
+    value: &Type,
+) -> Option<Problem> {
     let span = attribute.value_span();
     let is_set = value.kind() == Some(Collection::Set);
     let has_strings = || matches!(value.element().shape(), Shape::String(_) | Shape::Unknown);
+    let without_fix = |description: &str| invalid_repetition::for_each(span, description, false);
+
+    if value.is_null() {
+        return Some(Problem::failure(Certainty::Always, without_fix("`null`")));
+    }
+
+    // `for_each = ["a", "b"]` needs `toset`.
+    if value.is_primitive() || (value.is_sequence() && !is_set) {
+        let can_convert = value.is_sequence() && has_strings() && can_be_wrapped(attribute);
+        let diagnostic = invalid_repetition::for_each(span, value.noun(), can_convert);
+        return Some(Problem::failure(Certainty::Always, diagnostic));
+    }
+
+    // An empty set is valid whatever its type is, and a set that is not known may be empty.
+    if is_set && !has_strings() && value.length() != Some(0) {
+        let certainty = if value.is_present() { Certainty::Always } else { Certainty::Possible };
+        let diagnostic = without_fix(&format!("a set with {}", value.element().noun()));
+        return Some(Problem::failure(certainty, diagnostic));
+    }
+    if is_set && value.parts().any(Type::is_null) {
+        return Some(Problem::failure(Certainty::Always, without_fix("a set with `null`")));
+    }
+
+    if value.marks().has(Marks::SENSITIVE) {
+        let certainty =
+            if evaluator.walk.has_inputs() { Certainty::Always } else { Certainty::of(value) };
+        return Some(Problem::failure(certainty, exposed_value::sensitive_keys(span)));
+    }
+    if value.marks().has(Marks::EPHEMERAL) {
+        let diagnostic = exposed_value::ephemeral(span, "`for_each`");
+        return Some(Problem::failure(Certainty::Always, diagnostic));
+    }
+
     // The elements of a set are its keys, so they have to be known in the plan too.
     let key_marks = if is_set { value.all_marks() } else { value.marks() };
-    let without_fix = |found: &str| invalid_repetition::for_each(span, found, false);
-
-    let mut certainty = Certainty::Always;
-    let diagnostic = if value.is_null() {
-        without_fix("`null`")
-    } else if value.is_primitive() || (value.is_sequence() && !is_set) {
-        let can_convert = value.is_sequence() && has_strings() && can_be_wrapped(attribute);
-        invalid_repetition::for_each(span, value.noun(), can_convert)
-    } else if is_set && !has_strings() && value.length() != Some(0) {
-        // An empty set is valid whatever its type is, and a set that is not known may be empty.
-        certainty = if value.is_present() { Certainty::Always } else { Certainty::Possible };
-        without_fix(&format!("a set with {}", value.element().noun()))
-    } else if is_set && value.parts().any(Type::is_null) {
-        without_fix("a set with `null`")
-    } else if value.marks().has(Marks::SENSITIVE) {
-        if !evaluator.walk.has_inputs() {
-            certainty = Certainty::of(&value);
-        }
-        exposed_value::sensitive_keys(span)
-    } else if value.marks().has(Marks::EPHEMERAL) {
-        exposed_value::ephemeral(span, "`for_each`")
-    } else if key_marks.has(Marks::LATE) {
-        late_repetition::keys(span)
-    } else {
-        return value;
-    };
-
-    evaluator.fail(certainty.min(evaluator.values.certainty(&value)), diagnostic);
-    Type::UNKNOWN
+    if key_marks.has(Marks::LATE) {
+        return Some(Problem::failure(Certainty::Always, late_repetition::keys(span)));
+    }
+    None
 }
 
 /// Checks a `for_each` that accepts any collection, and returns its value.
@@ -157,7 +151,9 @@ pub(super) fn check_iteration(evaluator: &mut Evaluator<'_>, for_each: Node<'_>)
             Occasions::BehindGuard
         }
     } else if value.is_present() && Certainty::of(&value) == Certainty::Always {
-        if let Some(owner) = evaluator.owner.filter(|_| value.length() > Some(0)) {
+        if let Some(owner) = evaluator.owner
+            && value.length().is_some_and(|length| length > 0)
+        {
             evaluator.walk.note(Note::KnownElements(owner.id, for_each));
         }
         Occasions::InSomePlans
@@ -167,4 +163,31 @@ pub(super) fn check_iteration(evaluator: &mut Evaluator<'_>, for_each: Node<'_>)
     evaluator.context.limit(occasions);
 
     iterator_type(value.key().marked(Marks::DEFERRED), &value)
+}
+
+/// Returns the object with the `key` and the `value` of an element of `collection`.
+fn iterator_type(key: Type, collection: &Type) -> Type {
+    let value = collection.element().marked(Marks::DEFERRED);
+    Type::object([Field::new("key", key), Field::new("value", value)])
+        .marked(collection.marks() & Marks::ORIGIN)
+}
+
+/// Checks whether the value of `count` or `for_each` is 0 or empty, or depends on a test such as
+/// `can(…)`. Failures in the block can then be intended.
+fn is_guard(value: &Type) -> bool {
+    value.marks().has(Marks::GUARD)
+        || value.length() == Some(0)
+        || value.as_number().is_some_and(Number::is_zero)
+}
+
+/// Checks whether the value of an attribute is a call of `try`.
+fn is_try(attribute: Node<'_>) -> bool {
+    let Some(tree) = attribute.tree() else { return false };
+    unwrapped(tree.expression()).as_func_call().is_some_and(|call| call.name.name.as_str() == "try")
+}
+
+/// Checks whether a fix can wrap a value, as in `toset(…)`. It cannot in JSON, or around a heredoc.
+fn can_be_wrapped(attribute: Node<'_>) -> bool {
+    let Some(ValueRef::Native(tokens)) = attribute.value() else { return false };
+    tokens.iter().all(|token| token.kind != TokenKind::OpenHeredoc)
 }

@@ -15,8 +15,116 @@ use crate::syntax::document::Node;
 use crate::terraform::model::{Declaration, SymbolKind};
 use crate::types::{Certainty, Collection, Field, Marks, Reference, Type};
 
+/// Checks the arguments and nested blocks of a resource.
+pub(super) fn check_resource(evaluator: &mut Evaluator<'_>, resource: &Declaration) {
+    let items = &evaluator.facts.sources.items(resource);
+    check_repetition(evaluator, items);
+    check_lifecycle(evaluator, items);
+    check_template_source(evaluator, items);
+    check_remote_state(evaluator, items);
+
+    let mut connection = None;
+    let mut connection_section = Section::AfterApply;
+    for &item in items {
+        match &*item.name() {
+            "count" | "for_each" | "provider" | "lifecycle" => {}
+            "depends_on" => add_dependencies(evaluator, item),
+            "provisioner" => {
+                for provisioner in item.blocks(1) {
+                    let section = section_of_provisioner(provisioner);
+                    check_provisioner(evaluator, provisioner, section);
+
+                    // All provisioners use the connection of the resource, so the rules for `when = destroy`
+                    // also apply to the connection.
+                    if section == Section::BeforeDestroy {
+                        connection_section = section;
+                    }
+                }
+            }
+            "connection" if item.is_block() => connection = Some(item),
+            _ => check_item(evaluator, item),
+        }
+    }
+
+    if let Some(connection) = connection {
+        check_provisioner(evaluator, connection, connection_section);
+    }
+    check_body_rules(evaluator, resource, items);
+}
+
+/// Checks an argument that no schema defines, such as an argument of a provisioner or of an unknown provider.
+/// Reports an ephemeral value that Terraform would store.
+pub(super) fn check_unknown_argument(evaluator: &mut Evaluator<'_>, argument: Node<'_>) {
+    let Some(value) = evaluator.infer_unless_literal(argument) else { return };
+    let Some(owner) = evaluator.owner.map(|owner| &owner.symbol) else { return };
+
+    let is_stored = evaluator.context.section == Section::Arguments
+        && !matches!(owner.kind, SymbolKind::Ephemeral | SymbolKind::Provider);
+    if !is_stored || !value.all_marks().has(Marks::EPHEMERAL) {
+        return;
+    }
+
+    let is_nested = evaluator.context.depth > 0;
+    let is_never_write_only = owner.kind == SymbolKind::Data
+        || (owner.type_name() == Some("terraform_data") && !is_nested);
+
+    // A write-only argument accepts ephemeral values, and only the provider knows which arguments are write-only.
+    // Nested arguments are not reported.
+    if !is_never_write_only && (is_nested || has_write_only_name(argument)) {
+        return;
+    }
+
+    let certainty = if is_never_write_only { Certainty::of(&value) } else { Certainty::Possible };
+    let place = "an argument that is not write-only";
+    evaluator.fail(certainty, exposed_value::ephemeral(argument.value_span(), place));
+}
+
+/// Checks whether the name of an argument has the word `wo`, as `password_wo` does. That is the convention for
+/// write-only arguments.
+fn has_write_only_name(argument: Node<'_>) -> bool {
+    argument.name().split('_').any(|word| word == "wo")
+}
+
+/// Checks the `lifecycle` block among the items of a block.
+pub(super) fn check_lifecycle(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]) {
+    let Some(lifecycle) = find(items, "lifecycle") else { return };
+    for item in lifecycle.items().iter() {
+        match &*item.name() {
+            "precondition" => check_conditions(evaluator, item, Section::Condition),
+            "postcondition" => check_conditions(evaluator, item, Section::Postcondition),
+            "ignore_changes" => check_ignored_changes(evaluator, item),
+            "replace_triggered_by" => check_triggers(evaluator, item),
+            "enabled" => {
+                evaluator.context.carrier = Carrier::Repetition;
+                let value = evaluator.infer(item);
+                evaluator.context.carrier = Carrier::Whole;
+
+                evaluator.expect_type(item, &value, &Type::BOOL);
+                // Like `count`, OpenTofu's `enabled` can keep a plan from evaluating the block.
+                evaluator.context.limit(Occasions::InGuardedPlans);
+            }
+            _ => {}
+        }
+    }
+}
+
+fn section_of_provisioner(provisioner: Node<'_>) -> Section {
+    match provisioner.attribute("when") {
+        Some(when) if when.word() == "destroy" => Section::BeforeDestroy,
+        _ => Section::AfterApply,
+    }
+}
+
+/// Checks a `provisioner` or a `connection` block.
+fn check_provisioner(evaluator: &mut Evaluator<'_>, block: Node<'_>, section: Section) {
+    evaluator.in_section(section, |evaluator| {
+        evaluator.context.limit(Occasions::InSomePlans);
+        check_items_except(evaluator, block.items().iter(), &["when", "on_failure"]);
+    });
+}
+
 thread_local! {
-    /// Object with unknown attributes. Each thread has its own, since every use changes its reference count.
+    /// Object with unknown attributes. Each thread has its own copy, since every use changes its reference count.
     static OBJECT: Type = Type::collection(Collection::Mapping, Type::UNKNOWN).unmarked(Marks::DEFERRED);
 }
 
@@ -54,101 +162,8 @@ pub(super) fn as_created(
     }
 }
 
-/// Returns whether the last name in a reference is one of [`RANDOM_RESULTS`], as in `random_id.a.hex`.
+/// Checks whether the last name in a reference is one of [`RANDOM_RESULTS`], as in `random_id.a.hex`.
 fn selects_random_result(reference: &Reference<'_>) -> bool {
     let mut names = (1..reference.steps.len()).filter_map(|step| reference.name(step));
     names.next_back().is_some_and(|name| RANDOM_RESULTS.contains(&name))
-}
-
-/// Checks the arguments and nested blocks of a resource.
-pub(super) fn check_resource(evaluator: &mut Evaluator<'_>, resource: &Declaration) {
-    let items = &evaluator.facts.sources.items(resource);
-    check_repetition(evaluator, items);
-    check_lifecycle(evaluator, items);
-    check_template_source(evaluator, items);
-    check_remote_state(evaluator, items);
-
-    let mut connection = None;
-    let mut has_destroy_provisioner = false;
-    for &item in items {
-        match &*item.name() {
-            "count" | "for_each" | "provider" | "lifecycle" => {}
-            "depends_on" => add_dependencies(evaluator, item),
-            "provisioner" => {
-                for provisioner in item.blocks(1) {
-                    let when = provisioner.attribute("when");
-                    let is_destroy = when.is_some_and(|when| when.word() == "destroy");
-                    has_destroy_provisioner |= is_destroy;
-                    check_provisioner(evaluator, provisioner, is_destroy);
-                }
-            }
-            "connection" if item.is_block() => connection = Some(item),
-            _ => check_item(evaluator, item),
-        }
-    }
-
-    // All provisioners use the connection of the resource, so the rules of those that run on
-    // destroy also apply to it.
-    if let Some(connection) = connection {
-        check_provisioner(evaluator, connection, has_destroy_provisioner);
-    }
-    check_body_rules(evaluator, resource, items);
-}
-
-/// Checks an argument that no schema defines, such as one of a provisioner or of an unknown provider.
-/// Reports an ephemeral value that Terraform would store.
-pub(super) fn check_unknown_argument(evaluator: &mut Evaluator<'_>, argument: Node<'_>) {
-    let Some(value) = evaluator.infer_unless_literal(argument) else { return };
-    let Some(owner) = evaluator.owner.map(|owner| &owner.symbol) else { return };
-
-    let is_stored = evaluator.context.section == Section::Arguments
-        && !matches!(owner.kind, SymbolKind::Ephemeral | SymbolKind::Provider);
-    if !is_stored || !value.all_marks().has(Marks::EPHEMERAL) {
-        return;
-    }
-
-    let is_nested = evaluator.context.depth > 0;
-    let is_never_write_only = owner.kind == SymbolKind::Data
-        || (owner.type_name() == Some("terraform_data") && !is_nested);
-    // A write-only argument accepts ephemeral values, and only the provider knows which ones are. By
-    // convention, their names have the word `wo`, as in `password_wo`. Nested arguments are not reported.
-    if !is_never_write_only && (is_nested || argument.name().split('_').any(|word| word == "wo")) {
-        return;
-    }
-
-    let certainty = if is_never_write_only { Certainty::of(&value) } else { Certainty::Possible };
-    let place = "an argument that is not write-only";
-    evaluator.fail(certainty, exposed_value::ephemeral(argument.value_span(), place));
-}
-
-/// Checks the `lifecycle` block among the items of a block.
-pub(super) fn check_lifecycle(evaluator: &mut Evaluator<'_>, items: &[Node<'_>]) {
-    let Some(lifecycle) = find(items, "lifecycle") else { return };
-    for item in lifecycle.items().iter() {
-        match &*item.name() {
-            "precondition" => check_conditions(evaluator, item, Section::Condition),
-            "postcondition" => check_conditions(evaluator, item, Section::Postcondition),
-            "ignore_changes" => check_ignored_changes(evaluator, item),
-            "replace_triggered_by" => check_triggers(evaluator, item),
-            "enabled" => {
-                evaluator.context.carrier = Carrier::Repetition;
-                let value = evaluator.infer(item);
-                evaluator.context.carrier = Carrier::Whole;
-
-                evaluator.expect_type(item, &value, &Type::BOOL);
-                // Like `count`, OpenTofu's `enabled` can keep a plan from evaluating the block.
-                evaluator.context.limit(Occasions::InGuardedPlans);
-            }
-            _ => {}
-        }
-    }
-}
-
-/// Checks a `provisioner` or a `connection` block.
-fn check_provisioner(evaluator: &mut Evaluator<'_>, block: Node<'_>, is_destroy: bool) {
-    let section = if is_destroy { Section::BeforeDestroy } else { Section::AfterApply };
-    evaluator.in_section(section, |evaluator| {
-        evaluator.context.limit(Occasions::InSomePlans);
-        check_items_except(evaluator, block.items().iter(), &["when", "on_failure"]);
-    });
 }

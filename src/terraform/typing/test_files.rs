@@ -56,10 +56,10 @@ fn check_run_reference(evaluator: &Evaluator<'_>, reference: &Reference<'_>) -> 
     };
 
     // A reference outside of the runs, as in a `provider` block, is evaluated when it is needed.
-    let is_unfinished = !run.is_json()
-        && reference.span.start < run.extent().end
-        && runs().any(|around| around.extent().covers(reference.span));
-    if is_unfinished && (run.extent().covers(reference.span) || !may_be_parallel(top_level)) {
+    let is_in_run = || runs().any(|other| other.extent().covers(reference.span));
+    let is_unfinished = !run.is_json() && reference.span.start < run.extent().end && is_in_run();
+    let is_self_reference = run.extent().covers(reference.span);
+    if is_unfinished && (is_self_reference || !may_be_parallel(top_level)) {
         return Some(reference_cycle::unfinished_run(reference.span_to(1), name));
     }
 
@@ -73,21 +73,20 @@ fn check_output_name(
     step: usize,
 ) -> Option<Diagnostic> {
     let name = reference.name(step)?;
-    if evaluator.facts.module.may_hide(&[name])
-        || evaluator.facts.module.named(SymbolKind::Output, &[name]).is_some()
-    {
+    let module = evaluator.facts.module;
+    if module.may_hide(&[name]) || module.named(SymbolKind::Output, &[name]).is_some() {
         return None;
     }
 
-    let outputs = evaluator.facts.module.symbols(SymbolKind::Output);
-    let names: Vec<&str> = outputs.map(|output| output.symbol.name()).collect();
+    let names: Vec<&str> =
+        module.symbols(SymbolKind::Output).map(|output| output.symbol.name()).collect();
     let span = reference.steps[step].span;
     Some(unknown_name(span, "output", name, &names))
 }
 
-fn unknown_name(span: Span, noun: &str, name: &str, known: &[&str]) -> Diagnostic {
+fn unknown_name(span: Span, noun: &str, name: &str, candidates: &[&str]) -> Diagnostic {
     let can_replace = true;
-    unknown_symbol::unknown(span, noun, name, similar_name(name, known), can_replace)
+    unknown_symbol::unknown(span, noun, name, similar_name(name, candidates), can_replace)
 }
 
 /// Checks whether a test file sets `parallel`. Its runs are then ordered by their references.

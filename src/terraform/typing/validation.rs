@@ -13,7 +13,8 @@ use super::walk::Walk;
 use crate::analysis::cycles::dependencies_first;
 use crate::id::{DeclarationId, FileId, Id};
 use crate::sort;
-use crate::terraform::model::{Declaration, References, Role, SymbolKind};
+use crate::span::Span;
+use crate::terraform::model::{Declaration, Reference, References, Role, SymbolKind};
 use crate::types::StepBudget;
 use foldhash::HashMap;
 use std::cell::LazyCell;
@@ -53,14 +54,14 @@ pub(super) fn validate(facts: &Facts<'_>, walk: &mut dyn Walk) -> Validated {
         given: GivenValues::default(),
         unmarked_sensitive_outputs: Vec::new(),
     };
-    let mut validator = Validator { facts, walk, result };
+    let mut validator = ModuleValidator { facts, walk, result };
 
     // A block in an override file is incomplete without the block that it overrides.
     let has_base = |declaration: &&Declaration| !module.lacks_base(declaration);
     let declarations = module.declarations.iter().filter(has_base);
 
-    // Only variables and local values give their values to others, so they come first.
-    for variable in declarations.clone().filter(|found| found.variable().is_some()) {
+    // Only variables and local values give their values to other declarations, so they come first.
+    for variable in declarations.clone().filter(|declaration| declaration.variable().is_some()) {
         validator.declare(variable);
     }
     for local in locals_in_order(facts).filter(has_base) {
@@ -80,44 +81,14 @@ pub(super) fn validate(facts: &Facts<'_>, walk: &mut dyn Walk) -> Validated {
     validator.result
 }
 
-/// Returns the local values, each after those that it refers to.
-fn locals_in_order<'m>(facts: &Facts<'m>) -> impl Iterator<Item = &'m Declaration> {
-    let module = facts.module;
-    let references = LazyCell::new(|| References::of(module, facts.files));
-    let uses = LazyCell::new(|| {
-        let mut uses: Vec<_> =
-            references.all().filter(|(_, found)| found.symbol.kind == SymbolKind::Local).collect();
-        sort::by_key(&mut uses, |(file, found)| (*file, found.span.start));
-        uses
-    });
-    let targets_of = |id: DeclarationId| {
-        let local = &module.declarations[id];
-        let (file, span) = match local.overrides.last() {
-            Some(replacement) => (replacement.file, replacement.span),
-            None => (local.file, local.span),
-        };
-        let position = |offset| {
-            uses.partition_point(|(other, found)| (*other, found.span.start) < (file, offset))
-        };
-        let names = uses[position(span.start)..position(span.end)]
-            .iter()
-            .map(|(_, found)| found.symbol.name());
-        names.filter_map(move |name| Some(facts.resolve(file, SymbolKind::Local, &[name])?.id))
-    };
-
-    let locals = module.declarations.iter().filter(|found| found.symbol.kind == SymbolKind::Local);
-    let order =
-        dependencies_first(module.declarations.len(), locals.map(|local| local.id), targets_of);
-    order.vertices.into_iter().map(|id| &module.declarations[id])
-}
-
-struct Validator<'a> {
+/// The state of [`validate`].
+struct ModuleValidator<'a> {
     facts: &'a Facts<'a>,
     walk: &'a mut dyn Walk,
     result: Validated,
 }
 
-impl Validator<'_> {
+impl ModuleValidator<'_> {
     /// Runs a check, and keeps its problems.
     fn evaluate<T>(
         &mut self,
@@ -135,7 +106,9 @@ impl Validator<'_> {
             self.evaluate(None, |evaluator| declare_variable(evaluator, variable));
         self.result.values.of[variable.id] = Some(input.any_value());
         self.result.inputs[variable.id] = Some(Box::new(input));
-        self.result.given.defaults.extend(default.map(|default| (variable.id, default)));
+        if let Some(default) = default {
+            self.result.given.defaults.insert(variable.id, default);
+        }
     }
 
     fn infer_local(&mut self, local: &Declaration) {
@@ -148,12 +121,13 @@ impl Validator<'_> {
 
     /// Checks the block of a variable, an output, a module call or a resource.
     fn check_block(&mut self, declaration: &Declaration) {
-        let (id, owner) = (declaration.id, Some(declaration));
+        let id = declaration.id;
+        let owner = Some(declaration);
+
         match declaration.symbol.kind {
             SymbolKind::Variable => {
-                if self.result.inputs[id]
-                    .as_ref()
-                    .is_some_and(|input| !input.validations.is_empty())
+                if let Some(input) = &self.result.inputs[id]
+                    && !input.validations.is_empty()
                 {
                     self.evaluate(owner, |evaluator| check_validations(evaluator, declaration));
                 }
@@ -162,17 +136,72 @@ impl Validator<'_> {
                 let output = self.evaluate(owner, |evaluator| check_output(evaluator, declaration));
                 if let Some(OutputValue { value, is_unmarked }) = output {
                     self.result.values.of[id] = Some(value);
-                    self.result.unmarked_sensitive_outputs.extend(is_unmarked.then_some(id));
+                    if is_unmarked {
+                        self.result.unmarked_sensitive_outputs.push(id);
+                    }
                 }
             }
             SymbolKind::Module => {
-                let given = self.evaluate(owner, |evaluator| check_call(evaluator, declaration));
-                self.result.given.arguments.insert(id, given);
+                let arguments =
+                    self.evaluate(owner, |evaluator| check_call(evaluator, declaration));
+                self.result.given.arguments.insert(id, arguments);
             }
             SymbolKind::Resource | SymbolKind::Data | SymbolKind::Ephemeral => {
                 self.evaluate(owner, |evaluator| check_resource(evaluator, declaration));
             }
             SymbolKind::Local | SymbolKind::Provider => {}
         }
+    }
+}
+
+/// Returns the local values, each after the local values that it refers to.
+fn locals_in_order<'m>(facts: &Facts<'m>) -> impl Iterator<Item = &'m Declaration> {
+    let module = facts.module;
+
+    // A module without local values does not need its references.
+    let references = LazyCell::new(|| References::of(module, facts.files));
+    let local_references = LazyCell::new(|| LocalReferences::new(&references));
+
+    let dependencies_of = |id: DeclarationId| {
+        let local = &module.declarations[id];
+        let (file, span) = match local.overrides.last() {
+            Some(replacement) => (replacement.file, replacement.span),
+            None => (local.file, local.span),
+        };
+        local_references.within(file, span).iter().filter_map(move |(_, reference)| {
+            Some(facts.resolve(file, SymbolKind::Local, &[reference.symbol.name()])?.id)
+        })
+    };
+
+    let locals = module
+        .declarations
+        .iter()
+        .filter(|declaration| declaration.symbol.kind == SymbolKind::Local)
+        .map(|local| local.id);
+    let order = dependencies_first(module.declarations.len(), locals, dependencies_of);
+    order.vertices.into_iter().map(|id| &module.declarations[id])
+}
+
+/// The references to local values in a module, sorted by file and position.
+struct LocalReferences<'a>(Vec<(FileId, &'a Reference)>);
+
+impl<'a> LocalReferences<'a> {
+    fn new(references: &'a References) -> Self {
+        let mut to_locals: Vec<_> = references
+            .all()
+            .filter(|(_, reference)| reference.symbol.kind == SymbolKind::Local)
+            .collect();
+        sort::by_key(&mut to_locals, |(file, reference)| (*file, reference.span.start));
+        Self(to_locals)
+    }
+
+    /// Returns the references that start in a span.
+    fn within(&self, file: FileId, span: Span) -> &[(FileId, &'a Reference)] {
+        let count_before = |offset| {
+            self.0.partition_point(|(other_file, reference)| {
+                (*other_file, reference.span.start) < (file, offset)
+            })
+        };
+        &self.0[count_before(span.start)..count_before(span.end)]
     }
 }

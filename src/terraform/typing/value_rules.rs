@@ -33,7 +33,7 @@ pub(crate) struct BrokenRules {
     pub(crate) has_doubt: bool,
 }
 
-/// Returns the name of the definition that has an argument, and the names that lead from there to the argument.
+/// A function that computes the path of the argument in the schema, such as `["aws_instance", "ami"]`.
 type SchemaPath<'a> = &'a dyn Fn() -> Option<Vec<String>>;
 
 /// Checks each part of `value` against its rules. The value must have the right type.
@@ -50,10 +50,10 @@ pub(crate) fn broken_rules(
         schema_path,
         path: Vec::new(),
         fields: Vec::new(),
-        found: BrokenRules::default(),
+        broken: BrokenRules::default(),
     };
     checker.visit(value, member, 0);
-    checker.found
+    checker.broken
 }
 
 /// A visitor for the parts of the value of one argument.
@@ -63,21 +63,9 @@ struct RuleChecker<'a> {
     schema_path: SchemaPath<'a>,
     /// The keys that lead from the value of the argument to the current part.
     path: Vec<Key>,
-    /// Those of the keys that name members in the schema.
+    /// The keys in `path` that name members in the schema.
     fields: Vec<SmolStr>,
-    found: BrokenRules,
-}
-
-/// A string or a number in the value of an argument, with the rules that apply to it.
-struct Primitive<'a> {
-    /// The name of the argument or attribute that contains it.
-    name: &'a str,
-    rules: &'a Rules,
-    /// Its text. Unless it is constant, a marker replaces each unknown part, such as `${var.env}` in
-    /// `"app-${var.env}"`. [`known_parts`] splits the text at these markers.
-    text: &'a str,
-    is_constant: bool,
-    is_secret: bool,
+    broken: BrokenRules,
 }
 
 impl RuleChecker<'_> {
@@ -147,19 +135,23 @@ impl RuleChecker<'_> {
             certainty = Certainty::Evaluated;
         }
 
-        self.found.problems.push(Problem::failure(certainty, diagnostic));
+        self.broken.problems.push(Problem::failure(certainty, diagnostic));
     }
 
-    /// Checks whether a rule that the current part breaks can be expected in the version in use, which is not that of
-    /// the schema. Records a doubt if it cannot.
+    /// Checks whether a rule that the current part breaks can be expected in the version in use, which differs
+    /// from the version of the schema. Records a doubt if it cannot.
     fn is_expected_in_other_versions(&mut self, rule: Changeable) -> bool {
-        let is_stable = (self.schema_path)().is_some_and(|outer| {
-            let inner = self.fields.iter().map(|name| &**name);
-            let path: Vec<&str> = outer.iter().map(String::as_str).chain(inner).collect();
-            self.schema_fit.provider.is_stable(rule, self.schema_fit.kind, &path)
-        });
-        self.found.has_doubt |= !is_stable;
+        let is_stable = self.is_stable(rule);
+        self.broken.has_doubt |= !is_stable;
         is_stable
+    }
+
+    fn is_stable(&self, rule: Changeable) -> bool {
+        let Some(argument_path) = (self.schema_path)() else { return false };
+
+        let field_names = self.fields.iter().map(|name| &**name);
+        let path: Vec<&str> = argument_path.iter().map(String::as_str).chain(field_names).collect();
+        self.schema_fit.provider.is_stable(rule, self.schema_fit.kind, &path)
     }
 
     /// Returns the diagnostic for the first rule that a string or a number breaks.
@@ -174,7 +166,7 @@ impl RuleChecker<'_> {
         let converted = convert(value, &target).ok()?;
         let as_string =
             if is_number { convert(&converted, &Type::STRING).ok()? } else { converted.clone() };
-        let primitive = Primitive {
+        let primitive = PrimitivePart {
             name: &member.name,
             rules,
             text: as_string.text()?,
@@ -197,7 +189,6 @@ impl RuleChecker<'_> {
             .check_length()
             .or_else(|| primitive.check_characters())
             .or_else(|| primitive.check_format());
-
         if diagnostic.is_some() {
             return diagnostic;
         }
@@ -206,19 +197,19 @@ impl RuleChecker<'_> {
         let mismatch = primitive.check_pattern()?;
         let applies = self.schema_fit.has_certain_rules()
             || self.is_expected_in_other_versions(Changeable::Pattern);
-        applies.then_some(mismatch)
+        if applies { Some(mismatch) } else { None }
     }
 
-    /// Checks that a value is one of those that the rules list.
-    fn check_allowed(&mut self, primitive: &Primitive<'_>) -> Option<Diagnostic> {
-        let Primitive { name, rules, text, .. } = *primitive;
+    /// Checks that a value is among the values that the rules list.
+    fn check_allowed(&mut self, primitive: &PrimitivePart<'_>) -> Option<Diagnostic> {
+        let PrimitivePart { name, rules, text, .. } = *primitive;
 
         // Fast path: an exact match needs no list of strings.
-        if primitive.is_constant && rules.values.iter().any(|known| known == text) {
+        if primitive.is_constant && rules.values.iter().any(|value| value == text) {
             return None;
         }
         let allowed = rules.allowed();
-        if allowed.iter().any(|known| primitive.may_be(known)) {
+        if allowed.iter().any(|value| primitive.may_be(value)) {
             return None;
         }
 
@@ -231,7 +222,7 @@ impl RuleChecker<'_> {
             return None;
         }
 
-        let Some(found) = primitive.display_text() else {
+        let Some(shown_text) = primitive.display_text() else {
             return Some(value_not_permitted::invalid_secret(Span::default(), name));
         };
         let words: Vec<&str> = allowed.iter().map(String::as_str).collect();
@@ -241,7 +232,7 @@ impl RuleChecker<'_> {
             None if allowed.len() > MAX_LISTED => Accepted::Many,
             None => Accepted::Values(allowed.clone()),
         };
-        Some(value_not_permitted::invalid(Span::default(), name, &found, accepted))
+        Some(value_not_permitted::invalid(Span::default(), name, &shown_text, accepted))
     }
 
     /// Returns the span between the quotes if the current part is written as the literal `"text"`.
@@ -252,7 +243,7 @@ impl RuleChecker<'_> {
 
         let [open, content, _close] = bare(&tokens) else { return None };
         let is_literal = open.kind == TokenKind::OpenQuote && content.text(source) == text;
-        is_literal.then(|| content.span.shifted(span.start))
+        if is_literal { Some(content.span.shifted(span.start)) } else { None }
     }
 }
 
@@ -260,7 +251,7 @@ impl RuleChecker<'_> {
 fn check_element_count(value: &Type, member: &Member, rules: &Rules) -> Option<Diagnostic> {
     // The conversion to a set removes duplicates.
     let length = convert(value, &member.constraint()).ok()?.length()?;
-    let limit = rules.count.broken_by(f64::from(length as u32))?;
+    let limit = rules.count.broken_by(as_float(length))?;
     Some(out_of_bounds::out_of_bounds(
         Span::default(),
         &member.name,
@@ -270,7 +261,19 @@ fn check_element_count(value: &Type, member: &Member, rules: &Rules) -> Option<D
     ))
 }
 
-impl Primitive<'_> {
+/// A string or a number in the value of an argument, with the rules that apply to it.
+struct PrimitivePart<'a> {
+    /// The name of the argument or attribute that contains it.
+    name: &'a str,
+    rules: &'a Rules,
+    /// Its text. Unless it is constant, a marker replaces each unknown part, such as `${var.env}` in
+    /// `"app-${var.env}"`. [`known_parts`] splits the text at these markers.
+    text: &'a str,
+    is_constant: bool,
+    is_secret: bool,
+}
+
+impl PrimitivePart<'_> {
     /// Returns the text for a message, with `…` for its unknown parts, or `None` if it is a secret.
     fn display_text(&self) -> Option<String> {
         if self.is_secret {
@@ -284,17 +287,19 @@ impl Primitive<'_> {
         Some(spelled(&parts.join("…")))
     }
 
-    /// Returns whether the value is `allowed`, or can be once its unknown parts are known.
+    /// Checks whether the value is `allowed`, or can be once its unknown parts are known.
     fn may_be(&self, allowed: &str) -> bool {
-        match (self.is_constant, self.rules.any_case) {
-            (true, false) => allowed == self.text,
-            (true, true) => allowed.eq_ignore_ascii_case(self.text),
-            (false, false) => may_equal(self.text, allowed),
-            (false, true) => may_equal(&self.text.to_lowercase(), &allowed.to_lowercase()),
+        let ignores_case = self.rules.any_case;
+        if self.is_constant {
+            allowed == self.text || (ignores_case && allowed.eq_ignore_ascii_case(self.text))
+        } else if ignores_case {
+            may_equal(&self.text.to_lowercase(), &allowed.to_lowercase())
+        } else {
+            may_equal(self.text, allowed)
         }
     }
 
-    /// Returns whether the rules for the length and the characters apply. Some only hold for names, and
+    /// Checks whether the rules for the length and the characters apply. Some only hold for names, and
     /// not for ARNs and paths.
     fn name_rules_apply(&self) -> bool {
         !self.rules.is_name || !self.text.contains([':', '/'])
@@ -302,13 +307,13 @@ impl Primitive<'_> {
 
     fn check_range(&self) -> Option<Diagnostic> {
         let limit = self.rules.range.broken_by(self.text.parse().ok()?)?;
-        let found = self.display_text();
+        let shown_text = self.display_text();
         Some(out_of_bounds::out_of_bounds(
             Span::default(),
             self.name,
             &limit,
             None,
-            found.as_deref(),
+            shown_text.as_deref(),
         ))
     }
 
@@ -319,12 +324,12 @@ impl Primitive<'_> {
 
         // The lint `limit-exceeded` already checks the size of `user_data`, for all versions of the provider.
         let limits = self.rules.length;
-        if self.name == "user_data" && limits.max == Some(f64::from(USER_DATA.max as u32)) {
+        if self.name == "user_data" && limits.max == Some(as_float(USER_DATA.max)) {
             return None;
         }
 
         // Some values are whole documents, which take long to count.
-        let size = f64::from(self.text.len() as u32);
+        let size = as_float(self.text.len());
         if limits.max.is_none_or(|max| size <= max) && limits.min.is_none_or(|min| size >= min) {
             return None;
         }
@@ -334,19 +339,24 @@ impl Primitive<'_> {
         let bytes: usize = known_parts(self.text).map(str::len).sum();
         let characters: usize = known_parts(self.text).map(|part| part.chars().count()).sum();
         let length = if self.rules.in_bytes { bytes } else { characters };
-        let is_too_long = limits.max.is_some_and(|max| f64::from(length as u32) > max);
-        let is_too_short =
-            self.is_constant && limits.min.is_some_and(|min| f64::from(bytes as u32) < min);
+        let is_too_long = limits.max.is_some_and(|max| as_float(length) > max);
+        let is_too_short = self.is_constant && limits.min.is_some_and(|min| as_float(bytes) < min);
         if !is_too_long && !is_too_short {
             return None;
         }
 
-        let limit = limits.broken_by(f64::from(length as u32))?;
-        let found =
+        let limit = limits.broken_by(as_float(length))?;
+        let length_text =
             if self.is_constant { length.to_string() } else { format!("at least {length}") };
-        let found = if self.is_secret { None } else { Some(found.as_str()) };
+        let shown_length = if self.is_secret { None } else { Some(length_text.as_str()) };
         let unit = if self.rules.in_bytes && bytes != characters { "byte" } else { "character" };
-        Some(out_of_bounds::out_of_bounds(Span::default(), self.name, &limit, Some(unit), found))
+        Some(out_of_bounds::out_of_bounds(
+            Span::default(),
+            self.name,
+            &limit,
+            Some(unit),
+            shown_length,
+        ))
     }
 
     fn check_characters(&self) -> Option<Diagnostic> {
@@ -384,7 +394,12 @@ impl Primitive<'_> {
             return None;
         }
 
-        let found = self.display_text();
-        Some(pattern_mismatch::mismatch(Span::default(), self.name, pattern, found.as_deref()))
+        let shown_text = self.display_text();
+        Some(pattern_mismatch::mismatch(Span::default(), self.name, pattern, shown_text.as_deref()))
     }
+}
+
+/// Converts a length to the type that the limits in rules have.
+fn as_float(length: usize) -> f64 {
+    f64::from(length as u32)
 }

@@ -2,8 +2,9 @@
 
 use super::bodies::check_conditions;
 use super::context::Section;
-use super::evaluator::{Evaluator, find, flag};
-use super::input::{Input, Rejection, Validation};
+use super::evaluator::{Evaluator, find};
+use super::flags::FlagValue;
+use super::input::{Input, Validation, ValidationRejection};
 use super::{FUNCTIONS, OLDER_FUNCTIONS};
 use crate::messages::{failed_validation, invalid_type, wrong_type};
 use crate::syntax::document::Node;
@@ -19,45 +20,7 @@ pub(crate) struct DefaultValue {
     pub(crate) is_empty: bool,
 }
 
-/// Returns the type for a single word such as `string`. Most types are written so, and need no parsing.
-fn shorthand(word: &str) -> Option<Type> {
-    match word {
-        "list" => Some(Type::collection(Collection::List, Type::UNKNOWN)),
-        "map" => Some(Type::collection(Collection::Map, Type::UNKNOWN)),
-        word => Type::named(word),
-    }
-}
-
-/// Reads the `type` of a variable or an output.
-pub(super) fn constraint(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) -> Type {
-    evaluator.file = attribute.file;
-    let written = if attribute.is_json() {
-        attribute.word().trim()
-    } else {
-        attribute.text(attribute.value_span())
-    };
-    if let Some(constraint) = shorthand(written) {
-        return constraint;
-    }
-
-    let Some(tree) = attribute.tree() else {
-        // The parser rejects some valid types. So a JSON string is only reported if it cannot be a type:
-        // it starts with an interpolation, or is neither a known word nor a call such as `list(…)`.
-        if attribute.is_json() && (written.starts_with('$') || !written.contains('(')) {
-            evaluator.report(invalid_type::not_a_type(attribute.value_span()));
-        }
-        return Type::UNKNOWN;
-    };
-
-    let mut errors = Vec::new();
-    let constraint = declared_type(&tree, &mut errors);
-    for error in errors {
-        evaluator.report(error);
-    }
-    constraint
-}
-
-/// Reads a `variable` block. Returns its requirements, and its default if that is valid.
+/// Reads a `variable` block. Returns its requirements, and its default if the default is valid.
 pub(super) fn declare_variable(
     evaluator: &mut Evaluator<'_>,
     variable: &Declaration,
@@ -72,35 +35,74 @@ pub(super) fn declare_variable(
 /// Returns what the items of a `variable` block require of its value. Reports an invalid `type`.
 fn read_input(evaluator: &mut Evaluator<'_>, variable: &Declaration, items: &[Node<'_>]) -> Input {
     let constraint = match find(items, "type") {
-        Some(declared) => constraint(evaluator, declared),
+        Some(declared) => read_constraint(evaluator, declared),
         None => Type::UNKNOWN,
     };
 
-    // Each of these is `None` if its value is not constant, and so may be true or false.
-    let sensitive = flag(items, "sensitive", false);
-    let ephemeral = flag(items, "ephemeral", false);
-    let nullable = flag(items, "nullable", true);
-    let is_sensitive = sensitive == Some(true);
-    let is_ephemeral = ephemeral == Some(true);
+    let is_sensitive = FlagValue::read(items, "sensitive").is_true();
+    let ephemeral = FlagValue::read(items, "ephemeral");
+    let nullable = FlagValue::read(items, "nullable");
 
-    let blocks = items.iter().filter(|item| item.is("validation")).flat_map(|item| item.blocks(0));
-    let validation = |block: Node<'_>| Validation {
-        file: block.file,
-        parsed: Arc::clone(evaluator.facts.sources.parsed(block.file)),
-        block: block.id(),
-    };
+    let validations = items
+        .iter()
+        .filter(|item| item.is("validation"))
+        .flat_map(|item| item.blocks(0))
+        .map(|block| Validation {
+            file: block.file,
+            parsed: Arc::clone(evaluator.facts.sources.parsed(block.file)),
+            block: block.id(),
+        })
+        .collect();
 
     Input {
         name: variable.symbol.name().into(),
         declared_at: (variable.file, variable.name),
         constraint,
-        marks: Marks::SENSITIVE.when(is_sensitive) | Marks::EPHEMERAL.when(is_ephemeral),
-        is_secret: is_sensitive || is_ephemeral,
-        is_nullable: nullable != Some(false),
+        marks: Marks::SENSITIVE.when(is_sensitive) | Marks::EPHEMERAL.when(ephemeral.is_true()),
+        is_secret: is_sensitive || ephemeral.is_true(),
+        is_nullable: nullable != FlagValue::False,
         has_default: find(items, "default").is_some(),
-        may_be_ephemeral: ephemeral != Some(false),
-        validations: blocks.map(validation).collect(),
+        may_be_ephemeral: ephemeral.may_be_true(),
+        validations,
         forwards: Vec::new(),
+    }
+}
+
+/// Reads the `type` of a variable or an output.
+pub(super) fn read_constraint(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) -> Type {
+    evaluator.file = attribute.file;
+    let source = if attribute.is_json() {
+        attribute.word().trim()
+    } else {
+        attribute.text(attribute.value_span())
+    };
+    if let Some(constraint) = shorthand(source) {
+        return constraint;
+    }
+
+    let Some(tree) = attribute.tree() else {
+        // The parser rejects some valid types. So a JSON string is only reported if it cannot be a type:
+        // it starts with an interpolation, or is neither a known word nor a call such as `list(…)`.
+        if attribute.is_json() && (source.starts_with('$') || !source.contains('(')) {
+            evaluator.report(invalid_type::not_a_type(attribute.value_span()));
+        }
+        return Type::UNKNOWN;
+    };
+
+    let mut errors = Vec::new();
+    let constraint = declared_type(&tree, &mut errors);
+    for error in errors {
+        evaluator.report(error);
+    }
+    constraint
+}
+
+/// Returns the type for a single word such as `string`. Most types have this form, and need no parsing.
+fn shorthand(word: &str) -> Option<Type> {
+    match word {
+        "list" => Some(Type::collection(Collection::List, Type::UNKNOWN)),
+        "map" => Some(Type::collection(Collection::Map, Type::UNKNOWN)),
+        word => Type::named(word),
     }
 }
 
@@ -116,14 +118,17 @@ fn check_default(
         return None;
     }
 
+    let value = evaluator.convert_or_report(default, &given, &input.constraint)?;
+
+    // Since Terraform 1.16, `contains` accepts `null`. The version only matters if there is a validation.
+    let contains_accepts_null = !input.validations.is_empty()
+        && evaluator.facts.module.requirements.required_version().is_at_least(Release::new(1, 16));
+    let functions = if contains_accepts_null { &FUNCTIONS } else { &OLDER_FUNCTIONS };
+
     // An empty default that a validation rejects is a way to require a value. So it is only reported if
     // the condition cannot be evaluated at all.
     let is_empty = given.is_null() || given.as_str() == Some("") || given.length() == Some(0);
-    let value = evaluator.convert_or_report(default, &given, &input.constraint)?;
-    let accepts_null = !input.validations.is_empty()
-        && evaluator.facts.module.requirements.required_version().is_at_least(Release::new(1, 16));
-    let functions = if accepts_null { &FUNCTIONS } else { &OLDER_FUNCTIONS };
-    if let Some(Rejection { message, is_failure, .. }) =
+    if let Some(ValidationRejection { message, is_failure, .. }) =
         input.find_rejection(&value, functions, &evaluator.values.budget)
         && (is_failure || !is_empty)
     {
@@ -137,9 +142,9 @@ fn check_default(
 
 /// Checks the conditions and messages in the `validation` blocks of a variable.
 pub(super) fn check_validations(evaluator: &mut Evaluator<'_>, variable: &Declaration) {
-    for item in
-        evaluator.facts.sources.items(variable).into_iter().filter(|item| item.is("validation"))
-    {
-        check_conditions(evaluator, item, Section::Condition);
+    for item in evaluator.facts.sources.items(variable) {
+        if item.is("validation") {
+            check_conditions(evaluator, item, Section::Condition);
+        }
     }
 }

@@ -14,12 +14,12 @@ use crate::terraform::model::{Declaration, Module};
 use crate::types::{Problem, Reference, Type};
 use std::path::{Path, PathBuf};
 
-/// What a walk needs from an evaluation. The provided methods are those of a validation.
+/// What a walk needs from an evaluation. The default methods behave as a validation needs.
 pub(crate) trait Walk {
     /// Receives the value of each expression.
     fn observe(&mut self, file: FileId, span: Span, value: &Type);
 
-    /// Receives the other things that the evaluation comes across.
+    /// Receives all other events of the evaluation.
     fn note(&mut self, note: Note<'_>);
 
     /// Checks whether an argument or a nested block has to be evaluated.
@@ -43,7 +43,7 @@ pub(crate) trait Walk {
         module.is_reliable(declaration)
     }
 
-    /// Returns the value of a resource whose schema may not be that of the version in use.
+    /// Returns the value of a resource whose schema may not match the version in use.
     fn guess_instance(&self, _schema: &Member) -> Option<Type> {
         None
     }
@@ -64,7 +64,7 @@ pub(crate) trait Walk {
     }
 }
 
-/// Something besides values and problems that an evaluation comes across.
+/// An event in an evaluation, other than a value or a problem.
 pub(crate) enum Note<'a> {
     /// An attribute is about to be inferred.
     Attribute {
@@ -108,26 +108,26 @@ pub(crate) struct Dependency<'a> {
 
 /// Checks whether a value is a string or a number, or a list of them, without any expression.
 fn is_literal(value: ValueRef<'_>) -> bool {
-    use TokenKind as T;
-    let is_plain = |kind| {
-        matches!(
-            kind,
-            T::OpenQuote
-                | T::QuotedText
-                | T::CloseQuote
-                | T::Number
-                | T::Comma
-                | T::Newline
-                | T::OpenHeredoc
-                | T::HeredocText
-                | T::CloseHeredoc
-                | T::LineComment
-                | T::CloseBracket
-        )
-    };
-
     let ValueRef::Native([first, rest @ ..]) = value else { return false };
+
     // A later `[` can start an index, which can fail, as in `[1][2]`.
-    (is_plain(first.kind) || first.kind == T::OpenBracket)
-        && rest.iter().all(|token| is_plain(token.kind))
+    (is_literal_token(first.kind) || first.kind == TokenKind::OpenBracket)
+        && rest.iter().all(|token| is_literal_token(token.kind))
+}
+
+const fn is_literal_token(kind: TokenKind) -> bool {
+    matches!(
+        kind,
+        TokenKind::OpenQuote
+            | TokenKind::QuotedText
+            | TokenKind::CloseQuote
+            | TokenKind::Number
+            | TokenKind::Comma
+            | TokenKind::Newline
+            | TokenKind::OpenHeredoc
+            | TokenKind::HeredocText
+            | TokenKind::CloseHeredoc
+            | TokenKind::LineComment
+            | TokenKind::CloseBracket
+    )
 }

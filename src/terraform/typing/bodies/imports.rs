@@ -1,23 +1,34 @@
-//! Checks the values in `import` blocks: the `id`, and the key of the target.
+//! Checks the values in `import` blocks: the `id`, the `identity`, and the key of the target.
+//!
+//! ```hcl
+//! import {
+//!   to = aws_instance.web["a"]
+//!   id = "i-0123"
+//! }
+//! ```
 
 use super::check_items_except;
-use crate::diagnostic::Assumptions;
+use crate::diagnostic::{Assumptions, Diagnostic};
 use crate::messages::{invalid_address, invalid_value, late_repetition};
 use crate::syntax::document::Node;
 use crate::terraform::address::{Address, Step, lacks_key};
 use crate::terraform::deployment::orchestrator;
+use crate::terraform::providers::Bound;
 use crate::terraform::typing::evaluator::{Evaluator, find};
-use crate::terraform::typing::provider_schemas::check_identity;
+use crate::terraform::typing::facts::Facts;
+use crate::terraform::typing::inputs::Written;
 use crate::terraform::typing::repetition::check_iteration;
-use crate::types::{Certainty, Marks, Type};
+use crate::types::{Certainty, Marks, Problem, Type};
 
 pub(super) fn check_import(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
     // With `for_each`, the import can be turned off where its target does not exist.
-    match block.attribute("for_each") {
-        Some(for_each) => evaluator.context.each = Some(check_iteration(evaluator, for_each)),
-        None => {
-            check_import_key(evaluator, block);
-        }
+    if let Some(for_each) = block.attribute("for_each") {
+        evaluator.context.each = Some(check_iteration(evaluator, for_each));
+    } else if let Some(to) = block.attribute("to")
+        && let Some(diagnostic) = missing_target_key(evaluator, to)
+    {
+        evaluator.file = to.file;
+        evaluator.fail(Certainty::Possible, diagnostic);
     }
 
     if let Some(id) = block.attribute("id") {
@@ -38,45 +49,65 @@ fn check_import_id(evaluator: &mut Evaluator<'_>, id: Node<'_>) {
         let diagnostic = invalid_value::expected(span, "id", "a string that is not empty")
             .given(Assumptions::TERRAFORM_1_7);
         evaluator.fail(Certainty::of(&value).min(Certainty::Evaluated), diagnostic);
-    } else if value.marks().has(Marks::LATE) && !has_state(evaluator) {
+    } else if value.marks().has(Marks::LATE) && !has_state(evaluator.facts) {
         evaluator.fail(Certainty::Possible, late_repetition::import_id(span));
     }
 }
 
-/// Checks whether the module has a stored state. Imports adopt what exists, so that state probably has the
+/// Checks whether the module has a stored state. Imports adopt what exists, so the state probably has the
 /// resources that their IDs are from.
-fn has_state(evaluator: &Evaluator<'_>) -> bool {
-    evaluator.facts.module.has_backend()
-        || !orchestrator(evaluator.facts.files)
-            .deployments_of(&evaluator.facts.module.directory, evaluator.facts.files)
-            .is_empty()
+fn has_state(&Facts { module, files, .. }: &Facts<'_>) -> bool {
+    module.has_backend() || !orchestrator(files).deployments_of(&module.directory, files).is_empty()
 }
 
-/// Reports a target that starts with a literal key, which a constant `count` or `for_each` does not have.
-fn check_import_key(evaluator: &mut Evaluator<'_>, block: Node<'_>) -> Option<()> {
-    let to = block.attribute("to")?;
+/// Returns the diagnostic for a target that starts with a literal key which a constant `count` or `for_each` does
+/// not have, such as `aws_instance.web[2]` with `count = 2`.
+fn missing_target_key(evaluator: &mut Evaluator<'_>, to: Node<'_>) -> Option<Diagnostic> {
+    let Facts { module, sources, .. } = *evaluator.facts;
+
     let address = Address::of(to.document().text(), to.value()?)?;
     let object = address.first_object()?;
     let Step::Key(key) = address.key_of(object)? else { return None };
 
-    let target = evaluator.facts.module.symbol(&address.symbol_of(object))?;
-    if evaluator.facts.module.may_be_overridden() || !target.alternatives.is_empty() {
+    let target = module.symbol(&address.symbol_of(object))?;
+    if module.may_be_overridden() || !target.alternatives.is_empty() {
         return None;
     }
-    let repetition = target.repetition?;
-    let instances = evaluator.infer_without_reporting(find(
-        &evaluator.facts.sources.items(target),
-        repetition.argument(),
-    )?);
 
-    if lacks_key(&instances, repetition, key)? {
-        let reason = format!("its `{}` does not have this key", repetition.argument());
-        let address = &target.symbol.address;
-        evaluator.file = to.file;
-        evaluator.fail(
-            Certainty::Possible,
-            invalid_address::missing_import_instance(to.value_span(), address, &reason),
-        );
+    let repetition = target.repetition?;
+    let argument = find(&sources.items(target), repetition.argument())?;
+    let instances = evaluator.infer_without_reporting(argument);
+    if !lacks_key(&instances, repetition, key)? {
+        return None;
     }
-    Some(())
+
+    let reason = format!("its `{}` does not have this key", repetition.argument());
+    Some(invalid_address::missing_import_instance(to.value_span(), &target.symbol.address, &reason))
+}
+
+/// Checks the `identity` of an `import` block against the schema of the resource that `to` names.
+fn check_identity(evaluator: &mut Evaluator<'_>, import: Node<'_>) {
+    let Some(attribute) = import.attribute("identity") else { return };
+    let Some(value) = evaluator.try_infer(attribute) else { return };
+    let Some(resource) = imported_resource(import, evaluator.facts) else { return };
+    let Some(identity) = resource.identity() else { return };
+
+    for problem in Written::of(attribute).convert(&value, &identity.constraint()).problems {
+        let diagnostic = resource.schema_fit.adjust_error(problem.diagnostic);
+        evaluator.report_problem(Problem { diagnostic, ..problem });
+    }
+}
+
+/// Returns the schema of the target of an `import` block, if the target is a resource of this module.
+fn imported_resource<'m>(import: Node<'_>, facts: &Facts<'m>) -> Option<Bound<'m>> {
+    let address = Address::of(import.document().text(), import.attribute("to")?.value()?)?;
+    let object = address.first_object()?;
+
+    // The address goes on into a called module, as in `module.network.aws_vpc.main`.
+    if object.end != address.steps.len() {
+        return None;
+    }
+
+    let resource = facts.module.symbol(&address.symbol_of(object))?;
+    facts.matches.of_resource(resource)
 }

@@ -33,7 +33,9 @@ pub(super) fn check_item(evaluator: &mut Evaluator<'_>, item: Node<'_>) {
     note_if_optional(evaluator, item);
     check_argument_or_enter(evaluator, item, |evaluator| {
         if item.is("dynamic") {
-            item.dynamic_blocks().for_each(|dynamic| check_dynamic(evaluator, &dynamic));
+            for dynamic in item.dynamic_blocks() {
+                check_dynamic(evaluator, &dynamic);
+            }
         } else {
             check_items_except(evaluator, item.items().iter(), &[]);
         }
@@ -69,7 +71,7 @@ fn note_if_optional(evaluator: &mut Evaluator<'_>, item: Node<'_>) {
     }
 }
 
-/// Checks arguments and nested blocks, except those with a name in `skipped`.
+/// Checks arguments and nested blocks, unless their name is in `skipped`.
 pub(super) fn check_items_except<'m>(
     evaluator: &mut Evaluator<'_>,
     items: impl Iterator<Item = Node<'m>>,
@@ -91,7 +93,9 @@ fn check_dynamic(evaluator: &mut Evaluator<'_>, dynamic: &Dynamic<'_>) {
             None => Type::UNKNOWN,
         };
         if evaluator.context.occasions == Occasions::BehindGuard {
-            dynamic.generated().for_each(|content| evaluator.walk.note(Note::Guarded(content)));
+            for content in dynamic.generated() {
+                evaluator.walk.note(Note::Guarded(content));
+            }
         }
 
         let iterator = BlockIterator { name: Rc::from(&*dynamic.iterator), of: element };
@@ -100,7 +104,7 @@ fn check_dynamic(evaluator: &mut Evaluator<'_>, dynamic: &Dynamic<'_>) {
     });
 }
 
-/// Records the dependencies in a list of addresses, which can be quoted.
+/// Records the dependencies in a list of addresses, as in `depends_on = [aws_vpc.main, "module.db"]`.
 pub(super) fn add_dependencies(evaluator: &mut Evaluator<'_>, list: Node<'_>) {
     evaluator.file = list.file;
     evaluator.in_section(Section::Addresses, |evaluator| {
@@ -117,7 +121,7 @@ pub(super) fn add_dependencies(evaluator: &mut Evaluator<'_>, list: Node<'_>) {
 pub(super) fn check_conditions(evaluator: &mut Evaluator<'_>, block: Node<'_>, section: Section) {
     for item in block.items().iter() {
         evaluator.in_section(section, |evaluator| match &*item.name() {
-            "condition" => check_condition(evaluator, item, block.is("validation")),
+            "condition" => check_condition(evaluator, item, block),
             "error_message" => check_error_message(evaluator, item),
             _ => {}
         });
@@ -131,22 +135,24 @@ fn check_error_message(evaluator: &mut Evaluator<'_>, attribute: Node<'_>) {
     }
 }
 
-/// Checks that a condition is a boolean and refers to something. The condition of a `validation`
+/// Checks that the condition in `block` is a boolean and refers to something. The condition of a `validation`
 /// has to refer to its own variable.
-fn check_condition(evaluator: &mut Evaluator<'_>, condition: Node<'_>, is_validation: bool) {
+fn check_condition(evaluator: &mut Evaluator<'_>, condition: Node<'_>, block: Node<'_>) {
     // The condition refers to something if inferring it increases the counts of references.
-    let before = evaluator.reference_counts;
+    let counts_before = evaluator.reference_counts;
     let Some(value) = evaluator.try_infer(condition) else { return };
     evaluator.expect_type(condition, &value, &Type::BOOL);
 
     let span = condition.value_span();
-    if is_validation && let Some(variable) = evaluator.owner {
-        let refers_to_variable = evaluator.reference_counts.to_owner != before.to_owner;
+    if block.is("validation")
+        && let Some(variable) = evaluator.owner
+    {
+        let refers_to_variable = evaluator.reference_counts.to_owner != counts_before.to_owner;
         if !refers_to_variable && resolves_to_itself(evaluator, variable) {
             let address = &variable.symbol.address;
             evaluator.report(invalid_reference::unrelated_validation(span, address));
         }
-    } else if evaluator.reference_counts.total == before.total {
+    } else if evaluator.reference_counts.total == counts_before.total {
         evaluator.report(invalid_reference::constant_condition(span));
     }
 }

@@ -26,7 +26,7 @@ pub(in crate::terraform::typing) fn check_other_blocks(
     }
 }
 
-/// Runs `check` in a new context for each block of a top-level item. In JSON, an item can have several.
+/// Runs `check` in a new context for each block of a top-level item. In JSON, an item can have several blocks.
 fn check_each_block(
     evaluator: &mut Evaluator<'_>,
     item: Node<'_>,
@@ -49,7 +49,7 @@ fn check_assertions(evaluator: &mut Evaluator<'_>, check: Node<'_>) {
 fn check_provider(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
     let Facts { module, files, .. } = *evaluator.facts;
     let definitions = &module.files[block.file].definitions;
-    let definition = definitions.iter().find(|other| other.node == Some(block.id()));
+    let definition = definitions.iter().find(|definition| definition.node == Some(block.id()));
     let is_used =
         definition.is_some_and(|definition| providers::is_used(definition, module, files));
 
@@ -59,10 +59,15 @@ fn check_provider(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
         evaluator.context.limit(Occasions::ForSomeInputs);
     }
 
-    // With an owner, its references are recorded, so that it is evaluated in each scenario too.
-    let declaration = definition.and_then(|definition| module.symbol(&definition.symbol.address));
-    evaluator.owner = declaration
-        .filter(|first| is_used && first.file == block.file && block.extent().covers(first.header));
+    // With an owner, the references in the block are recorded, so that it is evaluated in each scenario too.
+    if is_used
+        && let Some(definition) = definition
+        && let Some(first) = module.symbol(&definition.symbol.address)
+        && first.file == block.file
+        && block.extent().covers(first.header)
+    {
+        evaluator.owner = Some(first);
+    }
     check_provider_or_action_body(evaluator, block);
     evaluator.owner = None;
 }
@@ -76,9 +81,7 @@ fn check_action(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
 fn check_provider_or_action_body(evaluator: &mut Evaluator<'_>, block: Node<'_>) {
     let items: Vec<_> = block.items().iter().collect();
     check_repetition(evaluator, &items);
-    check_items_except(
-        evaluator,
-        items.into_iter(),
-        &["count", "for_each", "alias", "version", "provider"],
-    );
+
+    let meta_arguments = ["count", "for_each", "alias", "version", "provider"];
+    check_items_except(evaluator, items.into_iter(), &meta_arguments);
 }

@@ -6,8 +6,9 @@ use crate::messages::exposed_value;
 use crate::syntax::document::Node;
 use crate::terraform::model::Declaration;
 use crate::terraform::typing::context::Section;
-use crate::terraform::typing::evaluator::{Evaluator, find, flag};
-use crate::terraform::typing::variables::constraint;
+use crate::terraform::typing::evaluator::{Evaluator, find};
+use crate::terraform::typing::flags::FlagValue;
+use crate::terraform::typing::variables::read_constraint;
 use crate::types::{Certainty, Marks, Type};
 
 /// The value of an output.
@@ -18,12 +19,12 @@ pub(crate) struct OutputValue {
     pub(crate) is_unmarked: bool,
 }
 
-/// The `sensitive` and `ephemeral` arguments of an output. Each is `None` if it is not a literal, and nothing
-/// is reported about it then.
+/// The `sensitive` and `ephemeral` arguments of an output. Nothing is reported about an argument whose value is
+/// unknown.
 #[derive(Clone, Copy)]
 struct OutputFlags {
-    is_sensitive: Option<bool>,
-    is_ephemeral: Option<bool>,
+    sensitive: FlagValue,
+    ephemeral: FlagValue,
 }
 
 /// Checks an `output` block, and returns its value.
@@ -50,13 +51,13 @@ pub(crate) fn output_value(
     items: &[Node<'_>],
 ) -> Option<OutputValue> {
     let attribute = find(items, "value")?;
-    let target = find(items, "type").map(|declared| constraint(evaluator, declared));
+    let target = find(items, "type").map(|declared| read_constraint(evaluator, declared));
     evaluator.context.output_value = Some(attribute.value_span());
     let value = evaluator.infer(attribute);
 
     let flags = OutputFlags {
-        is_sensitive: flag(items, "sensitive", false),
-        is_ephemeral: flag(items, "ephemeral", false),
+        sensitive: FlagValue::read(items, "sensitive"),
+        ephemeral: FlagValue::read(items, "ephemeral"),
     };
     report_exposed_output(evaluator, output, attribute, &value, flags);
 
@@ -69,10 +70,11 @@ pub(crate) fn output_value(
     };
 
     // Marks on parts do not count here, since the plans of callers mark such an output as a whole.
-    let is_unmarked = converted.marks().has(Marks::SENSITIVE) && flags.is_sensitive == Some(false);
-    let kept = Marks::SENSITIVE.when(flags.is_sensitive == Some(true))
-        | (marks & Marks::EPHEMERAL.when(flags.is_ephemeral == Some(true)));
-    let value = converted.unmarked(Marks::SENSITIVE | Marks::EPHEMERAL).marked(kept);
+    let is_unmarked = converted.marks().has(Marks::SENSITIVE) && !flags.sensitive.may_be_true();
+
+    let declared_marks = Marks::SENSITIVE.when(flags.sensitive.is_true())
+        | (marks & Marks::EPHEMERAL.when(flags.ephemeral.is_true()));
+    let value = converted.unmarked(Marks::SENSITIVE | Marks::EPHEMERAL).marked(declared_marks);
     Some(OutputValue { value, is_unmarked })
 }
 
@@ -84,21 +86,20 @@ fn report_exposed_output(
     value: &Type,
     flags: OutputFlags,
 ) {
-    let OutputFlags { is_sensitive, is_ephemeral } = flags;
     let span = attribute.value_span();
     let marks = value.all_marks();
 
     // The ephemeral value comes first, since it is a mistake in any module, not only in a root module.
-    if marks.has(Marks::EPHEMERAL) && is_ephemeral == Some(false) {
+    if marks.has(Marks::EPHEMERAL) && !flags.ephemeral.may_be_true() {
         let place = "an output without `ephemeral = true`";
         evaluator.fail(Certainty::of(value), exposed_value::ephemeral(span, place));
-    } else if is_ephemeral == Some(true) {
+    } else if flags.ephemeral.is_true() {
         evaluator.report_in_root(output.file, exposed_value::ephemeral_output(output.name));
-    } else if marks.has(Marks::SENSITIVE) && is_sensitive == Some(false) {
-        // The mark can come from a schema that is not that of the provider version in use.
+    } else if marks.has(Marks::SENSITIVE) && !flags.sensitive.may_be_true() {
+        // The mark can come from a schema that does not match the provider version in use.
         let is_guess = marks.has(Marks::DEFERRED) && evaluator.values.has_guess.get();
         let diagnostic = exposed_value::sensitive_output(span, output.symbol.name());
-        evaluator
-            .report_in_root(attribute.file, diagnostic.at_most(Severity::warning_if(is_guess)));
+        let severity = Severity::warning_if(is_guess);
+        evaluator.report_in_root(attribute.file, diagnostic.at_most(severity));
     }
 }

@@ -1,6 +1,7 @@
 //! Converts the value of an attribute to a type, and finds the place of each part that does not fit.
 
 use super::Checked;
+use crate::diagnostic::Diagnostic;
 use crate::messages::{unknown_attribute, wrong_type};
 use crate::schema::evaluate::place;
 use crate::schema::misspellings::dropped_key;
@@ -33,44 +34,52 @@ impl<'a> Written<'a> {
     pub(crate) fn convert(&self, value: &Type, target: &Type) -> Checked {
         // Messages must not show the keys of a secret.
         let is_secret = value.all_marks().has(Marks::SECRET);
-        let name_of = |path: &[Key]| {
-            format!("{}{}", self.name, Key::written(if is_secret { &[] } else { path }))
-        };
 
-        let mut checked = Checked::default();
-        let misspelled = if is_secret { Vec::new() } else { misspelled_attributes(value, target) };
-        for (path, suggestion) in misspelled {
-            let diagnostic = match self.syntax {
-                Some((text, whole)) => dropped_key(&self.name, text, whole, &path, &suggestion),
-                None => unknown_attribute::dropped(self.span, &name_of(&path), &suggestion, false),
-            };
-            checked.problems.push(Problem::mistake(diagnostic));
-        }
-
-        match convert(value, target) {
-            Ok(converted) => checked.value = Some(converted),
-            Err(mismatches) => {
-                for Mismatch { path, reason, is_certain, .. } in &mismatches {
-                    let diagnostic =
-                        wrong_type::mismatch(self.span_of(path), &name_of(path), reason, None);
-                    let certainty =
-                        if *is_certain { Certainty::Always } else { Certainty::Possible };
-                    checked.problems.push(Problem::failure(certainty, diagnostic));
-                }
+        let mut problems = Vec::new();
+        if !is_secret {
+            for (path, suggestion) in misspelled_attributes(value, target) {
+                problems.push(Problem::mistake(self.misspelled_key(&path, &suggestion)));
             }
         }
 
-        for problem in &mut checked.problems {
+        let mismatches = match convert(value, target) {
+            Ok(converted) => return Checked { value: Some(converted), problems, rejection: None },
+            Err(mismatches) => mismatches,
+        };
+
+        for Mismatch { path, reason, is_certain, .. } in &mismatches {
+            let name = self.name_of(if is_secret { &[] } else { path });
+            let diagnostic = wrong_type::mismatch(self.span_of(path), &name, reason, None);
+            let certainty = if *is_certain { Certainty::Always } else { Certainty::Possible };
+
+            let mut problem = Problem::failure(certainty, diagnostic);
             if is_secret {
                 problem.diagnostic.text_mut().mark_as_quoting_no_secret();
             }
+            problems.push(problem);
         }
-        checked
+        Checked { value: None, problems, rejection: None }
+    }
+
+    /// Returns the diagnostic for an attribute that the conversion drops, and that was probably meant as `suggestion`.
+    fn misspelled_key(&self, path: &[Key], suggestion: &str) -> Diagnostic {
+        match self.syntax {
+            Some((text, whole)) => dropped_key(&self.name, text, whole, path, suggestion),
+            None => unknown_attribute::dropped(self.span, &self.name_of(path), suggestion, false),
+        }
+    }
+
+    /// Returns the name of a part of the value, such as `tags.owner`.
+    fn name_of(&self, path: &[Key]) -> String {
+        format!("{}{}", self.name, Key::written(path))
     }
 
     /// Returns the span of a part of the value.
     fn span_of(&self, path: &[Key]) -> Span {
-        self.syntax.map_or(self.span, |(text, whole)| place(text, whole, &Step::path(path)))
+        match self.syntax {
+            Some((text, whole)) => place(text, whole, &Step::path(path)),
+            None => self.span,
+        }
     }
 }
 

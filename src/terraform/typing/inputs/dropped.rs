@@ -1,4 +1,9 @@
 //! Finds the attributes of object literals that the type of a variable drops.
+//!
+//! ```hcl
+//! # With `type = object({ size = number })`, the module never sees `zone`.
+//! disk = { size = 20, zone = "a" }
+//! ```
 
 use crate::diagnostic::Diagnostic;
 use crate::messages::dropped_attribute;
@@ -15,21 +20,24 @@ pub(crate) fn dropped_attributes(
     attribute: Node<'_>,
     constraint: &Type,
 ) -> Vec<Diagnostic> {
-    let Some(tree) = attribute.tree().filter(|_| !attribute.is_json()) else { return Vec::new() };
+    if attribute.is_json() {
+        return Vec::new();
+    }
+    let Some(tree) = attribute.tree() else { return Vec::new() };
 
-    let mut assignment = Assignment { variable, tree: &tree, found: Vec::new() };
-    assignment.check(tree.expression(), constraint);
-    assignment.found
+    let mut search = DroppedAttributeSearch { variable, tree: &tree, diagnostics: Vec::new() };
+    search.check(tree.expression(), constraint);
+    search.diagnostics
 }
 
-/// An expression that is assigned to a variable.
-struct Assignment<'a> {
+/// The search in an expression that is assigned to a variable.
+struct DroppedAttributeSearch<'a> {
     variable: &'a str,
     tree: &'a ValueTree<'a>,
-    found: Vec<Diagnostic>,
+    diagnostics: Vec<Diagnostic>,
 }
 
-impl Assignment<'_> {
+impl DroppedAttributeSearch<'_> {
     /// Checks the object literals in `value` against the matching parts of `constraint`.
     fn check(&mut self, value: &Expression, constraint: &Type) {
         match (unwrapped(value), constraint.shape()) {
@@ -53,7 +61,7 @@ impl Assignment<'_> {
     fn check_object(&mut self, object: &Object, fields: &[Field]) {
         let is_unset =
             |field: &&Field| object.iter().all(|(key, _)| key_name(key) != Some(&*field.name));
-        let unset = LazyCell::new(|| fields.iter().filter(is_unset).collect::<Vec<_>>());
+        let unset_fields = LazyCell::new(|| fields.iter().filter(is_unset).collect::<Vec<_>>());
 
         for (key, value) in object {
             let Some(name) = key_name(key) else { continue };
@@ -62,12 +70,13 @@ impl Assignment<'_> {
                 continue;
             }
 
-            // `wrong-type` reports a missing attribute, and `unknown-attribute` a misspelled optional one.
-            let names: Vec<&str> = unset.iter().map(|field| &*field.name).collect();
-            let lacks_required = unset.iter().any(|field| field.default.is_none());
+            // `wrong-type` reports a missing attribute, and `unknown-attribute` a misspelled optional attribute.
+            let names: Vec<&str> = unset_fields.iter().map(|field| &*field.name).collect();
+            let lacks_required = unset_fields.iter().any(|field| field.default.is_none());
             if !lacks_required && similar_name(name, &names).is_none() {
-                self.found.push(dropped_attribute::dropped(
-                    self.tree.span_of(key),
+                let span = self.tree.span_of(key);
+                self.diagnostics.push(dropped_attribute::dropped(
+                    span,
                     self.variable,
                     name,
                     &names,

@@ -1,9 +1,9 @@
-//! Checks a file of values against the variables of a module, wherever the file is and whatever its name.
+//! Checks a variable file against the variables of a module, wherever the file is and whatever its name.
 //!
-//! Each mistake has two reports: one at the value, and a *rejection* at the variable. The first supersedes the
-//! second. So the mistake is shown at the variable if the file is not a part of the run.
+//! Each mistake has two diagnostics: one at the value, and a *rejection* at the variable. The diagnostic at the value
+//! supersedes the rejection. So the mistake is only shown at the variable if the file is not a part of the run.
 
-use super::{Checked, Given, Written};
+use super::{Checked, Given, Written, first_failure};
 use crate::db::Files;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
@@ -21,14 +21,14 @@ use crate::terraform::typing::context::Occasions;
 use crate::terraform::typing::facts::Facts;
 use crate::terraform::typing::input::Input;
 use crate::text::shorten;
-use crate::types::{Inferred, StepBudget, Type, infer_constant};
+use crate::types::{Problem, StepBudget, Type, infer_constant};
 use foldhash::{HashMap, HashSet};
 use std::cell::LazyCell;
 use std::ffi::OsStr;
 use std::path::Path;
 use std::rc::Rc;
 
-/// A file of values, and the module that it is checked against.
+/// A variable file, and the module that it is checked against.
 pub(crate) struct ValueFile<'a> {
     pub(crate) path: &'a Path,
     /// Whether all of its values are secret.
@@ -42,17 +42,18 @@ pub(crate) struct ValueFile<'a> {
 /// The check that reports the mistakes at the values of a file.
 #[derive(Clone, Copy)]
 pub(crate) enum Placement {
-    /// That of the module, which has the file under this id.
+    /// The check of the module, which has the file under this id.
     WithModule(FileId),
-    /// That of the directory of the file, which asks the module for them.
+    /// The check of the directory of the file, which asks the module for the mistakes.
     OwnDirectory,
-    /// None, since no search finds the file.
+    /// No check, since no search finds the file.
     Nowhere,
 }
 
 /// The result of [`ValueFile::check`].
 #[derive(Default)]
 pub(crate) struct CheckedValues {
+    /// The values for the variables of the module.
     pub(crate) given: Vec<Given>,
     /// The mistakes for [`Placement::WithModule`].
     findings: Vec<Finding>,
@@ -61,66 +62,88 @@ pub(crate) struct CheckedValues {
 }
 
 impl ValueFile<'_> {
+    /// Checks the attributes of the file. Skips attributes that name no variable of the module.
     pub(crate) fn check<'t>(&self, attributes: impl Iterator<Item = Node<'t>>) -> CheckedValues {
         let module = &self.interface.module;
+
+        // Every plan uses a value in a file that Terraform loads by itself, unless a later file replaces the value.
         let set_later = LazyCell::new(|| variables_set_after(self.path, module, self.files));
+        let occasions_of = |input: &Input| {
+            let is_used = is_loaded_automatically(self.path) && !set_later.contains(&input.name);
+            if is_used { Occasions::Always } else { Occasions::ForSomeInputs }
+        };
 
         let attributes: Vec<_> = attributes.collect();
         let empty = EmptyValues::in_file(self.path, &attributes, self.files);
 
-        let mut all = CheckedValues::default();
+        let mut results = CheckedValues::default();
         let mut seen = HashSet::default();
         for attribute in attributes {
-            let Some(variable) = self.interface.find(SymbolKind::Variable, &attribute.name())
-            else {
-                continue;
-            };
+            let name = attribute.name();
+            let Some(variable) = self.interface.find(SymbolKind::Variable, &name) else { continue };
             let Some(input) = self.interface.input(variable) else { continue };
 
             let mut checked = self.check_value(attribute, variable, input, empty);
-            // The check of the file itself reports this as a syntax error.
             if !seen.insert(variable) {
-                let message = format!("`{}` is set twice in one file of values", input.name);
-                let repeated =
-                    Diagnostic::new(duplicate_attribute::NAME, attribute.name_span(), message);
-                checked.rejection = Some(input.rejection(repeated.into()));
-                all.given.retain(|earlier| earlier.variable != variable);
+                // The check of the file itself reports the repetition as a syntax error.
+                checked.rejection = Some(input.rejection(set_twice(attribute, input).into()));
+                results.given.retain(|earlier| earlier.variable != variable);
             }
-            let failure = checked.problems.iter().find(|problem| !problem.is_reported_in_try);
-            let place = failure.map_or(attribute.value_span(), |failure| failure.diagnostic.span);
 
-            // An excerpt of the file would show the value of a secret variable, so that is only reported at the variable.
+            let mistake_span = first_failure(&checked.problems)
+                .map_or(attribute.value_span(), |failure| failure.diagnostic.span);
             match self.placement {
                 Placement::WithModule(file) => {
-                    // It is an error if every plan uses the value.
-                    let is_used =
-                        || is_loaded_automatically(self.path) && !set_later.contains(&input.name);
-                    checked.value.take_if(|_| !checked.problems.is_empty());
-                    for mut problem in checked.problems.drain(..) {
-                        let mut reported_in = file;
-                        if input.is_secret {
-                            problem.diagnostic.text_mut().label =
-                                format!("set in `{}`", shorten(&module.files[file].name()));
-                            (reported_in, problem.diagnostic.text_mut().span) = input.declared_at;
-                            checked.rejection = None;
-                        }
-                        let occasions =
-                            if is_used() { Occasions::Always } else { Occasions::ForSomeInputs };
-                        all.findings.extend(Finding::of(reported_in, problem, occasions));
+                    if !checked.problems.is_empty() {
+                        let findings =
+                            self.take_findings(&mut checked, input, file, occasions_of(input));
+                        results.findings.extend(findings);
                     }
-                    checked.supersede_rejection(vec![(self.path.to_owned(), place)]);
+                    checked.supersede_rejection(vec![(self.path.to_owned(), mistake_span)]);
                 }
+                // The mistake of a secret variable is only reported as its rejection.
                 Placement::OwnDirectory if !input.is_secret => {
-                    all.warnings.extend(checked.take_warnings(module, self.files));
-                    checked.supersede_rejection(vec![(self.path.to_owned(), place)]);
+                    results.warnings.extend(checked.take_warnings(module, self.files));
+                    checked.supersede_rejection(vec![(self.path.to_owned(), mistake_span)]);
                 }
                 Placement::OwnDirectory | Placement::Nowhere => {}
             }
-            all.given.push(Given::new(variable, attribute, Type::UNKNOWN).with(checked));
+            results.given.push(Given::new(variable, attribute, Type::UNKNOWN).with(checked));
         }
-        all
+        results
     }
 
+    /// Takes the mistakes of an invalid value in the `file` of the module, and discards the value.
+    fn take_findings(
+        &self,
+        checked: &mut Checked,
+        input: &Input,
+        file: FileId,
+        occasions: Occasions,
+    ) -> Vec<Finding> {
+        checked.value = None;
+        let problems = checked.problems.drain(..);
+        if !input.is_secret {
+            return problems.filter_map(|problem| Finding::of(file, problem, occasions)).collect();
+        }
+
+        // An excerpt of the file would show the secret, so the mistakes move to the variable. They replace its
+        // rejection.
+        checked.rejection = None;
+        let (variable_file, variable_span) = input.declared_at;
+        let file_name = self.interface.module.files[file].name();
+
+        let mut findings = Vec::new();
+        for mut problem in problems {
+            let diagnostic = problem.diagnostic.text_mut();
+            diagnostic.label = format!("set in `{}`", shorten(&file_name));
+            diagnostic.span = variable_span;
+            findings.extend(Finding::of(variable_file, problem, occasions));
+        }
+        findings
+    }
+
+    /// Evaluates the value of an attribute, and checks it against its variable.
     fn check_value(
         &self,
         attribute: Node<'_>,
@@ -129,8 +152,8 @@ impl ValueFile<'_> {
         empty: EmptyValues,
     ) -> Checked {
         let written = Written::of(attribute);
-        let Inferred { of, problems, .. } = infer_constant(attribute);
-        let value = without_placeholders(of, empty);
+        let inferred = infer_constant(attribute);
+        let value = without_placeholders(inferred.of, empty);
         let is_secret = self.is_confidential || self.interface.is_secret(variable);
         let value = if is_secret { value.hidden() } else { value };
 
@@ -141,35 +164,52 @@ impl ValueFile<'_> {
             input.reject_if_failed(&mut checked);
         }
 
-        // The check of a `*.tfvars` file reports a name or a call at the value.
-        let not_constant = attribute
-            .value()
-            .and_then(|value| non_constant(attribute.document(), &input.name, value));
-        // The problems in the expression itself can quote it.
-        let failure = problems.iter().find(|problem| !problem.is_reported_in_try).map(|problem| {
-            Diagnostic::new(
-                problem.diagnostic.lint,
-                written.span,
-                format!("the value of `{}` cannot be evaluated", input.name),
-            )
-        });
-        if let Some(diagnostic) = not_constant.or(failure) {
+        if let Some(diagnostic) = evaluation_error(attribute, input, &inferred.problems) {
             checked.rejection.get_or_insert_with(|| input.rejection(diagnostic.into()));
         }
+        // The problems in the expression itself can quote a secret.
         if !input.is_secret {
-            checked.problems.extend(problems);
+            checked.problems.extend(inferred.problems);
         }
 
         // A mistake does no harm in a value that each environment replaces.
-        let is_replaced = || {
-            let declared = declared::Environments::of(&self.interface.module, self.files);
-            declared.is_some_and(|declared| declared.replace(self.path, &input.name, self.files))
-        };
-        if !checked.problems.is_empty() && is_replaced() { Checked::default() } else { checked }
+        if !checked.problems.is_empty() && self.is_replaced_in_all_environments(input) {
+            return Checked::default();
+        }
+        checked
+    }
+
+    fn is_replaced_in_all_environments(&self, input: &Input) -> bool {
+        declared::Environments::of(&self.interface.module, self.files)
+            .is_some_and(|environments| environments.replace(self.path, &input.name, self.files))
     }
 }
 
-/// Checks the files in the directory of a module, and returns their values.
+fn set_twice(attribute: Node<'_>, input: &Input) -> Diagnostic {
+    let message = format!("`{}` is set twice in one file of values", input.name);
+    Diagnostic::new(duplicate_attribute::NAME, attribute.name_span(), message)
+}
+
+/// Returns the reason why the value of an attribute cannot be evaluated, given the `problems` of its inference.
+fn evaluation_error(
+    attribute: Node<'_>,
+    input: &Input,
+    problems: &[Problem],
+) -> Option<Diagnostic> {
+    // The check of a `*.tfvars` file reports a name or a call at the value.
+    if let Some(value) = attribute.value()
+        && let Some(diagnostic) = non_constant(attribute.document(), &input.name, value)
+    {
+        return Some(diagnostic);
+    }
+
+    // The message of the failure is replaced, since it can quote the expression.
+    let failure = first_failure(problems)?;
+    let message = format!("the value of `{}` cannot be evaluated", input.name);
+    Some(Diagnostic::new(failure.diagnostic.lint, attribute.value_span(), message))
+}
+
+/// Checks the variable files in the directory of a module, and returns their values.
 pub(crate) fn check_own_files(
     facts: &Facts<'_>,
     interface: &Interface,
@@ -180,7 +220,7 @@ pub(crate) fn check_own_files(
     for (id, file) in FileId::enumerate(&facts.module.files) {
         // The values in a sample or in backend settings are not meant to fit the variables.
         if file.role == Role::Values && facts.module.purpose_of(file) == Purpose::Inputs {
-            let file = ValueFile {
+            let value_file = ValueFile {
                 path: &file.path,
                 is_confidential: facts.is_confidential[id],
                 placement: Placement::WithModule(id),
@@ -188,7 +228,7 @@ pub(crate) fn check_own_files(
                 budget,
                 files: facts.files,
             };
-            let checked = file.check(facts.sources.top_level(id));
+            let checked = value_file.check(facts.sources.top_level(id));
             findings.extend(checked.findings);
             by_file.insert(id, checked.given);
         }
@@ -202,9 +242,9 @@ fn variables_set_after(path: &Path, module: &Module, files: Files<'_>) -> HashSe
     let hidden = hidden_value_files(&module.directory, files);
 
     let mut names = HashSet::default();
-    for other in module_files.chain(&hidden) {
-        if is_loaded_automatically(other) && load_order(other) > load_order(path) {
-            let later = files.get::<FileDefinitions>(other);
+    for candidate in module_files.chain(&hidden) {
+        if is_loaded_automatically(candidate) && load_order(candidate) > load_order(path) {
+            let later = files.get::<FileDefinitions>(candidate);
             names.extend(later.values.iter().map(|value| value.name.name.clone()));
         }
     }
@@ -212,7 +252,7 @@ fn variables_set_after(path: &Path, module: &Module, files: Files<'_>) -> HashSe
 }
 
 /// Returns a sort key for the order in which Terraform loads the automatic `*.tfvars` files:
-/// `terraform.tfvars` is first, and the others follow by name.
+/// `terraform.tfvars` is first, and the other files follow by name.
 pub(crate) fn load_order(path: &Path) -> (bool, &OsStr) {
     let (_, stem) = Role::of(path);
     (stem != "terraform", path.as_os_str())

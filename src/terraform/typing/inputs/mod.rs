@@ -1,6 +1,6 @@
 //! The values that come into a module.
 //!
-//! A file of values, a call, a Terragrunt unit and a test run all take the same way: a value is [`Written`]
+//! A variable file, a call, a Terragrunt unit and a test run all take the same steps: a value is [`Written`]
 //! somewhere, [`Input::check`] compares it with its variable, and it is then [`Given`] to a scenario.
 
 mod conversion;
@@ -50,7 +50,8 @@ impl Checked {
         // The module that forwards the variable has already checked its declared type against the variables
         // that receive it. Only a value that is more precise than that type can show a new mistake.
         let Some(value) = &self.value else { return };
-        if input.forwards.is_empty() || !(value.is_present() || input.constraint.is_open()) {
+        let is_more_precise = || value.is_present() || input.constraint.is_open();
+        if input.forwards.is_empty() || !is_more_precise() {
             return;
         }
 
@@ -60,13 +61,17 @@ impl Checked {
             if input.selects_default(&value) {
                 continue;
             }
-            for next in input.forwards.iter().filter_map(Forward::input).take(forwards_left) {
+
+            for receiver in input.forwards.iter().filter_map(Forward::input).take(forwards_left) {
                 forwards_left -= 1;
-                let checked = next.check(written, &value, budget);
-                stack.extend(checked.value.map(|converted| (next, converted)));
+
+                let checked = receiver.check(written, &value, budget);
+                if let Some(converted) = checked.value {
+                    stack.push((receiver, converted));
+                }
                 for problem in checked.problems {
-                    self.problems
-                        .push(Problem { diagnostic: problem.diagnostic.warning(), ..problem });
+                    let diagnostic = problem.diagnostic.warning();
+                    self.problems.push(Problem { diagnostic, ..problem });
                     self.value = None;
                 }
             }
@@ -74,7 +79,7 @@ impl Checked {
     }
 
     /// Takes the mistakes as warnings, for a file that is not part of the configuration of `module`. They
-    /// supersede the report at the variable.
+    /// supersede the diagnostic at the variable.
     pub(crate) fn take_warnings(
         &mut self,
         module: &Module,
@@ -87,8 +92,8 @@ impl Checked {
                 && !problem.is_reported_in_try
             {
                 let file = Some(files.get(&module.files[*file].path));
-                warning =
-                    warning.superseding(Location { file, span: diagnostic.span }, "required here");
+                let variable = Location { file, span: diagnostic.span };
+                warning = warning.superseding(variable, "required here");
             }
             warnings.push(warning);
         }
@@ -107,6 +112,11 @@ impl Checked {
     }
 }
 
+/// Returns the first problem that makes an evaluation fail, as opposed to a mistake such as a misspelled attribute.
+pub(super) fn first_failure(problems: &[Problem]) -> Option<&Problem> {
+    problems.iter().find(|problem| !problem.is_reported_in_try)
+}
+
 /// A checked value for a variable, with the place in a file where it is written. Its marks say whether it is
 /// secret.
 #[derive(Clone)]
@@ -123,15 +133,26 @@ pub(crate) struct Given {
 impl Given {
     /// Returns an unknown value for a variable, without a place in a file.
     pub(crate) fn unknown(variable: DeclarationId) -> Self {
-        let (name_span, value_span) = (Span::at(0), Span::at(0));
-        Self { variable, value: Type::UNKNOWN, name_span, value_span, rejection: None }
+        Self {
+            variable,
+            value: Type::UNKNOWN,
+            name_span: Span::at(0),
+            value_span: Span::at(0),
+            rejection: None,
+        }
     }
 
     pub(crate) fn new(variable: DeclarationId, attribute: Node<'_>, value: Type) -> Self {
-        let (name_span, value_span) = (attribute.name_span(), attribute.value_span());
-        Self { variable, value, name_span, value_span, rejection: None }
+        Self {
+            variable,
+            value,
+            name_span: attribute.name_span(),
+            value_span: attribute.value_span(),
+            rejection: None,
+        }
     }
 
+    /// Replaces the value and the rejection with the result of a check.
     pub(crate) fn with(self, Checked { value, rejection, .. }: Checked) -> Self {
         Self { value: value.unwrap_or(Type::UNKNOWN), rejection, ..self }
     }

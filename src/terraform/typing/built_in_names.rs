@@ -1,0 +1,114 @@
+//! Resolves the names that Terraform itself defines, such as `self`, `each.key` and `path.module`.
+
+use super::block_references::resolve_resource_instance;
+use super::context::{Context, Section};
+use super::directories::{module_path, root_path, working_directory};
+use super::evaluator::Evaluator;
+use super::references::report_invalid;
+use super::walk::Note;
+use crate::diagnostic::{Assumptions, Diagnostic, Severity};
+use crate::messages::invalid_reference::terraform as invalid_reference;
+use crate::messages::unknown_attribute;
+use crate::span::Span;
+use crate::types::{Marks, Problem, Reference, Type};
+
+/// Returns the value of an attribute of `each`, `count`, `path`, `terraform` or `tofu`.
+pub(super) fn resolve_built_in(evaluator: &mut Evaluator<'_>, reference: &Reference<'_>) -> Type {
+    let root = reference.root;
+    let span = reference.span_to(1);
+    let Some(name) = reference.name(0) else {
+        let has_type = false;
+        let diagnostic = invalid_reference::incomplete(reference.span, root, has_type);
+        return report_invalid(evaluator, diagnostic);
+    };
+
+    match (root, name) {
+        ("each", "value") if evaluator.context.section == Section::BeforeDestroy => {
+            report_invalid(evaluator, invalid_reference::in_destroy_provisioner(span))
+        }
+        ("each", "key" | "value") => resolve_each(evaluator, name, span),
+        ("count", "index") => resolve_count_index(evaluator, span),
+        ("path", "module") => module_path(evaluator),
+        ("path", "root") => root_path(evaluator),
+        ("path", "cwd") => working_directory(evaluator),
+        ("terraform" | "tofu", "workspace") => resolve_workspace(evaluator, span),
+        ("terraform" | "tofu", "applying") => Type::BOOL.marked(Marks::EPHEMERAL),
+        _ => report_invalid(evaluator, unknown_built_in(root, name, reference.steps[0].span)),
+    }
+}
+
+/// Returns the value of `self`, or reports that it is not available here.
+pub(super) fn resolve_self(
+    evaluator: &mut Evaluator<'_>,
+    reference: &Reference<'_>,
+    problems: &mut Vec<Problem>,
+) -> Type {
+    let has_self = matches!(
+        evaluator.context.section,
+        Section::Postcondition | Section::AfterApply | Section::BeforeDestroy
+    );
+
+    if has_self && let Some(resource) = evaluator.owner {
+        resolve_resource_instance(evaluator, resource, reference, 0, problems)
+    } else {
+        report_invalid(evaluator, invalid_reference::misplaced_self(reference.span))
+    }
+}
+
+/// Returns the value of `each.key` or `each.value`, or reports that the block has no `for_each`.
+fn resolve_each(evaluator: &mut Evaluator<'_>, name: &str, span: Span) -> Type {
+    let Context { each, index, iterators, .. } = &evaluator.context;
+    if let Some(each) = each
+        && let Some(value) = each.field(name)
+    {
+        return value.clone().marked(each.marks());
+    }
+
+    let alternative = match iterators.last() {
+        Some(iterator) => Some(&*iterator.name),
+        None if index.is_some() => Some("count.index"),
+        None => None,
+    };
+    let diagnostic = invalid_reference::not_repeated(span, "each", "for_each", alternative);
+    report_invalid(evaluator, diagnostic)
+}
+
+/// Returns the value of `count.index`, or reports that the block has no `count`.
+fn resolve_count_index(evaluator: &mut Evaluator<'_>, span: Span) -> Type {
+    if let Some(index) = &evaluator.context.index {
+        return index.clone();
+    }
+
+    let alternative = if evaluator.context.each.is_some() { Some("each.key") } else { None };
+    let diagnostic = invalid_reference::not_repeated(span, "count.index", "count", alternative);
+    report_invalid(evaluator, diagnostic)
+}
+
+/// Returns the value of `terraform.workspace`, and records its use.
+fn resolve_workspace(evaluator: &mut Evaluator<'_>, span: Span) -> Type {
+    if let Some(owner) = evaluator.owner {
+        evaluator.walk.note(Note::Workspace { owner: owner.id, file: evaluator.file, span });
+    }
+
+    let workspace = evaluator.values.workspace.clone().map_or(Type::STRING, Type::string);
+    let reason = || "`terraform.workspace` is not declared; pass `--workspace`".to_owned();
+    evaluator.explain(workspace, &reason)
+}
+
+/// Returns the diagnostic for an attribute that `each`, `count`, `path` or `terraform` does not have.
+fn unknown_built_in(root: &str, name: &str, span: Span) -> Diagnostic {
+    let attributes: &[&str] = match root {
+        "each" => &["key", "value"],
+        "count" => &["index"],
+        "path" => &["module", "root", "cwd"],
+        _ => &["workspace", "applying"],
+    };
+    let diagnostic =
+        unknown_attribute::of_object(span, name, attributes).given(Assumptions::KNOWN_RELEASE);
+
+    // Newer versions add attributes to `terraform` and `tofu`, so an unknown name is only a warning. It stays
+    // an error if it is a typo, which has a fix, or is `env`, which was removed.
+    let may_be_new =
+        matches!(root, "terraform" | "tofu") && diagnostic.fix.is_none() && name != "env";
+    diagnostic.at_most(Severity::warning_if(may_be_new))
+}

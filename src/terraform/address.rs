@@ -4,7 +4,7 @@ use super::SymbolKind;
 use crate::syntax::document::ValueRef;
 use crate::syntax::lexer::lex;
 use crate::syntax::literal::{group, is_trivia, number_as_text, quoted};
-use crate::syntax::token::{Token, TokenKind as T};
+use crate::syntax::token::{Token, TokenKind};
 use crate::terraform::model::Repetition;
 use crate::types::{Collection, Type};
 use std::iter::successors;
@@ -13,13 +13,13 @@ use std::iter::successors;
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) enum Step {
     Name(String),
-    /// A literal index, as HCL would write it.
+    /// A literal index, as HCL would write it: `0`, or `"a"` with its quotes.
     Key(String),
     /// Any other index.
     Computed,
 }
 
-/// A name with attributes and indexes.
+/// A name that is followed by attributes and indexes, such as `module.a["x"].id`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Address {
     pub(crate) steps: Vec<Step>,
@@ -40,10 +40,14 @@ impl Step {
     fn parse<'t>(text: &str, tokens: &'t [Token]) -> Option<(Self, &'t [Token])> {
         let [first, second, rest @ ..] = tokens else { return None };
         match (first.kind, second.kind) {
-            (T::Dot, T::Identifier) => Some((Self::Name(second.text(text).into()), rest)),
-            (T::Dot, T::Number) => Some((Self::Key(second.text(text).into()), rest)),
+            (TokenKind::Dot, TokenKind::Identifier) => {
+                Some((Self::Name(second.text(text).into()), rest))
+            }
+            (TokenKind::Dot, TokenKind::Number) => {
+                Some((Self::Key(second.text(text).into()), rest))
+            }
             // `[*]` is a splat, which is not valid in an address.
-            (T::OpenBracket, kind) if kind != T::Star => {
+            (TokenKind::OpenBracket, kind) if kind != TokenKind::Star => {
                 let length = group(tokens)?;
                 let inside = tokens.get(1..length - 1)?;
                 Some((Self::index(text, inside), &tokens[length..]))
@@ -54,12 +58,13 @@ impl Step {
 
     /// Returns the step for the tokens between `[` and `]`.
     fn index(text: &str, tokens: &[Token]) -> Self {
-        if let [token] = tokens
-            && (token.kind == T::Number || matches!(token.text(text), "true" | "false" | "null"))
-        {
-            // `[01]` is the same key as `[1]`.
-            let written = token.text(text);
-            return Self::Key(number_as_text(written).unwrap_or(written.into()).into_owned());
+        if let [token] = tokens {
+            let literal = token.text(text);
+            if token.kind == TokenKind::Number || matches!(literal, "true" | "false" | "null") {
+                // `[01]` is the same key as `[1]`.
+                let key = number_as_text(literal).unwrap_or(literal.into());
+                return Self::Key(key.into_owned());
+            }
         }
 
         match quoted(text, tokens) {
@@ -70,12 +75,15 @@ impl Step {
 }
 
 impl Address {
-    /// Reads a value, which can be quoted.
+    /// Parses the address in a value of the file with this `text`. The address can be in quotes.
     pub(crate) fn of(text: &str, value: ValueRef<'_>) -> Option<Self> {
-        match (value.string(text), value) {
-            (Some(string), _) => Self::parse(&string.text, &lex(&string.text)),
-            (None, ValueRef::Native(tokens)) => Self::parse(text, tokens),
-            (None, ValueRef::Json(_)) => None,
+        if let Some(string) = value.string(text) {
+            return Self::parse(&string.text, &lex(&string.text));
+        }
+
+        match value {
+            ValueRef::Native(tokens) => Self::parse(text, tokens),
+            ValueRef::Json(_) => None,
         }
     }
 
@@ -83,7 +91,7 @@ impl Address {
         let tokens: Vec<Token> =
             tokens.iter().copied().filter(|token| !is_trivia(token.kind)).collect();
         let (root, mut rest) = tokens.split_first()?;
-        if root.kind != T::Identifier {
+        if root.kind != TokenKind::Identifier {
             return None;
         }
 
@@ -96,20 +104,22 @@ impl Address {
         Some(Self { steps })
     }
 
-    /// Returns the step with the index `at`, if it is a name.
-    pub(crate) fn name(&self, at: usize) -> Option<&str> {
-        match self.steps.get(at)? {
+    /// Returns the step at a position, if it is a name.
+    pub(crate) fn name(&self, position: usize) -> Option<&str> {
+        match self.steps.get(position)? {
             Step::Name(name) => Some(name),
             Step::Key(_) | Step::Computed => None,
         }
     }
 
+    /// Checks whether all of its indexes are literals.
     pub(crate) fn is_constant(&self) -> bool {
         !self.steps.contains(&Step::Computed)
     }
 
+    /// Checks whether it has an index anywhere, as `module.a[0].aws_vpc.b` does.
     pub(crate) fn has_keys(&self) -> bool {
-        (0..self.steps.len()).any(|at| self.name(at).is_none())
+        self.steps.iter().any(|step| !matches!(step, Step::Name(_)))
     }
 
     /// Checks whether it ends with an index, as `aws_instance.a[0]` does.
@@ -134,7 +144,7 @@ impl Address {
         };
 
         let end = from + name_count;
-        if (from..end).any(|at| self.name(at).is_none()) {
+        if (from..end).any(|position| self.name(position).is_none()) {
             return None;
         }
 
@@ -152,7 +162,12 @@ impl Address {
     /// Returns the kind of the object that the whole address names, which can be inside of module calls.
     pub(crate) fn kind(&self) -> Option<SymbolKind> {
         let object = self.objects().last()?;
-        (object.end == self.steps.len()).then_some(object.kind)
+        self.ends_with(object).then_some(object.kind)
+    }
+
+    /// Checks whether no step follows an object of the address.
+    pub(super) const fn ends_with(&self, object: Object) -> bool {
+        object.end == self.steps.len()
     }
 
     /// Returns the instance key of an object in the address.
@@ -165,18 +180,27 @@ impl Address {
     pub(crate) fn symbol_of(&self, object: Object) -> String {
         // The optional prefix `resource.` is not a part of the address of a symbol.
         let start = object.start + usize::from(self.name(object.start) == Some("resource"));
-        let names: Vec<&str> = (start..object.end).filter_map(|at| self.name(at)).collect();
+        let names: Vec<&str> =
+            (start..object.end).filter_map(|position| self.name(position)).collect();
         names.join(".")
     }
+}
+
+/// Checks whether the text of a [`Step::Key`] is a string, such as `"a"`.
+pub(super) fn is_string_key(key: &str) -> bool {
+    key.starts_with('"')
 }
 
 /// Checks whether the value of `count` or `for_each` lacks a key, which is written as in an address. Returns `None`
 /// if that is not known, or if the key has the wrong type, which is reported elsewhere.
 pub(super) fn lacks_key(instances: &Type, repetition: Repetition, key: &str) -> Option<bool> {
     if repetition == Repetition::Count {
-        return Some(key.parse::<usize>().ok()? >= instances.as_number()?.as_index()?);
+        let index: usize = key.parse().ok()?;
+        let count = instances.as_number()?.as_index()?;
+        return Some(index >= count);
     }
-    if !key.starts_with('"') || !instances.is_present() {
+
+    if !is_string_key(key) || !instances.is_present() {
         return None;
     }
 

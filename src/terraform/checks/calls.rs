@@ -1,32 +1,16 @@
 //! Checks that `module` blocks fit the providers of the modules that they call.
 
-use super::Checker;
+use super::BuiltInChecks;
 use crate::db::{Derived, Files};
 use crate::diagnostic::Location;
 use crate::messages::{conflicting_attributes, invalid_address, unknown_symbol};
 use crate::terraform::grammar::is_provider_name;
-use crate::terraform::model::{Declaration, Module, SymbolKind, called_directories, reachable};
+use crate::terraform::model::{
+    Declaration, Module, ProviderBlock, SymbolKind, called_directories, reachable,
+};
 use std::path::Path;
 
-/// Whether any module below the one in a directory configures a provider.
-struct HasProviderBelow(bool);
-
-impl Derived for HasProviderBelow {
-    fn derive(directory: &Path, files: Files<'_>) -> Self {
-        // The first directory is the given one.
-        let directories = reachable(directory, |caller| called_directories(caller, files));
-        Self(directories.skip(1).any(|below| configures_provider(&files.get(&below))))
-    }
-}
-
-fn configures_provider(module: &Module) -> bool {
-    module.declarations.iter().any(|declaration| {
-        module.files[declaration.file].is_primary()
-            && declaration.provider().is_some_and(|provider| provider.has_settings)
-    })
-}
-
-impl Checker<'_> {
+impl BuiltInChecks<'_> {
     /// Checks the calls against the providers of the called modules.
     pub(super) fn check_calls(&mut self) {
         for call in self.module.symbols(SymbolKind::Module) {
@@ -47,20 +31,13 @@ impl Checker<'_> {
 
     /// Reports a call that does not pass all `configuration_aliases` of the `called` module.
     fn check_passed_aliases(&mut self, call: &Declaration, called: &Module) {
-        let providers = || {
-            called
-                .declarations
-                .iter()
-                .filter(|declaration| called.files[declaration.file].is_primary())
-                .filter_map(|declaration| Some((declaration, declaration.provider()?)))
-        };
-
         // The aliases are only checked if the called module has no `provider` block, since such a block can
         // take the place of an alias that is not passed.
-        if !providers().all(|(_, provider)| provider.is_passed) {
+        if primary_providers(called).any(|(_, provider)| !provider.is_passed) {
             return;
         }
-        for (declaration, _) in providers() {
+
+        for (declaration, _) in primary_providers(called) {
             let alias = declaration.symbol.full_name();
             if !call.call().is_some_and(|call| call.may_pass(alias)) {
                 self.report(call.file, unknown_symbol::provider_not_passed(call.header, alias));
@@ -71,20 +48,20 @@ impl Checker<'_> {
     /// Reports the entries of `providers` for a configuration that the `called` module has itself.
     fn check_replaced_providers(&mut self, call: &Declaration, called: &Module) {
         let Some(details) = call.call() else { return };
+
         for passed in details.passed_providers() {
-            if let Some(own) = called.named(SymbolKind::Provider, &[&passed.in_module])
-                && own.provider().is_some_and(|provider| provider.has_settings)
-                && let file = &called.files[own.file]
-                && file.is_primary()
-            {
-                let block = Location { file: Some(self.files.get(&file.path)), span: own.header };
-                let diagnostic = conflicting_attributes::replaced_provider(
-                    passed.span,
-                    &passed.in_module,
-                    block,
-                );
-                self.report(call.file, diagnostic);
+            let name = &passed.in_module;
+            let Some(declaration) = called.named(SymbolKind::Provider, &[name]) else { continue };
+            let has_settings = declaration.provider().is_some_and(|provider| provider.has_settings);
+            let file = &called.files[declaration.file];
+            if !has_settings || !file.is_primary() {
+                continue;
             }
+
+            let block =
+                Location { file: Some(self.files.get(&file.path)), span: declaration.header };
+            let diagnostic = conflicting_attributes::replaced_provider(passed.span, name, block);
+            self.report(call.file, diagnostic);
         }
     }
 
@@ -108,14 +85,12 @@ impl Checker<'_> {
         }
     }
 
-    /// Reports entries of `providers` whose two names stand for different providers.
+    /// Reports entries of `providers` whose two names stand for different providers, as in `{ aws = google }`.
     fn check_provider_types(&mut self, call: &Declaration, called: &Module) {
         // A missing file can have the `required_providers` that give a name its source.
-        let Some(severity) =
-            self.module.lacks("required_providers").min(called.lacks("required_providers"))
-        else {
-            return;
-        };
+        let Some(caller_limit) = self.module.lacks("required_providers") else { return };
+        let Some(child_limit) = called.lacks("required_providers") else { return };
+        let severity = caller_limit.min(child_limit);
 
         let Some(details) = call.call() else { return };
         for passed in details.passed_providers() {
@@ -126,14 +101,36 @@ impl Checker<'_> {
 
             // The address is empty if the source is not known.
             let expected = called.requirements.address(passed.name_in_module());
-            let found = self.module.requirements.address(passed.name_in_caller());
-            if expected != found && !expected.is_empty() && !found.is_empty() {
-                self.report(
-                    call.file,
-                    invalid_address::other_provider(passed.span, &expected, &found)
-                        .at_most(severity),
-                );
+            let actual = self.module.requirements.address(passed.name_in_caller());
+            if expected != actual && !expected.is_empty() && !actual.is_empty() {
+                let diagnostic = invalid_address::other_provider(passed.span, &expected, &actual);
+                self.report(call.file, diagnostic.at_most(severity));
             }
         }
+    }
+}
+
+/// Returns the configurations of providers that the primary files of a module declare.
+fn primary_providers(module: &Module) -> impl Iterator<Item = (&Declaration, &ProviderBlock)> {
+    module
+        .declarations
+        .iter()
+        .filter(|declaration| module.files[declaration.file].is_primary())
+        .filter_map(|declaration| Some((declaration, declaration.provider()?)))
+}
+
+/// Checks whether a module has a `provider` block with settings.
+fn configures_provider(module: &Module) -> bool {
+    primary_providers(module).any(|(_, provider)| provider.has_settings)
+}
+
+/// Whether any direct or indirect child of the module in a directory configures a provider.
+struct HasProviderBelow(bool);
+
+impl Derived for HasProviderBelow {
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        // The search starts with `directory` itself.
+        let mut below = reachable(directory, |caller| called_directories(caller, files)).skip(1);
+        Self(below.any(|called| configures_provider(&files.get(&called))))
     }
 }

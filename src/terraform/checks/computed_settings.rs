@@ -1,30 +1,66 @@
 //! Settings that have to be constant in some releases, and can use variables in others.
 
-use super::Checker;
-use crate::diagnostic::{Assumptions, Diagnostic, Severity};
+use super::BuiltInChecks;
+use crate::diagnostic::{Assumptions, Severity};
 use crate::id::FileId;
 use crate::messages::non_constant_value;
 use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::terraform::grammar::{late_reference, non_constant};
-use crate::terraform::model::{ModuleFile, SymbolKind};
+use crate::terraform::model::{Declaration, ModuleFile, Symbol, SymbolKind};
 use crate::version::Release;
 use foldhash::HashSet;
 
 /// The first release of OpenTofu that evaluates `prevent_destroy`.
 const COMPUTED_PROTECTION: Release = Release::new(1, 12);
+
 /// The first release of Terraform with variables in `required_providers`.
 const COMPUTED_REQUIREMENTS: Release = Release::new(1, 17);
 
 /// The first release of Terraform with variables in the `source` and the `version` of a call.
 const COMPUTED_SOURCES: Release = Release::new(1, 15);
 
-impl Checker<'_> {
+impl BuiltInChecks<'_> {
+    /// Reports computed values in the settings that the tool of the module only accepts as constants.
     pub(super) fn check_computed_settings(&mut self) {
         self.check_computed_sources();
+        self.check_terraform_blocks();
+        self.check_prevent_destroy();
+    }
 
+    /// Reports the variables without `const = true` that select a called module. Only Terraform demands that flag.
+    ///
+    /// ```hcl
+    /// variable "release" {}
+    ///
+    /// module "network" {
+    ///   source = "./network/${var.release}"
+    /// }
+    /// ```
+    fn check_computed_sources(&mut self) {
+        for call in self.module.symbols(SymbolKind::Module) {
+            let items = self.sources.items(call);
+            for item in items.iter().filter(|item| item.is("source") || item.is("version")) {
+                // This test only avoids the search for references in a plain string.
+                if item.literal().is_some_and(|literal| !literal.text.contains("${")) {
+                    continue;
+                }
+
+                let span = item.value_span();
+                let Some(variable) = self.late_variable(item.file, span) else { continue };
+                let toolchain = self.toolchain();
+                if toolchain.is_at_least(COMPUTED_SOURCES) && !toolchain.is_opentofu() {
+                    let diagnostic = non_constant_value::lacks_const(span, &item.name(), &variable);
+                    self.report(item.file, diagnostic);
+                }
+            }
+        }
+    }
+
+    fn check_terraform_blocks(&mut self) {
         let has_settings =
             |file: &ModuleFile| file.role.is_configuration() && !file.settings.is_empty();
+
         for settings in self.sources.blocks("terraform", has_settings) {
             for block in settings.items().iter() {
                 match &*block.name() {
@@ -34,41 +70,88 @@ impl Checker<'_> {
                 }
             }
         }
+    }
 
-        let files = self.files;
-        let may_protect = |file: &ModuleFile| {
-            file.role.is_configuration() && files.may_contain(&file.path, "prevent_destroy")
-        };
-        for resource in self.sources.blocks("resource", may_protect) {
-            let lifecycle = resource.items().find("lifecycle");
-            if let Some(protection) = lifecycle.and_then(|block| block.attribute("prevent_destroy"))
-                && let Some(found) = computed(protection)
-                && !self.toolchain().is_opentofu()
-            {
-                let severity = Severity::error_if(self.toolchain().is_before(COMPUTED_PROTECTION));
-                self.report(
-                    resource.file,
-                    found.label("only OpenTofu 1.12 and later evaluate this").at_most(severity),
-                );
+    /// Reports a setting such as `bucket = var.bucket` in a `backend` or `cloud` block, which only OpenTofu accepts.
+    fn check_backend(&mut self, block: Node<'_>) {
+        let in_workspaces =
+            block.items().blocks("workspaces", 0).flat_map(|nested| nested.items().iter());
+
+        for setting in block.items().iter().chain(in_workspaces) {
+            let Some(value) = setting.value() else { continue };
+            let name = setting.name();
+            let Some(cause) = non_constant(setting.document(), &name, value) else { continue };
+
+            // The grammar reports the references that no tool can evaluate during `init`.
+            if late_reference(setting.document(), value).is_some() {
+                continue;
+            }
+            if !self.toolchain().is_opentofu() {
+                self.report(block.file, non_constant_value::only_in_opentofu(cause.span, &name));
             }
         }
     }
 
-    /// Reports the variables without `const = true` that select a called module. Only Terraform demands that.
-    fn check_computed_sources(&mut self) {
-        for call in self.module.symbols(SymbolKind::Module) {
-            let items = self.sources.items(call);
-            for item in items.iter().filter(|item| item.is("source") || item.is("version")) {
-                if item.literal().is_none_or(|literal| literal.text.contains("${"))
-                    && let Some(variable) = self.late_variable(item.file, item.value_span())
-                    && self.toolchain().is_at_least(COMPUTED_SOURCES)
-                    && !self.toolchain().is_opentofu()
-                {
-                    self.report(
-                        item.file,
-                        non_constant_value::lacks_const(item.value_span(), &item.name(), &variable),
-                    );
-                }
+    /// Reports an entry such as `aws = { version = var.release }` in a `required_providers` block.
+    fn check_requirements(&mut self, block: Node<'_>) {
+        const LABEL: &str =
+            "only Terraform 1.17 and later evaluate this, and variables need `const = true`";
+
+        let document = block.document();
+        for (key, value) in block.items().iter().filter_map(Node::entries).flatten() {
+            if !matches!(&*key.text, "source" | "version") {
+                continue;
+            }
+            let Some(diagnostic) = non_constant(document, &key.text, value) else { continue };
+
+            // The grammar reports the references that no tool can evaluate during `init`.
+            if late_reference(document, value).is_some() {
+                continue;
+            }
+            if let Some(severity) = self.severity_in_requirement(block.file, value.span()) {
+                let diagnostic = diagnostic.label(LABEL).at_most(severity);
+                self.report(block.file, diagnostic.given(Assumptions::KNOWN_RELEASE));
+            }
+        }
+    }
+
+    /// Returns the severity of the computed value at `span` in `required_providers`, unless it is valid.
+    fn severity_in_requirement(&self, file: FileId, span: Span) -> Option<Severity> {
+        let may_be_defined = |symbol: &Symbol| {
+            self.module.symbol(&symbol.address).is_some() || self.module.may_hide(&[symbol.name()])
+        };
+        let is_known_early = self.symbols_in(file, span).all(may_be_defined)
+            && self.late_variable(file, span).is_none();
+
+        let toolchain = self.toolchain();
+        if !is_known_early || toolchain.is_before(COMPUTED_REQUIREMENTS) {
+            Some(Severity::Error)
+        } else if toolchain.is_at_least(COMPUTED_REQUIREMENTS) {
+            None
+        } else {
+            Some(Severity::Warning)
+        }
+    }
+
+    /// Reports `prevent_destroy = var.protect`, which only OpenTofu accepts.
+    fn check_prevent_destroy(&mut self) {
+        // The search of the text only avoids reading the resources of other files.
+        let files = self.files;
+        let may_protect = |file: &ModuleFile| {
+            file.role.is_configuration() && files.may_contain(&file.path, "prevent_destroy")
+        };
+
+        for resource in self.sources.blocks("resource", may_protect) {
+            if let Some(lifecycle) = resource.items().find("lifecycle")
+                && let Some(attribute) = lifecycle.attribute("prevent_destroy")
+                && let Some(value) = attribute.value()
+                && let Some(diagnostic) =
+                    non_constant(attribute.document(), &attribute.name(), value)
+                && !self.toolchain().is_opentofu()
+            {
+                let severity = Severity::error_if(self.toolchain().is_before(COMPUTED_PROTECTION));
+                let diagnostic = diagnostic.label("only OpenTofu 1.12 and later evaluate this");
+                self.report(resource.file, diagnostic.at_most(severity));
             }
         }
     }
@@ -77,19 +160,16 @@ impl Checker<'_> {
     /// values.
     fn late_variable(&self, file: FileId, span: Span) -> Option<String> {
         let mut pending = vec![(file, span)];
-        let mut seen = HashSet::default();
+        let mut seen_locals = HashSet::default();
+
         while let Some((file, span)) = pending.pop() {
-            let references = self.queries.references().files[file].references.iter();
-            let inside = references.filter(|reference| span.covers(reference.span));
-            for target in
-                inside.filter_map(|reference| self.module.symbol(&reference.symbol.address))
-            {
-                let is_const = |item: &Node<'_>| item.is("const") && item.word() != "false";
+            for symbol in self.symbols_in(file, span) {
+                let Some(target) = self.module.symbol(&symbol.address) else { continue };
                 match target.symbol.kind {
-                    SymbolKind::Variable if !self.sources.items(target).iter().any(is_const) => {
+                    SymbolKind::Variable if !self.may_be_const(target) => {
                         return Some(target.symbol.address.to_string());
                     }
-                    SymbolKind::Local if seen.insert(target.id) => {
+                    SymbolKind::Local if seen_locals.insert(target.id) => {
                         pending.push((target.file, target.span));
                     }
                     _ => {}
@@ -99,58 +179,17 @@ impl Checker<'_> {
         None
     }
 
-    fn check_backend(&mut self, block: Node<'_>) {
-        let of_workspaces =
-            block.items().blocks("workspaces", 0).flat_map(|nested| nested.items().iter());
-        for setting in block.items().iter().chain(of_workspaces) {
-            if let Some(found) = computed(setting)
-                && setting
-                    .value()
-                    .is_some_and(|value| late_reference(setting.document(), value).is_none())
-                && !self.toolchain().is_opentofu()
-            {
-                self.report(
-                    block.file,
-                    non_constant_value::only_in_opentofu(found.span, &setting.name()),
-                );
-            }
-        }
+    /// Checks whether a variable sets `const` to anything but `false`.
+    fn may_be_const(&self, variable: &Declaration) -> bool {
+        self.sources.items(variable).iter().any(|item| item.is("const") && item.word() != "false")
     }
 
-    fn check_requirements(&mut self, block: Node<'_>) {
-        let document = block.document();
-        for (key, value) in block.items().iter().filter_map(Node::entries).flatten() {
-            if matches!(&*key.text, "source" | "version")
-                && let Some(found) = non_constant(document, &key.text, value)
-                && late_reference(document, value).is_none()
-                && let Some(severity) = self.severity_in_requirement(block.file, value.span())
-            {
-                let found = found.label("only Terraform 1.17 and later evaluate this, and variables need `const = true`");
-                self.report(block.file, found.at_most(severity).given(Assumptions::KNOWN_RELEASE));
-            }
-        }
+    /// Returns the symbols that the code at `span` refers to.
+    fn symbols_in(&self, file: FileId, span: Span) -> impl Iterator<Item = &Symbol> {
+        self.queries.references().files[file]
+            .references
+            .iter()
+            .filter(move |reference| span.covers(reference.span))
+            .map(|reference| &reference.symbol)
     }
-
-    /// Returns the severity of the computed value at `span` in `required_providers`, unless it is valid.
-    fn severity_in_requirement(&self, file: FileId, span: Span) -> Option<Severity> {
-        let references = self.queries.references().files[file].references.iter();
-        let are_defined =
-            references.filter(|reference| span.covers(reference.span)).all(|reference| {
-                let symbol = &reference.symbol;
-                self.module.symbol(&symbol.address).is_some()
-                    || self.module.may_hide(&[symbol.name()])
-            });
-        let is_known_early = are_defined && self.late_variable(file, span).is_none();
-
-        let toolchain = self.toolchain();
-        if !is_known_early || toolchain.is_before(COMPUTED_REQUIREMENTS) {
-            return Some(Severity::Error);
-        }
-        (!toolchain.is_at_least(COMPUTED_REQUIREMENTS)).then_some(Severity::Warning)
-    }
-}
-
-/// Returns a diagnostic if the item is an attribute that is not constant.
-fn computed(item: Node<'_>) -> Option<Diagnostic> {
-    non_constant(item.document(), &item.name(), item.value()?)
 }

@@ -1,10 +1,10 @@
 //! Checks the targets of `import` blocks against the modules and each other.
 
-use super::Checker;
-use super::refactoring::Endpoint;
+use super::BuiltInChecks;
+use super::refactoring::AddressArgument;
 use crate::diagnostic::Diagnostic;
 use crate::messages::{invalid_address, unknown_block};
-use crate::terraform::address::Step;
+use crate::terraform::address::{Step, is_string_key};
 use crate::terraform::model::{Module, Repetition, SymbolKind, callers};
 use crate::version::Release;
 use foldhash::HashMap;
@@ -13,10 +13,10 @@ use std::sync::Arc;
 /// The first release of Terraform that allows `import` in a called module.
 const IMPORT_IN_MODULES: Release = Release::new(1, 16);
 
-impl Checker<'_> {
+impl BuiltInChecks<'_> {
     /// Reports imports in a called module, to an undefined resource, or twice to the same address.
     pub(super) fn check_imports(&mut self) {
-        let mut seen = HashMap::default();
+        let mut targets = HashMap::default();
         for block in self.primary_blocks("import") {
             let file = block.file;
             if !callers(&self.module.directory, self.files).is_empty()
@@ -25,7 +25,7 @@ impl Checker<'_> {
                 self.report(file, unknown_block::import_in_called_module(block.header()));
             }
 
-            let Some(to) = Endpoint::of(block, "to") else { continue };
+            let Some(to) = AddressArgument::of(block, "to") else { continue };
             if to.address.kind() != Some(SymbolKind::Resource) {
                 continue;
             }
@@ -37,7 +37,7 @@ impl Checker<'_> {
             let span = to.position.span;
             if to.address.is_constant()
                 && block.attribute("for_each").is_none()
-                && let Some(earlier) = seen.insert(to.address, to.position)
+                && let Some(earlier) = targets.insert(to.address, to.position)
             {
                 let earlier = self.location(file, earlier);
                 self.report(file, invalid_address::repeated(span, "import", "to", earlier));
@@ -47,9 +47,10 @@ impl Checker<'_> {
 
     /// Follows a target through its calls. Returns a diagnostic for the first object that is not defined, or
     /// whose key does not fit its `count` or `for_each`.
-    fn check_target(&self, to: &Endpoint) -> Option<Diagnostic> {
+    fn check_target(&self, to: &AddressArgument) -> Option<Diagnostic> {
         let span = to.position.span;
 
+        // The module that the calls in the address have led to so far.
         let mut called: Option<Arc<Module>> = None;
         let mut path = Vec::new();
         for object in to.address.objects() {
@@ -64,22 +65,26 @@ impl Checker<'_> {
             let address = path.join(".");
 
             let Some(declaration) = declaration else {
-                let severity = module.lacks(address.rsplit('.').next()?)?;
+                let name = address.rsplit('.').next()?;
+                let severity = module.lacks(name)?;
 
                 // Terraform can only generate a resource of the root module.
                 let can_be_generated = called.is_none() && object.kind == SymbolKind::Resource;
-                return Some(if can_be_generated {
-                    invalid_address::undefined_import(span, &address).at_most(severity)
+                let diagnostic = if can_be_generated {
+                    invalid_address::undefined_import(span, &address)
                 } else {
-                    invalid_address::undefined_import_in_module(span, &address).at_most(severity)
-                });
+                    invalid_address::undefined_import_in_module(span, &address)
+                };
+                return Some(diagnostic.at_most(severity));
             };
 
             // If the address is defined several times, a different definition may apply.
             if !declaration.alternatives.is_empty() {
                 return None;
             }
-            if let Some(reason) = key_fault(to.address.key_of(object), declaration.repetition) {
+            if let Some(reason) =
+                why_key_is_wrong(to.address.key_of(object), declaration.repetition)
+            {
                 return Some(invalid_address::missing_import_instance(span, &address, reason));
             }
             called = Some(module.called(declaration, self.files)?);
@@ -88,16 +93,16 @@ impl Checker<'_> {
     }
 }
 
-/// Returns why a key, or the lack of one, cannot select an instance of a block.
-fn key_fault(key: Option<&Step>, repetition: Option<Repetition>) -> Option<&'static str> {
+/// Returns why a key, or a missing key, cannot select an instance of a block.
+fn why_key_is_wrong(key: Option<&Step>, repetition: Option<Repetition>) -> Option<&'static str> {
     match (key, repetition) {
         (Some(_), None) => Some("it has neither `count` nor `for_each`"),
         (None, Some(Repetition::Count)) => Some("it has `count`, so it needs an index"),
         (None, Some(Repetition::ForEach)) => Some("it has `for_each`, so it needs a key"),
-        (Some(Step::Key(key)), Some(Repetition::Count)) if key.starts_with('"') => {
+        (Some(Step::Key(key)), Some(Repetition::Count)) if is_string_key(key) => {
             Some("it has `count`, so its index is a number")
         }
-        (Some(Step::Key(key)), Some(Repetition::ForEach)) if !key.starts_with('"') => {
+        (Some(Step::Key(key)), Some(Repetition::ForEach)) if !is_string_key(key) => {
             Some("it has `for_each`, so its key is a string")
         }
         _ => None,

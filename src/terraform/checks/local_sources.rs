@@ -1,6 +1,6 @@
 //! Checks that a local `source`, such as `./network`, is the directory of another module.
 
-use super::Checker;
+use super::BuiltInChecks;
 use crate::db::{EntryKind, Listing};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::messages::invalid_source;
@@ -11,7 +11,7 @@ use crate::syntax::document::Node;
 use crate::terraform::model::{ModuleSource, Place, Role, SourceKind, SymbolKind};
 use std::path::{Path, PathBuf};
 
-impl Checker<'_> {
+impl BuiltInChecks<'_> {
     /// Reports local sources that are not the directory of another module.
     pub(super) fn check_sources(&mut self) {
         for block in self.module.call_blocks() {
@@ -65,8 +65,8 @@ impl Checker<'_> {
         let path = source.local_path()?;
         match self.locate(Path::new(&*path)) {
             Some((_, EntryKind::File)) => Some(invalid_source::not_a_directory(source.span, &path)),
-            Some((found, EntryKind::Directory))
-                if found == self.files.real_path(&self.module.directory) =>
+            Some((directory, EntryKind::Directory))
+                if directory == self.files.real_path(&self.module.directory) =>
             {
                 Some(invalid_source::recursive(source.span))
             }
@@ -95,9 +95,8 @@ impl Checker<'_> {
         })?;
         let listing = files.get::<Listing>(&parent);
 
-        // It is only a warning if the directory may exist when Terraform runs: a build or Terragrunt adds
-        // files to the module, or the path is in a directory that `init` manages, or that is ignored or
-        // excluded.
+        // The diagnostic is only a warning if the directory may exist when Terraform runs. A build or Terragrunt can
+        // add files to the module, and the path can be in a directory that `init` manages or that `rf` skips.
         let may_be_created = !module.is_complete
             || module.is_deployed
             || source.contains("/.terraform")
@@ -123,7 +122,7 @@ impl Checker<'_> {
     }
 }
 
-/// Returns the directory in `listing` whose name is similar to that of the `missing` one.
+/// Returns the directory in `listing` whose name is similar to the name of the `missing` directory.
 fn similar_directory<'a>(missing: &Path, listing: &'a Listing) -> Option<&'a str> {
     let directories = listing.entries.iter().filter(|entry| entry.kind == EntryKind::Directory);
     let names: Vec<&str> =

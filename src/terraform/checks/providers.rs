@@ -1,6 +1,6 @@
 //! Reports undefined aliases of providers, and calls of functions of undeclared providers.
 
-use super::Checker;
+use super::BuiltInChecks;
 use crate::diagnostic::Severity;
 use crate::messages::{unknown_function, unknown_symbol};
 use crate::suggest::Budget;
@@ -9,22 +9,14 @@ use crate::terraform::model::{Module, Role, SymbolKind, callers};
 use crate::terraform::provider_functions::{ProviderCall, provider_calls};
 use foldhash::HashMap;
 
-/// Checks whether `name` can be the local name of a provider.
-///
-/// An invalid name has a diagnostic of its own. A resource can have an ordinary argument named `providers`,
-/// whose references start with names such as `var`.
-fn can_be_provider(name: &str) -> bool {
-    is_provider_name(name) && !matches!(name, "var" | "local" | "each" | "data" | "module")
-}
-
-impl Checker<'_> {
+impl BuiltInChecks<'_> {
     /// Reports aliases that the module does not define, and that no caller passes.
     pub(super) fn check_aliases(&mut self) {
         let module = self.module;
-        // An override file can replace the argument that has the reference, so it is then only a warning.
-        let severity =
+        // An override file can replace the argument that has the reference, so the diagnostic is then only a warning.
+        let max_severity =
             Severity::warning_if(module.files.iter().any(|file| file.role == Role::Override));
-        let mut is_passed_cache = HashMap::default();
+        let mut is_passed_by_alias = HashMap::default();
         let mut suggestion_budget = Budget::default();
 
         for (file, reference) in self.queries.references().all() {
@@ -37,8 +29,8 @@ impl Checker<'_> {
             if !needs_alias_of_module || module.symbol(&symbol.address).is_some() {
                 continue;
             }
-            let Some(of_module) = module.lacks(symbol.name()) else { continue };
-            if *is_passed_cache.entry(alias).or_insert_with(|| self.is_passed(alias)) {
+            let Some(severity_if_undefined) = module.lacks(symbol.name()) else { continue };
+            if *is_passed_by_alias.entry(alias).or_insert_with(|| self.is_passed(alias)) {
                 continue;
             }
 
@@ -51,11 +43,11 @@ impl Checker<'_> {
                 None
             };
             let diagnostic = unknown_symbol::provider_alias(reference.span, alias, fix);
-            self.report(file, diagnostic.at_most(severity.min(of_module)));
+            self.report(file, diagnostic.at_most(max_severity.min(severity_if_undefined)));
         }
     }
 
-    /// Checks whether any call in a module that calls this one may pass a provider as `alias`.
+    /// Checks whether any call in a caller of the module may pass a provider as `alias`.
     fn is_passed(&self, alias: &str) -> bool {
         callers(&self.module.directory, self.files).iter().any(|caller| {
             self.files.get::<Module>(caller).call_blocks().any(|block| block.call.may_pass(alias))
@@ -71,13 +63,18 @@ impl Checker<'_> {
             for ProviderCall { provider, .. } in provider_calls(document) {
                 let name = &*provider.text;
                 if is_provider_name(name) && !self.module.requirements.declared.contains_key(name) {
-                    self.report(
-                        file,
-                        unknown_function::undeclared_provider(provider.span, name)
-                            .at_most(severity),
-                    );
+                    let diagnostic = unknown_function::undeclared_provider(provider.span, name);
+                    self.report(file, diagnostic.at_most(severity));
                 }
             }
         }
     }
+}
+
+/// Checks whether `name` can be the local name of a provider.
+///
+/// An invalid name has a diagnostic of its own. A resource can have an ordinary argument named `providers`,
+/// whose references start with names such as `var`.
+fn can_be_provider(name: &str) -> bool {
+    is_provider_name(name) && !matches!(name, "var" | "local" | "each" | "data" | "module")
 }

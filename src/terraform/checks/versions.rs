@@ -7,7 +7,7 @@
 //! for example, only OpenTofu reads a constraint in a `*.tofu` file. Two demands only conflict if the same
 //! runs read both.
 
-use super::{Checker, Position};
+use super::{BuiltInChecks, ModuleSpan};
 use crate::db::{Derived, Files};
 use crate::diagnostic::{Location, Severity};
 use crate::id::{FileId, Id};
@@ -27,6 +27,142 @@ use std::sync::Arc;
 /// Maximum number of different constraints that are compared for a module.
 const MAX_DEMANDS: usize = 256;
 
+/// A constraint with the place in the module that is responsible for it.
+#[derive(Clone, Copy)]
+struct DemandSite<'a> {
+    demand: &'a Demand,
+    /// The constraint itself, or the call of the module that has it.
+    position: ModuleSpan,
+    /// Whether the constraint is in the module itself, and not in a called module.
+    is_direct: bool,
+}
+
+impl BuiltInChecks<'_> {
+    /// Compares the constraints of the module and of all modules below it with each other and with the lock file.
+    pub(super) fn check_versions(&mut self) {
+        let module = self.module;
+        // A module with `*.tofu` files is run with OpenTofu.
+        let audience = if module.has_tofu_files() { Audience::OpenTofu } else { Audience::All };
+        let mut called = called_modules(module, self.files);
+        called.retain(|called| called.audience >= audience);
+
+        let direct = direct_demands(module, self.files).filter_map(|demand| {
+            let index =
+                module.files.iter().position(|file| is_same_path(&file.path, &demand.path))?;
+            let position = ModuleSpan { file: FileId::new(index), span: demand.span };
+            Some(DemandSite { demand, position, is_direct: true })
+        });
+        let from_calls = called.iter().flat_map(|CalledModule { call, demands, .. }| {
+            let position = ModuleSpan { file: call.file, span: call.header };
+            demands.0.iter().map(move |demand| DemandSite { demand, position, is_direct: false })
+        });
+        let sites = direct.chain(from_calls).filter(|site| site.demand.audience >= audience);
+
+        let compatible = self.check_conflicts(sites);
+        self.check_locks(&compatible);
+    }
+
+    /// Reports the first conflict for each provider. Returns the distinct constraints of the providers
+    /// without a conflict.
+    fn check_conflicts<'d>(
+        &mut self,
+        sites: impl Iterator<Item = DemandSite<'d>>,
+    ) -> Vec<DemandSite<'d>> {
+        let mut distinct: Vec<DemandSite<'d>> = Vec::new();
+        let mut conflicting_providers = HashSet::default();
+
+        for site in sites {
+            if distinct.len() == MAX_DEMANDS
+                || distinct.iter().any(|earlier| is_same_constraint(earlier.demand, site.demand))
+            {
+                continue;
+            }
+
+            let opposed =
+                distinct.iter().find(|earlier| exclude_each_other(earlier.demand, site.demand));
+            if let Some(&opposed) = opposed {
+                let is_first_conflict = conflicting_providers.insert(&site.demand.address);
+                // If both sides come from the same call, the conflict is reported below that call.
+                if is_first_conflict && opposed.position != site.position {
+                    self.report_conflict(opposed, site);
+                }
+            }
+            distinct.push(site);
+        }
+
+        distinct.retain(|site| !conflicting_providers.contains(&site.demand.address));
+        distinct
+    }
+
+    /// Reports a conflict at the module's own constraint if it has one, and otherwise at the later call.
+    fn report_conflict(&mut self, earlier: DemandSite<'_>, later: DemandSite<'_>) {
+        let (site, opposed) =
+            if earlier.is_direct && !later.is_direct { (earlier, later) } else { (later, earlier) };
+        let ModuleSpan { file, span } = site.position;
+
+        let address = &site.demand.address;
+        let provider = if address == CORE { None } else { Some(address.as_str()) };
+        let mut diagnostic = invalid_version::conflict(
+            span,
+            provider,
+            &site.demand.constraint.to_string(),
+            &opposed.demand.constraint.to_string(),
+        );
+
+        // The module's own constraint is already underlined.
+        let related: &[DemandSite<'_>] = if site.is_direct { &[opposed] } else { &[site, opposed] };
+        for DemandSite { demand, .. } in related {
+            let label = format!("requires `{}`", demand.constraint);
+            diagnostic = diagnostic.related_at(self.location_of(demand, file), &label);
+        }
+
+        // An override file that is not there yet can replace a constraint.
+        let is_certain = self.module.lacks("required_providers") == Some(Severity::Error);
+        self.report(file, diagnostic.at_most(Severity::error_if(is_certain)));
+    }
+
+    /// Reports, for each provider in the lock file, the first constraint that excludes its locked version.
+    fn check_locks(&mut self, sites: &[DemandSite<'_>]) {
+        let module = self.module;
+        let locks = self.files.get::<Locks>(&module.directory);
+        let mut seen_addresses = HashSet::default();
+
+        for lock in &locks.providers {
+            if !seen_addresses.insert(&lock.address) {
+                continue;
+            }
+
+            let excluding = sites.iter().find(|site| {
+                site.demand.address == lock.address && !allows_locked_version(site.demand, &locks)
+            });
+            let Some(DemandSite { demand, position, is_direct }) = excluding else { continue };
+
+            // Terraform only reads the lock file of a root module. This is tested late, because finding the
+            // callers searches the repository.
+            if !module.has_backend() && !callers(&module.directory, self.files).is_empty() {
+                return;
+            }
+
+            let version = lock.version.to_string();
+            let constraint = demand.constraint.to_string();
+            let mut diagnostic =
+                invalid_version::excluded_lock(position.span, &lock.address, &version, &constraint);
+            if !is_direct {
+                diagnostic =
+                    diagnostic.related_at(self.location_of(demand, position.file), "required here");
+            }
+            self.report(position.file, diagnostic);
+        }
+    }
+
+    /// Returns the place of a constraint, for a diagnostic in the file `from`.
+    fn location_of(&self, demand: &Demand, from: FileId) -> Location {
+        let is_same_file = self.module.files[from].path == demand.path;
+        let file = if is_same_file { None } else { Some(self.files.get(&demand.path)) };
+        Location { file, span: demand.span }
+    }
+}
+
 /// The distinct constraints of a module and of all modules below it.
 struct TransitiveDemands(Vec<Demand>);
 
@@ -39,10 +175,10 @@ impl Derived for TransitiveDemands {
             for demand in &called.demands.0 {
                 // A run only reads the constraint if it also reads the file with the call.
                 let audience = demand.audience.min(called.audience);
-                let is_known = |known: &Demand| {
-                    is_same_constraint(known, demand) && known.audience >= audience
+                let is_repeated = |earlier: &Demand| {
+                    is_same_constraint(earlier, demand) && earlier.audience >= audience
                 };
-                if demands.len() < MAX_DEMANDS && !demands.iter().any(is_known) {
+                if demands.len() < MAX_DEMANDS && !demands.iter().any(is_repeated) {
                     demands.push(Demand { audience, ..demand.clone() });
                 }
             }
@@ -51,9 +187,11 @@ impl Derived for TransitiveDemands {
     }
 }
 
-/// Returns the constraints in the files of a module. Those for an unknown provider, whose address is empty,
-/// are left out. So are contradictory ones, since the grammar reports them, and those that `rf upgrade` is about to
-/// change, since it has reports of its own.
+/// Returns the constraints in the files of a module. A constraint is left out if:
+///
+/// - its provider is not known, so that its address is empty;
+/// - it is contradictory, which the grammar reports;
+/// - `rf upgrade` is about to change it, and has diagnostics of its own for it.
 fn direct_demands<'a>(module: &'a Module, files: Files<'a>) -> impl Iterator<Item = &'a Demand> {
     let upgrades = if files.option::<UpgradeRun>().is_some() { upgrades(files) } else { &[] };
     module.requirements.demands.iter().take(MAX_DEMANDS).filter(move |demand| {
@@ -89,6 +227,13 @@ fn called_modules<'a>(module: &'a Module, files: Files<'_>) -> Vec<CalledModule<
     called
 }
 
+/// Checks whether a constraint allows a locked version of its provider. A lock file can have an entry for each of the
+/// two public registries.
+fn allows_locked_version(demand: &Demand, locks: &Locks) -> bool {
+    let mut entries = locks.providers.iter().filter(|lock| lock.address == demand.address);
+    entries.any(|lock| demand.constraint.allows(&lock.version))
+}
+
 fn is_same_constraint(a: &Demand, b: &Demand) -> bool {
     a.address == b.address && a.constraint == b.constraint
 }
@@ -110,144 +255,4 @@ fn exclude_each_other(a: &Demand, b: &Demand) -> bool {
         }
     }
     Constraint { clauses }.is_contradictory()
-}
-
-/// One side of a possible conflict: a constraint, and the place in the module that is responsible for it.
-#[derive(Clone, Copy)]
-struct Side<'a> {
-    demand: &'a Demand,
-    /// The constraint itself, or the call of the module that has it.
-    position: Position,
-    /// Whether the constraint is in the module itself, and not in a called one.
-    is_direct: bool,
-}
-
-impl Checker<'_> {
-    pub(super) fn check_versions(&mut self) {
-        let module = self.module;
-        // A module with `*.tofu` files is run with OpenTofu.
-        let audience = if module.has_tofu_files() { Audience::OpenTofu } else { Audience::All };
-        let mut called = called_modules(module, self.files);
-        called.retain(|called| called.audience >= audience);
-
-        let direct = direct_demands(module, self.files).filter_map(|demand| {
-            let file =
-                module.files.iter().position(|file| is_same_path(&file.path, &demand.path))?;
-            Some(Side {
-                demand,
-                position: Position { file: FileId::new(file), span: demand.span },
-                is_direct: true,
-            })
-        });
-        let from_calls = called.iter().flat_map(|CalledModule { call, demands, .. }| {
-            let position = Position { file: call.file, span: call.header };
-            demands.0.iter().map(move |demand| Side { demand, position, is_direct: false })
-        });
-        let sides = direct.chain(from_calls).filter(|side| side.demand.audience >= audience);
-
-        let compatible = self.check_conflicts(sides);
-        self.check_locks(&compatible);
-    }
-
-    /// Reports the first conflict for each provider. Returns the distinct constraints of the providers
-    /// without a conflict.
-    fn check_conflicts<'d>(&mut self, sides: impl Iterator<Item = Side<'d>>) -> Vec<Side<'d>> {
-        let mut earlier: Vec<Side<'d>> = Vec::new();
-        let mut conflicting_providers = HashSet::default();
-
-        for side in sides {
-            if earlier.len() == MAX_DEMANDS
-                || earlier.iter().any(|other| is_same_constraint(other.demand, side.demand))
-            {
-                continue;
-            }
-
-            let opposed =
-                earlier.iter().find(|other| exclude_each_other(other.demand, side.demand));
-            if let Some(other) = opposed {
-                let is_first_conflict = conflicting_providers.insert(&side.demand.address);
-                // If both sides come from the same call, the conflict is reported below that call.
-                if is_first_conflict && other.position != side.position {
-                    self.report_conflict(*other, side);
-                }
-            }
-            earlier.push(side);
-        }
-
-        earlier.retain(|side| !conflicting_providers.contains(&side.demand.address));
-        earlier
-    }
-
-    /// Reports a conflict at the module's own constraint if there is one, and otherwise at the later call.
-    fn report_conflict(&mut self, earlier: Side<'_>, later: Side<'_>) {
-        let (side, other) =
-            if earlier.is_direct && !later.is_direct { (earlier, later) } else { (later, earlier) };
-        let Position { file, span } = side.position;
-
-        let address = &side.demand.address;
-        let provider = if address == CORE { None } else { Some(address.as_str()) };
-        let mut diagnostic = invalid_version::conflict(
-            span,
-            provider,
-            &side.demand.constraint.to_string(),
-            &other.demand.constraint.to_string(),
-        );
-
-        // The module's own constraint is already underlined.
-        let related: &[Side<'_>] = if side.is_direct { &[other] } else { &[side, other] };
-        for Side { demand, .. } in related {
-            let label = format!("requires `{}`", demand.constraint);
-            diagnostic = diagnostic.related_at(self.location_of(demand, file), &label);
-        }
-
-        // An override file that is not there yet can replace a constraint.
-        self.report(
-            file,
-            diagnostic.at_most(Severity::error_if(
-                self.module.lacks("required_providers") == Some(Severity::Error),
-            )),
-        );
-    }
-
-    /// Reports, for each provider in the lock file, the first constraint that excludes its locked version.
-    fn check_locks(&mut self, sides: &[Side<'_>]) {
-        let module = self.module;
-        let locks = self.files.get::<Locks>(&module.directory);
-        let mut seen = HashSet::default();
-
-        for lock in locks.providers.iter().filter(|lock| seen.insert(&lock.address)) {
-            // There can be an entry for each of the two public registries.
-            let entries = || locks.providers.iter().filter(|entry| entry.address == lock.address);
-            let excludes_all = |Side { demand, .. }: &&Side<'_>| {
-                demand.address == lock.address
-                    && !entries().any(|entry| demand.constraint.allows(&entry.version))
-            };
-            let Some(Side { demand, position, is_direct }) = sides.iter().find(excludes_all) else {
-                continue;
-            };
-
-            // Terraform only reads the lock file of a root module. This is tested late, because finding the
-            // callers searches the repository.
-            if !module.has_backend() && !callers(&module.directory, self.files).is_empty() {
-                return;
-            }
-
-            let version = lock.version.to_string();
-            let constraint = demand.constraint.to_string();
-            let mut diagnostic =
-                invalid_version::excluded_lock(position.span, &lock.address, &version, &constraint);
-            if !is_direct {
-                diagnostic =
-                    diagnostic.related_at(self.location_of(demand, position.file), "required here");
-            }
-            self.report(position.file, diagnostic);
-        }
-    }
-
-    /// Returns the place of a constraint, for a diagnostic in the file `from`.
-    fn location_of(&self, demand: &Demand, from: FileId) -> Location {
-        let is_same_file = self.module.files[from].path == demand.path;
-        let file = if is_same_file { None } else { Some(self.files.get(&demand.path)) };
-        Location { file, span: demand.span }
-    }
 }

@@ -20,7 +20,7 @@ pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Modu
         return None;
     }
 
-    let Additions { added, mut gaps } = Additions::of(module, &deployments, files);
+    let UnitAdditions { added, mut gaps } = UnitAdditions::of(module, &deployments, files);
 
     if is_copied {
         gaps.push(Gap::unknown(GapReason::CopiedByUnit));
@@ -33,23 +33,24 @@ pub(crate) fn with_added_files(module: &Module, files: Files<'_>) -> Option<Modu
         gaps.push(Gap::unknown(GapReason::UnknownAddedFiles));
     }
 
-    let mut whole = module.with_files(module.files.iter().cloned().chain(added).collect());
-    whole.is_deployed = deployments.iter().any(|deployment| deployment.modules.contains(directory));
+    let mut extended = module.with_files(module.files.iter().cloned().chain(added).collect());
+    extended.is_deployed =
+        deployments.iter().any(|deployment| deployment.modules.contains(directory));
     for gap in gaps {
-        whole.add_gap(gap);
+        extended.add_gap(gap);
     }
-    Some(whole)
+    Some(extended)
 }
 
 /// The parts that Terragrunt units add to a module.
-struct Additions {
+struct UnitAdditions {
     /// The configuration files that the units generate, or copy from their own directories.
     added: Vec<ModuleFile>,
     /// The files that would be copied too, but that a build still has to create, such as from `main.tf.j2`.
     gaps: Vec<Gap>,
 }
 
-impl Additions {
+impl UnitAdditions {
     fn of(module: &Module, deployments: &[Arc<Deployment>], files: Files<'_>) -> Self {
         let mut added = Vec::new();
         let mut gaps = Vec::new();

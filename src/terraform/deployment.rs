@@ -1,6 +1,6 @@
 //! The files and inputs that Terragrunt adds to the modules that it runs.
 //!
-//! The code for Terraform must not import that for Terragrunt, so the engine passes it in as an
+//! The code for Terraform must not import the code for Terragrunt, so the engine passes Terragrunt in as an
 //! [`Orchestrator`].
 
 use super::editor::UseSearch;
@@ -26,6 +26,7 @@ pub(crate) struct Deployment {
     pub(crate) configs: Vec<PathBuf>,
     /// The directories of the local modules that it runs; several if that depends on a condition.
     pub(crate) modules: Vec<PathBuf>,
+    /// The files that its `generate` blocks write.
     pub(crate) generated: Vec<Generated>,
     /// Whether it may generate further files.
     pub(crate) is_partial: bool,
@@ -38,8 +39,9 @@ pub(crate) struct Deployment {
 pub(crate) struct Generated {
     /// The configuration with the `generate` block.
     pub(crate) origin: PathBuf,
-    /// The span of the header of that block.
+    /// The span of the header of the `generate` block.
     pub(crate) header: Span,
+    /// The name of the generated file.
     pub(crate) name: PathBuf,
     pub(crate) text: Arc<str>,
 }
@@ -49,11 +51,11 @@ pub(crate) struct Generated {
 pub(crate) struct UnitValues {
     /// The objects that are merged into its inputs. Later ones take precedence.
     pub(crate) inputs: Arc<[Inputs]>,
-    /// The files of values and the variables that it passes besides. They take precedence over the inputs.
+    /// The variable files and the variables that it passes as arguments. They take precedence over the inputs.
     pub(crate) arguments: Environment,
-    /// For an answer, its local values.
+    /// Its local values. They are only collected to answer a question, as `rf eval` does.
     pub(crate) locals: Vec<Field>,
-    /// For an answer, the notes on the values that are only assumed, by their addresses.
+    /// The notes on the values that an answer only assumes, by their addresses.
     pub(crate) assumptions: HashMap<String, String>,
 }
 
@@ -64,18 +66,22 @@ pub(crate) struct Inputs {
     pub(crate) values: Vec<Input>,
     /// Whether it sets no other variables.
     pub(crate) is_complete: bool,
-    /// The value of any variable that it may set besides, which can say why that is not known.
+    /// The value of any other variable that it may set. It can carry the reason why it is unknown.
     pub(crate) other: Type,
 }
 
 impl Inputs {
-    /// Returns the value that wins in a merge of `all`, unless none of them can set the variable.
-    pub(crate) fn last_value(all: &[Self], name: &str) -> Option<Type> {
-        all.iter().rev().find_map(|inputs| {
-            let written =
-                inputs.values.iter().find(|input| input.name == name).map(|input| &input.value);
-            written.or((!inputs.is_complete).then_some(&inputs.other)).cloned()
-        })
+    /// Returns the value that a variable gets when `objects` are merged, or `None` if none of them can set it.
+    pub(crate) fn last_value(objects: &[Self], name: &str) -> Option<Type> {
+        for object in objects.iter().rev() {
+            if let Some(input) = object.values.iter().find(|input| input.name == name) {
+                return Some(input.value.clone());
+            }
+            if !object.is_complete {
+                return Some(object.other.clone());
+            }
+        }
+        None
     }
 }
 

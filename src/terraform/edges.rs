@@ -14,28 +14,27 @@ use crate::path::absolute;
 use crate::types::partial::UNKNOWN_TEXT;
 use crate::types::{NoScope, is_gap};
 use foldhash::HashSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// Returns the edges that the check of the Terraform files in a directory needs.
 pub(super) fn of_module(directory: &Path, files: Files<'_>) -> Vec<Edge> {
     let mut edges = calls(directory, files);
 
+    // A directory with only tests or variable files belongs to a module elsewhere.
     let paths = module_paths(directory, files);
-    if !paths.iter().any(|path| Role::of_file(path).is_configuration()) {
-        edges.extend(Edge::all(
-            Reason::Runs,
-            paths.first().and_then(|path| owning_module(path, files)),
-        ));
+    let has_configuration = paths.iter().any(|path| Role::of_file(path).is_configuration());
+    if !has_configuration {
+        let owner = paths.first().and_then(|path| owning_module(path, files));
+        edges.extend(Edge::all(Reason::Runs, owner));
     }
-    for values in paths.iter().filter(|path| Role::of_file(path) == Role::Values) {
-        edges.extend(Edge::all(Reason::Uses, users_of(values, files).iter()));
+
+    for variable_file in paths.iter().filter(|path| Role::of_file(path) == Role::Values) {
+        edges.extend(Edge::all(Reason::Uses, users_of(variable_file, files).iter()));
     }
 
     for unit in orchestrator(files).deployments_of(directory, files) {
-        edges.extend(Edge::all(
-            Reason::Uses,
-            unit.configs.iter().chain(&unit.templates).chain([&unit.directory]),
-        ));
+        let unit_paths = unit.configs.iter().chain(&unit.templates).chain([&unit.directory]);
+        edges.extend(Edge::all(Reason::Uses, unit_paths));
     }
     edges
 }
@@ -43,41 +42,52 @@ pub(super) fn of_module(directory: &Path, files: Files<'_>) -> Vec<Edge> {
 /// Returns the edges to the modules of the repository that a module calls, also to those that are removed.
 pub(crate) fn calls(directory: &Path, files: Files<'_>) -> Vec<Edge> {
     let calls = files.get::<LocalCalls>(directory);
+
     let mut edges = Edge::all(Reason::Calls, calls.found.iter());
-    edges.extend(
-        calls.other_sources.iter().flat_map(|path| sources(Reason::Calls, directory, path, files)),
-    );
+    for source in &calls.other_sources {
+        edges.extend(sources(Reason::Calls, directory, source, files));
+    }
     edges
 }
 
-/// Returns the edges to the directories that a source with gaps may name from `start`.
+/// Returns the edges to the directories that the source `path` may name, relative to `start`. The path can have
+/// gaps for its unknown parts.
 pub(crate) fn sources(reason: Reason, start: &Path, path: &str, files: Files<'_>) -> Vec<Edge> {
-    let written = absolute(start, path.as_ref());
-    if !path.contains(is_gap) {
-        // A change can replace a symlink, or edit its target.
-        return match files.locate(start, &written) {
-            Some((real, EntryKind::Directory)) => Edge::all(reason, [real, written]),
-            Some(_) => Vec::new(),
-            None => vec![Edge::new(reason, written)],
-        };
+    if path.contains(is_gap) {
+        return possible_sources(reason, start, path, files);
     }
 
+    let target = absolute(start, path.as_ref());
+    match files.locate(start, &target) {
+        // A change can replace a symlink, or edit its target.
+        Some((real_path, EntryKind::Directory)) => Edge::all(reason, [real_path, target]),
+        Some(_) => Vec::new(),
+        None => vec![Edge::new(reason, target)],
+    }
+}
+
+/// Returns the edges to the directories that fit a source with gaps, such as `../modules/${local.name}`.
+fn possible_sources(reason: Reason, start: &Path, path: &str, files: Files<'_>) -> Vec<Edge> {
     let pattern = if path.starts_with(is_gap) {
         path.replace("/..", "").replace("//", "/").into()
     } else {
-        written
+        absolute(start, path.as_ref())
     };
     let pattern = Edge::new(reason, pattern);
-    // Other roots are only candidates if something is known of the path.
+
+    // Other roots are only candidates if a part of the path is known.
+    let has_known_part = path.contains(char::is_alphanumeric);
     let is_root = |directory: &Path| {
         files.get::<Module>(directory).has_backend() || orchestrator(files).plans(directory, files)
     };
-    let tree = files.tree(start);
-    let candidates = tree.directories.iter().map(|(directory, _)| directory);
-    let fitting = candidates.filter(|directory| {
-        pattern.fits(directory) && (path.contains(char::is_alphanumeric) || !is_root(directory))
-    });
-    fitting.map(|directory| Edge::new(reason, directory).possible()).collect()
+
+    let mut edges = Vec::new();
+    for (directory, _) in &files.tree(start).directories {
+        if pattern.fits(directory) && (has_known_part || !is_root(directory)) {
+            edges.push(Edge::new(reason, directory).possible());
+        }
+    }
+    edges
 }
 
 /// Returns the calls among the `edges` of a module whose arguments depend on an output of one of the `sources`.
@@ -100,31 +110,48 @@ pub(crate) fn of_plan(directory: &Path, files: Files<'_>) -> Vec<Edge> {
     let mut edges = vec![Edge::new(Reason::Runs, directory)];
     let mut collector = PathCollector { scope: &mut NoScope, directory, edges: &mut edges };
 
-    let Guess { automatic: mut loaded, shared, selected, .. } = Guess::of(&module, files);
-    if let Some(declared) = Environments::of(&module, files) {
-        loaded.extend(declared.absent.iter().map(|(_, missing)| missing.clone()));
-        for source in declared.sources() {
-            match source {
-                ValueSource::Variable(inline) => collector.add_words(&inline.text),
-                _ => loaded.extend(source.path().map(Path::to_owned)),
-            }
-        }
-    } else {
-        loaded.extend(selected.into_iter().map(|environment| environment.path).chain(shared));
-        let above = Edge::all(Reason::Reads, files_of_module_above(&module, files));
-        collector.edges.extend(above.into_iter().map(Edge::possible));
-    }
+    let mut loaded = collect_inputs(&module, &mut collector, files);
 
+    // The values in variable files can name further paths.
     for path in loaded.iter().filter_map(|path| files.file(directory, path)) {
         let file = files.get::<ParsedFile>(&path);
-        for value in file.document().iter().flat_map(|document| document.top_level().iter()) {
+        let Some(document) = file.document() else { continue };
+        for value in document.top_level().iter() {
             collector.add_item(value, "variable");
         }
     }
 
     // A configuration that `rf-lint.toml` extends can declare the environments.
     loaded.extend(files.config_in(directory).inputs.iter().cloned());
-    [edges, Edge::all(Reason::Loads, loaded)].concat()
+    edges.extend(Edge::all(Reason::Loads, loaded));
+    edges
+}
+
+/// Returns the variable files that the environments of a root load, whether they exist or not. Adds the edges of its
+/// other inputs to the `collector`.
+fn collect_inputs(
+    module: &Module,
+    collector: &mut PathCollector<'_>,
+    files: Files<'_>,
+) -> Vec<PathBuf> {
+    let Guess { automatic: mut loaded, shared, selected, .. } = Guess::of(module, files);
+
+    if let Some(environments) = Environments::of(module, files) {
+        loaded.extend(environments.absent.iter().map(|(_, missing)| missing.clone()));
+        for source in environments.sources() {
+            match source {
+                ValueSource::Variable(inline) => collector.add_words(&inline.text),
+                _ => loaded.extend(source.path().map(Path::to_owned)),
+            }
+        }
+    } else {
+        loaded.extend(selected.into_iter().map(|environment| environment.path));
+        loaded.extend(shared);
+
+        let to_module_above = Edge::all(Reason::Reads, files_of_module_above(module, files));
+        collector.edges.extend(to_module_above.into_iter().map(Edge::possible));
+    }
+    loaded
 }
 
 /// Returns the calls and the paths in the files that a Terragrunt unit generates, or copies into its module.
@@ -136,12 +163,8 @@ pub(crate) fn of_generated(unit: &Deployment, files: Files<'_>) -> Vec<Edge> {
 
     let mut edges = paths_in(&module, files);
     for source in module.call_blocks().filter_map(|block| block.call.source.as_ref()) {
-        edges.extend(sources(
-            Reason::Calls,
-            directory,
-            &source.text.replace(UNKNOWN_NAME, UNKNOWN_TEXT),
-            files,
-        ));
+        let path = source.text.replace(UNKNOWN_NAME, UNKNOWN_TEXT);
+        edges.extend(sources(Reason::Calls, directory, &path, files));
     }
     edges
 }
@@ -159,6 +182,7 @@ impl Derived for ModulePaths {
     }
 }
 
+/// Returns the edges to the paths that the expressions of a module name, as in `file("init.sh")`.
 fn paths_in(module: &Module, files: Files<'_>) -> Vec<Edge> {
     let sources = Sources::new(module, files);
     let mut edges = Vec::new();

@@ -7,7 +7,6 @@
 pub(crate) mod address;
 pub(crate) mod analyzer;
 mod checks;
-
 mod deployed;
 pub(crate) mod deployment;
 pub(crate) mod edges;

@@ -3,7 +3,16 @@
 use crate::syntax::document::Node;
 use std::iter;
 
-/// A nested block, or the content of a `dynamic` one.
+/// A nested block, or the `content` of a `dynamic` block. Both of these blocks have the type `ingress`:
+///
+/// ```hcl
+/// ingress { port = 80 }
+///
+/// dynamic "ingress" {
+///   for_each = var.ports
+///   content { port = ingress.value }
+/// }
+/// ```
 pub(crate) struct NestedBlock<'t> {
     pub(crate) node: Node<'t>,
     pub(crate) is_dynamic: bool,
@@ -11,18 +20,17 @@ pub(crate) struct NestedBlock<'t> {
 
 /// Returns the blocks of a type among `items`, including those that `dynamic` blocks generate.
 pub(crate) fn blocks_of_type<'t>(items: &[Node<'t>], block_type: &str) -> Vec<NestedBlock<'t>> {
-    let mut found = Vec::new();
+    let mut blocks = Vec::new();
     for item in items {
         if item.is(block_type) {
-            found.extend(
-                item.blocks(0).into_iter().map(|node| NestedBlock { node, is_dynamic: false }),
-            );
+            let nodes = item.blocks(0);
+            blocks.extend(nodes.into_iter().map(|node| NestedBlock { node, is_dynamic: false }));
         }
         for dynamic in item.dynamic_blocks().filter(|dynamic| dynamic.label.text == block_type) {
-            found.extend(dynamic.generated().map(|node| NestedBlock { node, is_dynamic: true }));
+            blocks.extend(dynamic.generated().map(|node| NestedBlock { node, is_dynamic: true }));
         }
     }
-    found
+    blocks
 }
 
 /// Returns the attributes at a path of nested blocks, such as `retry_policy.maximum_backoff`. A path that starts

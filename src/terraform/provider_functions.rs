@@ -18,9 +18,13 @@ pub(crate) struct ProviderCall {
 pub(crate) fn provider_calls(document: Document<'_>) -> Vec<ProviderCall> {
     if let Document::Native { text, tokens, .. } = document {
         let has_namespace = document.words(TokenKind::DoubleColon).next().is_some();
-        return if has_namespace { calls_in(text, tokens, |span| span) } else { Vec::new() };
+        if !has_namespace {
+            return Vec::new();
+        }
+        return calls_in(text, tokens, |span| span);
     }
 
+    // In JSON, calls are in templates. The search for `::` only avoids parsing the templates without any.
     let mut calls = Vec::new();
     document.visit_trees(
         |template| template.contains("::"),

@@ -1,5 +1,5 @@
-//! The way from a mistake in a module to its report: this file decides the level, merges repeats, and adds
-//! the inputs that cause it.
+//! Collects the diagnostics of a module: decides their severity, merges repeats, and adds the inputs that
+//! cause them.
 
 use super::evaluation::{Cause, ScenarioResults};
 use super::typing::context::Occasions;
@@ -19,14 +19,14 @@ use indexmap::map::Entry;
 use std::cell::LazyCell;
 use std::sync::Arc;
 
-/// The number of related places from which a report gets no further ones.
+/// A diagnostic with this many related places gets no further ones.
 pub(crate) const ENOUGH_RELATED: usize = 10;
 
 /// A mistake in a value.
 pub(crate) struct Finding {
     pub(super) file: FileId,
     pub(super) diagnostic: FullDiagnostic,
-    /// The [keys](super::typing::context::Context::keys) of the instance that has it.
+    /// The [keys](super::typing::context::Context::keys) of the instance with the mistake.
     pub(super) keys: Vec<Type>,
     /// Whether it is only a mistake in a root module.
     pub(super) only_in_root: bool,
@@ -53,7 +53,8 @@ impl Finding {
         // A problem is at most a warning if only some inputs reach it. This includes unknown names, since
         // Terraform does not even resolve the names in a `dynamic` block without elements.
         let diagnostic = problem.into_diagnostic(occasions == Occasions::Always);
-        Some(Self::new(file, diagnostic.at_most(Severity::warning_if(occasions.may_be_skipped()))))
+        let severity = Severity::warning_if(occasions.may_be_skipped());
+        Some(Self::new(file, diagnostic.at_most(severity)))
     }
 
     pub(super) fn overlaps(&self, file: FileId, span: Span) -> bool {
@@ -70,35 +71,39 @@ pub(crate) struct InstanceId {
     pub(super) index: usize,
 }
 
-/// The reports about a module, with one for each mistake.
+/// The diagnostics of a module, with one for each mistake.
 #[derive(Default)]
 pub(crate) struct Reporter {
-    reports: IndexMap<(Place, String), Finding, foldhash::fast::RandomState>,
-    first_at: HashMap<Place, First>,
+    /// The findings by their site and their message, in the order in which they were reported.
+    findings: IndexMap<(FindingSite, String), Finding, foldhash::fast::RandomState>,
+    first_at: HashMap<FindingSite, FirstFinding>,
 }
 
+/// A span at which a lint reports something. Findings with the same site are candidates for merging.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-struct Place {
+struct FindingSite {
     file: FileId,
     span: Span,
     lint: &'static str,
     is_superseded: bool,
 }
 
-impl Place {
+impl FindingSite {
     fn of(Finding { file, diagnostic, .. }: &Finding) -> Self {
         let is_superseded = diagnostic.is_superseded();
         Self { file: *file, span: diagnostic.span, lint: diagnostic.lint, is_superseded }
     }
 }
 
-/// The first report at a [`Place`].
+/// The first finding at a [`FindingSite`].
 #[derive(Clone, Copy)]
-struct First {
+struct FirstFinding {
+    /// Its index in [`Reporter::findings`].
     position: usize,
     origin: Origin,
 }
 
+/// The evaluation in which a mistake was found.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Origin {
     /// The mistake is there whatever the inputs are.
@@ -124,8 +129,9 @@ impl Reporter {
     ) {
         let mut mistakes = mistakes.into_iter();
         let Some(mut first) = mistakes.next() else { return };
+
         for UnitDiagnostic { file, diagnostic } in mistakes {
-            let other_file = (file != first.file).then(|| related_file(file));
+            let other_file = if file == first.file { None } else { Some(related_file(file)) };
             let place = Related {
                 file: other_file,
                 span: diagnostic.span,
@@ -156,13 +162,15 @@ impl Reporter {
         origin: Origin,
         causes: impl FnOnce() -> Cause,
     ) {
-        // A value is sensitive whatever its content is.
-        finding.diagnostic.text_mut().mild |= finding.diagnostic.lint != exposed_value::NAME;
+        // An exposed value keeps its severity, since a value is sensitive whatever its content is.
+        if finding.diagnostic.lint != exposed_value::NAME {
+            finding.diagnostic.text_mut().mild = true;
+        }
         finding.diagnostic.text_mut().fix_in_words();
         self.report_with_causes(finding, origin, causes);
     }
 
-    /// Reports a mistake with the inputs that cause it. Other scenarios and instances would repeat the report at
+    /// Reports a mistake with the inputs that cause it. Other scenarios and instances would repeat the diagnostic at
     /// this place, so they only add their inputs.
     pub(super) fn report_with_causes(
         &mut self,
@@ -170,10 +178,12 @@ impl Reporter {
         origin: Origin,
         causes: impl FnOnce() -> Cause,
     ) {
-        let position = match self.first_at.get(&Place::of(&finding)).copied() {
+        let position = match self.first_at.get(&FindingSite::of(&finding)).copied() {
+            // No input is the cause of a mistake that is there for all inputs.
             Some(first) if first.origin == Origin::AllInputs => return,
+            // Another scenario or another instance repeats the mistake.
             Some(first) if first.origin != origin || origin == Origin::Plan => {
-                let reported = &mut self.reports[first.position].diagnostic;
+                let reported = &mut self.findings[first.position].diagnostic;
                 reported.add_superseders(&finding.diagnostic);
                 reported.add_failing_runs(&finding.diagnostic);
                 first.position
@@ -181,17 +191,9 @@ impl Reporter {
             _ => self.insert(finding, origin),
         };
 
-        let diagnostic = &mut self.reports[position].diagnostic;
+        let diagnostic = &mut self.findings[position].diagnostic;
         if diagnostic.related.len() < ENOUGH_RELATED {
-            let Cause { places, environment, input_files } = causes();
-            diagnostic.add_inputs(environment.as_slice(), &input_files);
-
-            let diagnostic = diagnostic.text_mut();
-            // The inputs are only named, and not quoted.
-            if !places.is_empty() && !diagnostic.span.is_empty() {
-                diagnostic.about.get_or_insert(diagnostic.span);
-            }
-            add_related(diagnostic, places);
+            add_cause(diagnostic, causes());
         }
     }
 
@@ -212,17 +214,22 @@ impl Reporter {
         });
         let is_legacy = LazyCell::new(|| legacy::is_legacy(module, &typing.findings, files));
 
-        let earlier_count = self.reports.len();
+        let earlier_count = self.findings.len();
         for finding in typing.findings.iter().chain(&scenarios.findings) {
             let file = &module.files[finding.file];
-            let first = self.first_at.get(&Place::of(finding));
+            if !file.is_own() || file.is_broken() {
+                continue;
+            }
+
+            let first = self.first_at.get(&FindingSite::of(finding));
             let is_reported_by_lint = first.is_some_and(|first| first.position < earlier_count);
-            if !file.is_own()
-                || file.is_broken()
-                || is_reported_by_lint
-                || (finding.only_in_root && *is_called)
-                || !is_wanted(finding.file, &finding.diagnostic)
-            {
+            if is_reported_by_lint {
+                continue;
+            }
+            if finding.only_in_root && *is_called {
+                continue;
+            }
+            if !is_wanted(finding.file, &finding.diagnostic) {
                 continue;
             }
 
@@ -242,46 +249,68 @@ impl Reporter {
         self.report_with_causes(Finding::new(file, diagnostic), Origin::Plan, Cause::default);
     }
 
-    /// Checks whether the lint of a finding has a report at exactly its place.
+    /// Checks whether the lint of a finding has a diagnostic at exactly its span.
     pub(super) fn has_place_of(&self, finding: &Finding) -> bool {
-        self.first_at.contains_key(&Place::of(finding))
+        self.first_at.contains_key(&FindingSite::of(finding))
     }
 
-    /// Adds a report, or merges it into an equal one. Returns its position.
+    /// Adds a finding, or merges it into an earlier one with the same site and message. Returns its position.
     fn insert(&mut self, finding: Finding, origin: Origin) -> usize {
-        let place = Place::of(&finding);
-        let entry = self.reports.entry((place, finding.diagnostic.message.clone()));
+        let site = FindingSite::of(&finding);
+        let entry = self.findings.entry((site, finding.diagnostic.message.clone()));
         let position = entry.index();
+
         match entry {
-            Entry::Vacant(entry) => _ = entry.insert(finding),
-            Entry::Occupied(first) => {
-                let (first, repeat) = (&mut first.into_mut().diagnostic, finding.diagnostic);
-                first.add_inputs(repeat.environments(), repeat.input_files());
-                first.add_superseders(&repeat);
-                first.add_failing_runs(&repeat);
-                add_related(first.text_mut(), repeat.into_public().related);
+            Entry::Vacant(entry) => {
+                entry.insert(finding);
+            }
+            Entry::Occupied(entry) => {
+                merge_repeat(&mut entry.into_mut().diagnostic, finding.diagnostic);
             }
         }
-        self.first_at.entry(place).or_insert(First { position, origin });
+
+        self.first_at.entry(site).or_insert(FirstFinding { position, origin });
         position
     }
 
     pub(super) fn into_findings(self) -> Vec<Finding> {
-        self.reports.into_values().collect()
+        self.findings.into_values().collect()
     }
 
     pub(crate) fn into_diagnostics(self) -> Vec<UnitDiagnostic> {
-        let reports = self.reports.into_values();
-        reports
+        self.findings
+            .into_values()
             .map(|Finding { file, diagnostic, .. }| UnitDiagnostic { file, diagnostic })
             .collect()
     }
 }
 
 impl Extend<UnitDiagnostic> for Reporter {
-    fn extend<I: IntoIterator<Item = UnitDiagnostic>>(&mut self, all: I) {
-        all.into_iter().for_each(|found| self.report(found.file, found.diagnostic));
+    fn extend<I: IntoIterator<Item = UnitDiagnostic>>(&mut self, diagnostics: I) {
+        for UnitDiagnostic { file, diagnostic } in diagnostics {
+            self.report(file, diagnostic);
+        }
     }
+}
+
+/// Adds the inputs and the related places of a `repeat` to the `first` diagnostic with its message.
+fn merge_repeat(first: &mut FullDiagnostic, repeat: FullDiagnostic) {
+    first.add_inputs(repeat.environments(), repeat.input_files());
+    first.add_superseders(&repeat);
+    first.add_failing_runs(&repeat);
+    add_related(first.text_mut(), repeat.into_public().related);
+}
+
+/// Adds the environment, the files and the places of the inputs that cause a mistake.
+fn add_cause(diagnostic: &mut FullDiagnostic, Cause { places, environment, input_files }: Cause) {
+    diagnostic.add_inputs(environment.as_slice(), &input_files);
+
+    let diagnostic = diagnostic.text_mut();
+    // The inputs are only named, and not quoted.
+    if !places.is_empty() && !diagnostic.span.is_empty() {
+        diagnostic.about.get_or_insert(diagnostic.span);
+    }
+    add_related(diagnostic, places);
 }
 
 /// Adds related places without repeats, unless enough are shown already.
@@ -293,7 +322,7 @@ fn add_related(diagnostic: &mut Diagnostic, places: Vec<Related>) {
     let identity =
         |place: &Related| (place.span, place.file.as_ref().map(|file| file.path.clone()));
     for place in places {
-        if diagnostic.related.iter().all(|known| identity(known) != identity(&place)) {
+        if diagnostic.related.iter().all(|earlier| identity(earlier) != identity(&place)) {
             diagnostic.related.push(place);
         }
     }

@@ -8,7 +8,7 @@ use crate::db::{AllEntries, Files, parent};
 use crate::span::Span;
 use crate::syntax::document::{Items, Node};
 use foldhash::HashSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// A `run` block, with the top level of its file.
 #[derive(Clone, Copy)]
@@ -29,10 +29,11 @@ impl<'a> TestRun<'a> {
 
         let blocks = sources.blocks("run", |file| file.role == Role::Test && !file.is_json());
         let mut runs = Vec::new();
-        for of_file in blocks.chunk_by(|a, b| a.file == b.file) {
-            let top_level = of_file[0].document().top_level_of_file(of_file[0].file);
+        for file_blocks in blocks.chunk_by(|a, b| a.file == b.file) {
+            let first = file_blocks[0];
+            let top_level = first.document().top_level_of_file(first.file);
             let shared = top_level.blocks("variables", 0).next();
-            runs.extend(of_file.iter().map(|&block| Self { block, top_level, shared }));
+            runs.extend(file_blocks.iter().map(|&block| Self { block, top_level, shared }));
         }
         runs
     }
@@ -44,7 +45,10 @@ impl<'a> TestRun<'a> {
         };
 
         let source = module.attribute("source")?.literal()?.text;
-        source.starts_with('.').then(|| files.directory(&owner.directory, &*source))?
+        if !source.starts_with('.') {
+            return None;
+        }
+        files.directory(&owner.directory, &*source)
     }
 
     /// Checks whether it has `command = plan`. Otherwise it applies the module.
@@ -62,7 +66,7 @@ impl<'a> TestRun<'a> {
         self.shared.into_iter().flat_map(attributes_in)
     }
 
-    /// Returns the attributes that set variables: its own, and those of the file that these do not replace.
+    /// Returns the attributes that set variables: its own, and the shared attributes that it does not replace.
     pub(super) fn values(self) -> Vec<Node<'a>> {
         let replaced: HashSet<_> = self.own_values().map(Node::name).collect();
         let shared = self.shared_values().filter(|value| !replaced.contains(&value.name()));
@@ -84,19 +88,29 @@ impl<'a> TestRun<'a> {
     /// Checks whether something besides its [values](Self::values) and the files of `owner` may set a variable:
     /// a `variable` block in its file, a variable file in its directory of tests, or a script that runs the tests.
     pub(super) fn has_other_input(self, variable: &str, owner: &Module, files: Files<'_>) -> bool {
-        let declares =
-            |block: Node<'_>| block.label().is_some_and(|label| &*label.text == variable);
+        let mut declared_names = self.top_level.blocks("variable", 1).filter_map(Node::label);
+        if declared_names.any(|name| name.text == variable) {
+            return true;
+        }
+
         let directory = parent(&owner.files[self.block.file].path);
-        let is_in_file = || {
-            let entries = files.get::<AllEntries>(directory);
-            let paths = entries.0.keys().map(|name| directory.join(name));
-            let mut with_values = paths.filter(|path| Role::of_file(path) == Role::Values);
-            with_values.any(|path| ValueSource::File(path).may_set(variable, files))
-        };
-        self.top_level.blocks("variable", 1).any(declares)
-            || (directory != owner.directory && is_in_file())
-            || may_pass_to_tests(variable, &owner.directory, files)
+        if directory != owner.directory && variable_file_may_set(directory, variable, files) {
+            return true;
+        }
+
+        may_pass_to_tests(variable, &owner.directory, files)
     }
+}
+
+/// Checks whether a variable file in `directory` may set a variable.
+fn variable_file_may_set(directory: &Path, variable: &str, files: Files<'_>) -> bool {
+    let entries = files.get::<AllEntries>(directory);
+    entries
+        .0
+        .keys()
+        .map(|name| directory.join(name))
+        .filter(|path| Role::of_file(path) == Role::Values)
+        .any(|path| ValueSource::File(path).may_set(variable, files))
 }
 
 /// Checks whether a `run` block certainly runs the module that its file belongs to, and not one in a `module`

@@ -1,5 +1,5 @@
 //! Finds the places in a repository that can set the variables of a module: calls, Terragrunt units,
-//! stacks, tests, scripts and files of values. In doubt, a variable counts as set.
+//! stacks, tests, scripts and variable files. In doubt, a variable counts as set.
 
 use super::deployment::orchestrator;
 use super::editor::{follow, owning_module};
@@ -25,11 +25,12 @@ use std::sync::Arc;
 pub(crate) struct VariableSetters<'a> {
     directory: &'a Path,
     files: Files<'a>,
+    /// Whether another module of the repository calls the module.
     is_called: bool,
     arguments: Arc<ReceivedArguments>,
     /// The files whose assignments are not read, so that any word in them may be a variable that is set.
     unread_texts: Vec<Arc<str>>,
-    /// The assignments in files of values, in tests, and in calls that are not resolved locally.
+    /// The assignments in variable files, in tests, and in calls that are not resolved locally.
     assignments: Arc<RepositoryAssignments>,
     scripts: Arc<Scripts>,
 }
@@ -42,9 +43,9 @@ impl<'a> VariableSetters<'a> {
         let assignments = files.get::<RepositoryAssignments>(&files.repository(directory));
 
         let mut unread_texts = orchestrator(files).generated_texts(directory, files);
-        let hidden = hidden_value_files(directory, files);
-        unread_texts
-            .extend(assignments.unread.iter().chain(&hidden).filter_map(|path| files.text(path)));
+        let hidden_files = hidden_value_files(directory, files);
+        let unread_paths = assignments.unread.iter().chain(&hidden_files);
+        unread_texts.extend(unread_paths.filter_map(|path| files.text(path)));
 
         let scripts = Scripts::around(directory, files);
         Self { directory, files, is_called, arguments, unread_texts, assignments, scripts }
@@ -58,14 +59,14 @@ impl<'a> VariableSetters<'a> {
             Some(VariableSetter::Code)
         } else if self.scripts.may_need(name) {
             Some(VariableSetter::Script)
+        } else if self.may_terragrunt_set(name) {
+            Some(VariableSetter::Terragrunt)
         } else {
-            orchestrator(self.files)
-                .may_set_variable(self.directory, name, self.files)
-                .then_some(VariableSetter::Terragrunt)
+            None
         }
     }
 
-    /// Checks whether a call, a test or a file of values may set a variable.
+    /// Checks whether a call, a test or a variable file may set a variable.
     pub(crate) fn may_set_in_code(&self, name: &str) -> bool {
         self.arguments.0.contains(name)
             || self.receivers(name).next().is_some()
@@ -73,10 +74,10 @@ impl<'a> VariableSetters<'a> {
             || self.is_set_by_environment(name)
     }
 
-    /// Like [`Self::may_set_in_code`], without the local calls of the module and the given files of values.
+    /// Like [`Self::may_set_in_code`], without the local calls of the module and the given variable files.
     pub(crate) fn may_set_outside(&self, name: &str, value_files: &BTreeSet<PathBuf>) -> bool {
-        let is_outside = |receiver: &Receiver| match receiver {
-            Receiver::Nearest { file, .. } => !value_files.contains(&**file),
+        let is_outside = |receiver: &ValueReceiver| match receiver {
+            ValueReceiver::Nearest { file, .. } => !value_files.contains(&**file),
             _ => true,
         };
         self.receivers(name).any(is_outside) || self.is_in_unread_text(name)
@@ -84,8 +85,8 @@ impl<'a> VariableSetters<'a> {
 
     /// Checks whether a script, or a variable file outside of the module, may set a variable.
     pub(crate) fn may_set_from_outside(&self, name: &str) -> bool {
-        let is_other_file = |receiver: &Receiver| match receiver {
-            Receiver::Nearest { module, .. } => module.as_deref() != Some(self.directory),
+        let is_other_file = |receiver: &ValueReceiver| match receiver {
+            ValueReceiver::Nearest { module, .. } => module.as_deref() != Some(self.directory),
             _ => false,
         };
         self.receivers(name).any(is_other_file) || self.scripts.passes(name)
@@ -93,55 +94,60 @@ impl<'a> VariableSetters<'a> {
 
     /// Checks whether a script or Terragrunt may set a variable. They pass all values as text.
     pub(crate) fn may_set_as_text(&self, name: &str) -> bool {
-        self.scripts.may_pass(name)
-            || orchestrator(self.files).may_set_variable(self.directory, name, self.files)
+        self.scripts.may_pass(name) || self.may_terragrunt_set(name)
     }
 
-    /// Returns the receivers of the assignments to `name` that may reach this module.
-    fn receivers(&self, name: &str) -> impl Iterator<Item = &Receiver> {
-        let all = self.assignments.by_name.get(name).into_iter().flatten();
-        all.filter(move |receiver| self.may_receive(receiver, name))
-    }
-
+    /// Checks whether a file whose assignments are not read has the word `name` outside of its comments.
     pub(crate) fn is_in_unread_text(&self, name: &str) -> bool {
-        let is_mentioned = |text: &Arc<str>| {
-            let has_name = |text: &str| {
-                find_word(text, name).is_some() || text.contains(&format!("TF_VAR_{name}"))
-            };
-            // The first search is a fast path that avoids removing the comments.
-            has_name(text) && has_name(&without_comments(text))
+        let has_name = |text: &str| {
+            find_word(text, name).is_some() || text.contains(&format!("TF_VAR_{name}"))
         };
-        self.unread_texts.iter().any(is_mentioned)
+
+        // The first search is a fast path that avoids removing the comments.
+        self.unread_texts.iter().any(|text| has_name(text) && has_name(&without_comments(text)))
     }
 
+    fn may_terragrunt_set(&self, name: &str) -> bool {
+        orchestrator(self.files).may_set_variable(self.directory, name, self.files)
+    }
+
+    /// Checks whether a declared environment of the module may set a variable.
     fn is_set_by_environment(&self, name: &str) -> bool {
         let Self { directory, files, .. } = *self;
-        let all = [
-            Environments::configured(directory, files),
-            Environments::of(&files.get(directory), files),
-        ];
-        all.iter()
-            .flatten()
-            .flat_map(|declared| declared.sources())
+        let configured = Environments::configured(directory, files);
+        let in_this_run = Environments::of(&files.get(directory), files);
+
+        configured
+            .iter()
+            .chain(&in_this_run)
+            .flat_map(|environments| environments.sources())
             .any(|source| source.may_set(name, files))
     }
 
+    /// Returns the receivers of the assignments to `name` that may reach this module.
+    fn receivers(&self, name: &str) -> impl Iterator<Item = &ValueReceiver> {
+        let receivers = self.assignments.by_name.get(name).into_iter().flatten();
+        receivers.filter(move |receiver| self.may_receive(receiver, name))
+    }
+
     /// Checks whether a value that is assigned to the variable `name` of `receiver` may reach this module.
-    fn may_receive(&self, receiver: &Receiver, name: &str) -> bool {
+    fn may_receive(&self, receiver: &ValueReceiver, name: &str) -> bool {
         let has_variable = |directory: &PathBuf| {
             self.files.get::<Module>(directory).named(SymbolKind::Variable, &[name]).is_some()
         };
 
         match receiver {
-            Receiver::Any => true,
-            Receiver::Module(directory) => directory == self.directory,
-            Receiver::Named(directory_name) => self.directory.ends_with(directory_name),
-            Receiver::Nearest { module: Some(directory), .. } if directory == self.directory => {
+            ValueReceiver::Any => true,
+            ValueReceiver::Module(directory) => directory == self.directory,
+            ValueReceiver::Named(directory_name) => self.directory.ends_with(directory_name),
+            ValueReceiver::Nearest { module: Some(directory), .. }
+                if directory == self.directory =>
+            {
                 true
             }
-            // With `-var-file`, a root module can be given any file of values. The value is assumed to be
-            // meant for it, unless the module nearest to the file declares the variable.
-            Receiver::Nearest { module, .. } => {
+            // With `-var-file`, a root module can be given any variable file. The value is assumed to be
+            // meant for this module, unless the module nearest to the file declares the variable.
+            ValueReceiver::Nearest { module, .. } => {
                 !self.is_called && !module.as_ref().is_some_and(has_variable)
             }
         }
@@ -190,13 +196,11 @@ impl Derived for PassedArguments {
 
 /// The module that gets a value.
 #[derive(Clone, PartialEq, Eq)]
-enum Receiver {
+enum ValueReceiver {
+    /// The module in this directory.
     Module(PathBuf),
-    /// The module at or above a file of values, if there is one. The file is probably meant for it.
-    Nearest {
-        file: Arc<Path>,
-        module: Option<PathBuf>,
-    },
+    /// The module at or above a variable file, if there is one. The file is probably meant for it.
+    Nearest { file: Arc<Path>, module: Option<PathBuf> },
     /// Any module whose directory has this name. It is used for a local `source` that does not exist, as in
     /// a template whose paths only work after it is copied.
     Named(OsString),
@@ -204,7 +208,7 @@ enum Receiver {
     Any,
 }
 
-impl Receiver {
+impl ValueReceiver {
     /// Returns the receiver of the arguments of a call. Returns `None` for an existing local module, which
     /// [`ReceivedArguments`] covers, and for a remote source without a subdirectory.
     fn of_call(call: &Call, directory: &Path, files: Files<'_>) -> Option<Self> {
@@ -220,13 +224,14 @@ impl Receiver {
 
 /// The variables that the files in a directory set, besides the arguments of local calls.
 #[derive(Default, PartialEq, Eq)]
-struct Assignments {
-    named: Vec<(Box<str>, Receiver)>,
+struct DirectoryAssignments {
+    /// The name of each variable that is set, with the module that gets its value.
+    named: Vec<(Box<str>, ValueReceiver)>,
     /// The files whose assignments are not read: stacks, and values or tests with syntax errors.
     unread: Vec<PathBuf>,
 }
 
-impl Derived for Assignments {
+impl Derived for DirectoryAssignments {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
@@ -253,8 +258,8 @@ impl Derived for Assignments {
     }
 }
 
-impl Assignments {
-    /// Adds the assignments in a file of values or a test.
+impl DirectoryAssignments {
+    /// Adds the assignments in a variable file or a test.
     fn add_values(&mut self, path: &Path, files: Files<'_>) {
         match Role::of_file(path) {
             Role::Terraform | Role::OpenTofu | Role::Override => {}
@@ -262,15 +267,17 @@ impl Assignments {
                 self.unread.push(path.to_owned());
             }
             Role::Values => {
-                let receiver =
-                    Receiver::Nearest { file: path.into(), module: owning_module(path, files) };
+                let receiver = ValueReceiver::Nearest {
+                    file: path.into(),
+                    module: owning_module(path, files),
+                };
                 self.add(argument_names(&files.get::<FileDefinitions>(path).values), &receiver);
             }
             Role::Test => self.add_test(path, files),
         }
     }
 
-    fn add(&mut self, names: impl Iterator<Item = Box<str>>, receiver: &Receiver) {
+    fn add(&mut self, names: impl Iterator<Item = Box<str>>, receiver: &ValueReceiver) {
         self.named.extend(names.map(|name| (name, receiver.clone())));
     }
 
@@ -278,7 +285,7 @@ impl Assignments {
     fn add_unresolved_calls(&mut self, directory: &Path, path: &Path, files: Files<'_>) {
         let file = files.get::<FileDefinitions>(path);
         for call in file.definitions.iter().filter_map(|definition| definition.call()) {
-            if let Some(receiver) = Receiver::of_call(call, directory, files) {
+            if let Some(receiver) = ValueReceiver::of_call(call, directory, files) {
                 self.add(argument_names(&call.arguments), &receiver);
             }
         }
@@ -294,15 +301,15 @@ impl Assignments {
         for module in other_modules.chain([owner.clone()]) {
             let symbols = references.mentions.iter().map(|mention| &mention.symbol);
             let variables = symbols.filter(|symbol| symbol.kind == SymbolKind::Variable);
-            self.add(variables.map(|symbol| symbol.name().into()), &Receiver::Module(module));
+            self.add(variables.map(|symbol| symbol.name().into()), &ValueReceiver::Module(module));
         }
     }
 }
 
-/// The [`Assignments`] of all directories of a repository.
+/// The [`DirectoryAssignments`] of all directories of a repository.
 #[derive(Default)]
 struct RepositoryAssignments {
-    by_name: HashMap<Box<str>, Vec<Receiver>>,
+    by_name: HashMap<Box<str>, Vec<ValueReceiver>>,
     unread: Vec<PathBuf>,
 }
 
@@ -310,7 +317,7 @@ impl Derived for RepositoryAssignments {
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let mut merged = Self::default();
         for assignments in files.tree(root).get_all(files) {
-            let Assignments { named, unread } = &*assignments;
+            let DirectoryAssignments { named, unread } = &*assignments;
             for (name, receiver) in named {
                 merged.by_name.entry(name.clone()).or_default().push(receiver.clone());
             }

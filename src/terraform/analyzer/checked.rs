@@ -30,30 +30,30 @@ pub(super) struct CheckedModule {
     pub(super) omissions: Omissions,
     /// For each file, the spans of its secret values, if the check has inferred the types.
     pub(super) secrets: Option<Vec<Vec<Span>>>,
-    /// The lints that nothing outside of the module can refute.
+    /// The lints whose diagnostics nothing outside of the module can refute.
     self_contained: Vec<&'static str>,
 }
 
 impl Derived for CheckedModule {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let own = files.get::<Module>(directory);
-        let passes = files.engine().passes(&mut own.files.iter().map(|file| &*file.path), files);
+        let module = files.get::<Module>(directory);
+        let passes = files.engine().passes(&mut module.files.iter().map(|file| &*file.path), files);
         if files.frees_units() && passes.need_analysis_of(Family::Terraform) {
-            check_callers(&own, files);
+            check_callers(&module, files);
         }
 
-        let checked = Self::with_or_without_added_files(&own, &passes, files);
+        let checked = Self::with_or_without_added_files(&module, &passes, files);
 
         // The syntax is freed below, so everything else that needs it has to run now.
-        for file in own.files.iter().filter(|file| files.is_requested(&file.path)) {
+        for file in module.files.iter().filter(|file| files.is_requested(&file.path)) {
             files.engine().file_report(&file.path, files);
         }
         let has_inferred_types = checked.secrets.is_some();
-        if has_inferred_types && may_need_interface(&own, files) {
-            // It is cached now, or others would have to infer the types again.
+        if has_inferred_types && may_need_interface(&module, files) {
+            // Cache the interface now, or its users would have to infer the types again.
             Interface::of(directory, files);
         }
-        own.release(files);
+        module.release(files);
 
         checked
     }
@@ -61,24 +61,28 @@ impl Derived for CheckedModule {
 
 impl CheckedModule {
     /// Checks a module, and only searches for files that Terragrunt adds if they could change the result.
-    fn with_or_without_added_files(own: &Arc<Module>, passes: &Passes, files: Files<'_>) -> Self {
+    fn with_or_without_added_files(
+        module: &Arc<Module>,
+        passes: &Passes,
+        files: Files<'_>,
+    ) -> Self {
         // Terragrunt may generate the definition of an undefined name. The search is then needed in any case,
         // so a first check without the added files could be wasted.
         let has_undefined = passes.need_analysis_of(Family::Terraform)
-            && References::of(own, files).undefined(own).next().is_some();
+            && References::of(module, files).undefined(module).next().is_some();
 
         let mut without_added_files = None;
         if !has_undefined {
-            let checked = Self::new(own, passes, files);
-            if !checked.diagnostics().any(|found| checked.may_depend_on_others(found)) {
+            let checked = Self::new(module, passes, files);
+            if !checked.diagnostics().any(|diagnostic| checked.may_depend_on_others(diagnostic)) {
                 return checked;
             }
             without_added_files = Some(checked);
         }
 
-        match deployed::with_added_files(own, files) {
-            Some(whole) => Self::new(&Arc::new(whole), passes, files),
-            None => without_added_files.unwrap_or_else(|| Self::new(own, passes, files)),
+        match deployed::with_added_files(module, files) {
+            Some(extended) => Self::new(&Arc::new(extended), passes, files),
+            None => without_added_files.unwrap_or_else(|| Self::new(module, passes, files)),
         }
     }
 
@@ -96,12 +100,12 @@ impl CheckedModule {
 
         let sources = Sources::new(module, files);
         let analysis = Analysis::new(module, &sources, files);
-        let found = ModuleCheck::run(&analysis, passes, &mut checked.omissions);
+        let diagnostics = ModuleCheck::run(&analysis, passes, &mut checked.omissions);
 
-        for UnitDiagnostic { file, diagnostic } in found {
+        for UnitDiagnostic { file, diagnostic } in diagnostics {
             checked.members[file].diagnostics.push(diagnostic);
         }
-        // They are kept for the whole run, and most files have fewer than a list reserves room for.
+        // The diagnostics are kept for the whole run, and most lists have spare capacity.
         for member in &mut checked.members {
             member.diagnostics.shrink_to_fit();
         }
@@ -113,13 +117,13 @@ impl CheckedModule {
     }
 
     /// Checks whether files outside of the module may show that a diagnostic is wrong.
-    pub(super) fn is_refutable(&self, found: &Diagnostic) -> bool {
-        !self.self_contained.contains(&found.lint)
+    pub(super) fn is_refutable(&self, diagnostic: &Diagnostic) -> bool {
+        !self.self_contained.contains(&diagnostic.lint)
     }
 
     /// Like [`Self::is_refutable`], for the diagnostic or its fix.
-    pub(super) fn may_depend_on_others(&self, found: &Diagnostic) -> bool {
-        self.is_refutable(found) || found.fix.is_some()
+    pub(super) fn may_depend_on_others(&self, diagnostic: &Diagnostic) -> bool {
+        self.is_refutable(diagnostic) || diagnostic.fix.is_some()
     }
 
     fn diagnostics(&self) -> impl Iterator<Item = &FullDiagnostic> {
@@ -127,7 +131,7 @@ impl CheckedModule {
     }
 }
 
-/// Checks whether a caller, a Terragrunt unit, a test or a file of values may ask for the interface of a module.
+/// Checks whether a caller, a Terragrunt unit, a test or a variable file may ask for the interface of a module.
 fn may_need_interface(module: &Module, files: Files<'_>) -> bool {
     !module.has_backend()
         || module.files.iter().any(|file| !file.role.is_configuration())

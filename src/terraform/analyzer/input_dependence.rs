@@ -32,13 +32,14 @@ pub(crate) fn spans_depending_on_inputs(path: &Path, files: Files<'_>) -> Vec<Sp
     merged(spans)
 }
 
+/// Returns the declarations that use a variable or the workspace, directly or through other declarations.
 fn declarations_depending_on_inputs(interface: &Interface) -> Vec<&Declaration> {
     let Interface { module, graph, .. } = interface;
     let count = module.declarations.len();
     let targets_of = |id| graph.references(id).iter().map(Edge::target);
     let order = dependencies_first(count, DeclarationId::all(count), targets_of);
 
-    // In a cycle, a declaration is visited before one that it depends on.
+    // In a cycle, a declaration can be visited before its dependency, so all declarations count as dependent.
     let mut depends_on_inputs = vec![order.has_cycle; count];
     for id in order.vertices {
         let called = graph.called[id].as_ref();

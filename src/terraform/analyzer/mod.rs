@@ -42,6 +42,7 @@ use checked::CheckedModule;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+/// The analyzer of the configuration files, variable files, tests and lock files of Terraform and OpenTofu.
 #[derive(Default)]
 pub(crate) struct Terraform;
 
@@ -66,8 +67,10 @@ impl Analyzer for Terraform {
     }
 
     fn unit_of(&self, path: &Path, files: Files<'_>) -> Option<PathBuf> {
-        (self.is_attachment(path) || !is_hidden_code(path))
-            .then(|| module_directory(path, files).to_owned())
+        if !self.is_attachment(path) && is_hidden_code(path) {
+            return None;
+        }
+        Some(module_directory(path, files).to_owned())
     }
 
     fn members(&self, unit: &Path, files: Files<'_>) -> Vec<PathBuf> {
@@ -89,8 +92,8 @@ impl Analyzer for Terraform {
     }
 
     fn needs_newer_tool(&self, path: &Path, files: Files<'_>) -> bool {
-        Toolchain::of(&files.get::<Module>(module_directory(path, files)), files)
-            .is_newer_than_tables()
+        let module = files.get::<Module>(module_directory(path, files));
+        Toolchain::of(&module, files).is_newer_than_tables()
     }
 
     fn grammar(&self, path: &Path, _: Files<'_>) -> Option<(&'static Schema, BodyId)> {
@@ -116,7 +119,11 @@ impl Analyzer for Terraform {
             report.add(&unit.join(LOCK_FILE), error.clone());
         }
 
-        for (file, member) in module.files.iter().zip(members).filter(|(file, _)| file.is_own()) {
+        for (file, member) in module.files.iter().zip(members) {
+            if !file.is_own() {
+                continue;
+            }
+
             let is_unreadable = file.role.is_configuration()
                 && file.is_broken()
                 && files.text(&file.path).is_none();
@@ -127,7 +134,7 @@ impl Analyzer for Terraform {
             // Finding the other modules with this file searches the repository, so it is only done if needed.
             let mut member = member.clone();
             let diagnostics = &mut member.diagnostics;
-            if diagnostics.iter().any(|found| checked.may_depend_on_others(found)) {
+            if diagnostics.iter().any(|diagnostic| checked.may_depend_on_others(diagnostic)) {
                 shared::reconcile(&checked, file, diagnostics, &mut report.omissions, files);
             }
             if has_error_of_later_release(file, diagnostics, files) {
@@ -139,7 +146,7 @@ impl Analyzer for Terraform {
     }
 }
 
-/// Caches what the check of a module needs of one file, so that the files of a large one can be read in parallel.
+/// Caches the definitions and references of a file, so that the files of a large module can be read in parallel.
 pub(crate) fn index(path: &Path, files: Files<'_>) {
     if FileType::of(path).semantics() == Semantics::Terraform {
         files.get::<FileDefinitions>(path);
@@ -147,8 +154,8 @@ pub(crate) fn index(path: &Path, files: Files<'_>) {
     }
 }
 
-/// Checks whether the check of the file at `path` may lack values although its report has no omission for that.
-/// `has_broken_files` is whether a file of the run cannot be read.
+/// Checks whether the check of the file at `path` may lack values although its report lists no omission.
+/// `has_broken_files` says whether any file of the run cannot be read.
 pub(crate) fn may_lack_values(path: &Path, has_broken_files: bool, files: Files<'_>) -> bool {
     // A test can run any module.
     if has_broken_files && Role::of_file(path) == Role::Test {
@@ -166,28 +173,40 @@ pub(crate) fn may_lack_values(path: &Path, has_broken_files: bool, files: Files<
 
 /// Checks whether other units may depend on a Terraform file that cannot be read.
 pub(crate) fn may_concern_other_units(broken: &Path, files: Files<'_>) -> bool {
-    Role::of_file(broken) != Role::Values
-        && (files.text(broken).is_none_or(|text| find_word(&text, "source").is_some())
-            || !callers(parent(broken), files).is_empty()
-            || !orchestrator(files).deployments_of(parent(broken), files).is_empty())
+    if Role::of_file(broken) == Role::Values {
+        return false;
+    }
+
+    // A broken file has no tree to ask, and any call in it needs the word `source`.
+    let may_have_call = files.text(broken).is_none_or(|text| find_word(&text, "source").is_some());
+    let directory = parent(broken);
+    may_have_call
+        || !callers(directory, files).is_empty()
+        || !orchestrator(files).deployments_of(directory, files).is_empty()
 }
 
 /// Checks whether a diagnostic in a file assumes Terraform 1.7, but an earlier release runs its module.
 fn has_error_of_later_release(
     file: &ModuleFile,
-    from_module: &[FullDiagnostic],
+    module_diagnostics: &[FullDiagnostic],
     files: Files<'_>,
 ) -> bool {
-    let assumes = |found: &Diagnostic| found.assumptions.meet(Assumptions::TERRAFORM_1_7);
-    let is_assumed = from_module.iter().any(|found| assumes(found))
-        || (file.role == Role::Test
-            && files.engine().file_report(&file.path, files).diagnostics.iter().any(assumes));
+    let assumes_release =
+        |diagnostic: &Diagnostic| diagnostic.assumptions.meet(Assumptions::TERRAFORM_1_7);
+
+    let mut is_assumed = module_diagnostics.iter().any(|diagnostic| assumes_release(diagnostic));
+    if !is_assumed && file.role == Role::Test {
+        let file_report = files.engine().file_report(&file.path, files);
+        is_assumed = file_report.diagnostics.iter().any(assumes_release);
+    }
+    if !is_assumed {
+        return false;
+    }
 
     // Finding the release can search the repository, so it comes last.
-    let is_earlier = |directory: PathBuf| {
-        Toolchain::of(&files.get::<Module>(&directory), files).is_before(Release::new(1, 7))
-    };
-    is_assumed && owning_module(&file.path, files).is_some_and(is_earlier)
+    let Some(directory) = owning_module(&file.path, files) else { return false };
+    let module = files.get::<Module>(&directory);
+    Toolchain::of(&module, files).is_before(Release::new(1, 7))
 }
 
 /// Adds the lock file in `directory` to the checked files if it is broken. It would not be found otherwise,

@@ -1,8 +1,9 @@
 //! The steps of the check of one module: passes, built-in checks, types, custom lints and fixes.
 
 use super::omissions;
-use super::queries::Queries;
+use super::queries::CachedQueries;
 use crate::analysis::{EnabledPass, LintOptions, Passes, UnitFile};
+use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::UnitDiagnostic;
 use crate::diagnostic::omission::{GapReason, Omissions};
 use crate::id::{FileId, Id};
@@ -20,12 +21,14 @@ use crate::types::StepBudget;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::iter;
+use std::sync::Arc;
 
+/// The state of the check of one module.
 pub(super) struct ModuleCheck<'a> {
     analysis: &'a Analysis<'a>,
-    queries: Queries<'a>,
+    queries: CachedQueries<'a>,
     passes: &'a Passes,
-    found: Reporter,
+    reporter: Reporter,
     /// The passes that add fixes after all diagnostics are known.
     fixers: Vec<(&'a EnabledPass, Fixer)>,
     omissions: &'a mut Omissions,
@@ -38,67 +41,55 @@ impl<'a> ModuleCheck<'a> {
         passes: &'a Passes,
         omissions: &'a mut Omissions,
     ) -> Vec<UnitDiagnostic> {
-        let queries = Queries::new(analysis);
         let mut check = Self {
             analysis,
-            queries,
+            queries: CachedQueries::new(analysis),
             passes,
-            found: Reporter::default(),
+            reporter: Reporter::default(),
             fixers: Vec::new(),
             omissions,
         };
+
         check.run_unit_passes();
-
-        let needs_built_in = passes.need_analysis_of(Family::Terraform);
-        if needs_built_in || passes.of_type::<ModulePass>().next().is_some() {
-            let fragment = check.recognize_fragment();
-            let module = fragment.as_ref().unwrap_or(analysis.module);
-            check.run_module_passes(module);
-            if needs_built_in {
-                check.run_built_in_checks(module);
-                check.add_type_errors();
-            }
-            omissions::add_all(module, &check.queries, check.omissions);
-        }
+        check.run_semantic_checks();
         check.run_custom_lints();
-
-        if let Some(typing) = analysis.typing_if_inferred() {
-            check.omissions.extend(&typing.omissions);
-            let scenarios = ScenarioResults::of(&analysis.module.directory, analysis.files);
-            check.omissions.extend(&scenarios.omissions);
-        }
-
-        let mut found = check.found.into_diagnostics();
-        found.retain(|found| analysis.module.files[found.file].is_own());
-        sort::by_key(&mut found, |found| found.diagnostic.span);
-
-        // A pass that has run for several sets of options has registered its fixer each time.
-        check.fixers.dedup_by_key(|(enabled, _)| enabled.lint);
-        for (enabled, fixer) in check.fixers {
-            let mut context =
-                ModuleContext::new(analysis.module, &check.queries, passes.options_of(enabled));
-            context.migrations = &passes.migrations;
-            context.add_fixes(enabled.lint, fixer, &mut found);
-        }
-
-        if let Some(run) = analysis.files.option() {
-            let options = LintOptions::none(&passes.options);
-            let context = ModuleContext::new(analysis.module, &check.queries, options);
-            upgrade::complete(run, &context, &mut found);
-        }
-        found
+        check.add_omissions_of_inference();
+        check.finish()
     }
 
+    /// Runs the passes that only need the syntax of all files of the module.
     fn run_unit_passes(&mut self) {
         let Analysis { module, sources, .. } = *self.analysis;
 
         let mut valid_files = Vec::new();
-        for (index, file) in FileId::enumerate(&module.files).filter(|(_, file)| file.is_own()) {
-            if let Some(document) = sources.valid_document(index) {
+        for (index, file) in FileId::enumerate(&module.files) {
+            if file.is_own()
+                && let Some(document) = sources.valid_document(index)
+            {
                 valid_files.push(UnitFile { index, path: &file.path, document });
             }
         }
-        self.found.extend(self.passes.run_on_unit(Family::Terraform, &valid_files, &self.queries));
+
+        let diagnostics = self.passes.run_on_unit(Family::Terraform, &valid_files, &self.queries);
+        self.reporter.extend(diagnostics);
+    }
+
+    /// Runs the enabled passes and built-in checks that need the model of the module.
+    fn run_semantic_checks(&mut self) {
+        let needs_built_in = self.passes.need_analysis_of(Family::Terraform);
+        if !needs_built_in && self.passes.of_type::<ModulePass>().next().is_none() {
+            return;
+        }
+
+        let fragment = self.recognize_fragment();
+        let module = fragment.as_ref().unwrap_or(self.analysis.module);
+
+        self.run_module_passes(module);
+        if needs_built_in {
+            self.run_built_in_checks(module);
+            self.add_type_errors();
+        }
+        omissions::add_all(module, &self.queries, self.omissions);
     }
 
     /// Recognizes a fragment: a directory that uses variables but defines none, probably because another
@@ -122,7 +113,7 @@ impl<'a> ModuleCheck<'a> {
 
         if module.is_complete {
             let diagnostic = unknown_symbol::fragment(reference.span);
-            self.found.report(file, diagnostic);
+            self.reporter.report(file, diagnostic);
         }
 
         let mut fragment = Module::clone(module);
@@ -131,30 +122,51 @@ impl<'a> ModuleCheck<'a> {
     }
 
     fn run_module_passes(&mut self, module: &Module) {
-        let files = self.analysis.files;
-        let by_file = self.passes.has_mixed_options.then(|| {
-            let of_file =
-                |file: &ModuleFile| files.engine().passes(&mut iter::once(&*file.path), files);
-            module.files.iter().map(of_file).collect::<Vec<_>>()
-        });
+        let settings_by_file = self.settings_by_file(module);
 
         for (enabled, pass) in self.passes.of_type() {
-            let Some(by_file) = by_file.as_ref().filter(|_| !enabled.option_entries.is_empty())
-            else {
-                let found = self.run_module_pass(enabled, pass, module, self.passes);
-                self.found.extend(found);
-                continue;
-            };
-
-            // The pass runs once for each set of options, and only counts in the files that have that set.
-            for (index, passes) in by_file.iter().enumerate() {
-                let has_these_options = |file: FileId| by_file[file].options == passes.options;
-                if !FileId::all(index).any(has_these_options) {
-                    let found = self.run_module_pass(enabled, pass, module, passes);
-                    self.found
-                        .extend(found.into_iter().filter(|found| has_these_options(found.file)));
-                }
+            if let Some(settings_by_file) = &settings_by_file
+                && !enabled.option_entries.is_empty()
+            {
+                self.run_for_each_set_of_options(enabled, pass, module, settings_by_file);
+            } else {
+                let diagnostics = self.run_module_pass(enabled, pass, module, self.passes);
+                self.reporter.extend(diagnostics);
             }
+        }
+    }
+
+    /// Returns the settings of each file of the module, or `None` if the options of lints are the same in all files.
+    fn settings_by_file(&self, module: &Module) -> Option<Vec<Arc<Passes>>> {
+        if !self.passes.has_mixed_options {
+            return None;
+        }
+
+        let files = self.analysis.files;
+        let settings_of =
+            |file: &ModuleFile| files.engine().passes(&mut iter::once(&*file.path), files);
+        Some(module.files.iter().map(settings_of).collect())
+    }
+
+    /// Runs a pass once for each distinct set of options. Each run only reports in the files that have its options.
+    fn run_for_each_set_of_options(
+        &mut self,
+        enabled: &'a EnabledPass,
+        pass: &ModulePass,
+        module: &Module,
+        settings_by_file: &[Arc<Passes>],
+    ) {
+        for (index, settings) in settings_by_file.iter().enumerate() {
+            let has_these_options =
+                |file: FileId| settings_by_file[file].options == settings.options;
+            let has_run_for_earlier_file = FileId::all(index).any(has_these_options);
+            if has_run_for_earlier_file {
+                continue;
+            }
+
+            let mut diagnostics = self.run_module_pass(enabled, pass, module, settings);
+            diagnostics.retain(|diagnostic| has_these_options(diagnostic.file));
+            self.reporter.extend(diagnostics);
         }
     }
 
@@ -169,13 +181,16 @@ impl<'a> ModuleCheck<'a> {
         let mut context = ModuleContext::new(module, &self.queries, settings.options_of(enabled));
         context.migrations = &settings.migrations;
         check(&context);
-        self.fixers.extend(context.fixer().map(|fixer| (enabled, fixer)));
+
+        if let Some(fixer) = context.fixer() {
+            self.fixers.push((enabled, fixer));
+        }
         context.into_diagnostics()
     }
 
     fn run_built_in_checks(&mut self, module: &Module) {
         let Analysis { sources, files, .. } = *self.analysis;
-        self.found.extend(checks::check(module, sources, &self.queries, files));
+        self.reporter.extend(checks::check(module, sources, &self.queries, files));
     }
 
     /// Adds the mistakes that inference has found, unless a pass has reported them.
@@ -186,11 +201,13 @@ impl<'a> ModuleCheck<'a> {
 
         // `unknown-symbol` reports the outputs that a local module does not have.
         let output_starts = LazyCell::new(|| uses_of_unknown_outputs(module, &self.queries));
-        self.found.report_type_errors(typing, &scenarios, module, files, |file, diagnostic| {
+        let is_wanted = |file: FileId, diagnostic: &Diagnostic| {
             let Span { start, end } = diagnostic.span;
-            ![unknown_attribute::NAME, invalid_index::NAME].contains(&diagnostic.lint)
-                || output_starts.range((file, start)..(file, end)).next().is_none()
-        });
+            let is_about_access =
+                matches!(diagnostic.lint, unknown_attribute::NAME | invalid_index::NAME);
+            !is_about_access || output_starts.range((file, start)..(file, end)).next().is_none()
+        };
+        self.reporter.report_type_errors(typing, &scenarios, module, files, is_wanted);
     }
 
     /// Adds the diagnostics of custom lints. A lint reports each place once: a diagnostic that holds for all
@@ -203,15 +220,53 @@ impl<'a> ModuleCheck<'a> {
 
         let for_all_inputs = self.analysis.typing().check_custom(&check, sources, files);
         let scenarios = ScenarioResults::of(&module.directory, files);
-        let all = for_all_inputs.into_iter().chain(scenarios.custom_diagnostics.iter().cloned());
+        let in_scenarios = scenarios.custom_diagnostics.iter().cloned();
+        for diagnostic in for_all_inputs.into_iter().chain(in_scenarios) {
+            self.reporter.report_once(diagnostic);
+        }
 
-        all.for_each(|found| self.found.report_once(found));
         check.add_omission(self.omissions);
+    }
+
+    /// Adds what inference and the scenarios have left unchecked, if any check has needed them.
+    fn add_omissions_of_inference(&mut self) {
+        let Some(typing) = self.analysis.typing_if_inferred() else { return };
+        self.omissions.extend(&typing.omissions);
+
+        let scenarios = ScenarioResults::of(&self.analysis.module.directory, self.analysis.files);
+        self.omissions.extend(&scenarios.omissions);
+    }
+
+    /// Sorts the diagnostics, and adds the fixes that depend on all of them.
+    fn finish(self) -> Vec<UnitDiagnostic> {
+        let Self { analysis, queries, passes, reporter, mut fixers, .. } = self;
+        let module = analysis.module;
+
+        let mut diagnostics = reporter.into_diagnostics();
+        diagnostics.retain(|diagnostic| module.files[diagnostic.file].is_own());
+        sort::by_key(&mut diagnostics, |UnitDiagnostic { diagnostic, .. }| diagnostic.span);
+
+        // A pass that has run for several sets of options has registered its fixer each time.
+        fixers.dedup_by_key(|(enabled, _)| enabled.lint);
+        for (enabled, fixer) in fixers {
+            let mut context = ModuleContext::new(module, &queries, passes.options_of(enabled));
+            context.migrations = &passes.migrations;
+            context.add_fixes(enabled.lint, fixer, &mut diagnostics);
+        }
+
+        if let Some(upgrade_run) = analysis.files.option() {
+            let context = ModuleContext::new(module, &queries, LintOptions::none(&passes.options));
+            upgrade::complete(upgrade_run, &context, &mut diagnostics);
+        }
+        diagnostics
     }
 }
 
 /// Returns the file and the start of each `output` in `module.name.output` that a local module lacks.
-fn uses_of_unknown_outputs(module: &Module, queries: &Queries<'_>) -> BTreeSet<(FileId, u32)> {
+fn uses_of_unknown_outputs(
+    module: &Module,
+    queries: &CachedQueries<'_>,
+) -> BTreeSet<(FileId, u32)> {
     let mut starts = BTreeSet::new();
     for required in queries.references().required_outputs(module) {
         if let Some(call) = module.named(SymbolKind::Module, &[required.call])

@@ -7,7 +7,9 @@ use crate::diagnostic::omission::{
 use crate::sort;
 use crate::terraform::environments::declared::{Environments, users_of};
 use crate::terraform::evaluation::add_declared_omissions;
-use crate::terraform::model::{Absence, Module, References, Role, SymbolKind};
+use crate::terraform::model::{
+    Absence, FileReferences, Module, ModuleFile, References, Role, SymbolKind,
+};
 use crate::terraform::pass::ModuleQueries;
 use crate::terraform::purpose::has_backend_settings;
 use foldhash::HashSet;
@@ -26,9 +28,11 @@ fn add_names(module: &Module, references: &References, omissions: &mut Omissions
         return;
     }
 
-    let own = references.undefined(module).filter(|(file, _)| module.files[*file].is_own());
-    let undefined: BTreeSet<_> =
-        own.map(|(_, reference)| (&*reference.symbol.address, reference.symbol.name())).collect();
+    let undefined: BTreeSet<_> = references
+        .undefined(module)
+        .filter(|(file, _)| module.files[*file].is_own())
+        .map(|(_, reference)| (&*reference.symbol.address, reference.symbol.name()))
+        .collect();
 
     // Names that are certainly or probably undefined are reported, and so do not count as unchecked.
     let mut addresses = Vec::new();
@@ -37,7 +41,9 @@ fn add_names(module: &Module, references: &References, omissions: &mut Omissions
             addresses.push(address.to_owned());
         }
     }
-    if !addresses.is_empty() || (!module.is_complete && !module.gaps.is_empty()) {
+
+    let has_unread_parts = !module.is_complete && !module.gaps.is_empty();
+    if has_unread_parts || !addresses.is_empty() {
         let reason = OmissionReason::IncompleteModule { gaps: gap_reasons(module) };
         omissions.add(OmissionKind::Names, reason, addresses);
     }
@@ -46,7 +52,6 @@ fn add_names(module: &Module, references: &References, omissions: &mut Omissions
 /// Adds the files with values that the parser rejects, or that set the variables of an unknown module.
 fn add_values(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omissions) {
     let files = queries.analysis().files;
-    let is_module = module.configuration().next().is_some();
     let mut seen_users = HashSet::default();
 
     for (file, references) in module.files.iter().zip(&queries.references().files) {
@@ -60,29 +65,47 @@ fn add_values(module: &Module, queries: &dyn ModuleQueries, omissions: &mut Omis
 
         // A value is not checked if a file that cannot be read may replace it.
         if file.role == Role::Values {
-            let users = users_of(&file.path, files);
-            let new_users = users.iter().filter(|user| seen_users.insert((*user).clone()));
-            for declared in new_users.filter_map(|user| Environments::configured(user, files)) {
-                add_declared_omissions(&declared, omissions, files);
+            for user in users_of(&file.path, files).iter() {
+                if seen_users.insert(user.clone())
+                    && let Some(environments) = Environments::configured(user, files)
+                {
+                    add_declared_omissions(&environments, omissions, files);
+                }
             }
         }
 
-        let reason = if !references.unread.is_empty() {
-            OmissionReason::Values(UncheckedValues::RejectedByParser)
-        } else if !is_module && !file.values.is_empty() && queries.module_of_values(file).is_none()
-        {
-            if has_backend_settings(&file.path, files) {
-                continue;
-            }
-            OmissionReason::Environment(UncheckedEnvironment::NoModule)
-        } else if file.role == Role::Test && !is_module {
-            OmissionReason::Inputs(UncheckedInputs::TestWithoutModule)
-        } else if file.role == Role::Test && file.is_json() {
-            OmissionReason::Inputs(UncheckedInputs::TestInJson)
-        } else {
-            continue;
-        };
-        omissions.add(OmissionKind::Values, reason, [file.name()]);
+        if let Some(reason) = why_values_are_unchecked(file, references, module, queries) {
+            omissions.add(OmissionKind::Values, reason, [file.name()]);
+        }
+    }
+}
+
+/// Returns why the values in a valid file of the `module` are not checked, or `None` if they are.
+fn why_values_are_unchecked(
+    file: &ModuleFile,
+    references: &FileReferences,
+    module: &Module,
+    queries: &dyn ModuleQueries,
+) -> Option<OmissionReason> {
+    if !references.unread.is_empty() {
+        return Some(OmissionReason::Values(UncheckedValues::RejectedByParser));
+    }
+
+    let has_configuration = || module.configuration().next().is_some();
+    if !file.values.is_empty() && !has_configuration() && queries.module_of_values(file).is_none() {
+        // A file for `init -backend-config` sets no variables.
+        if has_backend_settings(&file.path, queries.analysis().files) {
+            return None;
+        }
+        return Some(OmissionReason::Environment(UncheckedEnvironment::NoModule));
+    }
+
+    match file.role {
+        Role::Test if !has_configuration() => {
+            Some(OmissionReason::Inputs(UncheckedInputs::TestWithoutModule))
+        }
+        Role::Test if file.is_json() => Some(OmissionReason::Inputs(UncheckedInputs::TestInJson)),
+        _ => None,
     }
 }
 

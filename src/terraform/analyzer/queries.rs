@@ -9,7 +9,7 @@ use crate::span::Span;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::syntax::reach::{null_test, visit_parts};
 use crate::terraform::environments::declared::users_of;
-use crate::terraform::model::{Declaration, Module, ModuleFile, References, Sources};
+use crate::terraform::model::{Declaration, Module, ModuleFile, References, Sources, callers};
 use crate::terraform::pass::{Analysis, ModuleQueries};
 use crate::types::{Marks, Type};
 use foldhash::{HashMap, HashSet};
@@ -17,7 +17,8 @@ use hcl_edit::expr::Expression;
 use std::cell::{OnceCell, RefCell};
 use std::sync::Arc;
 
-pub(super) struct Queries<'a> {
+/// The implementation of [`ModuleQueries`] for one check of a module.
+pub(super) struct CachedQueries<'a> {
     module: &'a Arc<Module>,
     sources: &'a Sources<'a>,
     files: Files<'a>,
@@ -26,10 +27,11 @@ pub(super) struct Queries<'a> {
     roots: Roots<'a>,
     /// The called modules, by the id of the declaration of their call.
     called: RefCell<HashMap<DeclarationId, Option<Arc<Module>>>>,
+    /// The expressions that the module compares with `null`.
     tested_for_null: OnceCell<HashSet<Fingerprint>>,
 }
 
-impl<'a> Queries<'a> {
+impl<'a> CachedQueries<'a> {
     pub(super) fn new(analysis: &'a Analysis<'a>) -> Self {
         Self {
             module: analysis.module,
@@ -45,27 +47,31 @@ impl<'a> Queries<'a> {
 
     /// Checks whether the module compares an expression with `null`, and so expects that value.
     fn is_tested_for_null(&self, expression: &Expression) -> bool {
-        let tested = self.tested_for_null.get_or_init(|| {
-            let mut tests = HashSet::default();
-            for file in self.module.file_ids() {
-                let Some(document) = self.sources.valid_document(file) else { continue };
-                document.visit_trees(
-                    |source| source.contains("null"),
-                    |tree| {
-                        visit_parts(tree.expression(), &mut |part, _| {
-                            tests
-                                .extend(null_test(part).map(|(tested, _)| Fingerprint::of(tested)));
-                        });
-                    },
-                );
-            }
-            tests
-        });
+        let tested = self.tested_for_null.get_or_init(|| self.find_null_tests());
         tested.contains(&Fingerprint::of(expression))
+    }
+
+    /// Returns the operands of all comparisons such as `var.a == null` in the module.
+    fn find_null_tests(&self) -> HashSet<Fingerprint> {
+        // This search only avoids parsing the values that cannot have such a comparison.
+        let may_have_test = |source: &str| source.contains("null");
+
+        let mut operands = HashSet::default();
+        for file in self.module.file_ids() {
+            let Some(document) = self.sources.valid_document(file) else { continue };
+            document.visit_trees(may_have_test, |tree| {
+                visit_parts(tree.expression(), &mut |part, _| {
+                    if let Some((operand, _)) = null_test(part) {
+                        operands.insert(Fingerprint::of(operand));
+                    }
+                });
+            });
+        }
+        operands
     }
 }
 
-impl ModuleQueries for Queries<'_> {
+impl ModuleQueries for CachedQueries<'_> {
     fn references(&self) -> &References {
         self.references.get_or_init(|| References::of(self.module, self.files))
     }
@@ -80,7 +86,7 @@ impl ModuleQueries for Queries<'_> {
     }
 
     fn callers(&self) -> Vec<Arc<Module>> {
-        let directories = crate::terraform::model::callers(&self.module.directory, self.files);
+        let directories = callers(&self.module.directory, self.files);
         directories.iter().map(|caller| self.files.get(caller)).collect()
     }
 
@@ -101,11 +107,15 @@ impl ModuleQueries for Queries<'_> {
     }
 
     fn module_of_values(&self, file: &ModuleFile) -> Option<Arc<Module>> {
-        match self.analysis.module_of_values(file) {
-            Some(directory) => Some(self.files.get(directory)),
-            None if self.module.has_primary_file() => None,
-            None => Some(self.files.get(users_of(&file.path, self.files).first()?)),
+        if let Some(directory) = self.analysis.module_of_values(file) {
+            return Some(self.files.get(directory));
         }
+        if self.module.has_primary_file() {
+            return None;
+        }
+
+        let users = users_of(&file.path, self.files);
+        Some(self.files.get(users.first()?))
     }
 
     fn modules_that_load(&self, file: &ModuleFile) -> Vec<Arc<Module>> {
@@ -117,7 +127,7 @@ impl ModuleQueries for Queries<'_> {
     }
 }
 
-impl TypedUnit for Queries<'_> {
+impl TypedUnit for CachedQueries<'_> {
     fn type_at(&self, file: FileId, span: Span) -> Option<Type> {
         // An override file that is not there yet can change any type.
         let marks = Marks::DEFERRED.when(self.module.may_be_overridden());
@@ -125,13 +135,17 @@ impl TypedUnit for Queries<'_> {
     }
 
     fn is_single_instance(&self, address: &str) -> Option<bool> {
-        if let Some(found) = self.module.symbol(address) {
-            return Some(found.resource().is_some() && found.repetition.is_none());
+        if let Some(declaration) = self.module.symbol(address) {
+            return Some(declaration.resource().is_some() && declaration.repetition.is_none());
         }
 
-        // Unless it is a reference, the address starts with the variable of a loop.
         let mut undefined = self.references().undefined(self.module);
-        undefined.all(|(_, reference)| *reference.symbol.address != *address).then_some(false)
+        if undefined.any(|(_, reference)| *reference.symbol.address == *address) {
+            return None;
+        }
+
+        // The address is not a reference, so it starts with the variable of a loop.
+        Some(false)
     }
 
     fn is_never_null(&self, file: FileId, span: Span, expression: &Expression) -> bool {
@@ -164,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn the_example_of_the_guide_finds_a_value_in_a_file_of_values() {
+    fn the_example_of_the_guide_finds_a_value_in_a_variable_file() {
         let words = |text: &str| text.split_whitespace().collect::<String>();
         let guide = include_str!("../../../CONTRIBUTING.md");
         let example =
@@ -186,13 +200,13 @@ mod tests {
         let module = files.get::<Module>(&directory);
         let sources = Sources::new(&module, files);
         let analysis = Analysis::new(&module, &sources, files);
-        let queries = Queries::new(&analysis);
+        let queries = CachedQueries::new(&analysis);
         let options = Options::default();
         let context = ModuleContext::new(&module, &queries, options.of_lint(NAME, &[]));
         check(&context);
 
-        let [found] = &context.into_diagnostics()[..] else { panic!("one diagnostic") };
-        let cause = &found.diagnostic.related[0];
+        let [reported] = &context.into_diagnostics()[..] else { panic!("one diagnostic") };
+        let cause = &reported.diagnostic.related[0];
         assert_eq!(cause.message, "`range` is set here");
         assert!(cause.file.as_ref().unwrap().path.ends_with("live.tfvars"));
     }

@@ -8,12 +8,12 @@ use std::cell::RefCell;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// The roots of one module. A shared module can have thousands, so they are only found as far as needed.
+/// The roots of one module. A shared module can have thousands, so they are only read as far as needed.
 pub(crate) struct Roots<'a> {
     directory: &'a Path,
     files: Files<'a>,
     /// The results of [`root_in`], by directory.
-    found: RefCell<HashMap<PathBuf, Option<Arc<Module>>>>,
+    cache: RefCell<HashMap<PathBuf, Option<Arc<Module>>>>,
 }
 
 impl<'a> Roots<'a> {
@@ -22,13 +22,18 @@ impl<'a> Roots<'a> {
     }
 
     pub(crate) fn in_directory(directory: &'a Path, files: Files<'a>) -> Self {
-        Self { directory, files, found: RefCell::default() }
+        Self { directory, files, cache: RefCell::default() }
     }
 
-    /// Checks whether there is a root, and each passes the test.
-    pub(crate) fn all(&self, test: &dyn Fn(&Module) -> bool) -> bool {
+    /// Returns the roots. Each root is only read when the iterator gets to it.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = Arc<Module>> {
         let users = reachable(self.directory, |called| callers(called, self.files));
-        let mut roots = users.filter_map(|directory| self.root(directory)).peekable();
+        users.filter_map(|directory| self.root(directory))
+    }
+
+    /// Checks whether there is a root, and each root passes the test.
+    pub(crate) fn all(&self, test: &dyn Fn(&Module) -> bool) -> bool {
+        let mut roots = self.iter().peekable();
         roots.peek().is_some() && roots.all(|root| test(&root))
     }
 
@@ -40,23 +45,32 @@ impl<'a> Roots<'a> {
             None => test(&self.files.get(directory)),
         };
 
-        // The search stops at a module that passes, so any other root that it finds has a chain without one.
-        let next = |called: &Path| {
+        // The search does not go beyond a module that passes. So if it reaches a root that fails, no module on the
+        // chain from that root passes.
+        let callers_to_search = |called: &Path| {
             if passes(called) { Directories::default() } else { callers(called, self.files) }
         };
-        let users = reachable(self.directory, next);
-        let mut ends = users
-            .filter(|directory| directory == self.directory || !self.files.is_excluded(directory))
-            .filter(|directory| passes(directory) || self.root(directory.clone()).is_some())
-            .peekable();
-        ends.peek().is_some() && ends.all(|directory| passes(&directory))
+
+        let mut has_chain = false;
+        for directory in reachable(self.directory, callers_to_search) {
+            if directory != self.directory && self.files.is_excluded(&directory) {
+                continue;
+            }
+
+            if passes(&directory) {
+                has_chain = true;
+            } else if self.root(directory).is_some() {
+                return false;
+            }
+        }
+        has_chain
     }
 
     /// Returns the module in a directory, if it is a root.
     pub(crate) fn root(&self, directory: PathBuf) -> Option<Arc<Module>> {
-        let mut found = self.found.borrow_mut();
-        let search = |directory: &PathBuf| root_in(directory, self.files);
-        found.entry(directory).or_insert_with_key(search).clone()
+        let mut cache = self.cache.borrow_mut();
+        let root = cache.entry(directory).or_insert_with_key(|path| root_in(path, self.files));
+        root.clone()
     }
 }
 
@@ -65,10 +79,14 @@ impl<'a> Roots<'a> {
 /// A module is a root if Terragrunt runs it, if it has a backend, or if no module calls it.
 fn root_in(directory: &Path, files: Files<'_>) -> Option<Arc<Module>> {
     let module = files.get::<Module>(directory);
-    if let Some(whole) = with_added_files(&module, files).filter(|whole| whole.is_deployed) {
-        return Some(Arc::new(whole));
+    if let Some(extended) = with_added_files(&module, files)
+        && extended.is_deployed
+    {
+        return Some(Arc::new(extended));
     }
-    (module.has_backend() || callers(directory, files).is_empty()).then_some(module)
+
+    let is_root = module.has_backend() || callers(directory, files).is_empty();
+    is_root.then_some(module)
 }
 
 #[cfg(test)]
@@ -76,7 +94,7 @@ mod tests {
     use super::*;
     use crate::project::{Overrides, Project};
 
-    /// A shared module is checked again at each key in one of its callers, and can have thousands of them.
+    /// A shared module is checked again at each keystroke in one of its callers, and can have thousands of them.
     #[test]
     fn roots_after_the_first_that_fails_are_not_read() {
         let repository = std::path::absolute("/memory").unwrap();
@@ -88,7 +106,7 @@ mod tests {
         let files = project.workspace().files();
         let module = files.get::<Module>(&repository.join("shared"));
         let roots = Roots::of(&module, files);
-        let is_read = |name| roots.found.borrow().contains_key(&repository.join(name));
+        let is_read = |name| roots.cache.borrow().contains_key(&repository.join(name));
 
         assert!(!roots.all(&|root| root.directory.ends_with("a")));
         assert_eq!(["a", "b", "c"].map(is_read), [true, true, false]);

@@ -16,7 +16,7 @@ use crate::terraform::environments::declared::{Flags, users_of};
 use crate::terraform::evaluation::request::Request;
 use crate::terraform::grammar::is_backend_setting;
 use crate::terraform::model::{
-    Absence, Declaration, FileDefinitions, Module, Role, SymbolKind, module_directory,
+    Absence, FileDefinitions, Module, Role, SymbolKind, module_directory,
 };
 use crate::terraform::providers::{Providers, secret_arguments};
 use crate::terraform::purpose::has_backend_settings;
@@ -31,12 +31,17 @@ use std::sync::Arc;
 /// Returns the spans of the secret values in the file at `path`.
 pub(super) fn of_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     let is_broken = files.get::<FileDefinitions>(path).is_broken();
+
     match Role::of_file(path) {
-        Role::Values if has_backend_settings(path, files) => {
-            [in_inputs(path, is_broken, files), backend_credentials(path, files)].concat()
+        Role::Values => {
+            let mut spans =
+                if is_broken { in_broken_inputs(path, files) } else { in_inputs(path, files) };
+            if has_backend_settings(path, files) {
+                spans.extend(backend_credentials(path, files));
+            }
+            spans
         }
-        Role::Values => in_inputs(path, is_broken, files),
-        Role::Test => [in_inputs(path, is_broken, files), in_test(path, files)].concat(),
+        Role::Test => [in_inputs(path, files), in_test(path, files)].concat(),
         _ if is_broken => in_broken_configuration(&files.text(path).unwrap_or_default()),
         _ => in_configuration(path, files),
     }
@@ -48,7 +53,9 @@ pub(crate) fn in_other_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     if users_of(path, files).is_empty() {
         return backend_credentials(path, files);
     }
-    in_inputs(path, files.get::<ParsedFile>(path).valid_document().is_none(), files)
+
+    let is_broken = files.get::<ParsedFile>(path).valid_document().is_none();
+    if is_broken { in_broken_inputs(path, files) } else { in_inputs(path, files) }
 }
 
 /// Returns the secret values in a variable file that several modules load, through symlinks, flags or declarations.
@@ -56,28 +63,27 @@ pub(crate) fn in_shared_file(path: &Path, files: Files<'_>) -> Vec<Span> {
     if let Some(target) = files.file(parent(path), path)
         && !is_same_path(&target, path)
     {
-        return in_inputs(&target, false, files);
+        return in_inputs(&target, files);
     }
 
-    // `--var-file` can give a module the file of any other.
+    // `--var-file` can give a module the file of any other module, whose secrets stay secret.
     let has_flags = files.option::<Flags>().is_some()
         || files.option::<Request>().is_some_and(|request| request.added.is_some());
     if has_flags && Role::of_file(path) == Role::Values {
-        let without_flags =
-            SecretNames::new(Vec::from_iter(nearest_module(path, files)), path, files);
+        let owner = nearest_module(path, files);
+        let names_of_owner = SecretNames::new(Vec::from_iter(owner), path, files);
         let text = files.text(path).unwrap_or_default();
-        let values = named_values(&text, |name| without_flags.contains(name));
-        let spans = values.into_iter().map(|value| value.span);
-        return spans.chain(in_inputs(path, false, files)).collect();
+        let values = named_values(&text, |name| names_of_owner.contains(name));
+        return values.iter().map(|value| value.span).chain(in_inputs(path, files)).collect();
     }
 
     let users = users_of(path, files);
-    let has_other_owner =
-        || owning_module(path, files).is_some_and(|owner| !users.contains(&owner));
-    if users.is_empty() || (users.len() == 1 && !has_other_owner()) {
-        return Vec::new();
-    }
-    in_inputs(path, false, files)
+    let is_shared = match users.len() {
+        0 => false,
+        1 => owning_module(path, files).is_some_and(|owner| !users.contains(&owner)),
+        _ => true,
+    };
+    if is_shared { in_inputs(path, files) } else { Vec::new() }
 }
 
 /// Returns the credentials in a file if its path or most of its names show that it configures a backend.
@@ -88,7 +94,9 @@ fn backend_credentials(path: &Path, files: Files<'_>) -> Vec<Span> {
         items.partition(|item| item.value().is_some() && is_backend_setting(&item.name()));
 
     let in_repository = path.strip_prefix(files.repository(parent(path))).unwrap_or(path);
-    if settings.len() <= others.len() && !in_repository.to_string_lossy().contains("backend") {
+    let configures_backend =
+        settings.len() > others.len() || in_repository.to_string_lossy().contains("backend");
+    if !configures_backend {
         return Vec::new();
     }
 
@@ -96,29 +104,68 @@ fn backend_credentials(path: &Path, files: Files<'_>) -> Vec<Span> {
     named_values(&file.text, is_credential).into_iter().map(|value| value.span).collect()
 }
 
-/// Returns the values for secret variables in a file of values or a test.
-fn in_inputs(path: &Path, is_broken: bool, files: Files<'_>) -> Vec<Span> {
-    let text = files.text(path).unwrap_or_default();
-    let mut modules = Arc::unwrap_or_clone(users_of(path, files));
-    modules.extend(owning_module(path, files));
-    let names = SecretNames::new(Vec::from_iter(modules), path, files);
-    let is_test = Role::of_file(path) == Role::Test;
+/// Returns the values for secret variables in a variable file or a test.
+fn in_inputs(path: &Path, files: Files<'_>) -> Vec<Span> {
+    values_for_names(path, &SecretNames::for_users_of(path, files), files)
+}
 
-    // After a syntax error, it is not certain where a value ends, or which name it has.
+/// Like [`in_inputs`], for a file with syntax errors.
+fn in_broken_inputs(path: &Path, files: Files<'_>) -> Vec<Span> {
+    let names = SecretNames::for_users_of(path, files);
+    let text = files.text(path).unwrap_or_default();
+
+    // After a syntax error, it is not certain where a value ends, or which name it has. So one secret name hides all
+    // values of a variable file.
     let mut words = text.split(|c: char| !c.is_alphanumeric() && c != '_' && c != '-');
-    if is_broken && !is_test && words.any(|word| names.contains(word)) {
+    if Role::of_file(path) != Role::Test && words.any(|word| names.contains(word)) {
         return recover::values(&text, FileType::of(path).is_json);
     }
+    values_for_names(path, &names, files)
+}
+
+/// Returns the values in a variable file or a test that may be meant for one of the secret `names`.
+fn values_for_names(path: &Path, names: &SecretNames<'_>, files: Files<'_>) -> Vec<Span> {
+    let text = files.text(path).unwrap_or_default();
+    let values = named_values(&text, |name| names.contains(name));
 
     // A value in a test can consist of references, such as `run.setup.token`, which reveal no secret.
-    let values = named_values(&text, |name| names.contains(name)).into_iter();
-    let mut spans: Vec<Span> =
-        values.filter(|value| value.has_literal || !is_test).map(|value| value.span).collect();
-    for (module, interface) in names.modules.iter().filter(|_| !is_test) {
-        spans.extend(values_without_variable(path, module, interface, files));
+    if Role::of_file(path) == Role::Test {
+        return values.iter().filter(|value| value.has_literal).map(|value| value.span).collect();
     }
 
+    let mut spans: Vec<Span> = values.iter().map(|value| value.span).collect();
+    for (module, interface) in &names.modules {
+        spans.extend(values_without_variable(path, module, interface, files));
+    }
     spans
+}
+
+/// Returns the values in a variable file whose names the module lacks, if it may have a secret variable. Any of
+/// these values can be meant for the secret variable, under an old or a misspelled name.
+fn values_without_variable(
+    path: &Path,
+    module: &Module,
+    interface: &Interface,
+    files: Files<'_>,
+) -> Vec<Span> {
+    let is_unknown = |name: &str| module.named(SymbolKind::Variable, &[name]).is_none();
+    let definitions = files.get::<FileDefinitions>(path);
+    let has_unknown_name = definitions.values.iter().any(|value| is_unknown(&value.name.name));
+    if !has_unknown_name || !may_have_secret_variable(module, interface) {
+        return Vec::new();
+    }
+
+    let file = files.get::<ParsedFile>(path);
+    let Some(document) = file.document() else { return Vec::new() };
+    let attributes = document.top_level().iter();
+    attributes.filter(|attribute| is_unknown(&attribute.name())).map(Node::value_span).collect()
+}
+
+/// Checks whether a module has a secret variable, or probably has one in a part that cannot be read.
+fn may_have_secret_variable(module: &Module, interface: &Interface) -> bool {
+    let mut variables = module.symbols(SymbolKind::Variable);
+    variables.any(|variable| interface.is_secret_variable(variable.symbol.name()))
+        || SECRET_FLAGS.iter().any(|flag| module.absence(flag) == Absence::Unlikely)
 }
 
 /// Returns the values of the secret variables that a test declares itself, and those for its providers and mocks.
@@ -126,17 +173,24 @@ fn in_test(path: &Path, files: Files<'_>) -> Vec<Span> {
     let file = files.get::<ParsedFile>(path);
     let Some(document) = file.valid_document() else { return in_broken_configuration(&file.text) };
 
-    let variables = document.top_level().blocks("variable", 1);
-    let secret: Vec<Node<'_>> = variables.filter(|variable| has_secret_flag(*variable)).collect();
-    let names: BTreeSet<_> =
-        secret.iter().filter_map(|variable| Some(variable.label()?.text)).collect();
+    let mut spans = Vec::new();
+    let mut secret_names = BTreeSet::new();
+    for variable in secret_variables(document) {
+        secret_names.extend(variable.label().map(|label| label.text));
+        spans.extend(variable.attribute("default").map(Node::value_span));
+    }
 
-    let defaults = secret.iter().filter_map(|variable| variable.attribute("default"));
     let values =
-        named_values(&file.text, |name| names.contains(name) || is_named_like_secret(name));
-    let literals = values.iter().filter(|value| value.has_literal).map(|value| value.span);
-    let in_providers = in_providers_of_test(document, path, files);
-    defaults.map(Node::value_span).chain(literals).chain(in_providers).collect()
+        named_values(&file.text, |name| secret_names.contains(name) || is_named_like_secret(name));
+    spans.extend(values.iter().filter(|value| value.has_literal).map(|value| value.span));
+
+    spans.extend(in_providers_of_test(document, path, files));
+    spans
+}
+
+/// Returns the `variable` blocks of a document that are sensitive or ephemeral.
+fn secret_variables(document: Document<'_>) -> impl Iterator<Item = Node<'_>> {
+    document.top_level().blocks("variable", 1).filter(|variable| has_secret_flag(*variable))
 }
 
 /// Returns the values that the schemas of providers call sensitive, in the `provider` blocks of a test.
@@ -220,6 +274,13 @@ impl<'a> SecretNames<'a> {
         }
     }
 
+    /// Returns the names for the modules that load the file at `path`, and for the module that it belongs to.
+    fn for_users_of(path: &Path, files: Files<'a>) -> Self {
+        let mut modules = Arc::unwrap_or_clone(users_of(path, files));
+        modules.extend(owning_module(path, files));
+        Self::new(Vec::from_iter(modules), path, files)
+    }
+
     /// Returns the names of the secret variables of the known modules.
     pub(crate) fn declared(&self) -> impl Iterator<Item = &str> {
         self.modules.iter().flat_map(|(module, interface)| {
@@ -228,7 +289,7 @@ impl<'a> SecretNames<'a> {
         })
     }
 
-    /// Checks whether a name is that of a secret variable. If the known modules do not declare the name, its
+    /// Checks whether a name belongs to a secret variable. If the known modules do not declare the name, its
     /// value can be meant for any module of the repository, so the variables of all of them count.
     pub(crate) fn contains(&self, name: &str) -> bool {
         let mut is_declared = false;
@@ -253,7 +314,7 @@ impl<'a> SecretNames<'a> {
 
         // A misspelling of a secret variable counts too: the diagnostic for the typo would show the value.
         self.typo_budget.borrow_mut().spend()
-            && sensitive.iter().take(MOST).any(|known| is_misspelled(name, known))
+            && sensitive.iter().take(MOST).any(|secret| is_misspelled(name, secret))
     }
 }
 
@@ -268,42 +329,21 @@ impl Derived for SensitiveVariables {
         let mut names = BTreeSet::new();
         for entry in files.tree(root).files() {
             let Some(file_type) = entry.file_type else { continue };
-            let may_have_any = file_type.semantics() == Semantics::Terraform
-                && SECRET_FLAGS.iter().any(|flag| files.may_contain(&entry.path, flag));
-            let Some(text) = files.text(&entry.path).filter(|_| may_have_any) else { continue };
+            if file_type.semantics() != Semantics::Terraform {
+                continue;
+            }
+            // This search only avoids parsing the files that cannot have a secret variable.
+            if !SECRET_FLAGS.iter().any(|flag| files.may_contain(&entry.path, flag)) {
+                continue;
+            }
+            let Some(text) = files.text(&entry.path) else { continue };
 
             ParsedFile::read_once(text, file_type, |file| {
                 let Some(document) = file.document() else { return };
-                let variables = document.top_level().blocks("variable", 1);
-                let secret = variables.filter(|variable| has_secret_flag(*variable));
-                names.extend(secret.filter_map(Node::label).map(|name| name.text.into()));
+                let labels = secret_variables(document).filter_map(Node::label);
+                names.extend(labels.map(|label| label.text.into()));
             });
         }
         Self(names)
     }
-}
-
-/// Returns the values in a `*.tfvars` file whose names the module lacks, if it may have a secret variable. Any of
-/// them can be meant for that, under an old or a misspelled name.
-fn values_without_variable(
-    path: &Path,
-    module: &Module,
-    interface: &Interface,
-    files: Files<'_>,
-) -> Vec<Span> {
-    let is_unknown = |name: &str| module.named(SymbolKind::Variable, &[name]).is_none();
-    let is_secret = |variable: &Declaration| interface.is_secret_variable(variable.symbol.name());
-    let is_in_gap = |flag| module.absence(flag) == Absence::Unlikely;
-    let has_unknown =
-        files.get::<FileDefinitions>(path).values.iter().any(|value| is_unknown(&value.name.name));
-    if !has_unknown
-        || !(module.symbols(SymbolKind::Variable).any(is_secret)
-            || SECRET_FLAGS.into_iter().any(is_in_gap))
-    {
-        return Vec::new();
-    }
-
-    let file = files.get::<ParsedFile>(path);
-    let attributes = file.document().into_iter().flat_map(|document| document.top_level().iter());
-    attributes.filter(|attribute| is_unknown(&attribute.name())).map(Node::value_span).collect()
 }

@@ -20,7 +20,7 @@ use std::path::{Path, PathBuf};
 pub(super) fn reconcile(
     checked: &CheckedModule,
     file: &ModuleFile,
-    found: &mut Vec<FullDiagnostic>,
+    diagnostics: &mut Vec<FullDiagnostic>,
     omissions: &mut Omissions,
     files: Files<'_>,
 ) {
@@ -30,16 +30,16 @@ pub(super) fn reconcile(
         return;
     }
 
-    // Like `common/` with a file that other modules link to, a directory can store files without being run.
+    // A directory such as `common/` can store files that other modules link to, without being run itself.
     let real_path = &aliases[0];
     let is_only_stored_here = *real_path == file.path && !is_run_itself(&checked.module, files);
     if is_copied && is_only_stored_here {
-        add_unchecked_names(found, &file.text(files), omissions);
+        add_unchecked_names(diagnostics, &file.text(files), omissions);
     }
 
-    let sharing = files.get::<Sharing>(real_path);
-    found.retain_mut(|diagnostic| {
-        let common = sharing.common.get(&Identity::of(diagnostic));
+    let shared = files.get::<SharedDiagnostics>(real_path);
+    diagnostics.retain_mut(|diagnostic| {
+        let common = shared.common.get(&SharedDiagnosticKey::of(diagnostic));
         // A fix has to be right in all modules.
         if common.is_none_or(|common| common.fix != diagnostic.fix) {
             diagnostic.withhold_fix(Refusal::WrongForSomeModules);
@@ -52,7 +52,7 @@ pub(super) fn reconcile(
 
         match diagnostic.lint {
             // The modules that get a copy of the file are not compared, and may use the definition.
-            unused_definition::NAME => !is_copied && sharing.unused.contains(&diagnostic.span),
+            unused_definition::NAME => !is_copied && shared.unused.contains(&diagnostic.span),
             // In a shared `*.tfvars` file, it is enough that one of the modules declares the variable.
             unknown_argument::NAME if file.role == Role::Values => common.is_some(),
             _ => true,
@@ -74,8 +74,8 @@ fn is_run_itself(module: &Module, files: Files<'_>) -> bool {
 }
 
 /// Lists the unknown names in a file that Terragrunt copies as not checked.
-fn add_unchecked_names(found: &[FullDiagnostic], text: &str, omissions: &mut Omissions) {
-    let unknown = found.iter().filter(|diagnostic| diagnostic.lint == unknown_symbol::NAME);
+fn add_unchecked_names(diagnostics: &[FullDiagnostic], text: &str, omissions: &mut Omissions) {
+    let unknown = diagnostics.iter().filter(|diagnostic| diagnostic.lint == unknown_symbol::NAME);
     let names: BTreeSet<_> =
         unknown.map(|diagnostic| text[diagnostic.span.range()].to_owned()).collect();
     if !names.is_empty() {
@@ -85,12 +85,12 @@ fn add_unchecked_names(found: &[FullDiagnostic], text: &str, omissions: &mut Omi
 
 /// The key by which the diagnostics of a file in different modules are compared.
 #[derive(PartialEq, Eq, Hash)]
-struct Identity {
+struct SharedDiagnosticKey {
     lint: &'static str,
     span: Span,
 }
 
-impl Identity {
+impl SharedDiagnosticKey {
     fn of(diagnostic: &Diagnostic) -> Self {
         Self { lint: diagnostic.lint, span: diagnostic.span }
     }
@@ -98,40 +98,40 @@ impl Identity {
 
 /// The diagnostics on which all modules that contain a file agree.
 #[derive(Default)]
-struct Sharing {
+struct SharedDiagnostics {
     /// The diagnostics that the file has in every module that links it.
-    common: HashMap<Identity, FullDiagnostic>,
+    common: HashMap<SharedDiagnosticKey, FullDiagnostic>,
     /// The headers of the definitions that no module uses, including the module that stores the file.
     unused: HashSet<Span>,
 }
 
-impl Derived for Sharing {
+impl Derived for SharedDiagnostics {
     fn derive(target: &Path, files: Files<'_>) -> Self {
         // Both are `None` until the first module is seen.
-        let mut common: Option<HashMap<Identity, FullDiagnostic>> = None;
+        let mut common: Option<HashMap<SharedDiagnosticKey, FullDiagnostic>> = None;
         let mut unused: Option<HashSet<Span>> = None;
 
         let is_terraform = |path: &PathBuf| FileType::of(path).semantics() == Semantics::Terraform;
         for path in files.aliases(target).into_iter().filter(is_terraform) {
             let checked = files.get::<CheckedModule>(module_directory(&path, files));
-            let found = match checked.module.files.iter().position(|file| file.path == path) {
+            let diagnostics = match checked.module.files.iter().position(|file| file.path == path) {
                 Some(index) => checked.members[index].diagnostics.as_slice(),
                 None => &[],
             };
 
-            unused = Some(still_unused(unused.as_ref(), found));
+            unused = Some(still_unused(unused.as_ref(), diagnostics));
             if path != target {
-                common = Some(intersection(common, found));
+                common = Some(intersection(common, diagnostics));
             }
         }
         Self { common: common.unwrap_or_default(), unused: unused.unwrap_or_default() }
     }
 }
 
-/// Returns the spans of the definitions that are unused in `found`, and in `before` if there was a module
-/// before.
-fn still_unused(before: Option<&HashSet<Span>>, found: &[FullDiagnostic]) -> HashSet<Span> {
-    let unused = found.iter().filter(|diagnostic| diagnostic.lint == unused_definition::NAME);
+/// Returns the spans of the definitions that `diagnostics` report as unused, and that were unused in all modules
+/// `before`, if there were any.
+fn still_unused(before: Option<&HashSet<Span>>, diagnostics: &[FullDiagnostic]) -> HashSet<Span> {
+    let unused = diagnostics.iter().filter(|diagnostic| diagnostic.lint == unused_definition::NAME);
     let spans = unused.map(|diagnostic| diagnostic.span);
     match before {
         Some(before) => spans.filter(|span| before.contains(span)).collect(),
@@ -139,25 +139,28 @@ fn still_unused(before: Option<&HashSet<Span>>, found: &[FullDiagnostic]) -> Has
     }
 }
 
-/// Returns the diagnostics that are in `found`, and in `before` if there was a module before. They only
-/// keep a fix that is the same in both.
+/// Returns those of the `diagnostics` that all modules `before` have too, if there were any. A diagnostic only keeps
+/// a fix that is the same in all modules.
 fn intersection(
-    before: Option<HashMap<Identity, FullDiagnostic>>,
-    found: &[FullDiagnostic],
-) -> HashMap<Identity, FullDiagnostic> {
+    before: Option<HashMap<SharedDiagnosticKey, FullDiagnostic>>,
+    diagnostics: &[FullDiagnostic],
+) -> HashMap<SharedDiagnosticKey, FullDiagnostic> {
     let Some(mut before) = before else {
-        return found.iter().map(|found| (Identity::of(found), found.clone())).collect();
+        return diagnostics
+            .iter()
+            .map(|diagnostic| (SharedDiagnosticKey::of(diagnostic), diagnostic.clone()))
+            .collect();
     };
 
     let mut common = HashMap::default();
-    for diagnostic in found {
-        let identity = Identity::of(diagnostic);
-        let Some(mut earlier) = before.remove(&identity) else { continue };
+    for diagnostic in diagnostics {
+        let key = SharedDiagnosticKey::of(diagnostic);
+        let Some(mut earlier) = before.remove(&key) else { continue };
 
         if earlier.fix != diagnostic.fix {
             earlier.withhold_fix(Refusal::WrongForSomeModules);
         }
-        common.insert(identity, earlier);
+        common.insert(key, earlier);
     }
     common
 }

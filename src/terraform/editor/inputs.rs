@@ -37,13 +37,16 @@ fn describe_variable(variable: &Declaration, sources: &Sources<'_>) -> Attribute
             }
             "validation" if rules.permitted.is_none() => {
                 rules.permitted =
-                    permitted(item, variable).map(|value| Located { value, origin: None });
+                    permitted_values(item, variable).map(|value| Located { value, origin: None });
             }
             _ => {}
         }
     }
 
-    rules.permitted.take_if(|_| rules.sensitive);
+    // The permitted values of a secret would reveal it.
+    if rules.sensitive {
+        rules.permitted = None;
+    }
 
     let name = variable.symbol.name().to_owned().into();
     Attribute {
@@ -55,13 +58,16 @@ fn describe_variable(variable: &Declaration, sources: &Sources<'_>) -> Attribute
 }
 
 /// Returns the list in a validation whose condition is `contains([…], var.NAME)`.
-fn permitted(validation: Node<'_>, variable: &Declaration) -> Option<Vec<eval::Value>> {
+fn permitted_values(validation: Node<'_>, variable: &Declaration) -> Option<Vec<eval::Value>> {
     let tree = validation.attribute("condition")?.tree()?;
     let call = unwrapped(tree.expression()).as_func_call()?;
-    let (list, element) = (call.args.get(0)?, call.args.get(1)?);
-    if call.name.name.as_str() != "contains"
-        || plain_reference(element)?[..] != ["var", variable.symbol.name()]
-    {
+    if call.name.name.as_str() != "contains" {
+        return None;
+    }
+
+    let list = call.args.get(0)?;
+    let element = call.args.get(1)?;
+    if plain_reference(element)?[..] != ["var", variable.symbol.name()] {
         return None;
     }
 
@@ -76,7 +82,7 @@ fn schema_type(attribute: Node<'_>) -> Option<schema::types::Type> {
     let tree = attribute.document().unquoted_tree(attribute.value()?)?;
     let declared = declared_type(&tree, &mut Vec::new());
 
-    // Printing it removes the defaults of optional attributes, which schemas do not have.
+    // Printing the type removes the defaults of optional attributes, which schemas do not have.
     let printed = expression(&declared.to_string())?;
     schema::types::Type::read(&printed).ok()
 }

@@ -1,5 +1,6 @@
 //! Editor support for Terraform files: completion, types, hover, symbols and renames.
 
+mod foreign_names;
 mod inputs;
 mod moved;
 mod occurrences;
@@ -7,6 +8,7 @@ mod policies;
 mod providers;
 mod rename;
 mod symbols;
+mod value_list;
 mod values;
 
 pub(crate) use inputs::inputs;
@@ -20,13 +22,10 @@ use super::grammar;
 use super::model::{Module, Role, SymbolKind, module_directory, module_paths};
 use super::typing::{self, Position};
 use crate::analysis::editor::{Cursor, Editor, ForeignNames, Header, Hint, PluginFunction};
-use crate::config::terraform::Tool;
 use crate::db::Files;
 use crate::id::{FileId, Id};
 use crate::schema::Item;
 use crate::span::Span;
-use crate::terraform::tool::Toolchain;
-use crate::terraform::tool::features::{self, Kind};
 use crate::types::{Field, Functions, Type};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -51,9 +50,8 @@ impl Editor for Terraform {
             }
             (_, ["module"], Some(name)) => {
                 let module = module_of(cursor);
-                module
-                    .named(SymbolKind::Module, &[name])
-                    .and_then(|call| module.target(call, *files).ok())
+                let call = module.named(SymbolKind::Module, &[name]);
+                call.and_then(|call| module.target(call, *files).ok())
             }
             (_, [.., block_type], Some(label)) => {
                 return items_by_label(block_type, label).unwrap_or_default();
@@ -71,9 +69,7 @@ impl Editor for Terraform {
         }
 
         match grammar::by_label(&header.block_type) {
-            Some(bodies) if header.labels.is_empty() => {
-                bodies.names().into_iter().map(str::to_owned).collect()
-            }
+            Some(bodies) if header.labels.is_empty() => to_strings(&bodies.names()),
             _ => Vec::new(),
         }
     }
@@ -86,28 +82,21 @@ impl Editor for Terraform {
         }
 
         // `None` allows any expression. An empty list offers nothing, for values that are literals.
-        let words: &[&str] = match (&cursor.block_types()[..], attribute) {
-            (["locals"], _) => return None,
-            ([.., "module"], "source") => return cursor.directories(),
-            ([], _) | (["variable"], "default") => &[],
-            (["variable" | "output"], "type") => &TYPE_KEYWORDS,
-            ([_], "depends_on") => {
-                return other_addresses(cursor, &[Resource, Data, Ephemeral, Module]);
-            }
-            ([_], "provider" | "providers") => return other_addresses(cursor, &[Provider]),
-            (["moved" | "import"], "to") => return other_addresses(cursor, &[Resource, Module]),
-            ([_, "lifecycle"], "replace_triggered_by") => {
-                return other_addresses(cursor, &[Resource]);
-            }
-            ([_, "lifecycle"], "ignore_changes") => {
-                return Some(providers::ignore_changes_values(cursor));
-            }
+        match (&cursor.block_types()[..], attribute) {
+            (["locals"], _) => None,
+            ([.., "module"], "source") => cursor.directories(),
+            ([], _) | (["variable"], "default") => Some(Vec::new()),
+            (["variable" | "output"], "type") => Some(to_strings(&TYPE_KEYWORDS)),
+            ([_], "depends_on") => other_addresses(cursor, &[Resource, Data, Ephemeral, Module]),
+            ([_], "provider" | "providers") => other_addresses(cursor, &[Provider]),
+            (["moved" | "import"], "to") => other_addresses(cursor, &[Resource, Module]),
+            ([_, "lifecycle"], "replace_triggered_by") => other_addresses(cursor, &[Resource]),
+            ([_, "lifecycle"], "ignore_changes") => Some(providers::ignore_changes_values(cursor)),
             (["variable"], _) | ([_, "lifecycle"], "create_before_destroy" | "prevent_destroy") => {
-                &[]
+                Some(Vec::new())
             }
-            ([.., block_type], _) => grammar::keywords(block_type, attribute)?,
-        };
-        Some(words.iter().map(ToString::to_string).collect())
+            ([.., block_type], _) => grammar::keywords(block_type, attribute).map(to_strings),
+        }
     }
 
     fn roots(&self, cursor: &Cursor<'_>) -> Vec<&'static str> {
@@ -124,7 +113,11 @@ impl Editor for Terraform {
     }
 
     fn functions(&self, cursor: &Cursor<'_>) -> Option<&'static Functions> {
-        (Role::of_file(&cursor.path) != Role::Values).then(|| &*typing::FUNCTIONS)
+        // A variable file cannot call functions.
+        if Role::of_file(&cursor.path) == Role::Values {
+            return None;
+        }
+        Some(&typing::FUNCTIONS)
     }
 
     fn plugin_functions(&self, cursor: &Cursor<'_>) -> Vec<PluginFunction> {
@@ -141,7 +134,7 @@ impl Editor for Terraform {
         let position = cursor_position(cursor, &module)?;
         let type_of = |source: &str| typing::type_of(&module, cursor.files, position, source);
 
-        // These names are not values themselves, so their type is built from those of their attributes.
+        // These names are not values themselves, so their type is built from the types of their attributes.
         let names: &[&str] = match source {
             "each" => &["key", "value"],
             "count" => &["index"],
@@ -163,30 +156,7 @@ impl Editor for Terraform {
     }
 
     fn foreign_names(&self, cursor: &Cursor<'_>) -> ForeignNames {
-        let module = cursor.files.get::<Module>(module_directory(&cursor.path, cursor.files));
-        let toolchain = Toolchain::of(&module, cursor.files);
-        let tool = match toolchain.selected() {
-            Some(pin) => pin.tool,
-            None if toolchain.is_opentofu() => Tool::OpenTofu,
-            None => return ForeignNames::default(),
-        };
-
-        let (kind, blocks) = match cursor.blocks.last() {
-            Some(block) if block.block_type == "backend" => (Kind::Backend, block.labels.join(".")),
-            _ if Role::of_file(&cursor.path) == Role::Test => {
-                (Kind::Test, cursor.block_types().join("."))
-            }
-            _ => (Kind::Item, cursor.block_types().join(".")),
-        };
-        let names = |kind| {
-            let rows = features::TABLE
-                .iter()
-                .filter(move |row| row.kind == kind && row.since.of(tool).is_none());
-            rows.flat_map(|row| row.names.iter().copied())
-        };
-        let paths = names(kind).map(|path| path.rsplit_once('.').unwrap_or(("", path)));
-        let items = paths.filter(|(outer, _)| *outer == blocks).map(|(_, name)| name).collect();
-        ForeignNames { items, functions: names(Kind::Function).collect() }
+        foreign_names::at_cursor(cursor)
     }
 
     fn hover(&self, cursor: &Cursor<'_>) -> Option<(String, Span)> {
@@ -208,6 +178,11 @@ fn items_by_label(block_type: &str, label: &str) -> Option<Vec<Item>> {
     Some(schema.body(body).items.clone())
 }
 
+fn to_strings(words: &[&str]) -> Vec<String> {
+    words.iter().map(ToString::to_string).collect()
+}
+
+/// Returns the module of the file with the cursor, with the files that Terragrunt adds to it.
 fn module_of(cursor: &Cursor<'_>) -> Arc<Module> {
     module_with_added_files(&cursor.path, cursor.files)
 }
@@ -226,7 +201,7 @@ fn cursor_position(cursor: &Cursor<'_>, module: &Module) -> Option<Position> {
     Some(Position { file: FileId::new(file), offset: cursor.offset })
 }
 
-/// Returns the addresses of the symbols of some kinds, except for the one around the cursor.
+/// Returns the addresses of the symbols of some kinds, except for the symbol around the cursor.
 fn other_addresses(cursor: &Cursor<'_>, kinds: &[SymbolKind]) -> Option<Vec<String>> {
     let module = module_of(cursor);
     let Position { file, offset } = cursor_position(cursor, &module)?;
@@ -238,7 +213,7 @@ fn other_addresses(cursor: &Cursor<'_>, kinds: &[SymbolKind]) -> Option<Vec<Stri
 
     // A provider is referred to without a prefix, as in `provider = aws.west`.
     let mut addresses: Vec<String> = others
-        .map(|other| other.symbol.address.trim_start_matches("provider.").to_owned())
+        .map(|declaration| declaration.symbol.address.trim_start_matches("provider.").to_owned())
         .collect();
     addresses.sort();
     Some(addresses)

@@ -1,4 +1,13 @@
 //! Adds a `moved` block to the rename of a resource or module call, so that it keeps its state.
+//!
+//! ```hcl
+//! resource "aws_vpc" "new" {}
+//!
+//! moved {
+//!   from = aws_vpc.old
+//!   to   = aws_vpc.new
+//! }
+//! ```
 
 use crate::analysis::symbols::Rename;
 use crate::db::{Files, ParsedFile};
@@ -12,7 +21,7 @@ use crate::terraform::model::{FileReferences, Role, SymbolKind};
 /// Adds a `moved` block after the definition, if the symbol is a resource or a module call. The uses in
 /// existing `moved` blocks are taken out of the rename.
 ///
-/// Fails if a `moved` or `removed` block already has the new address, or a `removed` block the old one.
+/// Fails if a `moved` or `removed` block already has the new address, or if a `removed` block has the old address.
 pub(super) fn add(rename: &mut Rename<'_>, files: Files<'_>) -> Result<(), String> {
     let symbol = rename.symbol;
     if ![SymbolKind::Resource.noun(), SymbolKind::Module.noun()].contains(&symbol.kind) {
@@ -91,6 +100,7 @@ fn insert_in_json(text: &str, root: &Value, from: &str, to: &str) -> Vec<Edit> {
     let append = |value: &Value, text| Edit::insert(value.span.end as usize, text);
 
     let Some(properties @ [.., last]) = root.as_object() else {
+        // [{ "resource": … }]
         return match root.as_array() {
             Some([.., last]) => vec![append(last, format!(", {{ \"moved\": {block} }}"))],
             _ => Vec::new(),
@@ -99,20 +109,21 @@ fn insert_in_json(text: &str, root: &Value, from: &str, to: &str) -> Vec<Edit> {
 
     let Some(moved) = properties.iter().find(|property| property.name.value(text) == "moved")
     else {
-        // The new property gets the line break and the indentation of the last one.
+        // The new property gets the line break and the indentation of the last property.
         let before = &text[..last.name.span.start as usize];
         let space = &before[before.trim_end().len()..];
         return vec![append(&last.value, format!(",{space}\"moved\": [{block}]"))];
     };
 
-    match (moved.value.as_array(), moved.value.as_object()) {
-        (Some([.., last]), _) => vec![append(last, format!(", {block}"))],
+    let existing = &moved.value;
+    if let Some([.., last]) = existing.as_array() {
+        vec![append(last, format!(", {block}"))]
+    } else if existing.as_object().is_some() {
         // A single block becomes an array of two.
-        (_, Some(_)) => vec![
-            Edit::insert(moved.value.span.start as usize, "["),
-            append(&moved.value, format!(", {block}]")),
-        ],
+        let open_array = Edit::insert(existing.span.start as usize, "[");
+        vec![open_array, append(existing, format!(", {block}]"))]
+    } else {
         // An empty array, or a value that is not a block, is replaced.
-        _ => vec![Edit::replace(moved.value.span, format!("[{block}]"))],
+        vec![Edit::replace(existing.span, format!("[{block}]"))]
     }
 }

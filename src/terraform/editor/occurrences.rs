@@ -7,7 +7,7 @@ use crate::terraform::model::{
     self, FileDefinitions, FileReferences, Module, Selector, SymbolKind,
 };
 
-/// Returns the definitions and references in a file of `module`, sorted by position. Those of provider
+/// Returns the definitions and references in a file of `module`, sorted by position. Provider
 /// configurations are left out.
 ///
 /// If a symbol belongs to another module, its `owner` is the path to that module: sources and names of
@@ -17,8 +17,9 @@ pub(crate) fn occurrences(
     references: &FileReferences,
     module: &Module,
 ) -> Vec<Occurrence> {
-    let mut found = Vec::new();
-    let mut add = |symbol: Symbol, name: Span, role| found.push(Occurrence { symbol, name, role });
+    let mut occurrences = Vec::new();
+    let mut add =
+        |symbol: Symbol, name: Span, role| occurrences.push(Occurrence { symbol, name, role });
 
     for definition in &file.definitions {
         add(own_symbol(&definition.symbol), definition.name, Role::Definition(definition.span));
@@ -55,10 +56,10 @@ pub(crate) fn occurrences(
         add(Symbol { owner, ..own_symbol(&mention.symbol) }, mention.name, Role::Reference);
     }
 
-    found.retain(|occurrence| occurrence.symbol.kind != SymbolKind::Provider.noun());
-    sort::by_key(&mut found, |occurrence| occurrence.name);
-    found.dedup_by_key(|occurrence| occurrence.name);
-    found
+    occurrences.retain(|occurrence| occurrence.symbol.kind != SymbolKind::Provider.noun());
+    sort::by_key(&mut occurrences, |occurrence| occurrence.name);
+    occurrences.dedup_by_key(|occurrence| occurrence.name);
+    occurrences
 }
 
 /// Converts a symbol of the module itself to the form that all languages share.

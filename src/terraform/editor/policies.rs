@@ -8,10 +8,13 @@ use crate::terraform::policies::Service;
 pub(super) fn actions(cursor: &Cursor<'_>, attribute: &str) -> Option<Vec<String>> {
     let text = cursor.files.text(&cursor.path)?;
     let (before_quote, typed) = text.get(..cursor.offset)?.rsplit_once('"')?;
-    if !typed.bytes().all(|byte| byte.is_ascii_alphanumeric() || b":-".contains(&byte)) {
+    let can_be_action =
+        typed.bytes().all(|byte| byte.is_ascii_alphanumeric() || b":-".contains(&byte));
+    if !can_be_action {
         return None;
     }
 
+    // data "aws_iam_policy_document" "a" { statement { actions = ["s3:
     let is_in_document = matches!(attribute, "actions" | "not_actions")
         && cursor.blocks.first()?.labels.first()? == "aws_iam_policy_document";
     if !is_in_document && !follows_action_key(before_quote) {
@@ -29,8 +32,8 @@ pub(super) fn actions(cursor: &Cursor<'_>, attribute: &str) -> Option<Vec<String
     Some(completions)
 }
 
-/// Checks whether the last key in the text `before` a string is `Action` or `NotAction`. In `jsonencode`,
-/// that is the key of the list around the string.
+/// Checks whether the last key in the text `before` a string is `Action` or `NotAction`, as in
+/// `jsonencode({ Statement = [{ Action = ["s3:`. The code is still being typed, so it may have no tree.
 fn follows_action_key(before: &str) -> bool {
     let Some((up_to_key, _)) = before.rsplit_once('=') else { return false };
     up_to_key.trim_end_matches([' ', '"']).ends_with("Action")

@@ -10,76 +10,6 @@ use crate::terraform::model::{Definition, FileDefinitions, FileReferences, Symbo
 use crate::terraform::providers::Providers;
 use std::sync::Arc;
 
-/// The schema of a resource type, or of the configuration of a provider.
-struct ResourceSchema {
-    provider: Arc<Provider>,
-    kind: Kind,
-    member: Arc<Member>,
-}
-
-impl ResourceSchema {
-    /// Looks up the type `label` in the provider that the module calls `local_name`.
-    fn new(cursor: &Cursor<'_>, local_name: &str, kind: Kind, label: &str) -> Option<Self> {
-        let provider = Providers::new(&module_of(cursor), cursor.files).get(local_name)?;
-        let type_name = if kind == Kind::Configuration { "" } else { label };
-        let member = provider.get(kind, type_name)?;
-        Some(Self { provider, kind, member })
-    }
-
-    fn of_definition(cursor: &Cursor<'_>, definition: &Definition) -> Option<Self> {
-        let kind = match definition.symbol.kind {
-            SymbolKind::Data => Kind::Data,
-            SymbolKind::Ephemeral => Kind::Ephemeral,
-            SymbolKind::Provider => Kind::Configuration,
-            _ => Kind::Resource,
-        };
-        let type_name = definition.symbol.type_name().unwrap_or_default();
-        Self::new(cursor, definition.provider_name()?, kind, type_name)
-    }
-
-    /// Returns the schema of the resource or `provider` block around the cursor.
-    fn around_cursor(cursor: &Cursor<'_>) -> Option<Self> {
-        let block = cursor.blocks.get(resource_position(cursor))?;
-        let kind = Kind::of_block(&block.block_type)?;
-        let label = block.labels.first()?;
-
-        // A block that is not closed yet can end before the cursor. Then the prefix of its type names
-        // the provider.
-        let file = cursor.files.get::<FileDefinitions>(&cursor.path);
-        let definition =
-            file.definitions.iter().find(|definition| definition.span.contains(cursor.offset));
-        let local_name = definition
-            .and_then(|definition| definition.provider_name())
-            .or(label.split('_').next())?;
-
-        Self::new(cursor, local_name, kind, label)
-    }
-
-    /// Returns the member that defines the body at the cursor: the resource itself, or a block in it.
-    fn member_at_cursor(&self, cursor: &Cursor<'_>) -> Option<&Member> {
-        let block_types = cursor.generated_block_types();
-        let nested_types = block_types.get(resource_position(cursor) + 1..)?;
-
-        Some(nested_types.iter().try_fold(&self.member, |member, name| member.get(name))?)
-    }
-
-    /// Returns `notes`, followed by the name of the schema with a link to the documentation.
-    fn describe(&self, notes: &str) -> String {
-        let url = self.provider.documentation(self.kind, &self.member.name);
-        let link = url.map(|url| format!(": [documentation]({url})")).unwrap_or_default();
-        format!("{notes}\n\n`{}`{link}", self.provider.label).trim_start().to_owned()
-    }
-}
-
-/// Returns the index of the resource or `provider` block in [`Cursor::blocks`]. It is the outermost block,
-/// except for a data source in a `check` block.
-fn resource_position(cursor: &Cursor<'_>) -> usize {
-    match cursor.blocks.first() {
-        Some(outermost) if outermost.block_type == "check" => 1,
-        _ => 0,
-    }
-}
-
 /// Returns the arguments and blocks that the provider defines for the body at the cursor.
 pub(super) fn items(cursor: &Cursor<'_>) -> Option<Vec<Item>> {
     let schema = ResourceSchema::around_cursor(cursor)?;
@@ -198,7 +128,7 @@ fn word_at(text: &str, offset: usize) -> Option<Span> {
     let (before, after) = text.split_at_checked(offset)?;
     let start = before.trim_end_matches(is_name_part).len();
     let end = text.len() - after.trim_start_matches(is_name_part).len();
-    (start < end).then(|| Span::new(start, end))
+    (start < end).then_some(Span::new(start, end))
 }
 
 /// Describes the resource or the attribute that a reference selects with `word`.
@@ -207,15 +137,15 @@ fn describe_reference(cursor: &Cursor<'_>, text: &str, word: Span) -> Option<Str
     let file = cursor.files.get::<FileReferences>(&cursor.path);
 
     // All earlier references are tried, nearest first. For `id` in `aws_instance.a[var.n].id`, the nearest
-    // is `var.n`, but the one that selects `id` is `aws_instance.a`.
+    // reference is `var.n`, but `aws_instance.a` selects `id`.
     let earlier = file.references.iter().filter(|reference| reference.span.start <= word.start);
     earlier.rev().find_map(|reference| {
         let traversal = text.get(reference.span.end as usize..word.end as usize);
         let names = attribute_names(traversal.unwrap_or_default())?;
 
-        let schema =
-            ResourceSchema::of_definition(cursor, module.symbol(&reference.symbol.address)?)?;
-        let member = names.iter().try_fold(&schema.member, |member, name| member.get(name))?;
+        let declaration = module.symbol(&reference.symbol.address)?;
+        let schema = ResourceSchema::of_definition(cursor, declaration)?;
+        let member = schema.nested_member(&names)?;
         Some(schema.describe(&member.notes()))
     })
 }
@@ -253,4 +183,83 @@ fn attribute_names(mut rest: &str) -> Option<Vec<&str>> {
         }
     }
     Some(names)
+}
+
+/// The schema of a resource type, or of the configuration of a provider.
+struct ResourceSchema {
+    provider: Arc<Provider>,
+    kind: Kind,
+    member: Arc<Member>,
+}
+
+impl ResourceSchema {
+    /// Looks up the type `label` in the provider that the module calls `local_name`.
+    fn new(cursor: &Cursor<'_>, local_name: &str, kind: Kind, label: &str) -> Option<Self> {
+        let provider = Providers::new(&module_of(cursor), cursor.files).get(local_name)?;
+        let type_name = if kind == Kind::Configuration { "" } else { label };
+        let member = provider.get(kind, type_name)?;
+        Some(Self { provider, kind, member })
+    }
+
+    /// Returns the schema of a resource, a data source or a `provider` block.
+    fn of_definition(cursor: &Cursor<'_>, definition: &Definition) -> Option<Self> {
+        let kind = match definition.symbol.kind {
+            SymbolKind::Data => Kind::Data,
+            SymbolKind::Ephemeral => Kind::Ephemeral,
+            SymbolKind::Provider => Kind::Configuration,
+            _ => Kind::Resource,
+        };
+        let type_name = definition.symbol.type_name().unwrap_or_default();
+        Self::new(cursor, definition.provider_name()?, kind, type_name)
+    }
+
+    /// Returns the schema of the resource or `provider` block around the cursor.
+    fn around_cursor(cursor: &Cursor<'_>) -> Option<Self> {
+        let block = cursor.blocks.get(resource_position(cursor))?;
+        let kind = Kind::of_block(&block.block_type)?;
+        let label = block.labels.first()?;
+
+        // A block that is not closed yet can end before the cursor. Then the prefix of its type names
+        // the provider.
+        let file = cursor.files.get::<FileDefinitions>(&cursor.path);
+        let definition =
+            file.definitions.iter().find(|definition| definition.span.contains(cursor.offset));
+        let local_name = definition
+            .and_then(|definition| definition.provider_name())
+            .or(label.split('_').next())?;
+
+        Self::new(cursor, local_name, kind, label)
+    }
+
+    /// Returns the member that defines the body at the cursor: the resource itself, or a block in it.
+    fn member_at_cursor(&self, cursor: &Cursor<'_>) -> Option<&Member> {
+        let block_types = cursor.generated_block_types();
+        let nested_types = block_types.get(resource_position(cursor) + 1..)?;
+        self.nested_member(nested_types)
+    }
+
+    /// Returns the member that a path of nested blocks and attributes leads to.
+    fn nested_member(&self, names: &[&str]) -> Option<&Member> {
+        let mut member = &self.member;
+        for name in names {
+            member = member.get(name)?;
+        }
+        Some(member)
+    }
+
+    /// Returns `notes`, followed by the name of the schema with a link to the documentation.
+    fn describe(&self, notes: &str) -> String {
+        let url = self.provider.documentation(self.kind, &self.member.name);
+        let link = url.map(|url| format!(": [documentation]({url})")).unwrap_or_default();
+        format!("{notes}\n\n`{}`{link}", self.provider.label).trim_start().to_owned()
+    }
+}
+
+/// Returns the index of the resource or `provider` block in [`Cursor::blocks`]. It is the outermost block,
+/// except for a data source in a `check` block.
+fn resource_position(cursor: &Cursor<'_>) -> usize {
+    match cursor.blocks.first() {
+        Some(outermost) if outermost.block_type == "check" => 1,
+        _ => 0,
+    }
 }

@@ -29,18 +29,18 @@ pub(super) fn check_uses(rename: &Rename<'_>, files: Files<'_>) -> Verdict {
         UseSearch { rename, home, files }.check()?;
     }
 
-    for (path, found) in rename.uses.all() {
+    for (path, occurrence) in rename.uses.all() {
         if orchestrator(files).is_template(path, files) {
             let reason = "Terragrunt copies it into other modules from the file";
-            return Err(rename.refusal(reason, path, found.name, files));
+            return Err(rename.refusal(reason, path, occurrence.name, files));
         }
     }
 
     // A value that is set for the new name is ignored now, and would take effect after the rename.
-    for (path, found) in rename.uses_of_new_name(files).all() {
+    for (path, occurrence) in rename.uses_of_new_name(files).all() {
         if !Role::of_file(path).is_configuration() {
             let reason = format!("`{}` is already used", rename.name);
-            return Err(rename.refusal(&reason, path, found.name, files));
+            return Err(rename.refusal(&reason, path, occurrence.name, files));
         }
     }
     Ok(())
@@ -127,8 +127,11 @@ impl UseSearch<'_> {
 
     /// Refuses to rename a variable that an environment sets in a place that the rename does not change.
     fn check_declared_environments(&self) -> Verdict {
-        let Some(declared) = Environments::configured(self.home, self.files) else { return Ok(()) };
-        for source in declared.sources() {
+        let Some(environments) = Environments::configured(self.home, self.files) else {
+            return Ok(());
+        };
+
+        for source in environments.sources() {
             match source {
                 ValueSource::Variable(inline) if inline.name == self.name() => {
                     return Err(format!(
@@ -136,9 +139,7 @@ impl UseSearch<'_> {
                         inline.name
                     ));
                 }
-                ValueSource::File(path)
-                    if self.rename.uses.all().all(|(changed, _)| changed != path) =>
-                {
+                ValueSource::File(path) if !self.changes_file(path) => {
                     self.refuse_word("an environment may set it", path, self.name())?;
                 }
                 _ => {}
@@ -147,10 +148,16 @@ impl UseSearch<'_> {
         Ok(())
     }
 
+    /// Checks whether the rename edits the file at `path`.
+    fn changes_file(&self, path: &Path) -> bool {
+        self.rename.uses.all().any(|(changed, _)| changed == path)
+    }
+
     fn check_module_is_readable(&self, directory: &Path) -> Verdict {
-        module_paths(directory, self.files)
-            .iter()
-            .try_for_each(|path| self.check_file_is_readable(path))
+        for path in module_paths(directory, self.files) {
+            self.check_file_is_readable(&path)?;
+        }
+        Ok(())
     }
 
     /// Refuses the rename if a syntax error, or a value that cannot be parsed, may hide a use in a file.
@@ -159,14 +166,16 @@ impl UseSearch<'_> {
 
         let text = self.files.text(path).unwrap_or_default();
         for value in &self.files.get::<FileReferences>(path).unread {
-            let found = find_word(&text[value.range()], self.name())
-                .map(|range| Span::from(range).shifted(value.start));
-            self.refuse("an expression that cannot be analyzed may use it", path, found)?;
+            if let Some(range) = find_word(&text[value.range()], self.name()) {
+                let span = Span::from(range).shifted(value.start);
+                let reason = "an expression that cannot be analyzed may use it";
+                return self.refuse(reason, path, Some(span));
+            }
         }
         Ok(())
     }
 
-    /// Checks a module that calls the one with the symbol. It may use an output without naming it, for
+    /// Checks a caller of the module with the symbol. It may use an output without naming it, for
     /// example by passing on the whole `module.NAME`.
     fn check_caller(&self, caller: &Path) -> Verdict {
         self.check_module_is_readable(caller)?;
@@ -175,17 +184,17 @@ impl UseSearch<'_> {
         }
 
         let module = self.files.get::<Module>(caller);
-        for (file, used) in References::of(&module, self.files).call_uses() {
-            let may_use_any = match used.output(&module) {
+        for (file, call_use) in References::of(&module, self.files).call_uses() {
+            let may_use_any = match call_use.output(&module) {
                 Some(Selector::Name(_)) => false,
                 Some(Selector::Element | Selector::Splat) => true,
-                None => used.escapes,
+                None => call_use.escapes,
             };
             if may_use_any
-                && follow(caller, &used.call.name, self.files).as_deref() == Some(self.home)
+                && follow(caller, &call_use.call.name, self.files).as_deref() == Some(self.home)
             {
-                let reason = format!("any output of `module.{}` may be used", used.call.name);
-                self.refuse(&reason, &module.files[file].path, Some(used.call.span))?;
+                let reason = format!("any output of `module.{}` may be used", call_use.call.name);
+                self.refuse(&reason, &module.files[file].path, Some(call_use.call.span))?;
             }
         }
         Ok(())
@@ -195,16 +204,18 @@ impl UseSearch<'_> {
         self.files.get::<Module>(directory).named(SymbolKind::Variable, &[self.name()]).is_some()
     }
 
+    /// Checks whether another module loads the variable file at `path`, and has a variable with the old name.
+    fn is_loaded_for_other_variable(&self, path: &Path) -> bool {
+        let users = all_users_of(path, self.files);
+        users.iter().any(|user| user != self.home && self.declares_variable(user))
+    }
+
     /// Checks a Terraform file anywhere in the repository that contains the name.
     fn check_file(&self, path: &Path) -> Verdict {
         let owner = owning_module(path, self.files);
         if owner.as_deref() == Some(self.home) {
             self.check_file_is_readable(path)?;
-            if self.is(SymbolKind::Variable)
-                && all_users_of(path, self.files)
-                    .iter()
-                    .any(|user| user != self.home && self.declares_variable(user))
-            {
+            if self.is(SymbolKind::Variable) && self.is_loaded_for_other_variable(path) {
                 self.refuse_word("an environment sets it for another module", path, self.name())?;
             }
         } else {
@@ -249,15 +260,21 @@ impl UseSearch<'_> {
         const REASON: &str = "it may be read from the remote state";
 
         let file = self.files.get::<ParsedFile>(path);
-        let selections =
-            file.valid_document().map(|document| Selections::with_name(document, "outputs"));
-        let Some(Selections { found, is_complete: true }) = selections else {
+        let Some(document) = file.valid_document() else {
             return self.refuse_word(REASON, path, self.name());
         };
+        let selections = Selections::with_name(document, "outputs");
+        if !selections.is_complete {
+            return self.refuse_word(REASON, path, self.name());
+        }
 
-        let mut outputs =
-            found.iter().flat_map(|selection| selection.steps_after("outputs")).flatten();
-        let output = outputs.find(|output| output.text == self.name());
+        // data.terraform_remote_state.network.outputs.NAME
+        let output = selections
+            .found
+            .iter()
+            .flat_map(|selection| selection.steps_after("outputs"))
+            .flatten()
+            .find(|output| output.text == self.name());
         self.refuse(REASON, path, output.map(|output| output.span))
     }
 
@@ -280,35 +297,46 @@ impl UseSearch<'_> {
 
     /// Refuses to rename a variable at the top of a test if it is also set for another module. Such
     /// variables apply to the modules of all `run` blocks.
+    ///
+    /// ```hcl
+    /// variables { stage = "dev" }
+    ///
+    /// run "setup" {
+    ///   module { source = "./setup" } # gets `stage` too
+    /// }
+    /// ```
     fn check_shared_test_variable(&self, path: &Path, owner: Option<&Path>) -> Verdict {
         let references = self.files.get::<FileReferences>(path);
-        let mentions = || {
-            references.mentions.iter().filter(|mention| {
-                mention.symbol.kind == SymbolKind::Variable && mention.symbol.name() == self.name()
-            })
-        };
+        let mentions = references.mentions.iter().filter(|mention| {
+            mention.symbol.kind == SymbolKind::Variable && mention.symbol.name() == self.name()
+        });
 
         // A mention has a source if it is in a `run` block with a module of its own.
-        let is_set_for_other_module = || mentions().any(|mention| mention.source.is_some());
-
+        let is_set_for_other_module = mentions.clone().any(|mention| mention.source.is_some());
         let is_own_test = owner == Some(self.home);
-        let run = references.runs.iter().map(|run| follow(owner?, &run.source, self.files));
-        let mut other_modules = run.filter(|module| module.as_deref() != owner);
-        let is_shared = other_modules.any(|module| match module {
-            // The test belongs to the module with the variable. The other module may use the value too.
-            Some(module) if is_own_test => {
-                self.declares_variable(&module) || is_set_for_other_module()
-            }
-            // The test belongs to a different module, and runs the one with the variable.
-            Some(module) => module == self.home,
-            // A module that cannot be found may have any variable.
-            None => is_own_test,
-        });
-        if !is_shared {
-            return Ok(());
-        }
 
-        let shared = mentions().find(|mention| mention.source.is_none());
-        self.refuse("a test sets it for several modules", path, shared.map(|mention| mention.name))
+        for run in &references.runs {
+            let module = owner.and_then(|owner| follow(owner, &run.source, self.files));
+            if module.as_deref() == owner {
+                continue;
+            }
+
+            let is_shared = match module {
+                // The test belongs to the module with the variable. The other module may use the value too.
+                Some(module) if is_own_test => {
+                    self.declares_variable(&module) || is_set_for_other_module
+                }
+                // The test belongs to a different module, and runs the module with the variable.
+                Some(module) => module == self.home,
+                // A module that cannot be found may have any variable.
+                None => is_own_test,
+            };
+            if is_shared {
+                let shared = mentions.clone().find(|mention| mention.source.is_none());
+                let span = shared.map(|mention| mention.name);
+                return self.refuse("a test sets it for several modules", path, span);
+            }
+        }
+        Ok(())
     }
 }

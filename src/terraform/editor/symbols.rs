@@ -16,23 +16,25 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// Returns the directory of the module whose names the file at `path` uses: the nearest one, or else the only
-/// one whose declared environments load the file.
+/// Returns the directory of the module whose names the file at `path` uses: the nearest module, or else the only
+/// module whose declared environments load the file.
 pub(crate) fn owning_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
-    nearest_module(path, files).or_else(|| {
-        let users = users_of(path, files);
-        users.first().filter(|_| users.len() == 1).cloned()
-    })
+    if let Some(nearest) = nearest_module(path, files) {
+        return Some(nearest);
+    }
+
+    let users = users_of(path, files);
+    if users.len() == 1 { users.first().cloned() } else { None }
 }
 
 /// Returns the directory of the nearest module at or above the file at `path`.
 pub(crate) fn nearest_module(path: &Path, files: Files<'_>) -> Option<PathBuf> {
-    let own = module_directory(path, files);
+    let start = module_directory(path, files);
     if Role::of_file(path).is_configuration() {
-        return Some(own.to_owned());
+        return Some(start.to_owned());
     }
 
-    for directory in files.ancestors(own) {
+    for directory in files.ancestors(start) {
         // The files in a Terragrunt unit belong to the module that it deploys.
         let deployment = orchestrator(files).deployment_in(directory, files);
         let module = deployment.modules.first().map_or(directory, PathBuf::as_path);
@@ -103,9 +105,9 @@ impl Symbols for Terraform {
             }
 
             if let Some(called) = module.called(declaration, files) {
-                let outputs = called.symbols(SymbolKind::Output);
-                addresses
-                    .extend(outputs.map(|output| format!("{address}.{}", output.symbol.name())));
+                for output in called.symbols(SymbolKind::Output) {
+                    addresses.insert(format!("{address}.{}", output.symbol.name()));
+                }
             }
         }
         addresses.into_iter().collect()

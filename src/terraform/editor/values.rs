@@ -2,6 +2,7 @@
 //!
 //! A scenario is one set of inputs for the module, such as the values in `prod.tfvars`.
 
+use super::value_list::ValueList;
 use crate::analysis::editor::{Cursor, Hint};
 use crate::id::{FileId, Id, ScenarioId};
 use crate::sort;
@@ -18,120 +19,77 @@ use crate::terraform::nested_blocks::attributes_in;
 use crate::terraform::typing::Typing;
 use crate::text::counted;
 use crate::types::Type;
-use indexmap::{IndexMap, IndexSet};
-
-/// Maximum number of different values that are listed.
-const MAX_VALUES: usize = 8;
-
-/// Maximum number of characters of a value in a list.
-const MAX_LENGTH: usize = 200;
-
-/// Maximum number of characters of an inlay hint.
-const MAX_HINT_LENGTH: usize = 50;
-
-/// Values as they are shown, each with the names of the scenarios that have it.
-#[derive(Default)]
-struct ValueList(IndexMap<String, IndexSet<String>>);
-
-impl ValueList {
-    fn add(&mut self, value: String, scenario: &str) {
-        self.0.entry(value).or_default().insert(scenario.to_owned());
-    }
-
-    /// Returns the values on one short line.
-    fn label(&self) -> String {
-        let values: Vec<_> = self.0.keys().cloned().collect();
-        truncated(&values.join(" | "), MAX_HINT_LENGTH)
-    }
-
-    /// Returns a Markdown list. Each value has the first of its scenarios, and the number of the others.
-    fn markdown(&self) -> Option<String> {
-        let mut lines = Vec::new();
-        for (value, scenarios) in self.0.iter().take(MAX_VALUES) {
-            let others = match scenarios.len() - 1 {
-                0 => String::new(),
-                count => format!(" and {}", counted(count, "other scenario")),
-            };
-            lines.push(format!(
-                "- `` {} `` for {}{others}",
-                truncated(value, MAX_LENGTH),
-                scenarios[0]
-            ));
-        }
-        if self.0.len() > MAX_VALUES {
-            lines.push(format!("- and {}", counted(self.0.len() - MAX_VALUES, "other value")));
-        }
-        (!lines.is_empty()).then(|| lines.join("\n"))
-    }
-}
-
-fn truncated(text: &str, length: usize) -> String {
-    match text.char_indices().nth(length) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_owned(),
-    }
-}
 
 /// Returns a Markdown list of the values of the symbol or the argument whose name is at the cursor.
 pub(super) fn hover(cursor: &Cursor<'_>) -> Option<(String, Span)> {
     if !Role::of_file(&cursor.path).is_configuration() {
         return None;
     }
+    symbol_hover(cursor).or_else(|| argument_hover(cursor))
+}
 
-    symbol_hover(cursor).or_else(|| {
-        let is_at_cursor = |argument: Node<'_>| argument.name_span().contains(cursor.offset);
-        let Argument { name, values, .. } = arguments(cursor, None, &is_at_cursor).pop()?;
-        Some((values.markdown()?, name))
-    })
+/// Returns a hint after each computed argument and local value that ends in `range`.
+pub(super) fn hints(cursor: &Cursor<'_>, range: Span, environment: Option<&str>) -> Vec<Hint> {
+    let is_in_range = |argument: Node<'_>| range.reaches(argument.value_span().end as usize);
+
+    let mut hints = Vec::new();
+    for ComputedArgument { value, values, .. } in
+        computed_arguments(cursor, environment, &is_in_range)
+    {
+        if let Some(tooltip) = values.markdown() {
+            hints.push(Hint { offset: value.end as usize, label: values.label(), tooltip });
+        }
+    }
+    hints
+}
+
+/// Returns the values that the variable or local value at `address` has in the scenarios.
+pub(super) fn of_symbol(Cursor { path, files, .. }: &Cursor<'_>, address: &str) -> Vec<Type> {
+    let values = values_in_scenarios(module_directory(path, *files), address, *files);
+    values.into_iter().map(|(_, value)| value).collect()
 }
 
 /// Lists the values of a variable or a local value, if they depend on the scenario.
 fn symbol_hover(Cursor { path, files, offset, .. }: &Cursor<'_>) -> Option<(String, Span)> {
     let definitions = files.get::<FileDefinitions>(path);
     let references = files.get::<FileReferences>(path);
+
     let defined =
         definitions.definitions.iter().map(|definition| (&definition.symbol, definition.name));
-    let used = references.references.iter().map(|reference| (&reference.symbol, reference.name));
-    let (symbol, span) = defined.chain(used).find(|(_, name)| name.contains(*offset))?;
+    let uses = references.references.iter().map(|reference| (&reference.symbol, reference.name));
+    let (symbol, span) = defined.chain(uses).find(|(_, name)| name.contains(*offset))?;
     if !matches!(symbol.kind, SymbolKind::Variable | SymbolKind::Local) {
         return None;
     }
 
+    let directory = module_directory(path, *files);
     let mut values = ValueList::default();
-    for (scenario, value) in
-        values_in_scenarios(module_directory(path, *files), &symbol.address, *files)
-    {
+    for (scenario, value) in values_in_scenarios(directory, &symbol.address, *files) {
         values.add(value.written(), &scenario);
     }
     Some((values.markdown()?, span))
 }
 
-/// Returns a hint after each computed argument and local value that ends in `range`.
-pub(super) fn hints(cursor: &Cursor<'_>, range: Span, environment: Option<&str>) -> Vec<Hint> {
-    let is_in_range = |argument: Node<'_>| range.reaches(argument.value_span().end as usize);
-    let hint = |Argument { value, values, .. }| {
-        Some(Hint {
-            offset: value.end as usize,
-            label: values.label(),
-            tooltip: values.markdown()?,
-        })
-    };
-    arguments(cursor, environment, &is_in_range).into_iter().filter_map(hint).collect()
+/// Lists the values of the argument whose name is at the cursor.
+fn argument_hover(cursor: &Cursor<'_>) -> Option<(String, Span)> {
+    let is_at_cursor = |argument: Node<'_>| argument.name_span().contains(cursor.offset);
+    let argument = computed_arguments(cursor, None, &is_at_cursor).pop()?;
+    Some((argument.values.markdown()?, argument.name))
 }
 
 /// An argument or a local value that refers to other values.
-struct Argument {
+struct ComputedArgument {
     name: Span,
     value: Span,
     values: ValueList,
 }
 
-/// Returns the wanted arguments in the file of the cursor.
-fn arguments(
+/// Returns the wanted arguments in the file of the cursor, sorted by position.
+fn computed_arguments(
     cursor: &Cursor<'_>,
     environment: Option<&str>,
     is_wanted: &dyn Fn(Node<'_>) -> bool,
-) -> Vec<Argument> {
+) -> Vec<ComputedArgument> {
     let Cursor { path, files, .. } = cursor;
     let directory = module_directory(path, *files);
     let typing = files.get::<Typing>(directory);
@@ -143,96 +101,122 @@ fn arguments(
 
     let sources = Sources::new(module, *files);
     let planned = &files.get::<AnswerValues>(directory).0;
-    let lookup = Lookup {
-        typing: &typing,
-        scenarios: planned.names(directory, environment, *files),
-        planned,
-    };
+    let scenarios = planned.names(directory, environment, *files);
+    let lookup = ValueLookup { typing: &typing, planned, scenarios };
 
-    let mut found = Vec::new();
     let has_arguments = |declaration: &&Declaration| {
         declaration.file == file
             && declaration.variable().is_none()
             && declaration.overrides.is_empty()
             && module.is_reliable(declaration)
     };
+
+    let mut arguments = Vec::new();
     for declaration in module.declarations.iter().filter(has_arguments) {
-        for item in attributes_in(sources.nodes(declaration)) {
-            if is_wanted(item) && has_reference(item) {
-                let values = lookup.values(declaration, item);
-                found.push(Argument { name: item.name_span(), value: item.value_span(), values });
+        for attribute in attributes_in(sources.nodes(declaration)) {
+            if is_wanted(attribute) && has_reference(attribute) {
+                arguments.push(ComputedArgument {
+                    name: attribute.name_span(),
+                    value: attribute.value_span(),
+                    values: lookup.values(declaration, attribute),
+                });
             }
         }
     }
-    sort::by_key(&mut found, |argument| argument.name);
-    found
+    sort::by_key(&mut arguments, |argument| argument.name);
+    arguments
 }
 
 /// Checks whether a value has a name before a dot, as in `var.stage` or `rule.value`.
 fn has_reference(argument: Node<'_>) -> bool {
-    matches!(argument.value(), Some(ValueRef::Native(tokens)) if tokens.iter().any(|token| token.kind == TokenKind::Dot))
+    let Some(ValueRef::Native(tokens)) = argument.value() else { return false };
+    tokens.iter().any(|token| token.kind == TokenKind::Dot)
 }
 
-/// Finds the values that the check of a module has computed.
-struct Lookup<'a> {
+/// The values that the evaluation of a module has computed.
+struct ValueLookup<'a> {
     typing: &'a Typing,
     planned: &'a ScenarioValues,
+    /// The scenarios that are shown, with their names.
     scenarios: Vec<(ScenarioId, String)>,
 }
 
-impl Lookup<'_> {
-    /// Returns the values of an argument in all instances. It has none if all are wholly unknown.
+impl ValueLookup<'_> {
+    /// Returns what is shown for an argument. The list is empty if nothing is known in any scenario.
     fn values(&self, declaration: &Declaration, argument: Node<'_>) -> ValueList {
-        let (file, span) = (argument.file, argument.value_span());
-        let for_all_inputs = self.typing.types.get(file, span).unwrap_or(Type::UNKNOWN);
+        let span = argument.value_span();
         let references = self.typing.interface.graph.references(declaration.id);
+
+        // For `count` and `for_each`, the number of instances is shown in place of the value.
         let is_repetition =
             references.iter().any(|edge| edge.is_in_repetition() && span.covers(edge.span));
+        if is_repetition {
+            self.instance_counts(declaration)
+        } else {
+            self.values_in_instances(declaration, argument)
+        }
+    }
 
+    fn instance_counts(&self, declaration: &Declaration) -> ValueList {
         let mut list = ValueList::default();
-        let mut says_something = false;
+        let mut has_known_count = false;
+
         for (scenario, name) in &self.scenarios {
             let evaluation = self.planned.evaluation_in(declaration, *scenario);
             let count = evaluation.and_then(Evaluation::instance_count);
-            if is_repetition {
-                says_something |= count.is_some();
-                list.add(count.map_or("…".to_owned(), instances), name);
-                continue;
-            }
+            has_known_count |= count.is_some();
+            list.add(describe_count(count), name);
+        }
+        if has_known_count { list } else { ValueList::default() }
+    }
 
-            for instance in 0..count.unwrap_or(1) {
+    fn values_in_instances(&self, declaration: &Declaration, argument: Node<'_>) -> ValueList {
+        let span = argument.value_span();
+        let for_all_inputs = self.typing.types.get(argument.file, span).unwrap_or(Type::UNKNOWN);
+
+        let mut list = ValueList::default();
+        let mut has_known_value = false;
+
+        for (scenario, name) in &self.scenarios {
+            let evaluation = self.planned.evaluation_in(declaration, *scenario);
+            let count = evaluation.and_then(Evaluation::instance_count).unwrap_or(1);
+
+            for instance in 0..count {
                 let mut values = evaluation
-                    .map(|found| found.values_at(instance, file, span))
+                    .map(|evaluation| evaluation.values_at(instance, argument.file, span))
                     .unwrap_or_default();
                 if values.is_empty() {
                     values.push(&for_all_inputs);
                 }
+
                 for value in values {
-                    let value = if self.typing.interface.is_secret(declaration.id) {
-                        value.hidden()
-                    } else {
-                        value.clone()
-                    };
-                    let written = self.typing.without_secret(argument, value).written();
-                    says_something |=
-                        !written.trim_matches(['"', '…']).is_empty() || written == "\"\"";
-                    list.add(written, name);
+                    let text = self.display(declaration, argument, value);
+                    has_known_value |= !is_only_placeholders(&text);
+                    list.add(text, name);
                 }
             }
         }
-        if says_something { list } else { ValueList::default() }
+        if has_known_value { list } else { ValueList::default() }
+    }
+
+    /// Returns the text of a value of an argument, with its secrets hidden.
+    fn display(&self, declaration: &Declaration, argument: Node<'_>, value: &Type) -> String {
+        let is_secret = self.typing.interface.is_secret(declaration.id);
+        let value = if is_secret { value.hidden() } else { value.clone() };
+        self.typing.without_secret(argument, value).written()
     }
 }
 
-fn instances(count: usize) -> String {
+/// Checks whether the text of a value would tell the reader nothing, as `…` and `"……"` do.
+fn is_only_placeholders(text: &str) -> bool {
+    let is_empty_string = text == "\"\"";
+    !is_empty_string && text.trim_matches(['"', '…']).is_empty()
+}
+
+fn describe_count(count: Option<usize>) -> String {
     match count {
-        MAX_EVALUATIONS => format!("{count} or more instances"),
-        _ => counted(count, "instance"),
+        None => "…".to_owned(),
+        Some(MAX_EVALUATIONS) => format!("{MAX_EVALUATIONS} or more instances"),
+        Some(count) => counted(count, "instance"),
     }
-}
-
-/// Returns the values that the variable or local value at `address` has in the scenarios.
-pub(super) fn of_symbol(Cursor { path, files, .. }: &Cursor<'_>, address: &str) -> Vec<Type> {
-    let values = values_in_scenarios(module_directory(path, *files), address, *files);
-    values.into_iter().map(|(_, value)| value).collect()
 }

@@ -1,0 +1,52 @@
+//! The names that only the other tool has, such as `encryption` in a module that Terraform runs.
+
+use crate::analysis::editor::{Cursor, ForeignNames};
+use crate::config::terraform::Tool;
+use crate::terraform::model::{Module, Role, module_directory};
+use crate::terraform::tool::Toolchain;
+use crate::terraform::tool::features::{self, Kind};
+
+/// Returns the items at the cursor and the functions that the tool of the module lacks, if that tool is known.
+pub(super) fn at_cursor(cursor: &Cursor<'_>) -> ForeignNames {
+    let Some(tool) = known_tool(cursor) else { return ForeignNames::default() };
+
+    // The table names an item after the blocks around it, as in `terraform.encryption`, and a setting of a backend
+    // after the label of its block.
+    let (kind, path_at_cursor) = match cursor.blocks.last() {
+        Some(block) if block.block_type == "backend" => (Kind::Backend, block.labels.join(".")),
+        _ if Role::of_file(&cursor.path) == Role::Test => {
+            (Kind::Test, cursor.block_types().join("."))
+        }
+        _ => (Kind::Item, cursor.block_types().join(".")),
+    };
+
+    let mut items = Vec::new();
+    for path in missing_features(tool, kind) {
+        let (outer_path, name) = path.rsplit_once('.').unwrap_or(("", path));
+        if outer_path == path_at_cursor {
+            items.push(name);
+        }
+    }
+
+    ForeignNames { items, functions: missing_features(tool, Kind::Function).collect() }
+}
+
+/// Returns the tool that runs the module with the cursor, if the repository shows it.
+fn known_tool(cursor: &Cursor<'_>) -> Option<Tool> {
+    let module = cursor.files.get::<Module>(module_directory(&cursor.path, cursor.files));
+    let toolchain = Toolchain::of(&module, cursor.files);
+
+    match toolchain.selected() {
+        Some(pin) => Some(pin.tool),
+        None if toolchain.is_opentofu() => Some(Tool::OpenTofu),
+        None => None,
+    }
+}
+
+/// Returns the names of the features of one kind that no release of a tool has.
+fn missing_features(tool: Tool, kind: Kind) -> impl Iterator<Item = &'static str> {
+    features::TABLE
+        .iter()
+        .filter(move |row| row.kind == kind && row.since.of(tool).is_none())
+        .flat_map(|row| row.names.iter().copied())
+}

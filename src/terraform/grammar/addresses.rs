@@ -2,15 +2,14 @@
 //!
 //! Terraform reads these values as they are written, and does not evaluate them.
 
-use super::Rules;
+use super::GrammarRules;
 use crate::messages::value_not_permitted::{self, Accepted};
-use crate::messages::{
-    invalid_address as message, invalid_value, quoted_reference, unknown_attribute,
-};
+use crate::messages::{invalid_address, invalid_value, quoted_reference, unknown_attribute};
 use crate::schema::match_body::BodyContents;
 use crate::span::Name;
 use crate::syntax::document::{Attribute, ValueRef, ValueTree};
 use crate::syntax::lexer::lex;
+use crate::syntax::literal::is_trivia;
 use crate::syntax::selections::selections;
 use crate::syntax::token::TokenKind;
 use crate::terraform::address::{Address, Step};
@@ -23,13 +22,14 @@ const VALUE_ROOTS: [&str; 6] = ["var", "local", "each", "count", "path", "self"]
 
 /// Whether an address can be in quotes, as in Terraform 0.11.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Quotes {
-    /// They are reported, but Terraform still accepts them.
+pub(super) enum QuotedAddress {
+    /// The quotes are reported, but Terraform still accepts them.
     Deprecated,
+    /// The quotes are an error.
     Rejected,
 }
 
-impl<'t> Rules<'_, 't> {
+impl<'t> GrammarRules<'_, 't> {
     /// Returns the source text of a value.
     fn source_text(&self, value: ValueRef<'_>) -> &'t str {
         &self.document.text()[value.span().range()]
@@ -44,24 +44,49 @@ impl<'t> Rules<'_, 't> {
         lex(&source).iter().any(|token| token.kind == TokenKind::Star)
     }
 
+    /// Checks whether a value starts with `action.`, also in parentheses, in quotes or in `"${…}"`.
+    fn starts_with_action(&self, value: ValueRef<'_>) -> bool {
+        use TokenKind::{Dot, OpenInterpolation, OpenParen, OpenQuote};
+
+        // In JSON, the string is either the expression itself, or a template around it. A template is lexed with its
+        // quotes.
+        let source = match value.string(self.document.text()) {
+            Some(string) if !string.text.starts_with("${") => string.text,
+            _ => self.source_text(value).into(),
+        };
+        let tokens = lex(&source);
+        let mut code = tokens
+            .iter()
+            .filter(|token| !is_trivia(token.kind))
+            .skip_while(|token| matches!(token.kind, OpenParen | OpenQuote | OpenInterpolation));
+
+        code.next().is_some_and(|root| root.text(&source) == "action")
+            && code.next().is_some_and(|token| token.kind == Dot)
+    }
+
     /// Returns the content of a string in native syntax.
     fn native_string(&self, value: ValueRef<'_>) -> Option<Name<'t>> {
         if self.document.is_json() { None } else { value.string(self.document.text()) }
     }
 
+    /// Returns the elements of a literal list. A list in parentheses or in `"${…}"` is not literal.
+    fn literal_elements(&self, value: ValueRef<'t>) -> Option<Vec<ValueRef<'t>>> {
+        if !self.source_text(value).starts_with('[') {
+            return None;
+        }
+        value.elements(self.document.text())
+    }
+
     /// Returns the elements of the attribute `name`. Reports a value that is not a literal list.
     pub(super) fn expect_list(&mut self, name: &str, value: ValueRef<'t>) -> Vec<ValueRef<'t>> {
-        let text = self.document.text();
-        // `elements` also accepts a list in parentheses or in `"${…}"`, which is not a literal list.
-        if let Some(elements) = value.elements(text)
-            && self.source_text(value).starts_with('[')
-        {
+        if let Some(elements) = self.literal_elements(value) {
             return elements;
         }
 
         // For a single resource or module, as in `depends_on = aws_vpc.a`, only the brackets are missing.
-        let is_element = Address::of(text, value).is_some_and(|address| !has_value_root(&address));
-        self.out.push(message::not_a_list(value.span(), name, is_element));
+        let address = Address::of(self.document.text(), value);
+        let is_element = address.is_some_and(|address| !has_value_root(&address));
+        self.report(invalid_address::not_a_list(value.span(), name, is_element));
         Vec::new()
     }
 
@@ -70,22 +95,26 @@ impl<'t> Rules<'_, 't> {
     pub(super) fn expect_address(
         &mut self,
         value: ValueRef<'t>,
-        quotes: Quotes,
+        quotes: QuotedAddress,
         expected: &str,
         is_valid: impl Fn(&Address) -> bool,
     ) -> Option<Address> {
         let Some(address) = Address::of(self.document.text(), value).filter(is_valid) else {
-            self.out.push(message::expected(value.span(), expected));
+            self.report(invalid_address::expected(value.span(), expected));
             return None;
         };
 
-        if let Some(string) = self.native_string(value) {
-            self.out.push(match quotes {
-                Quotes::Deprecated => quoted_reference::quoted(&string),
-                Quotes::Rejected => message::quoted(&string),
-            });
-        }
+        self.check_quotes(value, quotes);
         Some(address)
+    }
+
+    /// Reports an address or a keyword that is in quotes in native syntax.
+    fn check_quotes(&mut self, value: ValueRef<'t>, quotes: QuotedAddress) {
+        let Some(string) = self.native_string(value) else { return };
+        self.report(match quotes {
+            QuotedAddress::Deprecated => quoted_reference::quoted(&string),
+            QuotedAddress::Rejected => invalid_address::quoted(&string),
+        });
     }
 
     /// Reports a value that is not one of `words`, or that is in quotes.
@@ -100,24 +129,24 @@ impl<'t> Rules<'_, 't> {
         if !words.contains(&word) {
             let name = &attribute.name.text;
             let accepted = Accepted::Values(words.iter().map(ToString::to_string).collect());
-            self.out.push(value_not_permitted::invalid(
-                value.span(),
-                name,
-                &shorten(word),
-                accepted,
-            ));
+            let diagnostic =
+                value_not_permitted::invalid(value.span(), name, &shorten(word), accepted);
+            self.report(diagnostic);
             return;
         }
 
-        // The word is valid, so this only reports quotes around it.
-        let quotes = if self.role == Role::Test { Quotes::Rejected } else { Quotes::Deprecated };
-        self.expect_address(value, quotes, "a keyword", |_| true);
+        let quotes = if self.role == Role::Test {
+            QuotedAddress::Rejected
+        } else {
+            QuotedAddress::Deprecated
+        };
+        self.check_quotes(value, quotes);
     }
 
     /// Checks a list of references, such as `expect_failures`.
     pub(super) fn check_references(&mut self, attribute: &Attribute<'t>) {
         for element in self.expect_list(&attribute.name.text, attribute.value) {
-            self.expect_address(element, Quotes::Deprecated, "a reference", is_reference);
+            self.expect_address(element, QuotedAddress::Deprecated, "a reference", is_reference);
         }
     }
 
@@ -136,37 +165,38 @@ impl<'t> Rules<'_, 't> {
         for value in self.expect_nonempty_list(attribute) {
             let word = self.source_text(value);
             if let Some(first) = seen.insert(word, value.span()) {
-                self.out.push(invalid_value::duplicate_item(value.span(), word, first, None));
+                self.report(invalid_value::duplicate_item(value.span(), word, first, None));
             } else if self.native_string(value).is_some() {
-                self.expect_address(value, Quotes::Rejected, "a keyword", |_| true);
+                self.reject_quoted_keyword(value);
             } else {
                 self.check_keyword(&Attribute { value, ..attribute.clone() }, &EVENTS);
             }
         }
     }
 
-    fn expect_nonempty_list(&mut self, attribute: &Attribute<'t>) -> Vec<ValueRef<'t>> {
-        let reports_before = self.out.len();
-        let elements = self.expect_list(&attribute.name.text, attribute.value);
-        if elements.is_empty() && self.out.len() == reports_before {
-            self.out.push(invalid_value::expected(
-                attribute.value.span(),
-                &attribute.name.text,
-                "at least one element",
-            ));
+    /// Reports a string in place of a keyword. If it holds a name, only its quotes are wrong.
+    fn reject_quoted_keyword(&mut self, value: ValueRef<'t>) {
+        if Address::of(self.document.text(), value).is_some() {
+            self.check_quotes(value, QuotedAddress::Rejected);
+        } else {
+            self.report(invalid_address::expected(value.span(), "a keyword"));
         }
-        elements
+    }
+
+    /// Like [`Self::expect_list`], but also reports `[]`.
+    fn expect_nonempty_list(&mut self, attribute: &Attribute<'t>) -> Vec<ValueRef<'t>> {
+        let Attribute { name, value, .. } = attribute;
+        if self.literal_elements(*value).is_some_and(|elements| elements.is_empty()) {
+            self.report(invalid_value::expected(value.span(), &name.text, "at least one element"));
+        }
+        self.expect_list(&name.text, *value)
     }
 
     /// Checks the `actions` of an `action_trigger`.
     pub(super) fn check_actions(&mut self, attribute: &Attribute<'t>) {
         for element in self.expect_nonempty_list(attribute) {
-            if !self
-                .source_text(element)
-                .trim_start_matches(['"', '$', '{', '('])
-                .starts_with("action.")
-            {
-                self.expect_address(element, Quotes::Rejected, "an action", |_| false);
+            if !self.starts_with_action(element) {
+                self.report(invalid_address::expected(element.span(), "an action"));
             }
         }
     }
@@ -174,13 +204,13 @@ impl<'t> Rules<'_, 't> {
     pub(super) fn check_depends_on(&mut self, attribute: &Attribute<'t>) {
         let elements = self.expect_list("depends_on", attribute.value);
         if self.role == Role::Override && !elements.is_empty() {
-            self.out.push(unknown_attribute::not_allowed(&attribute.name, "an override file"));
+            self.report(unknown_attribute::not_allowed(&attribute.name, "an override file"));
             return;
         }
 
         let expected = "a whole resource or module, without attributes, splats or computed keys";
         for element in elements {
-            self.expect_address(element, Quotes::Deprecated, expected, is_dependency);
+            self.expect_address(element, QuotedAddress::Deprecated, expected, is_dependency);
         }
     }
 
@@ -188,20 +218,18 @@ impl<'t> Rules<'_, 't> {
     pub(super) fn check_ignore_changes(&mut self, Attribute { name, value, .. }: &Attribute<'t>) {
         let string = value.string(self.document.text());
         if self.source_text(*value) == "all" || string.is_some_and(|string| string.text == "all") {
-            if let Some(string) = self.native_string(*value) {
-                self.out.push(message::quoted(&string));
-            }
+            self.check_quotes(*value, QuotedAddress::Rejected);
             return;
         }
 
         for element in self.expect_list(&name.text, *value) {
             if self.source_text(element) == "\"*\"" {
-                self.out.push(message::wildcard(element.span()));
+                self.report(invalid_address::wildcard(element.span()));
                 continue;
             }
 
             let expected = "an attribute of this resource, without splats or computed keys";
-            self.expect_address(element, Quotes::Deprecated, expected, is_attribute_path);
+            self.expect_address(element, QuotedAddress::Deprecated, expected, is_attribute_path);
         }
     }
 
@@ -216,7 +244,7 @@ impl<'t> Rules<'_, 't> {
                 }),
             };
             if !is_valid {
-                self.out.push(message::not_a_trigger(element.span()));
+                self.report(invalid_address::not_a_trigger(element.span()));
             }
         }
     }
@@ -229,7 +257,7 @@ impl<'t> Rules<'_, 't> {
         }
 
         let expected = "a provider, such as `aws` or `aws.west`";
-        let address = self.expect_address(value, Quotes::Deprecated, expected, is_provider);
+        let address = self.expect_address(value, QuotedAddress::Deprecated, expected, is_provider);
         if let Some(name) = address.as_ref().and_then(|address| address.name(0)) {
             self.check_provider_name(&Name { text: name.into(), span: value.span() });
         }
@@ -239,7 +267,7 @@ impl<'t> Rules<'_, 't> {
     pub(super) fn check_providers_argument(&mut self, Attribute { value, .. }: &Attribute<'t>) {
         let Some(entries) = self.document.entries(*value) else {
             let expected = "a map of providers, such as `{ aws = aws.west }`";
-            self.out.push(message::expected(value.span(), expected));
+            self.report(invalid_address::expected(value.span(), expected));
             return;
         };
 
@@ -250,7 +278,7 @@ impl<'t> Rules<'_, 't> {
 
     /// Checks the address of what a block moves, removes, imports or overrides.
     pub(super) fn check_target(&mut self, block_type: &str, value: ValueRef<'t>) {
-        let (expected, is_valid): (_, fn(&Address) -> bool) = match block_type {
+        let (expected, is_valid): (&str, fn(&Address) -> bool) = match block_type {
             "import" => ("the address of a resource", can_be_imported),
             "removed" => ("the address of a resource or module, without keys", can_be_removed),
             "moved" => ("the address of a resource or module, with constant keys", can_be_moved),
@@ -259,7 +287,7 @@ impl<'t> Rules<'_, 't> {
             _ if self.has_splat(value) => return,
             _ => ("the address of a resource or module", can_be_overridden),
         };
-        self.expect_address(value, Quotes::Rejected, expected, is_valid);
+        self.expect_address(value, QuotedAddress::Rejected, expected, is_valid);
     }
 
     /// Reports a `moved` block that moves a module to a resource, or a resource to a module.
@@ -278,7 +306,7 @@ impl<'t> Rules<'_, 't> {
             (_, SymbolKind::Module) => "a resource, as in `from`",
             _ => return,
         };
-        self.out.push(message::expected(to.value.span(), expected));
+        self.report(invalid_address::expected(to.value.span(), expected));
     }
 }
 
@@ -348,7 +376,9 @@ fn is_trigger(source: &str) -> bool {
 
     let mut has_resource = false;
     for selection in selections(&tree) {
-        let (Some(root), Some(name)) = (&selection.root, selection.step(0)) else { continue };
+        let Some(root) = &selection.root else { continue };
+        let Some(name) = selection.step(0) else { continue };
+
         match (&*root.text, &*name.text) {
             ("count", "index") | ("each", "key") => {}
             (root, _) if root == "module" || VALUE_ROOTS.contains(&root) => return false,

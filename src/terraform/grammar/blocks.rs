@@ -1,6 +1,6 @@
 //! Checks which items a block can contain or combine, and which type its label can select.
 
-use super::{Rules, by_label};
+use super::{GrammarRules, by_label};
 use crate::diagnostic::Severity;
 use crate::id::FileId;
 use crate::messages::{
@@ -14,9 +14,10 @@ use crate::syntax::document::{Block, BodyRef, Item, Items, Node};
 use crate::syntax::duplicates::for_each_twice;
 use crate::types::infer_constant;
 
+/// The provisioners that Terraform 0.15 has removed.
 const REMOVED_PROVISIONERS: [&str; 4] = ["chef", "habitat", "puppet", "salt-masterless"];
 
-impl<'t> Rules<'_, 't> {
+impl<'t> GrammarRules<'_, 't> {
     fn items_in(&self, block: &Block<'t>) -> Items<'t> {
         self.document.items_of(FileId::FIRST, block.body)
     }
@@ -28,7 +29,7 @@ impl<'t> Rules<'_, 't> {
             if let Fault::NotAnAttribute(attribute, _) = fault
                 && attribute.name.text == "dynamic"
             {
-                self.out.retain(|found| found.span != attribute.name.span);
+                self.diagnostics.retain(|diagnostic| diagnostic.span != attribute.name.span);
             }
         }
     }
@@ -41,7 +42,7 @@ impl<'t> Rules<'_, 't> {
 
         for item in self.document.plain_items(body) {
             if matches!(item, Item::Block(_)) && !except.contains(&&*item.name().text) {
-                self.out.push(unknown_block::not_an_attribute(item.name()));
+                self.report(unknown_block::not_an_attribute(item.name()));
             }
         }
     }
@@ -52,13 +53,17 @@ impl<'t> Rules<'_, 't> {
             return;
         }
 
-        let items = self.document.items_of(FileId::FIRST, block.body).iter();
-        let open = items.filter(|item| {
-            !item.is_block() && body.contents.declared.attribute(&item.name()).is_none()
-        });
-        let names: Vec<_> = open.map(|item| (item.name(), item.key().span)).collect();
+        let is_declared =
+            |item: &Node<'_>| body.contents.declared.attribute(&item.name()).is_some();
+        let names: Vec<_> = self
+            .items_in(block)
+            .iter()
+            .filter(|item| !item.is_block() && !is_declared(item))
+            .map(|item| (item.name(), item.key().span))
+            .collect();
+
         for_each_twice(&names, |name, first, again| {
-            self.out.push(duplicate_attribute::duplicate(name, first, again));
+            self.report(duplicate_attribute::duplicate(name, first, again));
         });
     }
 
@@ -71,15 +76,13 @@ impl<'t> Rules<'_, 't> {
     ) {
         let place = || format!("`{}`", block.block_type.text);
         for item in self.items_in(block).iter() {
-            let reserved = if item.is_block() { blocks } else { attributes };
-            if !reserved.iter().any(|name| item.is(name)) {
-                continue;
+            if item.is_block() {
+                if blocks.iter().any(|name| item.is(name)) {
+                    self.report(unknown_block::not_allowed(&item.key(), &place()));
+                }
+            } else if attributes.iter().any(|name| item.is(name)) {
+                self.report(unknown_attribute::not_allowed(&item.key(), &place()));
             }
-            self.out.push(if item.is_block() {
-                unknown_block::not_allowed(&item.key(), &place())
-            } else {
-                unknown_attribute::not_allowed(&item.key(), &place())
-            });
         }
     }
 
@@ -87,7 +90,7 @@ impl<'t> Rules<'_, 't> {
     pub(super) fn check_dynamic_label(&mut self, block: &Block<'t>) {
         for label in &block.labels {
             if matches!(&*label.text, "lifecycle" | "provisioner") {
-                self.out.push(unknown_block::not_allowed(label, "`dynamic`"));
+                self.report(unknown_block::not_allowed(label, "`dynamic`"));
             }
         }
     }
@@ -102,7 +105,7 @@ impl<'t> Rules<'_, 't> {
         for lifecycle in contents.blocks("lifecycle") {
             for item in self.document.plain_items(lifecycle.body) {
                 if item.name().text == "enabled" {
-                    self.out.push(conflicting_attributes::conflict(&repetition.name, item.name()));
+                    self.report(conflicting_attributes::conflict(&repetition.name, item.name()));
                 }
             }
         }
@@ -121,49 +124,46 @@ impl<'t> Rules<'_, 't> {
         let items = self.items_in(block).iter();
         let mut sources =
             items.filter(|item| names.iter().any(|name| item.is(name)) && !is_null(item));
-        if let (Some(first), Some(second)) = (sources.next(), sources.next()) {
-            // It is only an error for literals and lists. Any other expression may evaluate to `null`.
-            let is_set = |item: Node<'_>| item.literal().is_some() || item.elements().is_some();
-            let diagnostic = conflicting_attributes::conflict(&first.key(), &second.key());
-            self.out.push(diagnostic.at_most(Severity::error_if(is_set(first) && is_set(second))));
-        }
+        let Some(first) = sources.next() else { return };
+        let Some(second) = sources.next() else { return };
+
+        // The conflict is only an error for literals and lists. Any other expression may evaluate to `null`.
+        let is_set = |item: Node<'_>| item.literal().is_some() || item.elements().is_some();
+        let severity = Severity::error_if(is_set(first) && is_set(second));
+        let diagnostic = conflicting_attributes::conflict(&first.key(), &second.key());
+        self.report(diagnostic.at_most(severity));
     }
 
     /// Reports a provisioner in a `removed` block that lacks `when`. It can only run when the resource is
     /// destroyed, which is not the default.
     pub(super) fn require_when(&mut self, block: &Block<'t>, contents: &BodyContents<'t, '_>) {
         // A misspelled `when` counts as present, since it has a diagnostic of its own.
-        let has_when = contents.mentions("when");
-        if !has_when {
-            let example = "when = destroy";
-            self.out.push(missing_attribute::missing(
-                block.header,
-                "when",
-                Some("provisioner"),
-                example,
-            ));
+        if contents.mentions("when") {
+            return;
         }
+
+        let example = "when = destroy";
+        self.report(missing_attribute::missing(block.header, "when", Some("provisioner"), example));
     }
 
     /// Checks a backend or a provisioner against the schema that its label selects.
     pub(super) fn check_against_label_schema(&mut self, block: &Block<'t>) {
         let block_type = &*block.block_type.text;
-        let (Some(schemas), [label]) = (by_label(block_type), &block.labels[..]) else { return };
-        if let Some(found) = schemas.check_as(&label.text, self.document, block) {
-            self.out.extend(found);
+        let Some(schemas) = by_label(block_type) else { return };
+        let [label] = &block.labels[..] else { return };
+
+        if let Some(diagnostics) = schemas.check_as(&label.text, self.document, block) {
+            self.diagnostics.extend(diagnostics);
             return;
         }
 
         let suggestion = similar_name(&label.text, &schemas.names());
         if block_type == "provisioner" && REMOVED_PROVISIONERS.contains(&&*label.text) {
-            self.out.push(invalid_label::invalid_name(
-                label,
-                block_type,
-                "it was removed in Terraform 0.15",
-            ));
+            let reason = "it was removed in Terraform 0.15";
+            self.report(invalid_label::invalid_name(label, block_type, reason));
         } else if suggestion.is_some() || block_type == "backend" {
-            // A plugin can add a provisioner, so an unknown one is only reported if it looks like a typo.
-            self.out.push(invalid_label::unknown_type(label, block_type, suggestion));
+            // A plugin can add a provisioner, so an unknown provisioner is only reported if it looks like a typo.
+            self.report(invalid_label::unknown_type(label, block_type, suggestion));
         }
     }
 }

@@ -1,14 +1,17 @@
 //! Checks values that Terraform reads before it evaluates the module, such as `source` and `alias`.
 
-use super::Rules;
+use super::GrammarRules;
 use crate::diagnostic::Diagnostic;
 use crate::eval::{Constant, evaluate};
-use crate::messages::non_constant_value as message;
+use crate::messages::non_constant_value;
 use crate::span::Span;
 use crate::syntax::document::{Attribute, BodyRef, Document, Item, ValueRef};
 use crate::syntax::parse::expression;
 use crate::syntax::selections::selections;
 use crate::syntax::token::{Token, TokenKind};
+
+/// The first names of the references that `init` may be able to evaluate.
+const EARLY_ROOTS: [&str; 5] = ["var", "local", "path", "terraform", "tofu"];
 
 /// Returns a diagnostic for the first name or function that the value of the attribute `name` depends
 /// on, or `None` if the value is constant.
@@ -36,19 +39,24 @@ pub(crate) fn non_constant(
         Some(part) => part.shifted(span.start),
         None => span,
     };
-    Some(message::not_constant(cause_span, name, cause.is_function))
+    Some(non_constant_value::not_constant(cause_span, name, cause.is_function))
 }
 
-/// Returns the first name in a value that `init` cannot evaluate, such as that of a resource.
+/// Returns the first name in a value that `init` cannot evaluate, such as the type of a resource.
 pub(crate) fn late_reference<'t>(document: Document<'t>, value: ValueRef<'t>) -> Option<Span> {
-    non_constant(document, "", value)?;
+    // Only the presence of a diagnostic matters, so the attribute needs no name.
+    let is_constant = non_constant(document, "", value).is_none();
+    if is_constant {
+        return None;
+    }
 
     let tree = document.tree(value)?;
-    let references = selections(&tree).into_iter().filter(|reference| !reference.steps.is_empty());
-    let mut roots = references.filter_map(|reference| reference.root);
-    let late = roots
-        .find(|root| !matches!(&*root.text, "var" | "local" | "path" | "terraform" | "tofu"))?;
-    Some(late.span)
+    let late_root = selections(&tree)
+        .into_iter()
+        .filter(|reference| !reference.steps.is_empty())
+        .filter_map(|reference| reference.root)
+        .find(|root| !EARLY_ROOTS.contains(&&*root.text))?;
+    Some(late_root.span)
 }
 
 /// Checks whether the tokens contain an identifier that is neither a literal nor the key of an object.
@@ -61,9 +69,9 @@ fn may_contain_name(text: &str, tokens: &[Token]) -> bool {
     })
 }
 
-impl<'t> Rules<'_, 't> {
+impl<'t> GrammarRules<'_, 't> {
     pub(super) fn check_constant(&mut self, attribute: &Attribute<'t>) {
-        self.out.extend(non_constant(self.document, &attribute.name.text, attribute.value));
+        self.diagnostics.extend(non_constant(self.document, &attribute.name.text, attribute.value));
     }
 
     pub(super) fn check_constant_body(&mut self, body: BodyRef<'t>) {
@@ -77,9 +85,9 @@ impl<'t> Rules<'_, 't> {
     /// Checks a value that `init` needs. Whether it can use variables depends on the tool, so the check of the
     /// module decides that.
     pub(super) fn check_init_value(&mut self, name: &str, value: ValueRef<'t>) {
-        self.out.extend(
-            late_reference(self.document, value).map(|span| message::not_known_yet(span, name)),
-        );
+        if let Some(span) = late_reference(self.document, value) {
+            self.report(non_constant_value::not_known_yet(span, name));
+        }
     }
 
     /// Checks the settings of a `backend` or `cloud` block.

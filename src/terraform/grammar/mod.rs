@@ -1,6 +1,6 @@
 //! The grammar of Terraform files: which blocks and attributes a file can contain.
 //!
-//! The `*.schema.hcl` files describe the structure. [`Rules`] adds the checks that a schema cannot
+//! The `*.schema.hcl` files describe the structure. [`GrammarRules`] adds the checks that a schema cannot
 //! express, such as that a value is an address or a constant.
 
 mod addresses;
@@ -16,8 +16,8 @@ use crate::path::file_name;
 use crate::schema::Item;
 use crate::schema::built_in::{BuiltIn, Visited, from_table};
 use crate::span::Span;
-use crate::syntax::document::{Attribute, Document};
-use addresses::Quotes;
+use crate::syntax::document::{Attribute, Block, Document};
+use addresses::QuotedAddress;
 use foldhash::HashSet;
 use requirements::VersionSyntax;
 use std::path::Path;
@@ -35,10 +35,40 @@ static PROVISIONERS: BuiltIn = BuiltIn::new(include_str!("provisioners.schema.hc
 
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
-/// Returns the extension of a file without `.json` or `.hcl`, such as `tftest` for `a.tftest.hcl`.
-fn file_kind(path: &Path) -> &str {
-    let name = file_name(path).unwrap_or_default().to_str().unwrap_or_default();
-    name.rsplit('.').find(|part| !matches!(*part, "json" | "hcl")).unwrap_or_default()
+/// Checks the structure of the file at `path`, as far as it does not depend on other files.
+pub fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
+    let role = Role::of_file(path);
+
+    let mut diagnostics = Vec::new();
+    if let Some(grammar) = of_file(path) {
+        let mistakes = grammar.check(document, &|body, diagnostics| {
+            GrammarRules { document, role, diagnostics }.check_body(body);
+        });
+        diagnostics = mistakes.into_iter().map(from_table).collect();
+    } else if role == Role::Values {
+        let mut rules = GrammarRules { document, role, diagnostics: &mut diagnostics };
+        rules.check_only_attributes(document.root(), &[]);
+    }
+
+    if document.is_json() && document.text().starts_with(BYTE_ORDER_MARK) {
+        let span = Span::new(0, BYTE_ORDER_MARK.len_utf8());
+        diagnostics.push(syntax_error::byte_order_mark(span, "Terraform"));
+    }
+
+    match role {
+        Role::Test => diagnostics = diagnostics.into_iter().map(downgrade_duplicate_run).collect(),
+        // An override can omit a required attribute, since the block that it overrides can set it.
+        Role::Override => {
+            diagnostics.retain(|diagnostic| diagnostic.lint != missing_attribute::NAME);
+        }
+        _ => {}
+    }
+    diagnostics
+}
+
+/// Makes two `run` blocks with one name only a warning, because OpenTofu accepts them.
+fn downgrade_duplicate_run(diagnostic: Diagnostic) -> Diagnostic {
+    if diagnostic.lint == duplicate_labels::NAME { diagnostic.warning() } else { diagnostic }
 }
 
 /// Returns the grammar of the file at `path`.
@@ -51,7 +81,13 @@ pub(crate) fn of_file(path: &Path) -> Option<&'static BuiltIn> {
     }
 }
 
-/// Returns the schemas of all backends or of all provisioners. The label of a block selects one.
+/// Returns the extension of a file without `.json` or `.hcl`, such as `tftest` for `a.tftest.hcl`.
+fn file_kind(path: &Path) -> &str {
+    let name = file_name(path).unwrap_or_default().to_str().unwrap_or_default();
+    name.rsplit('.').find(|part| !matches!(*part, "json" | "hcl")).unwrap_or_default()
+}
+
+/// Returns the schemas of all backends or of all provisioners. The label of a block selects its schema.
 pub(crate) fn by_label(block_type: &str) -> Option<&'static BuiltIn> {
     match block_type {
         "backend" => Some(&BACKENDS),
@@ -81,50 +117,22 @@ pub(crate) fn keywords(block_type: &str, attribute: &str) -> Option<&'static [&'
     })
 }
 
-/// Checks the structure of the file at `path`, as far as it does not depend on other files.
-pub fn check_blocks(document: Document<'_>, path: &Path) -> Vec<Diagnostic> {
-    let role = Role::of_file(path);
-
-    let mut out = Vec::new();
-    if let Some(grammar) = of_file(path) {
-        out = grammar.check(document, &|body, out| Rules { document, role, out }.check_body(body));
-        out = out.into_iter().map(from_table).collect();
-    } else if role == Role::Values {
-        Rules { document, role, out: &mut out }.check_only_attributes(document.root(), &[]);
-    }
-
-    if document.is_json() && document.text().starts_with(BYTE_ORDER_MARK) {
-        out.push(syntax_error::byte_order_mark(
-            Span::new(0, BYTE_ORDER_MARK.len_utf8()),
-            "Terraform",
-        ));
-    }
-
-    if role == Role::Test {
-        // Two `run` blocks with one name are only a warning, because OpenTofu accepts them.
-        let downgrade_duplicate = |found: Diagnostic| {
-            if found.lint == duplicate_labels::NAME { found.warning() } else { found }
-        };
-        out = out.into_iter().map(downgrade_duplicate).collect();
-    }
-    if role == Role::Override {
-        // An override can omit a required attribute, since the block that it overrides can set it.
-        out.retain(|found| found.lint != missing_attribute::NAME);
-    }
-    out
-}
-
-/// The checks of one body.
-struct Rules<'a, 't> {
+/// The checks of one body that its schema cannot express.
+struct GrammarRules<'a, 't> {
     document: Document<'t>,
     role: Role,
-    out: &'a mut Vec<Diagnostic>,
+    diagnostics: &'a mut Vec<Diagnostic>,
 }
 
-impl<'t> Rules<'_, 't> {
+impl<'t> GrammarRules<'_, 't> {
+    fn report(&mut self, diagnostic: Diagnostic) {
+        self.diagnostics.push(diagnostic);
+    }
+
     /// Applies the rules for a body that the schema has been matched with.
     fn check_body(&mut self, body: &Visited<'_, 't>) {
-        let (Some(block), Some(&block_type)) = (body.block, body.path.last()) else { return };
+        let Some(block) = body.block else { return };
+        let Some(&block_type) = body.path.last() else { return };
 
         self.check_labels(block);
         self.allow_attribute_named_dynamic(body);
@@ -135,6 +143,11 @@ impl<'t> Rules<'_, 't> {
             self.check_attribute(block_type, attribute);
         }
 
+        self.check_block(block, body);
+    }
+
+    /// Applies the rule for a whole block, which depends on the blocks around it.
+    fn check_block(&mut self, block: &Block<'t>, body: &Visited<'_, 't>) {
         match body.path {
             ["locals"] | [.., "variables"] => self.check_only_attributes(block.body, &[]),
             [.., "required_providers"] => self.check_required_providers(block),
@@ -167,7 +180,7 @@ impl<'t> Rules<'_, 't> {
                 }
             }
             ["moved" | "removed" | "import" | "check"] if self.role == Role::Override => {
-                self.out.push(unknown_block::not_allowed(&block.block_type, "an override file"));
+                self.report(unknown_block::not_allowed(&block.block_type, "an override file"));
             }
             ["moved"] => self.check_moved(body.contents),
             _ => {}
@@ -211,9 +224,12 @@ impl<'t> Rules<'_, 't> {
             }
             (_, "from" | "to" | "target") => self.check_target(block_type, attribute.value),
             (_, "edition") => {
-                self.expect_address(attribute.value, Quotes::Rejected, "a keyword", |address| {
-                    address.steps.len() == 1
-                });
+                self.expect_address(
+                    attribute.value,
+                    QuotedAddress::Rejected,
+                    "a keyword",
+                    |address| address.steps.len() == 1,
+                );
             }
             (_, name) => {
                 if let Some(words) = keywords(block_type, name) {

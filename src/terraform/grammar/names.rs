@@ -1,6 +1,6 @@
 //! Checks that the labels of blocks and the aliases of providers are valid names.
 
-use super::Rules;
+use super::GrammarRules;
 use crate::diagnostic::Assumptions;
 use crate::messages::invalid_label::invalid_name;
 use crate::span::Name;
@@ -26,14 +26,14 @@ pub(crate) fn is_provider_name(name: &str) -> bool {
     name.split('-').all(|word| !word.is_empty() && word.bytes().all(is_valid))
 }
 
-impl<'t> Rules<'_, 't> {
+impl<'t> GrammarRules<'_, 't> {
     pub(super) fn check_labels(&mut self, block: &Block<'t>) {
         for label in &block.labels {
             match &*block.block_type.text {
                 "provider" | "provider_meta" | "mock_provider" => self.check_provider_name(label),
                 "variable" if RESERVED.contains(&&*label.text) => {
                     let reason = "it is reserved in `module` blocks";
-                    self.out.push(invalid_name(label, "variable", reason));
+                    self.report(invalid_name(label, "variable", reason));
                 }
                 // These labels select a type, and do not define a name.
                 "backend" | "provisioner" | "dynamic" => {}
@@ -58,14 +58,16 @@ impl<'t> Rules<'_, 't> {
             bytes if bytes.iter().copied().all(is_valid) => return,
             _ => "only letters, digits, `_` and `-` are allowed",
         };
+
+        // Releases before Terraform 1.7 accept any name for a `run` block.
         let assumed = if keyword == "run" { Assumptions::TERRAFORM_1_7 } else { Assumptions::NONE };
-        self.out.push(invalid_name(name, keyword, reason).given(assumed));
+        self.report(invalid_name(name, keyword, reason).given(assumed));
     }
 
     pub(super) fn check_provider_name(&mut self, name: &Name<'_>) {
         if !is_provider_name(&name.text) || name.text.contains(char::is_uppercase) {
             let reason = "expected lower-case words and digits, separated by `-`";
-            self.out.push(invalid_name(name, "provider", reason));
+            self.report(invalid_name(name, "provider", reason));
         }
     }
 }

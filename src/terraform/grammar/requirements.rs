@@ -1,6 +1,6 @@
 //! Checks the syntax of the sources and version constraints of providers and modules.
 
-use super::{Quotes, Rules, is_provider_name, non_constant};
+use super::{GrammarRules, QuotedAddress, is_provider_name, non_constant};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::eval::Value;
@@ -27,53 +27,26 @@ pub(super) enum VersionSyntax {
     Lenient,
 }
 
-/// Checks whether a clause has at most three numbers, no two spaces in a row, and no `v` prefix.
-fn is_strict(written: &str, clause: &Clause) -> bool {
-    clause.precision <= 3
-        && !written.contains("  ")
-        && written.chars().find(char::is_ascii_alphanumeric) != Some('v')
-}
-
-/// Returns why the source of a provider is invalid, or `None` if it is valid.
-fn provider_source_error(source: &str) -> Option<&'static str> {
-    // The parts are reversed: type, namespace, host.
-    let parts: Vec<&str> = source.rsplit('/').collect();
-    let type_name = parts[0];
-    let namespace = parts.get(1);
-
-    // `-` is the namespace of legacy providers, as in `-/aws`.
-    let is_valid_namespace =
-        namespace.is_none_or(|name| *name == "-" || is_provider_name(&name.replace('_', "-")));
-    if parts.len() > 3 || parts.contains(&"") || !is_valid_namespace || !is_provider_name(type_name)
-    {
-        return Some("expected `NAMESPACE/TYPE` or `HOST/NAMESPACE/TYPE`");
-    }
-    if namespace.is_some() && type_name.starts_with("terraform-") {
-        return Some("the type must not start with `terraform-`");
-    }
-    None
-}
-
-impl<'t> Rules<'_, 't> {
+impl<'t> GrammarRules<'_, 't> {
     /// Reports a version constraint that is invalid, or that no version satisfies.
     pub(super) fn check_version(&mut self, value: ValueRef<'t>, syntax: VersionSyntax) {
         let Some(Name { text, span }) = self.literal(value) else { return };
         let constraint = match Constraint::parse(&text) {
             Ok(constraint) => constraint,
             Err(clause) => {
-                self.out.push(invalid_version::invalid(span, clause));
+                self.report(invalid_version::invalid(span, clause));
                 return;
             }
         };
 
         let mut clauses = text.split(',').map(str::trim).zip(&constraint.clauses);
         if syntax == VersionSyntax::Strict
-            && let Some((written, _)) =
-                clauses.find(|(written, clause)| !is_strict(written, clause))
+            && let Some((clause_text, _)) =
+                clauses.find(|(clause_text, clause)| !is_strict(clause_text, clause))
         {
-            self.out.push(invalid_version::invalid(span, written));
+            self.report(invalid_version::invalid(span, clause_text));
         } else if constraint.is_contradictory() {
-            self.out.push(invalid_version::contradictory(span));
+            self.report(invalid_version::contradictory(span));
         }
     }
 
@@ -83,12 +56,12 @@ impl<'t> Rules<'_, 't> {
         let Ok(constraint) = Constraint::parse(&text) else { return };
 
         let mut clauses = text.split(',').map(str::trim).zip(&constraint.clauses);
-        if let Some((written, clause)) =
+        if let Some((clause_text, clause)) =
             clauses.find(|(_, clause)| !clause.version.prerelease.is_empty())
         {
-            // Terraform 0.x accepts a pre-release here, so one such as `0.12.0-beta1` is only a warning.
+            // Terraform 0.x accepts a pre-release here, so a version such as `0.12.0-beta1` is only a warning.
             let severity = Severity::warning_if(clause.version.major == 0);
-            self.out.push(invalid_version::prerelease(span, written).at_most(severity));
+            self.report(invalid_version::prerelease(span, clause_text).at_most(severity));
         }
     }
 
@@ -110,6 +83,7 @@ impl<'t> Rules<'_, 't> {
         else {
             return;
         };
+
         let text = &*source.text;
         let kind = SourceKind::of(text);
         if kind == SourceKind::Registry {
@@ -120,12 +94,13 @@ impl<'t> Rules<'_, 't> {
         let host = text.split('/').next().unwrap_or_default().trim_start_matches('.');
         let is_remote = host.contains([':', '.', '@']) || text.starts_with(['/', '\\']);
         if !is_remote && kind != SourceKind::Local {
-            self.out.push(invalid_source::module(source.span));
+            self.report(invalid_source::module(source.span));
         } else if let Some(version) = version {
-            self.out.push(invalid_version::without_registry(version.name.span, source.span));
+            self.report(invalid_version::without_registry(version.name.span, source.span));
         }
     }
 
+    /// Checks the entries of `required_providers`, such as `aws = { source = "hashicorp/aws", version = "~> 5.0" }`.
     pub(super) fn check_required_providers(&mut self, block: &Block<'t>) {
         self.check_only_attributes(block.body, &[]);
 
@@ -140,10 +115,10 @@ impl<'t> Rules<'_, 't> {
                 Some(Value::Tuple(_) | Value::Object(_))
             ) {
                 let reason = "expected `{ source = …, version = … }`";
-                self.out.push(wrong_type::mismatch(value.span(), &name.text, reason, None));
+                self.report(wrong_type::mismatch(value.span(), &name.text, reason, None));
             } else {
                 // The short form only has a constraint: `aws = "~> 5.0"`.
-                self.out.extend(non_constant(self.document, &name.text, value));
+                self.diagnostics.extend(non_constant(self.document, &name.text, value));
                 self.check_version(value, VersionSyntax::Strict);
             }
         }
@@ -163,7 +138,7 @@ impl<'t> Rules<'_, 't> {
 
         self.check_init_value(name, value);
         if !matches!(value_of(self.document.text(), value), None | Some(Value::String(_))) {
-            self.out.push(wrong_type::mismatch(value.span(), name, "expected a string", None));
+            self.report(wrong_type::mismatch(value.span(), name, "expected a string", None));
             return;
         }
 
@@ -172,7 +147,7 @@ impl<'t> Rules<'_, 't> {
         } else if let Some(source) = self.literal(value)
             && let Some(reason) = provider_source_error(&source.text)
         {
-            self.out.push(invalid_source::provider(value.span(), reason));
+            self.report(invalid_source::provider(value.span(), reason));
         }
     }
 
@@ -180,7 +155,7 @@ impl<'t> Rules<'_, 't> {
     fn check_configuration_aliases(&mut self, provider: &str, value: ValueRef<'t>) {
         for alias in self.expect_list("configuration_aliases", value) {
             let expected = format!("`{provider}.ALIAS`");
-            self.expect_address(alias, Quotes::Rejected, &expected, |address| {
+            self.expect_address(alias, QuotedAddress::Rejected, &expected, |address| {
                 address.name(0) == Some(provider) && address.steps.len() <= 2
             });
         }
@@ -203,9 +178,36 @@ impl<'t> Rules<'_, 't> {
             }),
         };
 
-        let found = unknown_attribute::unknown(key, Some("required_providers"), hint);
+        let diagnostic = unknown_attribute::unknown(key, Some("required_providers"), hint);
         let severity = Severity::error_if(suggestion.is_some());
         // The shared message has a diagnostic code of Rootform, which does not apply to Terraform.
-        self.out.push(Diagnostic { code: None, ..found }.at_most(severity));
+        self.report(Diagnostic { code: None, ..diagnostic }.at_most(severity));
     }
+}
+
+/// Checks whether a clause has at most three numbers, no two spaces in a row, and no `v` prefix.
+fn is_strict(text: &str, clause: &Clause) -> bool {
+    clause.precision <= 3
+        && !text.contains("  ")
+        && text.chars().find(char::is_ascii_alphanumeric) != Some('v')
+}
+
+/// Returns why the source of a provider is invalid, or `None` if it is valid.
+fn provider_source_error(source: &str) -> Option<&'static str> {
+    // The parts are reversed: type, namespace, host.
+    let parts: Vec<&str> = source.rsplit('/').collect();
+    let type_name = parts[0];
+    let namespace = parts.get(1);
+
+    // `-` is the namespace of legacy providers, as in `-/aws`.
+    let is_valid_namespace =
+        namespace.is_none_or(|name| *name == "-" || is_provider_name(&name.replace('_', "-")));
+    let has_valid_parts = parts.len() <= 3 && !parts.contains(&"");
+    if !has_valid_parts || !is_valid_namespace || !is_provider_name(type_name) {
+        return Some("expected `NAMESPACE/TYPE` or `HOST/NAMESPACE/TYPE`");
+    }
+    if namespace.is_some() && type_name.starts_with("terraform-") {
+        return Some("the type must not start with `terraform-`");
+    }
+    None
 }

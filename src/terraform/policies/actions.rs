@@ -23,12 +23,12 @@ static SERVICES: LazyLock<HashMap<&str, Service>> = LazyLock::new(|| {
 pub(crate) struct Service {
     /// Its line in `actions.txt`, without the prefix.
     words: &'static str,
-    actions: OnceLock<Vec<Action>>,
+    actions: OnceLock<Vec<IamAction>>,
 }
 
 /// An action of a service, such as `GetObject`.
 #[derive(Clone, Copy)]
-pub(crate) struct Action {
+pub(crate) struct IamAction {
     pub(crate) name: &'static str,
     pub(crate) scope: Scope,
 }
@@ -36,7 +36,7 @@ pub(crate) struct Action {
 /// The resources that an action applies to.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Scope {
-    /// They are not known, or some are of other services.
+    /// The resources are not known, or some belong to other services.
     Any,
     /// Resources of the service that the action belongs to.
     OwnService,
@@ -46,7 +46,7 @@ pub(crate) enum Scope {
     Buckets,
 }
 
-impl Action {
+impl IamAction {
     fn parse(word: &'static str) -> Self {
         let signs = [('+', Scope::OwnService), ('/', Scope::Objects), ('.', Scope::Buckets)];
         for (sign, scope) in signs {
@@ -69,20 +69,26 @@ impl Service {
         SERVICES.keys().copied()
     }
 
-    pub(crate) fn actions(&self) -> &[Action] {
+    /// Returns its actions, sorted without regard to case.
+    pub(crate) fn actions(&self) -> &[IamAction] {
         self.actions.get_or_init(|| {
-            self.words.split(' ').filter(|word| !word.starts_with('=')).map(Action::parse).collect()
+            self.words
+                .split(' ')
+                .filter(|word| !word.starts_with('='))
+                .map(IamAction::parse)
+                .collect()
         })
     }
 
     /// Returns an action, in whichever case it is written.
-    pub(crate) fn action(&self, name: &str) -> Option<Action> {
+    pub(crate) fn action(&self, name: &str) -> Option<IamAction> {
         let lower = |text: &'static str| text.bytes().map(|byte| byte.to_ascii_lowercase());
         let wanted = name.to_ascii_lowercase();
 
         let actions = self.actions();
-        let at = actions.binary_search_by(|action| lower(action.name).cmp(wanted.bytes())).ok()?;
-        Some(actions[at])
+        let index =
+            actions.binary_search_by(|action| lower(action.name).cmp(wanted.bytes())).ok()?;
+        Some(actions[index])
     }
 
     /// Returns the texts that the last field of its ARNs can start with, such as `accesspoint/`.

@@ -5,6 +5,7 @@ use super::{KeyRule, Kind, Limit};
 /// The unit in which the size of a policy is limited.
 const UNIT: &str = "characters without white space";
 
+/// The policy of a resource, whose statements may have `Resource` or not.
 const OF_RESOURCE: Kind = Kind::Resource(KeyRule::Optional);
 /// S3 rejects a statement without `Resource`, and KMS ignores it. Sources:
 /// <https://docs.aws.amazon.com/AmazonS3/latest/userguide/access-policy-language-overview.html>, and

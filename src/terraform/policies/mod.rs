@@ -17,7 +17,7 @@ use crate::span::Span;
 use crate::syntax::document::Node;
 use crate::types::known_parts;
 use arguments::PolicyArgument;
-use reader::{POLICY_DOCUMENT, Reader, defining_declaration};
+use reader::{POLICY_DOCUMENT, PolicyReader, defining_declaration};
 
 /// What a policy is attached to, which decides what its statements need.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -32,7 +32,7 @@ pub(crate) enum Kind {
     ServiceControl,
 }
 
-/// Whether a statement needs a key.
+/// Whether a statement needs a key such as `Resource`.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum KeyRule {
     Required,
@@ -68,11 +68,12 @@ pub(crate) struct Policy {
     pub(crate) instance: InstanceId,
 }
 
-/// The least size that a value with a limit has in one instance.
+/// The minimum size that a value with a limit has in one instance.
 pub(crate) struct Size {
     pub(crate) file: FileId,
-    /// The name of its argument.
+    /// The span of the name of its argument.
     pub(crate) name: Span,
+    /// The size of the parts that are known, in the unit of the limit.
     pub(crate) least: usize,
     pub(crate) limit: Limit,
     pub(crate) instance: InstanceId,
@@ -87,11 +88,16 @@ pub(crate) struct Policies {
 }
 
 impl Policies {
+    /// Reads the policies and the user data of all resources and data sources in a module.
     pub(super) fn of(context: &ModuleContext<'_>) -> Self {
         let module = context.module;
         let mut policies = Self::default();
 
-        for declaration in module.declarations.iter().filter(|found| module.is_reliable(found)) {
+        for declaration in &module.declarations {
+            if !module.is_reliable(declaration) {
+                continue;
+            }
+
             match (declaration.symbol.kind, declaration.symbol.type_name()) {
                 (SymbolKind::Data, Some(POLICY_DOCUMENT)) => {
                     policies.add_document(declaration, context);
@@ -110,7 +116,7 @@ impl Policies {
 
     fn add_document<'a>(&mut self, data_source: &'a Declaration, context: &ModuleContext<'a>) {
         for instance in context.instances(data_source) {
-            let document = Reader { context, instance }.read_document();
+            let document = PolicyReader { context, instance }.read_document();
             self.all.push(Policy { document, kind: None, instance: instance.id });
         }
     }
@@ -146,7 +152,7 @@ impl Policies {
                 continue;
             }
 
-            let document = Reader { context, instance }.read_policy(argument);
+            let document = PolicyReader { context, instance }.read_policy(argument);
             if let Some(limit) = limit {
                 self.add_size(argument, document.min_size(), limit, instance.id);
             }
@@ -175,18 +181,14 @@ fn instances_with_policy<'a>(
     let mut instances = vec![context.for_all_inputs(resource)];
 
     // In `policy = data.aws_iam_policy_document.a.json`, the string usually stays unknown when a scenario
-    // changes the document. So the scenarios are those of the document or local value, not of the resource.
+    // changes the document. So the scenarios are taken from the document or local value, not from the resource.
     if let Some(source) = defining_declaration(argument, context.module) {
         let scenarios =
             context.scenarios_of(source).filter(|&scenario| context.exists_in(resource, scenario));
         instances.extend(scenarios.map(|scenario| context.in_scenario(resource, Some(scenario))));
     } else {
-        instances.extend(
-            context
-                .instances(resource)
-                .into_iter()
-                .filter(|instance| instance.may_change(argument)),
-        );
+        let candidates = context.instances(resource).into_iter();
+        instances.extend(candidates.filter(|instance| instance.may_change(argument)));
     }
     instances
 }

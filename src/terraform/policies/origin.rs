@@ -37,45 +37,46 @@ impl ModuleContext<'_> {
         mut diagnostic: Diagnostic,
     ) {
         if place.is_secret
-            && let Some((file, span)) = self.origin(place, text)
+            && let Some((file, span)) = self.find_in_read_files(place, text)
         {
             diagnostic = diagnostic.related_in(file, span, "written here");
         }
         self.report_in(policy.instance, place.file, diagnostic);
     }
 
-    /// Returns the file and the span of a `text` of the policy at `place`. It is searched in the files that
-    /// the declaration around that place reads, and then in those that the calls of the module read.
-    fn origin(&self, place: Place, text: &str) -> Option<(Arc<RelatedFile>, Span)> {
+    /// Returns the file and the span of a `text` of the policy at `place`. The text is searched for in the files that
+    /// the declaration around that place reads, and then in the files that the callers of the module read.
+    fn find_in_read_files(&self, place: Place, text: &str) -> Option<(Arc<RelatedFile>, Span)> {
         // The unknown parts of the text cannot be searched for.
         let longest_part = text.split([ANY, FIELD]).max_by_key(|part| part.len())?;
-        let search = |path: &Path| {
-            let HiddenFile(file) = &*self.files().get::<HiddenFile>(path);
-            Some((Arc::clone(file), find_string(&file.text, longest_part)?))
-        };
+        let files = self.files();
 
-        let (readers, scenarios) = (self.readers(place), self.scenarios());
-        let own = scenarios.read_files.iter();
-        own.filter(|(reader, _)| readers.contains(reader))
-            .find_map(|(_, path)| search(path))
-            .or_else(|| {
-                let files = self.files();
-                let mut above =
-                    reachable(&self.module.directory, |called| callers(called, files)).skip(1);
-                above.find_map(|caller| {
-                    ScenarioResults::of(&caller, files)
-                        .read_files
-                        .iter()
-                        .find_map(|(_, path)| search(path))
-                })
-            })
+        let readers = self.readers(place);
+        for (reader, path) in &self.scenarios().read_files {
+            if readers.contains(reader)
+                && let Some(origin) = find_in_file(path, longest_part, files)
+            {
+                return Some(origin);
+            }
+        }
+
+        // The search starts with the module itself.
+        for caller in reachable(&self.module.directory, |called| callers(called, files)).skip(1) {
+            for (_, path) in &ScenarioResults::of(&caller, files).read_files {
+                if let Some(origin) = find_in_file(path, longest_part, files) {
+                    return Some(origin);
+                }
+            }
+        }
+        None
     }
 
     /// Returns the ids of the declarations that may have read the policy at `place` from a file: the
     /// declaration around that place, and the local values that it uses, directly or not.
     fn readers(&self, place: Place) -> Vec<DeclarationId> {
-        let is_around =
-            |found: &&Declaration| found.file == place.file && found.span.covers(place.span);
+        let is_around = |declaration: &&Declaration| {
+            declaration.file == place.file && declaration.span.covers(place.span)
+        };
         let Some(owner) = self.module.declarations.iter().find(is_around) else {
             return Vec::new();
         };
@@ -84,9 +85,9 @@ impl ModuleContext<'_> {
         let mut ids = vec![owner.id];
         for position in 0..MAX_DECLARATIONS {
             let Some(&id) = ids.get(position) else { break };
-            for used in self.interface().referenced_by(&self.module.declarations[id]) {
-                if used.symbol.kind == SymbolKind::Local && !ids.contains(&used.id) {
-                    ids.push(used.id);
+            for target in self.interface().referenced_by(&self.module.declarations[id]) {
+                if target.symbol.kind == SymbolKind::Local && !ids.contains(&target.id) {
+                    ids.push(target.id);
                 }
             }
         }
@@ -94,27 +95,42 @@ impl ModuleContext<'_> {
     }
 }
 
+/// Returns the file at `path` with its text hidden, and the span of `wanted` in it.
+fn find_in_file(path: &Path, wanted: &str, files: Files<'_>) -> Option<(Arc<RelatedFile>, Span)> {
+    let HiddenFile(file) = &*files.get::<HiddenFile>(path);
+    let span = find_string(&file.text, wanted)?;
+    Some((Arc::clone(file), span))
+}
+
 /// Returns the span of `wanted` in `content`. An occurrence in quotes is preferred, since it is not a part
 /// of a longer text.
 fn find_string(content: &str, wanted: &str) -> Option<Span> {
-    let start = match content.find(&format!("\"{wanted}\"")) {
-        Some(quote) => quote + 1,
-        None => match content.find(wanted) {
-            Some(start) => start,
-            None => return find_interpolated_string(content, wanted),
-        },
-    };
-    Some(Span::new(start, start + wanted.len()))
+    let span_from = |start: usize| Span::new(start, start + wanted.len());
+
+    if let Some(quote) = content.find(&format!("\"{wanted}\"")) {
+        return Some(span_from(quote + 1));
+    }
+    if let Some(start) = content.find(wanted) {
+        return Some(span_from(start));
+    }
+    find_interpolated_string(content, wanted)
 }
 
 /// Returns the longest start of a string in `content` that is followed by an interpolation, and with which
 /// `wanted` starts. For `arn:aws:s3:::logs`, that is the text before the `$` in `"arn:aws:s3:::${name}"`.
 fn find_interpolated_string(content: &str, wanted: &str) -> Option<Span> {
-    let starts = content.match_indices('"').filter_map(|(quote, _)| {
-        let rest = &content[quote + 1..];
-        let length = rest.bytes().zip(wanted.bytes()).take_while(|(a, b)| a == b).count();
-        let is_interpolated = length > 0 && rest.as_bytes()[length..].starts_with(b"${");
-        is_interpolated.then(|| Span::new(quote + 1, quote + 1 + length))
-    });
-    starts.max_by_key(|span| span.len())
+    content
+        .match_indices('"')
+        .filter_map(|(quote, _)| prefix_before_interpolation(content, quote + 1, wanted))
+        .max_by_key(|span| span.len())
+}
+
+/// Returns the span of the prefix that `wanted` shares with `content` from `start` on, if `${` follows that prefix.
+fn prefix_before_interpolation(content: &str, start: usize, wanted: &str) -> Option<Span> {
+    let rest = &content.as_bytes()[start..];
+    let length = rest.iter().zip(wanted.as_bytes()).take_while(|(a, b)| a == b).count();
+    if length == 0 || !rest[length..].starts_with(b"${") {
+        return None;
+    }
+    Some(Span::new(start, start + length))
 }

@@ -7,6 +7,7 @@
 use super::FIELD;
 use crate::id::FileId;
 use crate::span::Span;
+use crate::terraform::nested_blocks::NestedBlock;
 use crate::text::spelled;
 use crate::types::{Field, Marks, Type, convert, is_gap, known_parts};
 use foldhash::HashSet;
@@ -33,6 +34,7 @@ pub(crate) struct Place {
     is_generated: bool,
 }
 
+/// The content of a [`Part`].
 #[derive(Clone)]
 pub(crate) enum Value {
     /// A value of which nothing is known. In a list, it stands for any number of elements.
@@ -41,12 +43,14 @@ pub(crate) enum Value {
     /// A string with gaps, a number or a boolean.
     Text(String),
     List(Vec<Part>),
-    Object(Vec<Entry>),
+    Object(Vec<PolicyEntry>),
 }
 
+/// A key of an object with its value.
 #[derive(Clone)]
-pub(crate) struct Entry {
+pub(crate) struct PolicyEntry {
     pub(crate) key: String,
+    /// The position of the key.
     pub(crate) place: Place,
     pub(crate) value: Part,
 }
@@ -63,8 +67,12 @@ impl Place {
     /// Returns `text` in backticks for a message, with `…` in place of each gap. If this place is secret,
     /// the whole text is replaced with `…`.
     pub(crate) fn quote(self, text: &str) -> String {
+        if self.is_secret {
+            return "`…`".to_owned();
+        }
+
         let parts: Vec<&str> = known_parts(text).collect();
-        format!("`{}`", if self.is_secret { "…".to_owned() } else { spelled(&parts.join("…")) })
+        format!("`{}`", spelled(&parts.join("…")))
     }
 }
 
@@ -82,7 +90,7 @@ impl Part {
         } else if !inferred.is_present() {
             Value::Unknown
         } else if let Some(fields) = inferred.fields() {
-            let entry = |field: &Field| Entry {
+            let entry = |field: &Field| PolicyEntry {
                 key: field.name.to_string(),
                 place,
                 value: Self::of_type(&field.of, place),
@@ -90,8 +98,10 @@ impl Part {
             Value::Object(fields.iter().map(entry).collect())
         } else if let Some(items) = inferred.items() {
             Value::List(items.iter().map(|item| Self::of_type(item, place)).collect())
+        } else if let Some(text) = text_with_gaps(inferred) {
+            Value::Text(text)
         } else {
-            text_with_gaps(inferred).map_or(Value::Unknown, Value::Text)
+            Value::Unknown
         };
         Self { place, value }
     }
@@ -129,7 +139,7 @@ impl Part {
             // A key with a gap could be any key, so no key is certainly missing.
             Json::Object(entries) if entries.keys().any(|key| key.contains(ANY)) => Value::Unknown,
             Json::Object(entries) => {
-                let entry = |(key, value): (&String, _)| Entry {
+                let entry = |(key, value): (&String, _)| PolicyEntry {
                     key: key.clone(),
                     place: place_of(key),
                     value: part(value),
@@ -141,8 +151,9 @@ impl Part {
         Self { place: first_line, value }
     }
 
-    pub(super) const fn generated_if(mut self, is_generated: bool) -> Self {
-        self.place.is_generated = is_generated;
+    /// Records the block that this part comes from. If that is a `dynamic` block, the part may not exist.
+    pub(super) const fn in_block(mut self, block: &NestedBlock<'_>) -> Self {
+        self.place.is_generated = block.is_dynamic;
         self
     }
 
@@ -155,14 +166,19 @@ impl Part {
         self
     }
 
-    pub(crate) fn entries(&self) -> &[Entry] {
+    /// Returns the entries of an object. Any other value has none.
+    pub(crate) fn entries(&self) -> &[PolicyEntry] {
         if let Value::Object(entries) = &self.value { entries } else { &[] }
     }
 
     /// Returns the value of a key, unless it is `null`.
     pub(crate) fn get(&self, key: &str) -> Option<&Self> {
         let entry = self.entries().iter().find(|entry| entry.key == key)?;
-        Some(&entry.value).filter(|part| !matches!(part.value, Value::Null))
+        if entry.value.is_null() { None } else { Some(&entry.value) }
+    }
+
+    pub(super) const fn is_null(&self) -> bool {
+        matches!(self.value, Value::Null)
     }
 
     /// Returns the elements of a list. Any other value stands for a list of itself.
@@ -193,12 +209,17 @@ impl Part {
             // The provider writes a list of one element as that element.
             Value::List(items) if items.len() == 1 => items[0].min_size(),
             Value::List(items) => bracketed_size(items.iter().map(Self::min_size)),
-            Value::Object(entries) => {
-                bracketed_size(entries.iter().map(|entry| match entry.value.min_size() {
-                    0 => 0,
-                    value => quoted_size(&entry.key) + ":".len() + value,
-                }))
-            }
+            Value::Object(entries) => bracketed_size(entries.iter().map(PolicyEntry::min_size)),
+        }
+    }
+}
+
+impl PolicyEntry {
+    /// Returns the size of `"key":value`, or 0 if the value counts as empty.
+    fn min_size(&self) -> usize {
+        match self.value.min_size() {
+            0 => 0,
+            value_size => quoted_size(&self.key) + ":".len() + value_size,
         }
     }
 }
@@ -219,7 +240,10 @@ fn escape_gaps(text: &str) -> String {
             ANY | FIELD => json.push_str("\"\\u0000\""),
             _ => json.push(character),
         }
-        is_in_string ^= character == '"' && !is_escaped;
+
+        if character == '"' && !is_escaped {
+            is_in_string = !is_in_string;
+        }
         is_escaped = character == '\\' && !is_escaped;
     }
     json
@@ -234,10 +258,11 @@ fn find_unique_string(hcl_source: &str, text: &str) -> Option<Span> {
     let quoted = ["\"", known_start, closing_quote].concat();
 
     let mut occurrences = memchr::memmem::find_iter(hcl_source.as_bytes(), &quoted);
-    match (occurrences.next(), occurrences.next()) {
-        (Some(start), None) => Some(Span::new(start, start + quoted.len())),
-        _ => None,
+    let start = occurrences.next()?;
+    if occurrences.next().is_some() {
+        return None;
     }
+    Some(Span::new(start, start + quoted.len()))
 }
 
 /// Returns the number of characters of a string with its quotes, without white space and gaps.
@@ -256,5 +281,6 @@ fn bracketed_size(sizes: impl Iterator<Item = usize>) -> usize {
 /// Returns a primitive value as a text in which all gaps are [`ANY`] or [`FIELD`].
 fn text_with_gaps(value: &Type) -> Option<String> {
     let string = convert(value, &Type::STRING).ok()?;
-    Some(string.text()?.replace(|gap| is_gap(gap) && gap != FIELD, ANY.encode_utf8(&mut [0])))
+    let is_other_gap = |character: char| is_gap(character) && character != FIELD;
+    Some(string.text()?.replace(is_other_gap, ANY.encode_utf8(&mut [0])))
 }

@@ -3,7 +3,7 @@
 //! The values come from inference. The syntax of list and object literals is only walked so that each
 //! element gets its own span.
 
-use super::part::{Entry, Part, Place, Value};
+use super::part::{Part, Place, PolicyEntry, Value};
 use crate::id::FileId;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::{keys, unwrapped};
@@ -47,26 +47,14 @@ pub(super) fn defining_declaration<'m>(
     }
 }
 
-/// Checks whether an expression refers to a resource or a data source of AWS. A variable can be `null` or a list.
-fn is_of_resource(expression: &Expression) -> bool {
-    match reference_names(expression).as_deref() {
-        Some(["data", type_name, ..] | [type_name, ..]) => type_name.starts_with("aws_"),
-        _ => false,
-    }
-}
-
-fn native_tree(attribute: Node<'_>) -> Option<ValueTree<'_>> {
-    if attribute.is_json() { None } else { attribute.tree() }
-}
-
 /// Reads the policies in one instance of a declaration.
 #[derive(Clone, Copy)]
-pub(super) struct Reader<'c, 'a> {
+pub(super) struct PolicyReader<'c, 'a> {
     pub(super) context: &'c ModuleContext<'a>,
     pub(super) instance: Instance<'a>,
 }
 
-impl<'a> Reader<'_, 'a> {
+impl<'a> PolicyReader<'_, 'a> {
     /// Returns the reader for another declaration in the same scenario.
     fn for_declaration(self, declaration: &'a Declaration) -> Self {
         Self { instance: self.context.in_scenario(declaration, self.instance.id.scenario), ..self }
@@ -78,7 +66,7 @@ impl<'a> Reader<'_, 'a> {
             if source.symbol.kind == SymbolKind::Data {
                 return self.for_declaration(source).read_document();
             }
-            // Only one local value is followed, since they can form a cycle.
+            // Only one local value is followed, since local values can form a cycle.
             if self.instance.declaration.symbol.kind != SymbolKind::Local
                 && let Some(local) = self.context.sources().nodes(source).last()
             {
@@ -86,6 +74,7 @@ impl<'a> Reader<'_, 'a> {
             }
         }
 
+        // policy = jsonencode({ … })
         if let Some(tree) = native_tree(argument)
             && let Expression::FuncCall(call) = unwrapped(tree.expression())
             && call.name.name.as_str() == "jsonencode"
@@ -112,6 +101,7 @@ impl<'a> Reader<'_, 'a> {
         Part::of_type(&self.instance.value_of(attribute), place)
     }
 
+    /// Reads an expression in `tree`. The elements of literal lists and objects keep their own spans.
     fn read_expression(self, tree: &ValueTree<'_>, expression: &Expression, file: FileId) -> Part {
         let expression = unwrapped(expression);
         let place = Place::new(file, tree.span_of(expression));
@@ -123,7 +113,7 @@ impl<'a> Reader<'_, 'a> {
             ),
             // `keys` skips computed keys, so this only matches objects whose keys are all literals.
             Expression::Object(object) if object.len() == keys(expression).count() => {
-                let entries = keys(expression).map(|key| Entry {
+                let entries = keys(expression).map(|key| PolicyEntry {
                     key: key.name.to_owned(),
                     place: Place::new(file, tree.place(key.span)),
                     value: self.read_expression(tree, key.value, file),
@@ -142,7 +132,7 @@ impl<'a> Reader<'_, 'a> {
             || infer(&mut NoScope, expression, tree.source(), &|span| tree.place(span)).of;
         let value = self.instance.value_at(place.file, place.span).unwrap_or_else(constant);
 
-        // Of an unknown reference such as `aws_s3_bucket.logs.arn`, the form is still known.
+        // The value of a reference such as `aws_s3_bucket.logs.arn` is unknown, but its form is known.
         match form_of(expression) {
             Some(form) if !value.is_present() && is_of_resource(expression) => Type::partial(form),
             _ => value,
@@ -160,27 +150,31 @@ impl<'a> Reader<'_, 'a> {
         }
 
         let mut statements = Vec::new();
-        for NestedBlock { node, is_dynamic } in blocks_of_type(&items, "statement") {
-            statements.push(self.read_statement(node).generated_if(is_dynamic));
+        for block in blocks_of_type(&items, "statement") {
+            statements.push(self.read_statement(block.node).in_block(&block));
         }
-        // `source_policy_documents` can add more.
+        // `source_policy_documents` can add further statements.
         statements.push(Part::unknown(place));
 
         let statements = Part { place, value: Value::List(statements) };
         Part { place, value: Value::Object(vec![entry("Statement", statements)]) }
     }
 
-    /// Reads a `statement` block as the object that the provider writes for it.
+    /// Reads a `statement` block as the object that the provider writes for it. For example,
+    /// `statement { actions = ["s3:*"] }` becomes `{ "Action": ["s3:*"], "Effect": "Allow", "Condition": {} }`.
     fn read_statement(self, block: Node<'_>) -> Part {
         let place = Place::new(block.file, block.header());
         let items: Vec<Node<'_>> = block.items().iter().collect();
 
         let mut entries = Vec::new();
         for (name, key) in STATEMENT_ARGUMENTS {
-            entries.extend(self.read_block_argument(block, name).map(|value| entry(key, value)));
+            // An argument that is `null` is not set.
+            if let Some(value) = self.read_block_argument(block, name)
+                && !value.is_null()
+            {
+                entries.push(entry(key, value));
+            }
         }
-        // An argument that is `null` is not set.
-        entries.retain(|entry| !matches!(entry.value.value, Value::Null));
         if entries.iter().all(|entry| entry.key != "Effect") {
             entries.push(entry("Effect", Part { place, value: Value::Text("Allow".to_owned()) }));
         }
@@ -192,18 +186,22 @@ impl<'a> Reader<'_, 'a> {
             }
         }
 
-        // Only the operators of conditions are checked.
+        entries.push(entry("Condition", self.read_conditions(&items, place)));
+        Part { place, value: Value::Object(entries) }
+    }
+
+    /// Reads the `condition` blocks among the `items` of a statement. Only their operators are checked, so each
+    /// operator gets an unknown value.
+    fn read_conditions(self, items: &[Node<'_>], place: Place) -> Part {
         let mut operators = Vec::new();
-        for condition in blocks_of_type(&items, "condition") {
+        for condition in blocks_of_type(items, "condition") {
             if let Some(test) = self.read_block_argument(condition.node, "test")
                 && let Some(operator) = test.constant()
             {
                 operators.push(entry(operator, Part::unknown(test.place)));
             }
         }
-        entries.push(entry("Condition", Part { place, value: Value::Object(operators) }));
-
-        Part { place, value: Value::Object(entries) }
+        Part { place, value: Value::Object(operators) }
     }
 
     /// Reads `principals` blocks as an object with the identifiers of each type.
@@ -214,12 +212,12 @@ impl<'a> Reader<'_, 'a> {
         }
 
         let mut by_type = Vec::new();
-        for &NestedBlock { node, is_dynamic } in blocks {
-            if let Some(identifiers) = self.read_block_argument(node, "identifiers")
-                && let Some(principal_type) = self.read_block_argument(node, "type")
+        for block in blocks {
+            if let Some(identifiers) = self.read_block_argument(block.node, "identifiers")
+                && let Some(principal_type) = self.read_block_argument(block.node, "type")
                 && let Some(principal_type) = principal_type.constant()
             {
-                by_type.push(entry(principal_type, identifiers.generated_if(is_dynamic)));
+                by_type.push(entry(principal_type, identifiers.in_block(block)));
             }
         }
         Part { place, value: Value::Object(by_type) }
@@ -231,6 +229,20 @@ impl<'a> Reader<'_, 'a> {
     }
 }
 
-fn entry(key: &str, value: Part) -> Entry {
-    Entry { key: key.to_owned(), place: value.place, value }
+/// Checks whether an expression refers to a resource or a data source of AWS. A variable can be `null` or a list.
+fn is_of_resource(expression: &Expression) -> bool {
+    match reference_names(expression).as_deref() {
+        Some(["data", type_name, ..] | [type_name, ..]) => type_name.starts_with("aws_"),
+        _ => false,
+    }
+}
+
+/// Returns the tree of the value of an attribute, unless the attribute is in JSON.
+fn native_tree(attribute: Node<'_>) -> Option<ValueTree<'_>> {
+    if attribute.is_json() { None } else { attribute.tree() }
+}
+
+/// Creates an entry whose key is not written in the source, and is therefore reported at its value.
+fn entry(key: &str, value: Part) -> PolicyEntry {
+    PolicyEntry { key: key.to_owned(), place: value.place, value }
 }

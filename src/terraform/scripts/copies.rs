@@ -1,8 +1,8 @@
 //! Finds the symbols that are defined or used in files that a script may copy into a module, as with
 //! `cp ../shared/*.tf .`.
 
-use super::Scripts;
 use super::path_pattern::PathPattern;
+use super::{PathInScript, Scripts};
 use crate::db::{Derived, Files, ParsedFile, parent};
 use crate::languages::{FileType, Semantics};
 use crate::terraform::model::{FileDefinitions, FileReferences};
@@ -23,12 +23,16 @@ pub(crate) fn script_that_copies(
     files: Files<'_>,
 ) -> Option<Arc<Path>> {
     let root = files.repository(parent(path));
-    // A path such as `$DIR/*.tf` matches all files, which then need not be parsed.
-    let of_file = files.get::<CopiedFiles>(&root).0.get(path.as_os_str()).cloned();
-    of_file.or_else(|| files.get::<CopiedNames>(&root).0.get(address).cloned())
+
+    // The file itself is looked up first: a path such as `$DIR/*.tf` matches all files, which then need not be parsed.
+    if let Some(script) = files.get::<CopiedFiles>(&root).0.get(path.as_os_str()) {
+        return Some(Arc::clone(script));
+    }
+    files.get::<CopiedNames>(&root).0.get(address).cloned()
 }
 
-/// The Terraform files of a repository that may be copied, each with its script. A `PathBuf` is slower to compare.
+/// The Terraform files of a repository that may be copied, each with its script. The keys are not
+/// `PathBuf`s, which are slower to compare.
 #[derive(PartialEq, Eq)]
 struct CopiedFiles(BTreeMap<OsString, Arc<Path>>);
 
@@ -38,20 +42,21 @@ impl Derived for CopiedFiles {
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let scripts = Scripts::around(root, files);
         let mut sources: BTreeMap<PathPattern<'_>, Arc<Path>> = BTreeMap::new();
-        for (script, path) in &scripts.copied {
-            sources
-                .entry(PathPattern::new(parent(script), path, files))
-                .or_insert_with(|| script.as_path().into());
+        for PathInScript { script, path } in &scripts.copied {
+            let pattern = PathPattern::new(parent(script), path, files);
+            sources.entry(pattern).or_insert_with(|| script.as_path().into());
         }
-        let source_of = |path: &Path| {
-            sources.iter().find(|(source, _)| sources.len() > MAX_SOURCES || source.matches(path))
-        };
+        let may_copy_all = sources.len() > MAX_SOURCES;
 
         let mut paths = BTreeMap::new();
         for entry in files.tree(root).files() {
-            let is_terraform =
-                entry.file_type.map(FileType::semantics) == Some(Semantics::Terraform);
-            if is_terraform && let Some((_, script)) = source_of(&entry.path) {
+            if entry.file_type.map(FileType::semantics) != Some(Semantics::Terraform) {
+                continue;
+            }
+
+            let source =
+                sources.iter().find(|(pattern, _)| may_copy_all || pattern.matches(&entry.path));
+            if let Some((_, script)) = source {
                 paths.insert(entry.path.clone().into_os_string(), Arc::clone(script));
             }
         }
@@ -74,11 +79,12 @@ impl Derived for CopiedNames {
 
             // The syntax is not cached, since the check that would free it may be over.
             ParsedFile::read_once(text, FileType::of(path), |file| {
-                let defined = FileDefinitions::new(file.document(), path).definitions;
-                let used = FileReferences::new(file.document(), path).references;
+                let definitions = FileDefinitions::new(file.document(), path).definitions;
+                let references = FileReferences::new(file.document(), path).references;
 
-                let defined = defined.iter().map(|found| &found.symbol);
-                for symbol in defined.chain(used.iter().map(|found| &found.symbol)) {
+                let defined = definitions.iter().map(|definition| &definition.symbol);
+                let uses = references.iter().map(|reference| &reference.symbol);
+                for symbol in defined.chain(uses) {
                     addresses.insert(symbol.address.clone(), Arc::clone(script));
                 }
             });

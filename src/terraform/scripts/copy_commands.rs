@@ -1,6 +1,7 @@
 //! Finds the paths of the Terraform files that a script may copy, such as `../shared/*.tf` in
 //! `cp ../shared/*.tf .`.
 
+use super::script::join_continued_lines;
 use std::cell::LazyCell;
 
 /// Commands that put a file into another directory, and the variables with which Makefiles name them.
@@ -24,7 +25,7 @@ const COPY_COMMANDS: [&str; 13] = [
 const COPY_FUNCTIONS: [&str; 5] = ["copy", "copy2", "copyfile", "copyFileSync", "symlink"];
 
 /// The words that can come before the name of a command.
-const PREFIXES: [&str; 7] = ["-", "2", "RUN", "do", "run:", "sudo", "then"];
+const COMMAND_PREFIXES: [&str; 7] = ["-", "2", "RUN", "do", "run:", "sudo", "then"];
 
 /// The first words of text for people.
 const TEXT_STARTS: [&str; 4] = ["description:", "echo", "name:", "printf"];
@@ -39,18 +40,11 @@ const MODULE_FILE_SUFFIXES: [&str; 5] = [".tf", ".tf*", ".tf.json", ".tofu", ".t
 /// The ends of paths that stand for all files of a directory.
 const WHOLE_DIRECTORY_SUFFIXES: [&str; 4] = ["/", "/.", "/*", "/*.*"];
 
-/// Returns the paths of the Terraform files that a script may copy: those in its copy commands, and all others
-/// if one of these commands takes its source from elsewhere, as `cp $file .` does.
+/// Returns the paths of the Terraform files that a script may copy. These are the paths in its copy commands. If such
+/// a command takes its source from elsewhere, as `cp $file .` does, all other paths count too.
 pub(super) fn copied_paths(text: &str) -> Vec<String> {
-    // Join continued lines, and remove quotes.
-    let text = text.replace("\\\r\n", " ").replace("\\\n", " ").replace(['"', '\''], "");
-
-    let is_about_terraform = LazyCell::new(|| {
-        let text = text.to_lowercase();
-        ["terraform", "terragrunt", "tofu", "tf"]
-            .iter()
-            .any(|tool| text.split(|c: char| !c.is_alphabetic()).any(|word| word == *tool))
-    });
+    let text = join_continued_lines(text).replace(['"', '\''], "");
+    let is_about_terraform = LazyCell::new(|| names_terraform(&text));
 
     let mut copied = Vec::new();
     let mut only_named = Vec::new();
@@ -60,11 +54,7 @@ pub(super) fn copied_paths(text: &str) -> Vec<String> {
             continue;
         }
 
-        let module_files = words_of(command).map(without_call).filter(|word| is_module_file(word));
-        // `find shared -name '*.tf'` searches any number of directories.
-        let directory = if words_of(command).next() == Some("find") { "*/" } else { "" };
-        let module_files = module_files.map(|path| format!("{directory}{path}"));
-
+        let module_files = module_files_in(command);
         let Some(CopyCommand { sources, is_indirect }) = CopyCommand::parse(command) else {
             only_named.extend(module_files);
             continue;
@@ -84,7 +74,30 @@ pub(super) fn copied_paths(text: &str) -> Vec<String> {
     copied
 }
 
-/// Returns the lines of a script without its comments, and without the filters of a workflow.
+/// Checks whether a script has the name of Terraform or of a related tool as a word.
+fn names_terraform(text: &str) -> bool {
+    let text = text.to_lowercase();
+    let mut words = text.split(|c: char| !c.is_alphabetic());
+    words.any(|word| matches!(word, "terraform" | "terragrunt" | "tofu" | "tf"))
+}
+
+/// Returns the paths of the Terraform files that a command names.
+fn module_files_in(command: &str) -> impl Iterator<Item = String> {
+    // `find shared -name '*.tf'` searches any number of directories.
+    let directory = if words_of(command).next() == Some("find") { "*/" } else { "" };
+
+    words_of(command)
+        .map(without_call)
+        .filter(|word| is_module_file(word))
+        .map(move |path| format!("{directory}{path}"))
+}
+
+/// Returns the lines of a script without its comments, and without the filters of a workflow:
+///
+/// ```yaml
+/// paths:
+///   - "**/*.tf"
+/// ```
 fn lines_of_code(text: &str) -> impl Iterator<Item = &str> {
     // The indentation of the key of the current filter.
     let mut filter_indentation = None;
@@ -92,8 +105,9 @@ fn lines_of_code(text: &str) -> impl Iterator<Item = &str> {
     text.lines().filter(move |line| {
         let content = line.trim_start();
         let indentation = line.len() - content.len();
-        let is_in_filter = filter_indentation.is_some_and(|of_key| {
-            indentation > of_key || (indentation == of_key && content.starts_with("- "))
+        let is_in_filter = filter_indentation.is_some_and(|key_indentation| {
+            indentation > key_indentation
+                || (indentation == key_indentation && content.starts_with("- "))
         });
         if is_in_filter || content.is_empty() || content.starts_with('#') {
             return false;
@@ -109,9 +123,10 @@ fn lines_of_code(text: &str) -> impl Iterator<Item = &str> {
 fn words_of(command: &str) -> impl Iterator<Item = &str> {
     let is_separator = |c: char| c.is_whitespace() || "<>,=[]`".contains(c);
     let words = command.split(is_separator).filter(|word| !word.is_empty());
-    words.skip_while(|word| PREFIXES.contains(word))
+    words.skip_while(|word| COMMAND_PREFIXES.contains(word))
 }
 
+/// Checks for a command such as `echo "cp a.tf first"`, whose output is not redirected to a file.
 fn is_text_for_people(command: &str) -> bool {
     let program = words_of(command).next().map(name_of_command);
     program.is_some_and(|program| TEXT_STARTS.contains(&program)) && !command.contains('>')
@@ -151,7 +166,8 @@ impl<'a> CopyCommand<'a> {
             return None;
         }
 
-        let is_indirect = program == "xargs" || sources.iter().any(|source| is_open(source));
+        let is_indirect =
+            program == "xargs" || sources.iter().any(|source| ends_with_variable(source));
         Some(Self { sources: sources.to_vec(), is_indirect })
     }
 
@@ -159,18 +175,19 @@ impl<'a> CopyCommand<'a> {
     fn parse_redirection(command: &'a str, program: &str) -> Option<Self> {
         let (input, output) = command.split_once('>')?;
         let target = words_of(output).next()?;
-        let may_write_module = is_module_file(target) || (program == "cat" && is_open(target));
+        let may_write_module =
+            is_module_file(target) || (program == "cat" && ends_with_variable(target));
 
-        // A heredoc is no file.
+        // A heredoc is not a file.
         if !may_write_module || command.contains("<<") {
             return None;
         }
-        Some(Self { sources: Vec::new(), is_indirect: words_of(input).any(is_open) })
+        Some(Self { sources: Vec::new(), is_indirect: words_of(input).any(ends_with_variable) })
     }
 }
 
-/// Checks whether a variable can make a path that of a Terraform file, as in `$file` but not in `$dir/plan.json`.
-fn is_open(path: &str) -> bool {
+/// Checks whether a variable at its end can turn a path into a Terraform file, as in `$file` but not `$dir/plan.json`.
+fn ends_with_variable(path: &str) -> bool {
     let end = path.rsplit(['/', '.']).next().unwrap_or(path);
     end.contains(['$', '%', '{'])
 }

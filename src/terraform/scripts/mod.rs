@@ -1,7 +1,7 @@
 //! Searches the scripts and workflows of a repository for variables that they set and files that they copy.
 //!
 //! Scripts are searched as plain text, and it is not known which module a script is for. So a match may only
-//! withhold a report or a fix.
+//! withhold a diagnostic or a fix.
 
 mod copies;
 mod copy_commands;
@@ -14,42 +14,41 @@ pub(crate) use test_inputs::may_pass_to_tests;
 
 use crate::db::{Derived, Files};
 use crate::version::Release;
-use script::{Names, Script};
+use script::{ScriptFacts, ScriptNames};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// The names and paths in all scripts of a repository.
 #[derive(Default, PartialEq, Eq)]
 pub(crate) struct Scripts {
-    names: Names,
+    names: ScriptNames,
     /// The names in the scripts that run tests.
-    names_for_tests: Names,
-    /// The variable files that scripts may pass to tests, each with the path of its script.
-    files_for_tests: Vec<(PathBuf, String)>,
-    /// The paths in scripts that may be the sources of copies, each with the path of its script.
-    copied: Vec<(PathBuf, String)>,
+    names_for_tests: ScriptNames,
+    /// The variable files that scripts may pass to tests.
+    files_for_tests: Vec<PathInScript>,
+    /// The paths that may be the sources of copies.
+    copied: Vec<PathInScript>,
     /// The releases of Terraform or OpenTofu that scripts name, each with the path of its script.
     pub(crate) releases: Vec<(Release, PathBuf)>,
+}
+
+/// A path as a script writes it. It can have wildcards and variables.
+#[derive(PartialEq, Eq)]
+struct PathInScript {
+    script: PathBuf,
+    path: String,
 }
 
 impl Derived for Scripts {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
-        let mut all = Self::default();
+        let mut scripts = Self::default();
         let paths = files.scripts(root);
-        for (path, script) in paths.iter().zip(files.get_all::<Script>(&paths)) {
-            all.names.extend(&script.names);
-            all.releases.extend(script.release.map(|release| (release, path.clone())));
-            all.copied.extend(script.copied.iter().map(|source| (path.clone(), source.clone())));
-
-            if let Some(variable_files) = &script.files_for_tests {
-                all.names_for_tests.extend(&script.names);
-                all.files_for_tests
-                    .extend(variable_files.iter().map(|file| (path.clone(), file.clone())));
-            }
+        for (path, facts) in paths.iter().zip(files.get_all::<ScriptFacts>(&paths)) {
+            scripts.add(path, &facts);
         }
-        all
+        scripts
     }
 }
 
@@ -57,6 +56,23 @@ impl Scripts {
     /// Searches the repository that contains `directory`.
     pub(crate) fn around(directory: &Path, files: Files<'_>) -> Arc<Self> {
         files.get(&files.repository(directory))
+    }
+
+    /// Adds what was found in the script at the path `script`.
+    fn add(&mut self, script: &Path, facts: &ScriptFacts) {
+        let in_script =
+            |path: &String| PathInScript { script: script.to_owned(), path: path.clone() };
+
+        self.names.extend(&facts.names);
+        self.copied.extend(facts.copied.iter().map(in_script));
+
+        if let Some(release) = facts.release {
+            self.releases.push((release, script.to_owned()));
+        }
+        if let Some(variable_files) = &facts.files_for_tests {
+            self.names_for_tests.extend(&facts.names);
+            self.files_for_tests.extend(variable_files.iter().map(in_script));
+        }
     }
 
     /// Checks whether a script has `TF_VAR_name` or `-var name=…`.

@@ -11,7 +11,7 @@ const ANY: &str = crate::types::partial::UNKNOWN_TEXT;
 /// The files that a path in a script can stand for. The working directory of the script is not known.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct PathPattern<'a> {
-    /// Their directory, if it is known.
+    /// The directory of the files, if it is known.
     directory: Option<&'a Path>,
     /// The last components of their paths in reverse order, with [`ANY`] for unknown parts. For
     /// `$ROOT/sizes/a.tf`, they are `a.tf` and `sizes`.
@@ -23,7 +23,7 @@ impl<'a> PathPattern<'a> {
         let components = path.rsplit(['/', '\\']).filter(|name| !matches!(*name, "" | "."));
         let mut names: Vec<String> =
             components.take_while(|name| *name != "..").map(to_pattern).collect();
-        let is_bare = names.len() == 1 && !path.contains("..");
+        let is_bare_name = names.len() == 1 && !path.contains("..");
 
         // A variable at the start can stand for any number of directories.
         while names.len() > 1 && names.last().is_some_and(|name| name.contains(ANY)) {
@@ -32,11 +32,13 @@ impl<'a> PathPattern<'a> {
 
         // A name without a directory, such as `a.tf` or `*.tf`, refers to files next to the script. If
         // the script has no file with this name next to it, the file can be in any directory.
-        let is_beside =
-            is_bare && (path.starts_with('*') || files.file(script_directory, path).is_some());
-        Self { directory: is_beside.then_some(script_directory), names }
+        let is_beside_script =
+            is_bare_name && (path.starts_with('*') || files.file(script_directory, path).is_some());
+        let directory = is_beside_script.then_some(script_directory);
+        Self { directory, names }
     }
 
+    /// Checks whether the script may mean the file at `path`.
     pub(super) fn matches(&self, path: &Path) -> bool {
         if self.directory.is_some_and(|directory| !is_same_path(directory, parent(path))) {
             return false;

@@ -14,7 +14,7 @@ pub(super) fn ascii_regex(source: &str) -> Regex {
     Regex::new(&format!("(?-u){source}")).expect("the pattern is valid")
 }
 
-/// Parts of words that show that a script has to do with Terraform. The last is for the forms of OCI
+/// Parts of words that show that a script has to do with Terraform. The last part is for the forms of OCI
 /// Resource Manager.
 static TERRAFORM_MARKER: LazyLock<Regex> = LazyLock::new(|| {
     ascii_regex(r"erraform|ERRAFORM|erragrunt|tofu|TF_VAR_|-var|\.tf|schemaVersion:")
@@ -23,7 +23,7 @@ static TERRAFORM_MARKER: LazyLock<Regex> = LazyLock::new(|| {
 /// Parts of words without which a script copies no Terraform file.
 static COPY_MARKER: LazyLock<Regex> = LazyLock::new(|| ascii_regex(r"\.tf|\.tofu|cp |ln |rsync "));
 
-/// `TF_VAR_name`, or the start of a computed name. That has no `name`, as in `TF_VAR_$key` or
+/// `TF_VAR_name`, or the start of a computed name. A computed name has no `name`, as in `TF_VAR_$key` or
 /// `"TF_VAR_" + key`, or it has a `suffix`, as in `TF_VAR_size_$key`.
 static ENVIRONMENT: LazyLock<Regex> =
     LazyLock::new(|| ascii_regex(r#"TF_VAR_(?:(?<name>[\w-]+)(?<suffix>[${])?|[${%\\"'])"#));
@@ -45,9 +45,9 @@ static RELEASE: LazyLock<Regex> = LazyLock::new(|| {
     ascii_regex(r#"(?:erraform|ERRAFORM|tofu|TOFU|TF)(?i:[_-]?version)?[ "':=@]+v?([01])\.(\d+)"#)
 });
 
-/// The names in scripts that can be those of symbols.
+/// The names in scripts that can belong to symbols.
 #[derive(Default, PartialEq, Eq)]
-pub(super) struct Names {
+pub(super) struct ScriptNames {
     /// The names after `TF_VAR_` or `-var`.
     pub(super) passed: HashSet<Box<str>>,
     /// Whether a name after `TF_VAR_` is computed.
@@ -60,7 +60,7 @@ pub(super) struct Names {
     pub(super) addresses: HashSet<Box<str>>,
 }
 
-impl Names {
+impl ScriptNames {
     pub(super) fn extend(&mut self, other: &Self) {
         self.passed.extend(other.passed.iter().cloned());
         self.computes_environment |= other.computes_environment;
@@ -75,26 +75,27 @@ impl Names {
 
     /// Adds the names that the `text` of a script passes to Terraform or assigns a value to.
     fn add_variables(&mut self, text: &str) {
-        for found in ENVIRONMENT.captures_iter(text) {
-            match (found.name("name"), found.name("suffix")) {
-                (Some(name), None) => {
-                    self.passed.insert(name.as_str().into());
-                }
-                _ => self.computes_environment = true,
+        for captures in ENVIRONMENT.captures_iter(text) {
+            if let Some(name) = captures.name("name")
+                && captures.name("suffix").is_none()
+            {
+                self.passed.insert(name.as_str().into());
+            } else {
+                self.computes_environment = true;
             }
         }
 
-        for found in ARGUMENT.captures_iter(text) {
-            match found.name("name") {
-                Some(name) => {
-                    self.passed.insert(name.as_str().into());
-                }
-                None => self.computes_arguments = true,
+        for captures in ARGUMENT.captures_iter(text) {
+            if let Some(name) = captures.name("name") {
+                self.passed.insert(name.as_str().into());
+            } else {
+                self.computes_arguments = true;
             }
         }
 
-        for found in ASSIGNMENT.find_iter(text) {
-            let name = found.as_str().trim_end_matches(|c: char| !c.is_alphanumeric() && c != '_');
+        for assignment in ASSIGNMENT.find_iter(text) {
+            let name =
+                assignment.as_str().trim_end_matches(|c: char| !c.is_alphanumeric() && c != '_');
             self.assigned.insert(name.into());
         }
     }
@@ -102,8 +103,8 @@ impl Names {
 
 /// The names and paths in one script.
 #[derive(Default, PartialEq, Eq)]
-pub(super) struct Script {
-    pub(super) names: Names,
+pub(super) struct ScriptFacts {
+    pub(super) names: ScriptNames,
     /// The paths of the files that it may copy, as they are written. They can have wildcards and variables.
     pub(super) copied: Vec<String>,
     /// The paths of the variable files that it may pass to tests, or `None` if it runs no tests.
@@ -112,7 +113,7 @@ pub(super) struct Script {
     pub(super) release: Option<Release>,
 }
 
-impl Derived for Script {
+impl Derived for ScriptFacts {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(path: &Path, files: Files<'_>) -> Self {
@@ -120,27 +121,41 @@ impl Derived for Script {
     }
 }
 
-impl Script {
+impl ScriptFacts {
     fn search(text: &str) -> Self {
         let mut script = Self::default();
 
         if TERRAFORM_MARKER.is_match(text) {
             script.names.add_variables(text);
-            let releases = RELEASE.captures_iter(text).filter_map(|found| {
-                Some(Release::new(found[1].parse().ok()?, found[2].parse().ok()?))
-            });
-            script.release = releases.min();
-
+            script.release = oldest_release(text);
             if runs_tests(text) {
                 script.files_for_tests = Some(variable_files(text));
             }
         }
-        script.names.addresses.extend(ADDRESS.find_iter(text).map(|found| found.as_str().into()));
+
+        let addresses = ADDRESS.find_iter(text).map(|address| address.as_str().into());
+        script.names.addresses.extend(addresses);
+
         if COPY_MARKER.is_match(text) {
             script.copied = copied_paths(text);
         }
         script
     }
+}
+
+/// Returns the oldest release of Terraform or OpenTofu that the `text` of a script names.
+fn oldest_release(text: &str) -> Option<Release> {
+    let releases = RELEASE.captures_iter(text).filter_map(|captures| {
+        let major = captures[1].parse().ok()?;
+        let minor = captures[2].parse().ok()?;
+        Some(Release::new(major, minor))
+    });
+    releases.min()
+}
+
+/// Joins the lines of a script that end with a backslash to their next lines.
+pub(super) fn join_continued_lines(text: &str) -> String {
+    text.replace("\\\r\n", " ").replace("\\\n", " ")
 }
 
 #[cfg(test)]
@@ -157,22 +172,22 @@ mod tests {
             "run(['terraform', '-var', f'size={size}'])",
             "sh \"terraform plan -var \\\"size=1\\\"\"",
         ] {
-            let Names { passed, computes_arguments, computes_environment, .. } =
-                Script::search(text).names;
+            let ScriptNames { passed, computes_arguments, computes_environment, .. } =
+                ScriptFacts::search(text).names;
             assert_eq!(Vec::from_iter(passed), ["size".into()], "{text}");
             assert!(!computes_arguments && !computes_environment, "{text}");
         }
         for text in ["terraform plan -var-file=$stage.tfvars", "deploy --env-var size=1"] {
-            let names = Script::search(text).names;
+            let names = ScriptFacts::search(text).names;
             assert!(names.passed.is_empty() && !names.computes_arguments, "{text}");
         }
     }
 
     #[test]
     fn computed_names_are_noticed() {
-        assert!(Script::search("export TF_VAR_${key}=1").names.computes_environment);
-        assert!(Script::search("env['TF_VAR_' + key] = 1").names.computes_environment);
-        assert!(Script::search("terraform plan -var \"$key=1\"").names.computes_arguments);
+        assert!(ScriptFacts::search("export TF_VAR_${key}=1").names.computes_environment);
+        assert!(ScriptFacts::search("env['TF_VAR_' + key] = 1").names.computes_environment);
+        assert!(ScriptFacts::search("terraform plan -var \"$key=1\"").names.computes_arguments);
     }
 
     #[test]
@@ -196,7 +211,7 @@ mod tests {
             ("paths:\n  - '**/*.tf'\nrun: cp $PLAN out", &[]),
             ("install -m 644 parts/a.tf stack", &["parts/a.tf"]),
         ] {
-            assert_eq!(Script::search(text).copied, expected, "{text}");
+            assert_eq!(ScriptFacts::search(text).copied, expected, "{text}");
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Finds the variables that scripts may pass to `terraform test`.
 
-use super::Scripts;
 use super::path_pattern::PathPattern;
-use super::script::ascii_regex;
+use super::script::{ascii_regex, join_continued_lines};
+use super::{PathInScript, Scripts};
 use crate::db::{Derived, Files, parent};
 use crate::terraform::model::{FileDefinitions, Role};
 use foldhash::HashSet;
@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::LazyLock;
 
-/// A path that no variable file has.
+/// The path for a file that a script does not name. It matches no variable file, so its variables are unknown.
 const UNKNOWN_FILE: &str = "-";
 
 /// `terraform test`, `$(TERRAFORM) -chdir=a test`, `TF_CLI_ARGS_test`, or an action such as `terraform-test`.
@@ -43,17 +43,20 @@ pub(super) fn runs_tests(text: &str) -> bool {
 
 /// Returns the paths of the variable files in a script that runs tests, unless they are for another command.
 pub(super) fn variable_files(text: &str) -> Vec<String> {
-    let text = text.replace("\\\r\n", " ").replace("\\\n", " ");
-    let lines = text.lines().filter(|line| !line.trim_start().starts_with('#'));
-    let for_tests =
-        lines.filter(|line| TEST_COMMAND.is_match(line) || !OTHER_COMMAND.is_match(line));
-
     let mut paths = BTreeSet::new();
-    for line in for_tests {
+    for line in join_continued_lines(text).lines() {
+        if line.trim_start().starts_with('#') {
+            continue;
+        }
+        let is_test_command = TEST_COMMAND.is_match(line);
+        if !is_test_command && OTHER_COMMAND.is_match(line) {
+            continue;
+        }
+
         let files = VARIABLE_FILE.captures_iter(line).chain(PATH.captures_iter(line));
         paths.extend(files.map(|file| file["path"].to_owned()));
 
-        if TEST_COMMAND.is_match(line) && OPEN_ARGUMENTS.is_match(line) {
+        if is_test_command && OPEN_ARGUMENTS.is_match(line) {
             paths.insert(UNKNOWN_FILE.to_owned());
         }
     }
@@ -85,8 +88,8 @@ impl Derived for VariablesInFiles {
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
         let mut names = HashSet::default();
-        for (script, written) in &Scripts::around(root, files).files_for_tests {
-            let pattern = PathPattern::new(parent(script), written, files);
+        for PathInScript { script, path } in &Scripts::around(root, files).files_for_tests {
+            let pattern = PathPattern::new(parent(script), path, files);
             let tree = files.tree(root);
             let matching = tree.files().filter(|entry| {
                 Role::of_file(&entry.path) == Role::Values && pattern.matches(&entry.path)

@@ -11,12 +11,13 @@ use crate::diagnostic::Location;
 use crate::providers::CORE;
 use crate::terraform::model::{Demand, Requirements, callers, reachable};
 use crate::version::{Constraint, Release};
-use opentofu::Evidence;
+use opentofu::OpenTofuEvidence;
 use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::path::Path;
 
-/// The newest release that the tables of the language describe. It is one of Terraform, which is ahead of OpenTofu.
+/// The newest release that the tables of the language describe. It is a release of Terraform, which is ahead
+/// of OpenTofu.
 const NEWEST: Release = Release::new(1, 17);
 
 /// What the repository says about the tool of a module. Each answer may need a search of the repository.
@@ -24,6 +25,7 @@ pub(crate) struct Toolchain<'a> {
     module: &'a Module,
     files: Files<'a>,
     roots: Roots<'a>,
+    // The cached results of the methods with these names.
     is_opentofu: OnceCell<bool>,
     selected: OnceCell<Option<Pin>>,
     is_before: RefCell<BTreeMap<Release, bool>>,
@@ -43,52 +45,68 @@ impl<'a> Toolchain<'a> {
 
     /// Returns the choice of the tool, if the configuration makes it, or all roots agree on it.
     pub(crate) fn selected(&self) -> Option<&Pin> {
-        self.selected
-            .get_or_init(|| {
-                let configured = self.files.get::<Pins>(&self.module.directory).configured.clone();
-                configured.or_else(|| self.selected_by_roots())
-            })
-            .as_ref()
+        let selected = self.selected.get_or_init(|| {
+            let configured = self.files.get::<Pins>(&self.module.directory).configured.clone();
+            configured.or_else(|| self.selected_by_roots())
+        });
+        selected.as_ref()
     }
 
+    /// Returns the pin of the first root, if all roots pin the same tool.
     fn selected_by_roots(&self) -> Option<Pin> {
-        let first = RefCell::new(None);
-        let do_all_agree = self.roots.all(&|root| {
-            let pins = self.files.get::<Pins>(&root.directory);
-            let pin = match (&pins.configured, &pins.in_files[..]) {
-                (Some(pin), _) => pin,
-                (None, [only]) if !root.is_deployed => only,
-                _ => return false,
-            };
-            first.borrow_mut().get_or_insert_with(|| pin.clone()).tool == pin.tool
-        });
+        let mut roots = self.roots.iter();
+        let first = self.pin_of_root(&*roots.next()?)?;
+        for root in roots {
+            if self.pin_of_root(&root)?.tool != first.tool {
+                return None;
+            }
+        }
 
         // A `.terraform-version` can be left over from before a move to OpenTofu.
-        let pin = first.into_inner().filter(|_| do_all_agree)?;
-        let is_in_doubt =
-            pin.tool == Tool::Terraform && opentofu::runs(self.module, Evidence::File, self.files);
-        (!is_in_doubt).then_some(pin)
+        if first.tool == Tool::Terraform
+            && opentofu::has_evidence(self.module, OpenTofuEvidence::File, self.files)
+        {
+            return None;
+        }
+        Some(first)
+    }
+
+    /// Returns the pin in the configuration of a root, or else the pin in its only version file.
+    fn pin_of_root(&self, root: &Module) -> Option<Pin> {
+        let pins = self.files.get::<Pins>(&root.directory);
+        if let Some(pin) = &pins.configured {
+            return Some(pin.clone());
+        }
+
+        // Terragrunt runs the module in the directory of a unit, where another file may apply.
+        match &pins.in_files[..] {
+            [pin] if !root.is_deployed => Some(pin.clone()),
+            _ => None,
+        }
     }
 
     /// Checks whether OpenTofu is selected, or there is evidence of it.
     pub(crate) fn is_opentofu(&self) -> bool {
-        match self.selected() {
-            Some(pin) => pin.tool == Tool::OpenTofu,
-            None => *self
-                .is_opentofu
-                .get_or_init(|| opentofu::runs(self.module, Evidence::Syntax, self.files)),
+        if let Some(pin) = self.selected() {
+            return pin.tool == Tool::OpenTofu;
         }
+
+        let search = || opentofu::has_evidence(self.module, OpenTofuEvidence::Syntax, self.files);
+        *self.is_opentofu.get_or_init(search)
     }
 
     /// Returns the tool whose releases the other methods are about.
     pub(crate) fn tool(&self) -> Tool {
-        self.selected().map_or(Tool::Terraform, |pin| pin.tool)
+        match self.selected() {
+            Some(pin) => pin.tool,
+            None => Tool::Terraform,
+        }
     }
 
     /// Checks whether only releases before `release` are allowed.
     pub(crate) fn is_before(&self, release: Release) -> bool {
-        let mut known = self.is_before.borrow_mut();
-        *known
+        let mut cache = self.is_before.borrow_mut();
+        *cache
             .entry(release)
             .or_insert_with(|| self.requires(|versions| versions.is_before(release)))
     }
@@ -110,6 +128,7 @@ impl<'a> Toolchain<'a> {
             }
         }
 
+        // No constraint rules out the release, so the version file of a root does.
         let root = users().find(|directory| self.roots.root(directory.clone()).is_some())?;
         Some(files.get::<Pins>(&root).of(self.tool())?.location.clone())
     }
@@ -119,11 +138,12 @@ impl<'a> Toolchain<'a> {
         self.requires(|versions| versions.is_at_least(release))
     }
 
+    /// Checks whether only releases are allowed that the tables of the language do not describe yet.
     pub(crate) fn is_newer_than_tables(&self) -> bool {
         self.is_at_least(NEWEST.next())
     }
 
-    /// Checks whether the versions that the module allows pass the test, or those of every root that runs it.
+    /// Checks whether the versions that the module allows pass the test, or the versions of each of its roots.
     fn requires(&self, test: impl Fn(&Constraint) -> bool) -> bool {
         if self.configured_version(&self.module.directory).is_some() {
             return test(&self.versions_of(self.module));
@@ -133,12 +153,13 @@ impl<'a> Toolchain<'a> {
             || self.roots.all(&|root| test(&self.versions_of(root)))
     }
 
+    /// Returns the pin in the configuration for a directory, if it names a version.
     pub(crate) fn configured_version(&self, directory: &Path) -> Option<Pin> {
         self.files.get::<Pins>(directory).configured.clone().filter(|pin| pin.version.is_some())
     }
 
-    /// Returns the configured version of a root module, or else those that it allows, narrowed to that of its
-    /// version file.
+    /// Returns the versions that may run a root module: its configured version, or else the version in its version
+    /// file, or else all versions that it allows.
     fn versions_of(&self, root: &Module) -> Constraint {
         let allowed = root.requirements.required_version();
         let pins = self.files.get::<Pins>(&root.directory);
@@ -147,7 +168,7 @@ impl<'a> Toolchain<'a> {
         };
 
         // Terragrunt runs the module in the directory of a unit, where another file may apply. And a version
-        // that the module rejects cannot be the one in use.
+        // that the module rejects cannot be in use.
         let is_in_doubt = root.is_deployed || !allowed.allows(&version);
         if is_in_doubt && self.configured_version(&root.directory).is_none() {
             return allowed;

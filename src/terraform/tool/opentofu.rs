@@ -2,13 +2,14 @@
 
 use crate::config::terraform::Tool;
 use crate::db::{Derived, Files, ParsedFile, SMALL_FILE};
+use crate::syntax::document::Node;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::model::{Module, Role, callers, label_count, module_paths, reachable};
 use crate::terraform::providers::LOCK_FILE;
 use std::path::{Path, PathBuf};
 
 /// Files that show the use of OpenTofu, each with the text that it then contains.
-const EVIDENCE: [(&str, &str); 7] = [
+const MARKER_FILES: [(&str, &str); 7] = [
     (LOCK_FILE, "registry.opentofu.org/"),
     (".opentofu-version", ""),
     (".tofu-version", ""),
@@ -18,41 +19,54 @@ const EVIDENCE: [(&str, &str); 7] = [
     ("mise.toml", "opentofu"),
 ];
 
-/// The items that only OpenTofu has: the types of the top-level blocks that can have one, and the names that lead to it.
-const OWN_SYNTAX: [(&[&str], &[&str]); 5] = [
-    (&["data", "ephemeral", "module", "resource"], &["lifecycle", "enabled"]),
-    (&["language"], &["compatible_with"]),
-    (&["provider"], &["for_each"]),
-    (&["symbols"], &["source"]),
-    (&["terraform"], &["encryption"]),
+/// An item that only OpenTofu has, such as `enabled` in `resource "a" "b" { lifecycle { enabled = true } }`.
+struct ExclusiveItem {
+    /// The types of the top-level blocks that can contain it.
+    block_types: &'static [&'static str],
+    /// The names that lead from such a block to the item.
+    path: &'static [&'static str],
+}
+
+const EXCLUSIVE_ITEMS: [ExclusiveItem; 5] = [
+    ExclusiveItem {
+        block_types: &["data", "ephemeral", "module", "resource"],
+        path: &["lifecycle", "enabled"],
+    },
+    ExclusiveItem { block_types: &["language"], path: &["compatible_with"] },
+    ExclusiveItem { block_types: &["provider"], path: &["for_each"] },
+    ExclusiveItem { block_types: &["symbols"], path: &["source"] },
+    ExclusiveItem { block_types: &["terraform"], path: &["encryption"] },
 ];
 
 /// The kinds of evidence, from the weakest. Syntax does not outweigh a version file, since it can be a mistake.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Evidence {
+pub(super) enum OpenTofuEvidence {
+    /// One of the [`EXCLUSIVE_ITEMS`].
     Syntax,
+    /// A `*.tofu` file, one of the [`MARKER_FILES`], or the configuration.
     File,
 }
 
-/// Checks for evidence of OpenTofu that is as strong as `least`. Searches the repository.
-pub(super) fn runs(module: &Module, least: Evidence, files: Files<'_>) -> bool {
+/// Checks for evidence of OpenTofu that is at least as strong as `weakest`. Searches the repository.
+pub(super) fn has_evidence(module: &Module, weakest: OpenTofuEvidence, files: Files<'_>) -> bool {
     // The evidence can be in or above the module, a module that calls it, or a Terragrunt unit that runs it.
     let modules = reachable(&module.directory, |directory| callers(directory, files));
     let units = orchestrator(files).deployments_of(&module.directory, files);
     let mut users = modules.chain(units.iter().map(|unit| unit.directory.clone()));
 
-    let has_evidence = |directory: &Path| {
-        files.get::<HasOwnFile>(directory).0
-            || (least == Evidence::Syntax && files.get::<HasOwnSyntax>(directory).0)
+    let shows_opentofu = |directory: &Path| {
+        files.get::<HasOpenTofuFile>(directory).0
+            || (weakest == OpenTofuEvidence::Syntax && files.get::<HasOpenTofuSyntax>(directory).0)
     };
-    users.any(|user| files.ancestors(&user).any(has_evidence))
+    users.any(|user| files.ancestors(&user).any(shows_opentofu))
 }
 
-/// Whether a directory has [`Evidence::File`]. Many modules share their callers and the directories above them.
+/// Whether a directory has [`OpenTofuEvidence::File`]. It is cached, since many modules share their
+/// callers and the directories above them.
 #[derive(PartialEq, Eq)]
-struct HasOwnFile(bool);
+struct HasOpenTofuFile(bool);
 
-impl Derived for HasOwnFile {
+impl Derived for HasOpenTofuFile {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
@@ -61,21 +75,21 @@ impl Derived for HasOwnFile {
     }
 }
 
-/// The same for [`Evidence::Syntax`], which takes much longer to find.
+/// Whether a directory has [`OpenTofuEvidence::Syntax`], which takes much longer to find.
 #[derive(PartialEq, Eq)]
-struct HasOwnSyntax(bool);
+struct HasOpenTofuSyntax(bool);
 
-impl Derived for HasOwnSyntax {
+impl Derived for HasOpenTofuSyntax {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(directory: &Path, files: Files<'_>) -> Self {
-        Self(module_paths(directory, files).iter().any(|path| has_own_syntax(path, files)))
+        Self(module_paths(directory, files).iter().any(|path| has_exclusive_item(path, files)))
     }
 }
 
 /// Checks whether the configuration or a file in `directory` shows the use of OpenTofu.
 fn has_marker(directory: &Path, files: Files<'_>) -> bool {
-    for (name, marker) in EVIDENCE {
+    for (name, marker) in MARKER_FILES {
         if let Some(path) = files.file(directory, name)
             && let Some(text) = files.text_up_to(&path, SMALL_FILE)
             && text.contains(marker)
@@ -89,21 +103,27 @@ fn has_marker(directory: &Path, files: Files<'_>) -> bool {
 }
 
 /// Checks whether a file has one of the items that only OpenTofu has.
-fn has_own_syntax(path: &Path, files: Files<'_>) -> bool {
-    let may_contain = |name: &&str| files.may_contain(path, name);
+fn has_exclusive_item(path: &Path, files: Files<'_>) -> bool {
+    EXCLUSIVE_ITEMS.iter().any(|item| item.occurs_in(path, files))
+}
 
-    OWN_SYNTAX.iter().any(|(block_types, inner_names)| {
-        if !inner_names.iter().all(may_contain) || !block_types.iter().any(may_contain) {
+impl ExclusiveItem {
+    fn occurs_in(&self, file_path: &Path, files: Files<'_>) -> bool {
+        // The search of the text only avoids parsing a file that lacks one of the names.
+        let may_contain = |name: &&str| files.may_contain(file_path, name);
+        if !self.path.iter().all(may_contain) || !self.block_types.iter().any(may_contain) {
             return false;
         }
 
-        let file = files.get::<ParsedFile>(path);
+        let file = files.get::<ParsedFile>(file_path);
         let Some(document) = file.document() else { return false };
-        let mut blocks = block_types
+        self.block_types
             .iter()
-            .flat_map(|name| document.top_level().blocks(name, label_count(name)));
-        blocks.any(|block| {
-            inner_names.iter().try_fold(block, |outer, name| outer.items().find(name)).is_some()
-        })
-    })
+            .flat_map(|block_type| document.top_level().blocks(block_type, label_count(block_type)))
+            .any(|block| self.find_in(block).is_some())
+    }
+
+    fn find_in<'t>(&self, block: Node<'t>) -> Option<Node<'t>> {
+        self.path.iter().try_fold(block, |outer, name| outer.items().find(name))
+    }
 }

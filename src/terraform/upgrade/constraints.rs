@@ -8,133 +8,181 @@ use crate::diagnostic::refusal::{Refusal, UpgradeRefusal};
 use crate::id::FileId;
 use crate::messages::invalid_version;
 use crate::providers::Upgrade;
+use crate::terraform::model::Demand;
 use crate::terraform::pass::ModuleContext;
 use crate::version::{Clause, Constraint, Operator, Version};
+use std::path::Path;
 
-/// Checks whether a constraint only allows versions before that of an upgrade.
+/// Checks whether a constraint only allows versions before the new version of an upgrade.
 pub(crate) fn excludes(constraint: &Constraint, upgrade: &Upgrade) -> bool {
     constraint.lowest_from(&upgrade.first).is_none() && !constraint.is_contradictory()
 }
 
-/// Reports the constraints that exclude the new version, or that allow a release before the `needed` one.
+/// Reports the constraints that exclude the new version, or that allow a release before the `needed` release.
 pub(super) fn check(
     upgrade: &Upgrade,
     needed: Option<&Version>,
     run: &UpgradeRun,
     context: &ModuleContext<'_>,
 ) -> Vec<UnitDiagnostic> {
-    let module = context.module;
-    let mut found = Vec::new();
-
-    for demand in
-        module.requirements.demands.iter().filter(|demand| demand.address == upgrade.address)
-    {
-        let is_its_file =
-            |file: &FileId| module.files[*file].is_own() && module.files[*file].path == demand.path;
-        let Some(file) = module.file_ids().find(is_its_file) else { continue };
-
-        let constraint = &demand.constraint;
-        let is_excluding = excludes(constraint, upgrade);
-        let too_old =
-            needed.filter(|needed| constraint.oldest().is_some_and(|oldest| oldest < needed));
-        let diagnostic = match too_old {
-            _ if is_excluding => invalid_version::excludes_upgrade(
-                demand.span,
-                constraint,
-                &upgrade.address,
-                &upgrade.first,
-            ),
-            Some(needed) => {
-                invalid_version::allows_too_old(demand.span, constraint, &upgrade.address, needed)
-            }
-            None => continue,
-        };
-
-        let mut diagnostic = FullDiagnostic::from(diagnostic);
-        diagnostic.set_provider(&upgrade.address);
-
-        // A shared `versions.tf` can change if all modules that link it are upgraded.
-        let aliases = context.files().aliases(&demand.path);
-        let is_only_shared_in_run = aliases.len() > 1
-            && aliases.iter().all(|path| {
-                run.directories.contains(parent(path)) && !run.waiting.contains_key(parent(path))
-            });
-        let obstacle = context
-            .why_not_rewritable(file)
-            .filter(|reason| *reason != Refusal::SharedFile || !is_only_shared_in_run);
-
-        let written = &context.sources().text(file)[demand.span.range()];
-        match (obstacle, raised(written, constraint, upgrade, needed)) {
-            (None, Some((text, raised))) => {
-                let fix = Fix::risky(format!("write `{text}`"), [Edit::replace(demand.span, text)]);
-                diagnostic.set_migration(fix, Vec::new());
-                diagnostic.set_fix_needs(
-                    &upgrade.address,
-                    raised.oldest().unwrap_or(&Version::default()),
-                );
-            }
-            // `init -upgrade` selects the newest release, so the lower bound is only a precaution.
-            _ if !is_excluding => continue,
-            (Some(reason), _) => diagnostic.refuse_fix(reason),
-            (None, None) => {
-                diagnostic.refuse_fix(UpgradeRefusal::ComplexConstraint);
-            }
-        }
-        found.push(UnitDiagnostic { file, diagnostic });
-    }
-    found
+    let demands = context.module.requirements.demands.iter();
+    demands
+        .filter(|demand| demand.address == upgrade.address)
+        .filter_map(|demand| check_demand(demand, upgrade, needed, run, context))
+        .collect()
 }
 
-/// Returns the new text and meaning of the constraint that is `written`. Only its numbers change.
-fn raised(
-    written: &str,
-    constraint: &Constraint,
+/// Returns the diagnostic for one constraint, with a fix that raises it or the reason why there is none.
+fn check_demand(
+    demand: &Demand,
     upgrade: &Upgrade,
     needed: Option<&Version>,
-) -> Option<(String, Constraint)> {
-    if Constraint::parse(written).ok()? != *constraint {
+    run: &UpgradeRun,
+    context: &ModuleContext<'_>,
+) -> Option<UnitDiagnostic> {
+    let Demand { constraint, span, path, .. } = demand;
+    let module = context.module;
+    let file = module
+        .file_ids()
+        .find(|&file| module.files[file].is_own() && module.files[file].path == *path)?;
+
+    let is_excluding = excludes(constraint, upgrade);
+    let diagnostic = if is_excluding {
+        invalid_version::excludes_upgrade(*span, constraint, &upgrade.address, &upgrade.first)
+    } else if let Some(needed) = needed
+        && constraint.oldest().is_some_and(|oldest| oldest < needed)
+    {
+        invalid_version::allows_too_old(*span, constraint, &upgrade.address, needed)
+    } else {
+        return None;
+    };
+    let mut diagnostic = FullDiagnostic::from(diagnostic);
+    diagnostic.set_provider(&upgrade.address);
+
+    let obstacle = why_not_rewritable(file, path, run, context);
+    let source = &context.sources().text(file)[span.range()];
+    if obstacle.is_none()
+        && let Some(RaisedConstraint { text, constraint }) =
+            raise(source, constraint, upgrade, needed)
+    {
+        let fix = Fix::risky(format!("write `{text}`"), [Edit::replace(*span, text)]);
+        diagnostic.set_migration(fix, Vec::new());
+        diagnostic
+            .set_fix_needs(&upgrade.address, constraint.oldest().unwrap_or(&Version::default()));
+        return Some(UnitDiagnostic { file, diagnostic });
+    }
+
+    // `init -upgrade` selects the newest release, so the lower bound is only a precaution.
+    if !is_excluding {
         return None;
     }
 
-    let mut parts = Vec::new();
-    for (text, clause) in written.split(',').zip(&constraint.clauses) {
+    match obstacle {
+        Some(reason) => diagnostic.refuse_fix(reason),
+        None => diagnostic.refuse_fix(UpgradeRefusal::ComplexConstraint),
+    }
+    Some(UnitDiagnostic { file, diagnostic })
+}
+
+/// Returns why the run must not change a `file` of the module, which is at `path`.
+fn why_not_rewritable(
+    file: FileId,
+    path: &Path,
+    run: &UpgradeRun,
+    context: &ModuleContext<'_>,
+) -> Option<Refusal> {
+    let reason = context.why_not_rewritable(file)?;
+
+    // A shared `versions.tf` can change if all modules that link it are upgraded.
+    if reason == Refusal::SharedFile {
+        let aliases = context.files().aliases(path);
+        if aliases.len() > 1 && aliases.iter().all(|alias| run.upgrades_directory(parent(alias))) {
+            return None;
+        }
+    }
+    Some(reason)
+}
+
+/// A constraint that allows the new version.
+struct RaisedConstraint {
+    text: String,
+    constraint: Constraint,
+}
+
+/// Raises the `constraint` that is written as `source`. Only its numbers change: `>= 4.0, < 6.0` becomes
+/// `>= 4.0, < 7.0`.
+fn raise(
+    source: &str,
+    constraint: &Constraint,
+    upgrade: &Upgrade,
+    needed: Option<&Version>,
+) -> Option<RaisedConstraint> {
+    // Only a source that spells out the constraint can be edited clause by clause.
+    if Constraint::parse(source).ok()? != *constraint {
+        return None;
+    }
+
+    let mut clause_texts = Vec::new();
+    for (text, clause) in source.split(',').zip(&constraint.clauses) {
         let operator_end = text.find(|c: char| c.is_ascii_alphanumeric())?;
-        parts.push(match raised_bound(clause, upgrade, needed) {
+        clause_texts.push(match raised_bound(clause, upgrade, needed) {
             Some(bound) => format!("{}{bound}", &text[..operator_end]),
             None => text.to_owned(),
         });
     }
 
-    let text = parts.join(",");
+    let text = clause_texts.join(",");
     let raised = Constraint::parse(&text).ok()?;
-    (raised != *constraint && raised.lowest_from(&upgrade.first).is_some())
-        .then_some((text, raised))
+    let allows_new_version = raised.lowest_from(&upgrade.first).is_some();
+    if raised == *constraint || !allows_new_version {
+        return None;
+    }
+    Some(RaisedConstraint { text, constraint: raised })
 }
 
-/// Returns the text of the new version in a clause, unless it can stay.
+/// Returns the text of the new version in a clause, or `None` if the clause can stay.
 fn raised_bound(clause: &Clause, upgrade: &Upgrade, needed: Option<&Version>) -> Option<String> {
     let newest = &*upgrade.version;
-    let first = needed.map_or(&upgrade.first, |needed| needed.max(&upgrade.first));
+    let first = match needed {
+        Some(needed) => needed.max(&upgrade.first),
+        None => &upgrade.first,
+    };
     let excludes_new = Constraint { clauses: vec![clause.clone()] }.lowest_from(first).is_none();
-    let too_old = needed.filter(|needed| clause.version < **needed);
+    let allows_too_old = needed.is_some_and(|needed| clause.version < *needed);
 
-    let (version, precision) = match clause.operator {
-        Operator::Less if excludes_new => (&Version::start_of(newest.major + 1), clause.precision),
-        Operator::Equal | Operator::LessOrEqual if excludes_new => (newest, 3),
-        // `~> 5.100.0` pins a minor version, so it gets the newest one.
-        Operator::Pessimistic if excludes_new && clause.precision > 2 => (newest, 3),
-        Operator::Pessimistic if excludes_new || too_old.is_some() => {
+    match clause.operator {
+        // `< 6.0` becomes `< 7.0`.
+        Operator::Less if excludes_new => {
+            Some(write_version(&Version::start_of(newest.major + 1), clause.precision))
+        }
+        Operator::Equal | Operator::LessOrEqual if excludes_new => Some(newest.with_numbers(3)),
+        // `~> 5.100.0` pins a minor version, so it gets the newest version.
+        Operator::Pessimistic if excludes_new && clause.precision > 2 => {
+            Some(newest.with_numbers(3))
+        }
+        Operator::Pessimistic if excludes_new || allows_too_old => {
             // A third number would turn `~> 6.0` into a pin.
             let precision =
                 if first.minor > 0 { clause.precision.max(2) } else { clause.precision };
-            return Some(first.with_numbers(precision));
+            Some(first.with_numbers(precision))
         }
-        Operator::GreaterOrEqual | Operator::Greater => (too_old?, clause.precision),
-        _ => return None,
-    };
+        Operator::GreaterOrEqual | Operator::Greater if allows_too_old => {
+            Some(write_version(needed?, clause.precision))
+        }
+        _ => None,
+    }
+}
 
-    let significant = if version.patch > 0 { 3 } else { 1 + usize::from(version.minor > 0) };
-    Some(version.with_numbers(precision.max(significant)))
+/// Writes a version with `precision` numbers, or with more if that would drop a number other than 0.
+fn write_version(version: &Version, precision: usize) -> String {
+    let significant = if version.patch > 0 {
+        3
+    } else if version.minor > 0 {
+        2
+    } else {
+        1
+    };
+    version.with_numbers(precision.max(significant))
 }
 
 #[cfg(test)]
@@ -158,9 +206,10 @@ mod tests {
             ("= 6.2.0", "6.12.0", "= 6.46.0"),
             (">= 3.0, != 4.1.0, <= 5.9", "3.0.0", ">= 3.0, != 4.1.0, <= 6.46.0"),
         ] {
-            let (constraint, needed) = (Constraint::parse(old).unwrap(), Version::parse(needed));
-            let result = raised(old, &constraint, &upgrade, needed.as_ref());
-            assert_eq!(result.unwrap().0, new);
+            let constraint = Constraint::parse(old).unwrap();
+            let needed = Version::parse(needed);
+            let raised = raise(old, &constraint, &upgrade, needed.as_ref()).unwrap();
+            assert_eq!(raised.text, new);
         }
     }
 }

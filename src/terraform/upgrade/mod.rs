@@ -2,6 +2,7 @@
 //! constraints.
 
 mod constraints;
+mod protection;
 
 pub(crate) use constraints::excludes;
 
@@ -11,10 +12,11 @@ use super::pass::ModuleContext;
 use super::providers::{Bindings, Providers, RootVersion};
 use crate::db::Files;
 use crate::diagnostic::full::{FullDiagnostic, ProviderRelease, UnitDiagnostic};
-use crate::diagnostic::refusal::{UpgradeRefusal, WaitReason};
+use crate::diagnostic::refusal::WaitReason;
 use crate::providers::{Options, Upgrade};
 use crate::version::Version;
 use foldhash::{HashMap, HashSet};
+use protection::{RootProtection, UpgradeFix};
 use std::path::{Path, PathBuf};
 
 /// A directory and the address of a provider.
@@ -25,10 +27,11 @@ pub(crate) type ModuleProvider = (PathBuf, String);
 pub(crate) struct UpgradeRun {
     /// The directories of the requested modules and Terragrunt units.
     pub(crate) directories: HashSet<PathBuf>,
+    /// Whether the run reports and raises the version constraints too.
     pub(crate) raises_constraints: bool,
     /// The versions in the roots of each module, before any constraint was raised.
     pub(crate) roots_before: HashMap<ModuleProvider, Vec<RootVersion>>,
-    /// The first release that a module works with after its fixes. The fixed code does not show that any more.
+    /// The first release that a module works with after its fixes. The fixed code no longer shows this release.
     pub(crate) needed: HashMap<ModuleProvider, Version>,
     /// The requested roots that keep their constraints, each with the reason why its modules are not all migrated.
     pub(crate) waiting: HashMap<PathBuf, WaitReason>,
@@ -49,8 +52,13 @@ impl UpgradeRun {
             .filter(|root| self.directories.contains(&root.directory))
     }
 
+    /// Checks whether a root is requested, and does not have to wait for one of its modules.
     pub(crate) fn upgrades(&self, root: &RootVersion) -> bool {
-        self.directories.contains(&root.directory) && !self.waiting.contains_key(&root.directory)
+        self.upgrades_directory(&root.directory)
+    }
+
+    fn upgrades_directory(&self, directory: &Path) -> bool {
+        self.directories.contains(directory) && !self.waiting.contains_key(directory)
     }
 }
 
@@ -71,7 +79,10 @@ pub(crate) fn crosses(
 
 /// Returns the new versions of providers that the run checks against.
 pub(crate) fn upgrades(files: Files<'_>) -> &[Upgrade] {
-    files.option::<Options>().map_or(&[], |options| &options.upgrades)
+    match files.option::<Options>() {
+        Some(options) => &options.upgrades,
+        None => &[],
+    }
 }
 
 /// Checks whether a diagnostic depends on the version of a provider that the run upgrades.
@@ -86,38 +97,43 @@ pub(crate) fn roots_before(directory: &Path, address: &str, files: Files<'_>) ->
     recorded.cloned().unwrap_or_else(|| RootVersion::all(directory, address, files))
 }
 
-/// Adds the diagnostics for constraints to those that were `found`, and withholds the fixes that would break a caller.
+/// Adds the diagnostics for constraints to the `diagnostics` of a module, and withholds the fixes that would break a
+/// caller.
 pub(super) fn complete(
     run: &UpgradeRun,
     context: &ModuleContext<'_>,
-    found: &mut Vec<UnitDiagnostic>,
+    diagnostics: &mut Vec<UnitDiagnostic>,
 ) {
-    let directory = &context.module.directory;
     for upgrade in upgrades(context.files()) {
-        let mut behind = roots_before(directory, &upgrade.address, context.files());
-        behind.retain(|root| {
-            // Outside of the run, a better reason withholds all fixes.
-            !run.upgrades(root) && run.directories.contains(directory)
-        });
-        let breaks = |root: &RootVersion, needed: &Version| root.stays_before(needed);
-        protect_roots(&behind, &breaks, upgrade, run, context, found);
+        let protection = RootProtection::new(upgrade, run, context);
+        protection.withhold_harmful_fixes(UpgradeFix::Migration, diagnostics);
 
         if run.raises_constraints {
-            let recorded = run.needed.get(&(directory.clone(), upgrade.address.clone()));
-            let needs = found.iter().filter_map(|found| need_of(&found.diagnostic, upgrade));
-            let needed =
-                needs.chain(recorded).max().filter(|_| run.directories.contains(directory));
-
-            let mut raised = constraints::check(upgrade, needed, run, context);
-            let harms = |root: &RootVersion, needed: &Version| {
-                breaks(root, needed)
-                    || run.waiting.contains_key(&root.directory)
-                    || loses_old_version(root, upgrade, context.files())
-            };
-            protect_roots(&behind, &harms, upgrade, run, context, &mut raised);
-            found.extend(raised);
+            let needed = needed_release(&context.module.directory, upgrade, run, diagnostics);
+            let mut for_constraints = constraints::check(upgrade, needed, run, context);
+            protection.withhold_harmful_fixes(UpgradeFix::RaisedConstraint, &mut for_constraints);
+            diagnostics.extend(for_constraints);
         }
     }
+}
+
+/// Returns the first release that a requested module works with after the fixes of this and of all earlier rounds.
+fn needed_release<'a>(
+    directory: &Path,
+    upgrade: &Upgrade,
+    run: &'a UpgradeRun,
+    diagnostics: &'a [UnitDiagnostic],
+) -> Option<&'a Version> {
+    if !run.directories.contains(directory) {
+        return None;
+    }
+
+    let recorded = run.needed.get(&(directory.to_owned(), upgrade.address.clone()));
+    diagnostics
+        .iter()
+        .filter_map(|UnitDiagnostic { diagnostic, .. }| need_of(diagnostic, upgrade))
+        .chain(recorded)
+        .max()
 }
 
 /// Returns the first release of the provider of an upgrade that the fix of a diagnostic works with.
@@ -126,45 +142,10 @@ pub(crate) fn need_of<'d>(
     upgrade: &Upgrade,
 ) -> Option<&'d Version> {
     let ProviderRelease { address, version } = diagnostic.fix_needs()?;
-    (diagnostic.has_migration() && *address == upgrade.address).then_some(version)
-}
-
-/// Checks whether only the constraints of its modules show that a root is on the old version.
-fn loses_old_version(root: &RootVersion, upgrade: &Upgrade, files: Files<'_>) -> bool {
-    let own = &files.get::<Module>(&root.directory).requirements.demands;
-    let has_own_bound = own
-        .iter()
-        .any(|demand| demand.address == upgrade.address && excludes(&demand.constraint, upgrade));
-    root.locked.is_none() && root.is_before(upgrade.first.major) && !has_own_bound
-}
-
-/// Withholds the fixes that harm one of the roots which stay `behind`. `harms` gets the release that a fix needs.
-fn protect_roots(
-    behind: &[RootVersion],
-    harms: &dyn Fn(&RootVersion, &Version) -> bool,
-    upgrade: &Upgrade,
-    run: &UpgradeRun,
-    context: &ModuleContext<'_>,
-    found: &mut [UnitDiagnostic],
-) {
-    for UnitDiagnostic { diagnostic, .. } in found {
-        let Some(needed) = need_of(diagnostic, upgrade) else { continue };
-        let harmed = behind.iter().filter(|root| harms(root, needed));
-        // A root outside of the run is the cause that users can remove.
-        let Some(root) = harmed.min_by_key(|root| run.waiting.contains_key(&root.directory)) else {
-            continue;
-        };
-
-        let name = context.files().shown_directory(&root.directory).display().to_string();
-        let reason = match run.waiting.get(&root.directory) {
-            Some(cause) => UpgradeRefusal::RootWaits { root: name, reason: cause.clone() },
-            None if root.stays_before(needed) => {
-                UpgradeRefusal::RootStaysBehind { root: name, needed: needed.clone() }
-            }
-            None => UpgradeRefusal::RootHasNoOtherBound { root: name },
-        };
-        diagnostic.withhold_fix(reason);
+    if !diagnostic.has_migration() || *address != upgrade.address {
+        return None;
     }
+    Some(version)
 }
 
 /// Returns the diagnostics of the new versions in a file that Terragrunt generates in a directory.
@@ -173,15 +154,15 @@ pub(crate) fn check_generated(
     directory: &Path,
     files: Files<'_>,
 ) -> (Module, Vec<FullDiagnostic>) {
-    let module = Module::new(
-        directory.to_owned(),
-        vec![ModuleFile::generated(generated, files)],
-        Vec::new(),
-    );
+    let file = ModuleFile::generated(generated, files);
+    let module = Module::new(directory.to_owned(), vec![file], Vec::new());
     let sources = Sources::new(&module, files);
-    let found = Bindings::new(&sources, Providers::new(&module, files), files).found;
 
-    let all = found.into_iter().map(|found| found.diagnostic);
-    let found = all.filter(|found| is_about_upgrade(found, files)).collect();
-    (module, found)
+    let diagnostics = Bindings::new(&sources, Providers::new(&module, files), files)
+        .found
+        .into_iter()
+        .map(|mistake| mistake.diagnostic)
+        .filter(|diagnostic| is_about_upgrade(diagnostic, files))
+        .collect();
+    (module, diagnostics)
 }

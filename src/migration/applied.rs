@@ -1,13 +1,14 @@
 //! Recognizes the results of migrations in code that an earlier run, or a person, has migrated.
 
-use super::setting::Setting;
-use crate::lint_files::custom::{BlockSchema, Header, KnownBlock, nested};
+use super::matching::migrations_at_or_below;
+use super::setting::BlockSetting;
+use crate::lint_files::custom::{BlockSchema, Header, nested};
 use crate::lint_files::migrations::{Destination, Migration};
 use crate::syntax::document::Node;
 use crate::terraform::model::Sources;
 use crate::version::Version;
 
-/// Returns the first release that has the results of all those `migrations` which a module contains.
+/// Returns the first release that accepts every result of the `migrations` that a module contains.
 pub(crate) fn release_needed_by(
     sources: &Sources<'_>,
     migrations: &[&Migration],
@@ -15,35 +16,36 @@ pub(crate) fn release_needed_by(
     let mut applied = Vec::new();
     for block_type in ["data", "provider", "resource"] {
         for block in sources.blocks(block_type, |file| file.is_own() && !file.is_broken()) {
-            applied.extend(migrations.iter().filter(|migration| is_new_type(block, migration)));
+            applied.extend(migrations.iter().filter(|migration| has_new_type(block, migration)));
             add_applied(block, &mut Vec::new(), migrations, &mut applied);
         }
     }
+
     applied.into_iter().map(|migration| &migration.since).max().cloned()
 }
 
-/// Checks whether a top-level block has the type that a migration renames another to, or splits from another.
-fn is_new_type(block: Node<'_>, migration: &Migration) -> bool {
+/// Checks whether a top-level block has the type that a migration creates, by a rename or by a split.
+fn has_new_type(block: Node<'_>, migration: &Migration) -> bool {
     let Some(label) = block.label() else { return false };
     if let Some(companion) = &migration.companion {
         return block.is("resource") && label.text == companion.resource_type;
     }
 
     let Destination::Paths(new_types) = &migration.change.to else { return false };
-    if !migration.from.is_empty() {
+    let renames_type = migration.from.is_empty();
+    if !renames_type {
         return false;
     }
 
-    // In `to = "*_v1"`, the star stands for the old type.
-    new_types.iter().any(|new_type| match new_type.strip_prefix('*') {
-        Some(suffix) => label.text.strip_suffix(suffix).is_some_and(|old_type| {
-            migration.is_for(&[Header::new(&block.name(), &[old_type, ""])])
-        }),
-        None => label.text == *new_type,
+    new_types.iter().any(|new_type| {
+        // In `to = "*_v1"`, the star stands for the old type.
+        let Some(suffix) = new_type.strip_prefix('*') else { return label.text == *new_type };
+        let Some(old_type) = label.text.strip_suffix(suffix) else { return false };
+        migration.is_for(&[Header::new(&block.name(), &[old_type, ""])])
     })
 }
 
-/// Adds the migrations whose new settings are in a block, at any depth. `headers` are those of the blocks around it.
+/// Adds the migrations whose new settings are in `block`, at any depth. `headers` belong to the blocks around it.
 fn add_applied<'a, 'm>(
     block: Node<'a>,
     headers: &mut Vec<Header<'a>>,
@@ -51,10 +53,7 @@ fn add_applied<'a, 'm>(
     applied: &mut Vec<&'m Migration>,
 ) {
     headers.push(Header::of(block));
-    let leads_through = |migration: &&Migration| {
-        migration.blocks.iter().any(|pattern| pattern.leads_through(headers))
-    };
-    let candidates: Vec<_> = migrations.iter().copied().filter(leads_through).collect();
+    let candidates = migrations_at_or_below(headers, migrations);
 
     for migration in &candidates {
         if migration.is_for(headers) && has_new_setting(block, migration) {
@@ -63,28 +62,31 @@ fn add_applied<'a, 'm>(
     }
 
     if !candidates.is_empty() {
-        for KnownBlock { node, .. } in
-            nested(block.items().iter(), BlockSchema::default(), &|_| true)
-        {
-            add_applied(node, headers, &candidates, applied);
+        for child in nested(block.items().iter(), BlockSchema::default(), &|_| true) {
+            add_applied(child.node, headers, &candidates, applied);
         }
     }
     headers.pop();
 }
 
+/// Checks whether a block has a setting that the migration writes under a new name.
 fn has_new_setting(block: Node<'_>, migration: &Migration) -> bool {
-    migration.from.iter().any(|name| {
-        let new_paths = migration.change.paths(name).into_iter().filter(|path| path != name);
-        new_paths.map(|path| path.replace('*', name)).any(|path| is_written(block, &path))
-    })
+    for old_name in &migration.from {
+        for new_path in migration.change.paths(old_name) {
+            if new_path != old_name && is_written(block, &new_path.replace('*', old_name)) {
+                return true;
+            }
+        }
+    }
+    false
 }
 
 /// Checks whether a block has the setting at a path such as `cpu_options.core_count`.
 fn is_written(block: Node<'_>, path: &str) -> bool {
-    match path.split_once('.') {
-        Some((block_type, rest)) => {
-            Setting::of(block, block_type).bodies().into_iter().any(|body| is_written(body, rest))
-        }
-        None => Setting::of(block, path).is_written(),
-    }
+    let Some((block_type, rest)) = path.split_once('.') else {
+        return BlockSetting::new(block, path).is_written();
+    };
+
+    let bodies = BlockSetting::new(block, block_type).bodies();
+    bodies.into_iter().any(|body| is_written(body, rest))
 }

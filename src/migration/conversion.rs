@@ -1,8 +1,8 @@
 //! Converts the value of an old attribute to the form that its replacement expects.
 
-use super::error::{Attempt, MigrationError, OrRefuse};
-use super::rewriter::{Rewriter, Rule};
-use super::setting::comments_in;
+use super::error::{MigrationError, MigrationResult, OrUnusualForm};
+use super::item::has_comments_in_value;
+use super::rewriter::{ItemRewriter, ItemRule};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
 use crate::eval::Number;
@@ -15,65 +15,79 @@ use crate::terraform::origins::Origin;
 use crate::types::{NoScope, Type, convert, infer, infer_constant};
 use hcl_edit::expr::{Expression, UnaryOperator};
 
-impl Rewriter<'_> {
+impl ItemRewriter<'_> {
     /// Returns the source text of the new value of an attribute.
-    pub(super) fn value(&self, attribute: Node<'_>, rule: Rule<'_>) -> Attempt<String> {
+    pub(super) fn new_value(
+        &self,
+        attribute: Node<'_>,
+        rule: ItemRule<'_>,
+    ) -> MigrationResult<String> {
         let change = rule.change;
         if !change.only.is_empty() && !is_one_of(attribute, &change.only) {
-            return Err(MigrationError::of(
-                attribute,
-                ItemProblem::NotOneOf { literals: change.only.clone() },
-            ));
+            let problem = ItemProblem::NotOneOf { literals: change.only.clone() };
+            return Err(MigrationError::for_item(attribute, problem));
         }
         if let Some(need) = change.needs {
             self.check_need(attribute, need)?;
         }
+
         if let Some(prefix) = &change.strip_prefix {
-            let refusal = || {
-                MigrationError::of(attribute, ItemProblem::LacksPrefix { prefix: prefix.clone() })
-            };
-            return without_prefix(attribute, prefix).ok_or_else(refusal);
+            return without_prefix(attribute, prefix).ok_or_else(|| {
+                let problem = ItemProblem::LacksPrefix { prefix: prefix.clone() };
+                MigrationError::for_item(attribute, problem)
+            });
         }
 
-        let mut edits = Vec::new();
-        if let Some(other) = &change.reference {
-            let spans = self.old_names(attribute, other);
-            let refusal = || {
-                MigrationError::of(
-                    attribute,
-                    ItemProblem::NotReference { attribute: other.from.clone() },
-                )
-            };
-            for span in spans.ok_or_else(refusal)? {
-                edits.push(Edit::replace(span, &other.to));
-            }
-        }
+        let reference_edits = match &change.reference {
+            Some(reference) => self.redirect_references(attribute, reference)?,
+            None => Vec::new(),
+        };
+        let rewriter = self.with_edits(reference_edits);
 
-        let rewriter = self.with_edits(edits);
         match &change.value {
-            Some(new) => rewriter.convert(attribute, new, rule.is_required),
+            Some(conversion) => rewriter.convert_value(attribute, conversion, rule),
             None => rewriter.source(attribute.value_span()),
         }
     }
 
-    /// Returns the spans in a value that select the old attribute of a resource, if it consists of nothing else.
-    fn old_names(&self, attribute: Node<'_>, other: &OtherAttribute) -> Option<Vec<Span>> {
+    /// Returns the edits that make a value refer to another attribute, as from `a.b.name` to `a.b.id`.
+    fn redirect_references(
+        &self,
+        attribute: Node<'_>,
+        reference: &OtherAttribute,
+    ) -> MigrationResult<Vec<Edit>> {
+        let Some(spans) = self.old_attribute_names(attribute, reference) else {
+            let problem = ItemProblem::NotReference { attribute: reference.from.clone() };
+            return Err(MigrationError::for_item(attribute, problem));
+        };
+        Ok(spans.into_iter().map(|span| Edit::replace(span, &reference.to)).collect())
+    }
+
+    /// Returns the spans in a value that select the old attribute of a resource. Returns `None` if the value can
+    /// be anything else but `null`.
+    fn old_attribute_names(
+        &self,
+        attribute: Node<'_>,
+        reference: &OtherAttribute,
+    ) -> Option<Vec<Span>> {
         let context = self.module?;
-        let own_file = &context.module.files[attribute.file].path;
+        let path = &context.module.files[attribute.file].path;
 
         let mut spans = Vec::new();
         for origin in context.origins(attribute) {
             let name = match &origin {
                 Origin::Null => continue,
-                Origin::Attribute(found) if found.is_of(&other.types) => {
-                    found.selected_as(&other.from)?
+                Origin::Attribute(selected) if selected.is_of(&reference.types) => {
+                    selected.selected_as(&reference.from)?
                 }
                 _ => return None,
             };
-            if name.is_across_modules
-                || name.file != *own_file
-                || !attribute.value_span().covers(name.span)
-            {
+
+            // Only the value itself is edited, and not a local value or an input that it comes from.
+            let is_in_value = !name.is_across_modules
+                && name.file == *path
+                && attribute.value_span().covers(name.span);
+            if !is_in_value {
                 return None;
             }
             spans.push(name.span);
@@ -84,91 +98,123 @@ impl Rewriter<'_> {
         Some(spans)
     }
 
-    fn convert(&self, attribute: Node<'_>, new: &NewValue, is_required: bool) -> Attempt<String> {
-        let values = self.possible_values(attribute);
-        if values.iter().any(|old| !old.is_null() && new.evaluate(old).is_none()) {
-            return Err(MigrationError::of(attribute, ItemProblem::NotConvertible));
+    /// Applies a `conversion` such as `!old` to the value of an attribute. `null` stays `null`.
+    fn convert_value(
+        &self,
+        attribute: Node<'_>,
+        conversion: &NewValue,
+        rule: ItemRule<'_>,
+    ) -> MigrationResult<String> {
+        let old_values = self.possible_values(attribute);
+        if old_values.iter().any(|old| !old.is_null() && conversion.evaluate(old).is_none()) {
+            return Err(MigrationError::for_item(attribute, ItemProblem::NotConvertible));
         }
 
-        let tree = attribute.tree().or_refuse(attribute)?;
-        let has_comments = !comments_in(attribute, attribute.value_span()).is_empty();
-        if !has_comments && let Some(simple) = self.simplified(&tree, new) {
-            return Ok(simple);
+        let tree = attribute.tree().or_unusual_form(attribute)?;
+        let has_comments = has_comments_in_value(attribute);
+        if !has_comments && let Some(simplified) = self.simplify(&tree, conversion) {
+            return Ok(simplified);
         }
 
         // Nothing can follow a heredoc in its last line.
         let old = if has_comments { tree.expression() } else { unwrapped(tree.expression()) };
-        let written = self.source(tree.span_of(old))?;
-        if old.is_heredoc_template() || ValueTree::of_text(&written).is_none() {
-            return Err(MigrationError::form_of(attribute));
+        let old_source = self.source(tree.span_of(old))?;
+        if old.is_heredoc_template() || ValueTree::of_text(&old_source).is_none() {
+            return Err(MigrationError::unusual_form(attribute));
         }
 
-        if is_required || values.iter().all(Type::is_never_null) {
-            new.substitute(old, &written, self.line_break).or_refuse(attribute)
-        } else if written.contains('\n') {
-            Err(MigrationError::of(attribute, ItemProblem::LongTestForNull))
-        } else {
-            new.substitute_unless_null(old, &written, self.line_break).or_refuse(attribute)
+        if rule.is_required || old_values.iter().all(Type::is_never_null) {
+            return conversion
+                .substitute(old, &old_source, self.line_break)
+                .or_unusual_form(attribute);
         }
+
+        // The test for `null` repeats the old value.
+        if old_source.contains('\n') {
+            return Err(MigrationError::for_item(attribute, ItemProblem::LongTestForNull));
+        }
+        conversion
+            .substitute_unless_null(old, &old_source, self.line_break)
+            .or_unusual_form(attribute)
     }
 
-    /// Returns the new value if it is simpler than the old one inside of the conversion.
-    fn simplified(&self, tree: &ValueTree<'_>, new: &NewValue) -> Option<String> {
+    /// Returns the new value if it can be written without the expression of the conversion.
+    fn simplify(&self, tree: &ValueTree<'_>, conversion: &NewValue) -> Option<String> {
         match unwrapped(tree.expression()) {
+            // `!var.enabled` becomes `var.enabled`.
             Expression::UnaryOp(operation)
-                if *operation.operator.value() == UnaryOperator::Not && new.is_negation() =>
+                if *operation.operator.value() == UnaryOperator::Not
+                    && conversion.is_negation() =>
             {
                 self.source(tree.span_of(&operation.expr)).ok()
             }
-            Expression::Conditional(choice) => {
+            // In `var.large ? 60 : 30`, each branch is converted by itself.
+            Expression::Conditional(conditional) => {
                 let mut edits = Vec::new();
-                for branch in [&choice.true_expr, &choice.false_expr] {
-                    edits.push(Edit::replace(tree.span_of(branch), folded(branch, tree, new)?));
+                for branch in [&conditional.true_expr, &conditional.false_expr] {
+                    let new_branch = convert_constant(branch, tree, conversion)?;
+                    edits.push(Edit::replace(tree.span_of(branch), new_branch));
                 }
                 self.with_edits(edits).source(tree.span_of(tree.expression())).ok()
             }
-            other => folded(other, tree, new),
+            expression => convert_constant(expression, tree, conversion),
         }
     }
 
     /// Returns all values that an attribute can have. They can be unknown.
     pub(super) fn possible_values(&self, attribute: Node<'_>) -> Vec<Type> {
         let Some(module) = self.module else { return vec![infer_constant(attribute).of] };
+
         let value = module.value_of(attribute);
         if value.is_constant() {
             return vec![value];
         }
+
         module
             .possible_values_at(attribute.file, attribute.value_span())
             .unwrap_or_else(|| vec![Type::UNKNOWN])
     }
 
-    pub(super) fn check_need(&self, attribute: Node<'_>, need: Need) -> Attempt<()> {
+    /// Refuses unless all possible values of an attribute meet the `need` of a migration.
+    pub(super) fn check_need(&self, attribute: Node<'_>, need: Need) -> MigrationResult<()> {
         let values = self.possible_values(attribute);
-        let (is_met, problem) = match need {
-            Need::NotNull => (values.iter().all(Type::is_never_null), ItemProblem::MayBeNull),
-            Need::NotEmpty => (values.iter().all(is_set), ItemProblem::MayBeEmpty),
+        let is_met = match need {
+            Need::NotNull => values.iter().all(Type::is_never_null),
+            Need::NotEmpty => values.iter().all(counts_as_set),
             // Callers in other repositories often pass `""` for no document.
             Need::Document => {
-                let is_never_empty =
-                    self.module.is_some_and(|module| module.value_of(attribute).is_never_empty());
-                (is_never_empty && values.iter().all(is_set), ItemProblem::MayBeEmpty)
+                self.module.is_some_and(|module| module.value_of(attribute).is_never_empty())
+                    && values.iter().all(counts_as_set)
             }
         };
-        if is_met { Ok(()) } else { Err(MigrationError::of(attribute, problem)) }
+        if is_met {
+            return Ok(());
+        }
+
+        let problem = match need {
+            Need::NotNull => ItemProblem::MayBeNull,
+            Need::NotEmpty | Need::Document => ItemProblem::MayBeEmpty,
+        };
+        Err(MigrationError::for_item(attribute, problem))
     }
 }
 
-/// Returns the new value for a constant, as a literal.
-fn folded(old: &Expression, tree: &ValueTree<'_>, new: &NewValue) -> Option<String> {
-    let old = infer(&mut NoScope, old, tree.source(), &|span| span).of;
-    if old.is_null() {
+/// Returns the converted value as a literal, if the `old` expression is a constant.
+fn convert_constant(
+    old: &Expression,
+    tree: &ValueTree<'_>,
+    conversion: &NewValue,
+) -> Option<String> {
+    let old_value = infer(&mut NoScope, old, tree.source(), &|span| span).of;
+    if old_value.is_null() {
         return Some("null".to_owned());
     }
-    if !old.is_constant() {
+    if !old_value.is_constant() {
         return None;
     }
-    Some(literal(&new.evaluate(&old)?.to_value()?))
+
+    let new_value = conversion.evaluate(&old_value)?.to_value()?;
+    Some(literal(&new_value))
 }
 
 /// Checks whether the value of an attribute is one of `texts`, if it is converted to a string. `0`, `0.0` and
@@ -180,14 +226,14 @@ fn is_one_of(attribute: Node<'_>, texts: &[String]) -> bool {
 
 /// Checks that a value is none of `null`, `""` and 0. Booleans are rejected too, since the attributes with this
 /// need take strings or numbers.
-fn is_set(value: &Type) -> bool {
+fn counts_as_set(value: &Type) -> bool {
     value.is_never_null()
         && !matches!(value.as_str(), Some("" | "0"))
         && !value.as_number().is_some_and(Number::is_zero)
         && value.as_bool().is_none()
 }
 
-/// Returns a quoted string or template without the text that it starts with.
+/// Returns a quoted string or template without the `prefix` that it starts with.
 fn without_prefix(attribute: Node<'_>, prefix: &str) -> Option<String> {
     let tree = attribute.tree()?;
     let string = unwrapped(tree.expression());

@@ -1,6 +1,6 @@
 //! The failure of a step of a migration, with the place in the code that causes it.
 
-use super::setting::{name_of, name_span};
+use super::item::{name_of, name_span};
 use crate::diagnostic::refusal::{ItemProblem, MigrationRefusal, Refusal};
 use crate::diagnostic::{Diagnostic, Location};
 use crate::id::FileId;
@@ -8,45 +8,50 @@ use crate::span::Span;
 use crate::syntax::document::Node;
 
 /// The result of a step of a migration.
-pub(super) type Attempt<T> = Result<T, MigrationError>;
+pub(super) type MigrationResult<T> = Result<T, MigrationError>;
 
+/// The reason why a diagnostic gets no fix from a migration.
 #[derive(Clone)]
 pub(super) enum MigrationError {
-    /// No migration is for the subject.
+    /// There is no migration for the subject of the diagnostic.
     NoMigration,
-    /// One is, but the code prevents it.
+    /// There is a migration, but the code prevents it.
     Obstacle { refusal: Refusal, place: Option<(FileId, Span)> },
 }
 
 impl MigrationError {
+    /// Returns an obstacle that has no place in the code.
     pub(super) fn new(refusal: impl Into<Refusal>) -> Self {
         Self::Obstacle { refusal: refusal.into(), place: None }
     }
 
-    pub(super) fn at(place: (FileId, Span), refusal: impl Into<Refusal>) -> Self {
-        Self::Obstacle { refusal: refusal.into(), place: Some(place) }
+    /// Returns an obstacle that is due to the code at `span`.
+    pub(super) fn at(file: FileId, span: Span, refusal: impl Into<Refusal>) -> Self {
+        Self::Obstacle { refusal: refusal.into(), place: Some((file, span)) }
     }
 
-    /// Returns an error that is due to an attribute or a block.
-    pub(super) fn of(item: Node<'_>, problem: ItemProblem) -> Self {
-        Self::at(
-            (item.file, name_span(item)),
-            MigrationRefusal::Item { name: name_of(item).into_owned(), problem },
-        )
+    /// Returns an obstacle that is due to an attribute or a block.
+    pub(super) fn for_item(item: Node<'_>, problem: ItemProblem) -> Self {
+        let refusal = MigrationRefusal::Item { name: name_of(item).into_owned(), problem };
+        Self::at(item.file, name_span(item), refusal)
     }
 
     /// Returns the error for syntax that would take guesswork to rewrite, such as a block in one line.
-    pub(super) fn form_of(item: Node<'_>) -> Self {
-        Self::of(item, ItemProblem::UnusualForm)
+    pub(super) fn unusual_form(item: Node<'_>) -> Self {
+        Self::for_item(item, ItemProblem::UnusualForm)
     }
 
-    pub(super) fn overlap() -> Self {
+    pub(super) fn overlapping_edits() -> Self {
         Self::new(MigrationRefusal::OverlappingEdits)
     }
 
-    /// Returns the first of two errors that has a reason.
+    pub(super) fn is_obstacle(&self) -> bool {
+        matches!(self, Self::Obstacle { .. })
+    }
+
+    /// Returns this error if it is an obstacle, and otherwise `other`.
     pub(super) fn or(self, other: Self) -> Self {
-        if matches!(self, Self::NoMigration) { other } else { self }
+        if self.is_obstacle() { self } else { other }
     }
 
     pub(super) fn refusal(&self) -> Refusal {
@@ -63,21 +68,23 @@ impl MigrationError {
         file: FileId,
         locate: impl Fn(FileId, Span) -> Location,
     ) {
-        if let Self::Obstacle { place: Some((other_file, span)), .. } = *self
-            && (other_file != file || !span.overlaps(diagnostic.span))
-        {
-            diagnostic.add_related(locate(other_file, span), "this prevents a fix");
+        let Self::Obstacle { place: Some((obstacle_file, span)), .. } = *self else { return };
+
+        let is_already_shown = obstacle_file == file && span.overlaps(diagnostic.span);
+        if !is_already_shown {
+            diagnostic.add_related(locate(obstacle_file, span), "this prevents a fix");
         }
     }
 }
 
 /// Gives a reason to a step that can only fail because of the way in which an item is written.
-pub(super) trait OrRefuse<T> {
-    fn or_refuse(self, item: Node<'_>) -> Attempt<T>;
+pub(super) trait OrUnusualForm<T> {
+    /// Turns `None` into [`MigrationError::unusual_form`].
+    fn or_unusual_form(self, item: Node<'_>) -> MigrationResult<T>;
 }
 
-impl<T> OrRefuse<T> for Option<T> {
-    fn or_refuse(self, item: Node<'_>) -> Attempt<T> {
-        self.ok_or_else(|| MigrationError::form_of(item))
+impl<T> OrUnusualForm<T> for Option<T> {
+    fn or_unusual_form(self, item: Node<'_>) -> MigrationResult<T> {
+        self.ok_or_else(|| MigrationError::unusual_form(item))
     }
 }

@@ -9,49 +9,59 @@ use crate::syntax::token::TokenKind;
 
 /// The text of an attribute, a block or comments.
 #[derive(Clone, Default)]
-pub(super) struct Fragment {
+pub(super) struct BodyFragment {
     pub(super) text: String,
-    /// The name of the item, after those of the blocks to nest it in. It is empty for comments.
+    /// The types of the blocks to nest the item in, and then its name. The path is empty for comments.
     pub(super) path: Vec<String>,
     pub(super) is_block: bool,
     pub(super) follows_blank_line: bool,
 }
 
-impl Fragment {
+impl BodyFragment {
     pub(super) fn comments(text: String) -> Self {
         Self { text, ..Self::default() }
     }
 
-    /// Returns the item at a path such as `filter.prefix`. `rest` is the text after its name.
-    pub(super) fn item(path: &str, rest: &str) -> Self {
+    /// Returns the item at a path such as `filter.prefix`. `after_name` is the rest of its text: ` = "logs"`.
+    pub(super) fn item(path: &str, after_name: &str) -> Self {
         let path: Vec<String> = path.split('.').map(str::to_owned).collect();
-        Self { text: format!("{}{rest}", path[path.len() - 1]), path, ..Self::default() }
+        let name = &path[path.len() - 1];
+        Self { text: format!("{name}{after_name}"), path, ..Self::default() }
     }
 
     /// Reads an item in a built-in migration, such as `filter {}` or `targets.key = "a"`.
     pub(super) fn parse(source: &str) -> Self {
-        let (path, rest) = source.split_at(source.find(' ').unwrap_or_default());
-        Self { is_block: rest.starts_with(" {"), ..Self::item(path, rest) }
+        let (path, after_name) = source.split_at(source.find(' ').unwrap_or_default());
+        Self { is_block: after_name.starts_with(" {"), ..Self::item(path, after_name) }
     }
 
     /// Returns the block at a path that contains `fragments`.
     pub(super) fn block(path: &str, fragments: Vec<Self>, line_break: &str) -> Self {
-        let body = match Self::join(fragments, line_break) {
-            empty if empty.is_empty() => empty,
-            items => format!("{line_break}{items}{line_break}"),
+        let items = Self::join(fragments, line_break);
+        let body = if items.is_empty() {
+            " {}".to_owned()
+        } else {
+            format!(" {{{line_break}{items}{line_break}}}")
         };
-        Self { is_block: true, ..Self::item(path, &format!(" {{{body}}}")) }
+        Self { is_block: true, ..Self::item(path, &body) }
     }
 
-    /// Returns the outermost block to nest it in.
+    /// Returns the type of the outermost block to nest the item in: `filter` for `filter.prefix`.
     pub(super) fn parent(&self) -> Option<&str> {
         if let [parent, _, ..] = &self.path[..] { Some(parent) } else { None }
     }
 
-    /// Removes the fragments with a parent, and returns them as they are inside of it.
+    /// Checks whether the fragment is a block, or has to be nested in a block.
+    pub(super) fn becomes_block(&self) -> bool {
+        self.is_block || self.parent().is_some()
+    }
+
+    /// Removes the fragments that belong in the block `parent`, and returns them with paths that start inside of it.
     pub(super) fn take_children(fragments: &mut Vec<Self>, parent: &str) -> Vec<Self> {
-        let children = fragments.extract_if(.., |fragment| fragment.parent() == Some(parent));
-        children.map(|child| Self { path: child.path[1..].to_vec(), ..child }).collect()
+        fragments
+            .extract_if(.., |fragment| fragment.parent() == Some(parent))
+            .map(|child| Self { path: child.path[1..].to_vec(), ..child })
+            .collect()
     }
 
     /// Returns the text of a body. Fragments with the same parent share one nested block.
@@ -62,15 +72,17 @@ impl Fragment {
         while let Some(first) = fragments.first() {
             let fragment = match first.parent().map(str::to_owned) {
                 Some(parent) => {
-                    Self::block(&parent, Self::take_children(&mut fragments, &parent), line_break)
+                    let children = Self::take_children(&mut fragments, &parent);
+                    Self::block(&parent, children, line_break)
                 }
                 None => fragments.remove(0),
             };
 
             if !text.is_empty() {
-                let wants_blank_line =
-                    is_after_block || fragment.is_block || fragment.follows_blank_line;
-                text += &line_break.repeat(1 + usize::from(wants_blank_line));
+                text += line_break;
+                if is_after_block || fragment.is_block || fragment.follows_blank_line {
+                    text += line_break;
+                }
             }
             text += fragment.text.trim();
             is_after_block = fragment.is_block;
@@ -79,8 +91,8 @@ impl Fragment {
     }
 }
 
-/// Formats the items of a body, and indents all lines but the first. Returns `None` if they are not valid.
-pub(super) fn indented(code: &str, indent: &str) -> Option<String> {
+/// Formats the items of a body, and indents all lines but the first. Returns `None` if the items are not valid.
+pub(super) fn format_and_indent(code: &str, indent: &str) -> Option<String> {
     // A heredoc at the end needs a line break.
     let code = format!("{code}\n");
     let formatted = match Formatter::default().format(&code, FileType::HCL, Options::default()) {
@@ -89,7 +101,7 @@ pub(super) fn indented(code: &str, indent: &str) -> Option<String> {
         Formatted::Invalid(_) | Formatted::Rejected(_) => return None,
     };
 
-    // The lines of a heredoc are a part of its value, and have no tokens that end them.
+    // The lines of a heredoc are a part of its value. No token ends them, so they are not indented.
     let mut edits = Vec::new();
     for pair in lex(&formatted).windows(2) {
         if pair[0].kind.ends_line() && pair[1].kind != TokenKind::Newline {

@@ -1,16 +1,20 @@
-//! Migrations: the fixes that turn old code into new code, as the [rows](crate::lint_files::migrations) say. `providers/` has
-//! the built-in rows.
+//! Migrations: the fixes that turn old code into new code, as the [rows](crate::lint_files::migrations) say.
+//! `providers/` has the built-in rows.
 //!
 //! A *setting* is an attribute of a body, or all its blocks of one type. The files in this directory rewrite
-//! one in any language. Those in `terraform` add what a module needs: schemas, references, mocks and new
-//! resources.
+//! a setting in any language. The files in `terraform/` add what a module needs: schemas, references, mocks
+//! and new resources.
 
 mod applied;
+mod body_edits;
 mod conversion;
+mod custom;
 mod error;
 mod fragment;
 mod in_place;
-mod own;
+mod item;
+mod iterator;
+mod matching;
 mod rewriter;
 mod setting;
 mod terraform;
@@ -18,6 +22,10 @@ mod to_attribute;
 mod to_blocks;
 
 pub(crate) use applied::release_needed_by;
-pub(crate) use own::{Match, check_file, matches_in, matches_in_sources, own_diagnostics};
-pub(crate) use setting::name_of;
+pub(crate) use custom::{check_file, own_diagnostics};
+pub(crate) use item::name_of;
+pub(crate) use matching::{Match, matches_in, matches_in_sources};
 pub(crate) use terraform::{is_fixable_block, new_demands, offer_fixes};
+
+/// Maximum number of diagnostics that get a copy of the same fix.
+const MAX_FIX_COPIES: usize = 100;

@@ -1,9 +1,12 @@
-//! Turns old items into the fragments of new ones, as a migration describes. All comments are kept.
+//! Turns old items into the fragments of new items, as a migration describes. All comments are kept.
 
-use super::error::{Attempt, MigrationError, OrRefuse};
-use super::fragment::Fragment;
-use super::own::holds;
-use super::setting::{Setting, comments_in, extent_with_comments, inside_of, name_of};
+use super::error::{MigrationError, MigrationResult, OrUnusualForm};
+use super::fragment::BodyFragment;
+use super::item::{
+    comments_in, extent_with_comments, name_of, span_after_name, span_between_braces,
+};
+use super::matching::condition_holds;
+use super::setting::BlockSetting;
 use crate::diagnostic::edit::{Edit, apply};
 use crate::diagnostic::refusal::ItemProblem;
 use crate::lint_files::migrations::{Body, Change, Destination, Item};
@@ -14,7 +17,7 @@ use crate::terraform::pass::ModuleContext;
 
 /// A rewriter for the items of one file. Its methods refuse if a change does not cover an item as it is written.
 #[derive(Clone)]
-pub(super) struct Rewriter<'a> {
+pub(super) struct ItemRewriter<'a> {
     /// The source of values in Terraform. In other languages, only literals are known.
     pub(super) module: Option<&'a ModuleContext<'a>>,
     pub(super) line_break: &'static str,
@@ -23,191 +26,265 @@ pub(super) struct Rewriter<'a> {
     edits: Vec<Edit>,
 }
 
-/// A change, for one attribute or type of blocks.
+/// The change for one attribute or type of blocks, and what is known about the old item.
 #[derive(Clone, Copy)]
-pub(super) struct Rule<'a> {
+pub(super) struct ItemRule<'a> {
     pub(super) change: &'a Change,
     /// Whether the old attribute had to be set, so that it is not `null`.
     pub(super) is_required: bool,
 }
 
-impl<'a> Rewriter<'a> {
+impl<'a> ItemRule<'a> {
+    /// Returns the rule for an item that may be `null`.
+    pub(super) fn optional(change: &'a Change) -> Self {
+        Self { change, is_required: false }
+    }
+}
+
+impl<'a> ItemRewriter<'a> {
     /// Creates a rewriter for the file of a node.
     pub(super) fn new(node: Node<'a>, module: Option<&'a ModuleContext<'a>>) -> Self {
         let text = node.document().text();
         Self { module, line_break: line_break(text), text, edits: Vec::new() }
     }
 
-    /// Returns a rewriter that also applies `edits`. They take the place of earlier ones that they contain.
+    /// Returns a rewriter that also applies `edits`. They replace the earlier edits that they contain.
     pub(super) fn with_edits(&self, mut edits: Vec<Edit>) -> Self {
-        let mut earlier = self.edits.clone();
-        earlier.retain(|old| edits.iter().all(|new| !new.span.covers(old.span)));
-        edits.extend(earlier);
+        let mut earlier_edits = self.edits.clone();
+        earlier_edits.retain(|earlier| !edits.iter().any(|edit| edit.span.covers(earlier.span)));
+
+        edits.extend(earlier_edits);
         Self { edits, ..*self }
     }
 
-    /// Returns the text at a span, with the edits in it.
-    pub(super) fn source(&self, span: Span) -> Attempt<String> {
-        let inside = self.edits.iter().filter(|edit| span.covers(edit.span));
-        let shifted = inside.map(|Edit { span: Span { start, end }, text }| {
-            Edit::replace(Span { start: start - span.start, end: end - span.start }, text)
-        });
-        apply(&self.text[span.range()], &shifted.collect::<Vec<_>>())
-            .ok_or_else(MigrationError::overlap)
+    /// Returns the text at a span, after the edits in that span.
+    pub(super) fn source(&self, span: Span) -> MigrationResult<String> {
+        let mut relative_edits = Vec::new();
+        for edit in self.edits.iter().filter(|edit| span.covers(edit.span)) {
+            let relative =
+                Span { start: edit.span.start - span.start, end: edit.span.end - span.start };
+            relative_edits.push(Edit::replace(relative, &edit.text));
+        }
+
+        apply(&self.text[span.range()], &relative_edits)
+            .ok_or_else(MigrationError::overlapping_edits)
     }
 
     /// Rewrites an item, with the comments directly above and after it.
-    pub(super) fn item(&self, node: Node<'_>, rule: Rule<'_>) -> Attempt<Vec<Fragment>> {
-        self.item_from(extent_with_comments(node).start, node, rule)
+    pub(super) fn rewrite_item(
+        &self,
+        item: Node<'_>,
+        rule: ItemRule<'_>,
+    ) -> MigrationResult<Vec<BodyFragment>> {
+        self.rewrite_item_from(extent_with_comments(item).start, item, rule)
     }
 
-    /// Rewrites an item with its comments. Those before it begin at the offset `start`.
-    fn item_from(&self, start: u32, node: Node<'_>, rule: Rule<'_>) -> Attempt<Vec<Fragment>> {
-        let mut fragments = self.item_without_comments(node, rule)?;
-        fragments.extend(rule.change.adds.iter().map(|source| Fragment::parse(source)));
+    /// Rewrites an item with its comments. The comments before it begin at the offset `start`.
+    fn rewrite_item_from(
+        &self,
+        start: u32,
+        item: Node<'_>,
+        rule: ItemRule<'_>,
+    ) -> MigrationResult<Vec<BodyFragment>> {
+        let mut fragments = self.rewrite_code(item, rule)?;
+        fragments.extend(rule.change.adds.iter().map(|source| BodyFragment::parse(source)));
+
+        // The comments around a removed item need a fragment too.
         if fragments.is_empty() {
-            fragments.push(Fragment::default());
+            fragments.push(BodyFragment::default());
         }
 
         // The comments and a blank line before the item go to its first fragment.
-        let before = node.text(Span { start, end: node.extent().start });
+        let before = item.text(Span { start, end: item.extent().start });
         let leading_comments = before.trim_start();
         let whitespace = &before[..before.len() - leading_comments.len()];
         fragments[0].text.insert_str(0, leading_comments);
         fragments[0].follows_blank_line = whitespace.matches('\n').count() > 1;
 
-        let after = Span { start: node.extent().end, end: extent_with_comments(node).end };
-        fragments.last_mut().or_refuse(node)?.text += node.text(after);
+        let after = Span { start: item.extent().end, end: extent_with_comments(item).end };
+        fragments.last_mut().or_unusual_form(item)?.text += item.text(after);
 
         fragments.retain(|fragment| !fragment.text.is_empty());
         Ok(fragments)
     }
 
-    fn item_without_comments(&self, node: Node<'_>, rule: Rule<'_>) -> Attempt<Vec<Fragment>> {
-        let name = name_of(node);
-        let paths = rule.change.paths(&name);
-        let after_name = Span { start: node.name_span().end, end: node.extent().end };
-
-        let fragments = match &rule.change.body {
-            None if !node.is_block() => {
-                // The `=`, with the spaces and comments around it.
-                let separator = node.text(Span { end: node.value_span().start, ..after_name });
-                let rest = format!("{separator}{}", self.value(node, rule)?);
-                paths.iter().map(|path| Fragment::item(path, &rest)).collect()
-            }
-            _ if rule.change.value.is_some() => return Err(MigrationError::form_of(node)),
-            None if node.is("dynamic") => match rule.change.to {
-                Destination::SameName | Destination::Nowhere => {
-                    let text = self.source(node.extent())?;
-                    vec![Fragment { text, is_block: true, ..Fragment::item(&name, "") }]
-                }
-                _ => return Err(MigrationError::form_of(node)),
-            },
-            None => {
-                let rest = self.source(after_name)?;
-                paths
-                    .iter()
-                    .map(|path| Fragment { is_block: true, ..Fragment::item(path, &rest) })
-                    .collect()
-            }
-            Some(body) => match paths[..] {
-                [path] => vec![Fragment::block(path, self.body(node, body)?, self.line_break)],
-                _ => self.body(node, body)?,
-            },
+    /// Rewrites an item without the comments around it.
+    fn rewrite_code(
+        &self,
+        item: Node<'_>,
+        rule: ItemRule<'_>,
+    ) -> MigrationResult<Vec<BodyFragment>> {
+        // An item that is removed is rewritten too, since that checks the conditions of the change.
+        let fragments = if !item.is_block() && rule.change.body.is_none() {
+            self.rewrite_attribute(item, rule)?
+        } else {
+            self.rewrite_block(item, rule.change)?
         };
-
-        if rule.change.to == Destination::Nowhere {
-            let comments = comments_in(node, node.extent()).into_iter();
-            return Ok(comments.map(|comment| Fragment::comments(comment.to_owned())).collect());
+        if rule.change.to != Destination::Nowhere {
+            return Ok(fragments);
         }
-        Ok(fragments)
+
+        let comments = comments_in(item, item.extent());
+        Ok(comments.into_iter().map(|text| BodyFragment::comments(text.to_owned())).collect())
+    }
+
+    /// Returns an attribute with the new value for each new path.
+    fn rewrite_attribute(
+        &self,
+        attribute: Node<'_>,
+        rule: ItemRule<'_>,
+    ) -> MigrationResult<Vec<BodyFragment>> {
+        // The `=`, with the spaces and comments around it.
+        let separator =
+            Span { start: attribute.name_span().end, end: attribute.value_span().start };
+        let after_name = attribute.text(separator).to_owned() + &self.new_value(attribute, rule)?;
+
+        let name = name_of(attribute);
+        let paths = rule.change.paths(&name);
+        Ok(paths.iter().map(|path| BodyFragment::item(path, &after_name)).collect())
+    }
+
+    fn rewrite_block(
+        &self,
+        block: Node<'_>,
+        change: &Change,
+    ) -> MigrationResult<Vec<BodyFragment>> {
+        let is_change_for_attributes = change.value.is_some();
+        if is_change_for_attributes {
+            return Err(MigrationError::unusual_form(block));
+        }
+
+        let name = name_of(block);
+        let paths = change.paths(&name);
+
+        if let Some(body_change) = &change.body {
+            let fragments = self.rewrite_body(block, body_change)?;
+            return Ok(match paths[..] {
+                [path] => vec![BodyFragment::block(path, fragments, self.line_break)],
+                // The items take the place of their block.
+                _ => fragments,
+            });
+        }
+
+        // A `dynamic` block is only copied under its old name, which its iterator may have too.
+        if block.is("dynamic") {
+            if !matches!(change.to, Destination::SameName | Destination::Nowhere) {
+                return Err(MigrationError::unusual_form(block));
+            }
+            let text = self.source(block.extent())?;
+            return Ok(vec![BodyFragment {
+                text,
+                is_block: true,
+                ..BodyFragment::item(&name, "")
+            }]);
+        }
+
+        let after_name = self.source(span_after_name(block))?;
+        let copies = paths
+            .iter()
+            .map(|path| BodyFragment { is_block: true, ..BodyFragment::item(path, &after_name) });
+        Ok(copies.collect())
     }
 
     /// Rewrites the contents of a block.
-    pub(super) fn body(&self, block: Node<'_>, body: &Body) -> Attempt<Vec<Fragment>> {
-        let is_written = |name: &String| block.items().find(name).is_some();
-        if !body.needs_any.is_empty() && !body.needs_any.iter().any(is_written) {
-            return Err(MigrationError::of(
-                block,
-                ItemProblem::LacksAllOf { names: body.needs_any.clone() },
-            ));
+    pub(super) fn rewrite_body(
+        &self,
+        block: Node<'_>,
+        change: &Body,
+    ) -> MigrationResult<Vec<BodyFragment>> {
+        let has_needed_item = change.needs_any.is_empty()
+            || change.needs_any.iter().any(|name| block.items().find(name).is_some());
+        if !has_needed_item {
+            let problem = ItemProblem::LacksAllOf { names: change.needs_any.clone() };
+            return Err(MigrationError::for_item(block, problem));
         }
 
-        let mut fragments = if body.variants.is_empty() {
-            self.items(block, &body.items, &[])?
+        let mut fragments = if change.variants.is_empty() {
+            self.rewrite_items(block, &change.items, &[])?
         } else {
-            self.first_variant(block, body)?
+            self.rewrite_with_variant(block, change)?
         };
 
-        // A default goes before the first block.
-        for default in body.defaults.iter().map(|source| Fragment::parse(source)) {
-            if fragments.iter().all(|fragment| !fragment.path.starts_with(&default.path)) {
-                let is_attribute =
-                    |fragment: &&Fragment| !fragment.is_block && fragment.parent().is_none();
-                fragments.insert(fragments.iter().take_while(is_attribute).count(), default);
-            }
+        for source in &change.defaults {
+            add_default(&mut fragments, BodyFragment::parse(source));
         }
         Ok(fragments)
     }
 
     /// Rewrites the items in a block with the first variant that covers them.
-    fn first_variant(&self, block: Node<'_>, body: &Body) -> Attempt<Vec<Fragment>> {
-        let variants = body.variants.iter();
-        let possible =
-            variants.filter(|variant| holds(variant.condition.as_ref(), block, None, self.module));
-        let mut attempts = possible.map(|variant| self.items(block, &body.items, &variant.items));
-        if let Some(fragments) = attempts.find_map(Result::ok) {
-            return Ok(fragments);
+    fn rewrite_with_variant(
+        &self,
+        block: Node<'_>,
+        change: &Body,
+    ) -> MigrationResult<Vec<BodyFragment>> {
+        for variant in &change.variants {
+            if condition_holds(variant.condition.as_ref(), block, None, self.module)
+                && let Ok(fragments) = self.rewrite_items(block, &change.items, &variant.items)
+            {
+                return Ok(fragments);
+            }
         }
 
-        // An obstacle that no variant avoids tells the author what to change.
-        let optional = body.variants.iter().flat_map(|variant| &variant.items);
-        let lenient: Vec<_> = optional
+        // An obstacle that no variant avoids tells the author what to change. To find such an obstacle, try
+        // again with a variant that accepts the items of all variants as they are.
+        let lenient_items: Vec<_> = change
+            .variants
+            .iter()
+            .flat_map(|variant| &variant.items)
             .map(|item| Item {
                 name: item.name.clone(),
                 is_required: false,
                 change: Change::default(),
             })
             .collect();
-        self.items(block, &body.items, &lenient)?;
-        Err(MigrationError::of(block, ItemProblem::UnknownContents))
+        self.rewrite_items(block, &change.items, &lenient_items)?;
+
+        Err(MigrationError::for_item(block, ItemProblem::UnknownContents))
     }
 
-    /// Rewrites the items in a block, each of which must be among the described ones.
-    fn items(
+    /// Rewrites the items in a block. Refuses if the block has an item that is in neither list.
+    fn rewrite_items(
         &self,
         block: Node<'_>,
-        common: &[Item],
-        of_variant: &[Item],
-    ) -> Attempt<Vec<Fragment>> {
-        let known: Vec<_> = common.iter().chain(of_variant).collect();
-        let mut required = known.iter().filter(|item| item.is_required);
-        if let Some(missing) = required.find(|item| !Setting::of(block, &item.name).is_written()) {
-            return Err(MigrationError::of(
-                block,
-                ItemProblem::LacksItem { name: missing.name.clone() },
-            ));
+        common_items: &[Item],
+        variant_items: &[Item],
+    ) -> MigrationResult<Vec<BodyFragment>> {
+        let described_items = || common_items.iter().chain(variant_items);
+
+        for described in described_items() {
+            if described.is_required && !BlockSetting::new(block, &described.name).is_written() {
+                let problem = ItemProblem::LacksItem { name: described.name.clone() };
+                return Err(MigrationError::for_item(block, problem));
+            }
         }
 
-        let mut rest = inside_of(block).or_refuse(block)?;
+        let mut remaining = span_between_braces(block).or_unusual_form(block)?;
         let mut fragments = Vec::new();
-        for node in block.items().iter() {
-            let Item { change, is_required, .. } = known
-                .iter()
-                .find(|item| item.name == name_of(node))
-                .ok_or_else(|| MigrationError::of(node, ItemProblem::NoNewPlace))?;
-            fragments.extend(self.item_from(
-                rest.start,
-                node,
-                Rule { change, is_required: *is_required },
-            )?);
-            rest.start = extent_with_comments(node).end;
+        for item in block.items().iter() {
+            let name = name_of(item);
+            let Some(described) = described_items().find(|described| described.name == name) else {
+                return Err(MigrationError::for_item(item, ItemProblem::NoNewPlace));
+            };
+
+            let rule = ItemRule { change: &described.change, is_required: described.is_required };
+            fragments.extend(self.rewrite_item_from(remaining.start, item, rule)?);
+            remaining.start = extent_with_comments(item).end;
         }
 
-        let last_comments = block.text(rest).trim();
+        let last_comments = block.text(remaining).trim();
         if !last_comments.is_empty() {
-            fragments.push(Fragment::comments(last_comments.to_owned()));
+            fragments.push(BodyFragment::comments(last_comments.to_owned()));
         }
         Ok(fragments)
     }
+}
+
+/// Adds a `default` before the first block, unless a fragment sets it already.
+fn add_default(fragments: &mut Vec<BodyFragment>, default: BodyFragment) {
+    if fragments.iter().any(|fragment| fragment.path.starts_with(&default.path)) {
+        return;
+    }
+
+    let first_block = fragments.iter().position(BodyFragment::becomes_block);
+    fragments.insert(first_block.unwrap_or(fragments.len()), default);
 }

@@ -1,13 +1,22 @@
 //! Rewrites blocks as the attribute that a schema has in their place: an object, or a list of objects. A
 //! `dynamic` block becomes a `for` expression.
+//!
+//! ```hcl
+//! set { name = "a" }
+//! set { name = "b" }
+//! ```
+//!
+//! These blocks become `set = [{ name = "a" }, { name = "b" }]`.
 
-use super::error::{Attempt, MigrationError, OrRefuse};
-use super::in_place::{is_free_in, iterator_refusal, iterator_uses};
-use super::rewriter::Rewriter;
-use super::setting::{
-    Setting, comments_in, extent_with_comments, heading_of, inside_of, name_of,
-    removals_with_headings, replacement,
+use super::body_edits::{remove_items_with_headings, replace_item};
+use super::error::{MigrationError, MigrationResult, OrUnusualForm};
+use super::item::{
+    comments_in, extent_with_comments, has_comments_in_value, heading_of, name_of,
+    span_between_braces,
 };
+use super::iterator::IteratorVariables;
+use super::rewriter::ItemRewriter;
+use super::setting::BlockSetting;
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
 use crate::providers::{Member, flag};
@@ -15,12 +24,11 @@ use crate::span::Span;
 use crate::syntax::document::{Dynamic, Node};
 use crate::syntax::parse::unwrapped;
 use crate::types::Collection;
-use hcl_edit::expr::Expression;
 use std::collections::BTreeMap;
 
-/// The form of the value that a block becomes.
+/// The form of the value that the blocks of a setting become.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Form {
+enum ValueForm {
     Object,
     List,
 }
@@ -30,202 +38,210 @@ pub(super) fn takes_objects(member: &Member) -> bool {
     member.body().is_some() && !member.is(flag::BLOCK | flag::READ_ONLY)
 }
 
-impl Rewriter<'_> {
+impl ItemRewriter<'_> {
     /// Returns the edits that replace the blocks of a setting with the attribute `member`.
     pub(super) fn to_attribute(
         &self,
-        setting: &Setting<'_>,
+        setting: &BlockSetting<'_>,
         member: &Member,
-    ) -> Attempt<Vec<Edit>> {
-        let (first, others) = setting.items.split_first().ok_or(MigrationError::NoMigration)?;
-        let name = &member.name;
+    ) -> MigrationResult<Vec<Edit>> {
+        let Some((&first, later_blocks)) = setting.items.split_first() else {
+            return Err(MigrationError::NoMigration);
+        };
         if !takes_objects(member) || !setting.items.iter().any(|item| item.is_block()) {
             return Err(MigrationError::NoMigration);
         }
-        let as_attribute = setting.items.iter().copied().find(|item| !item.is_block());
-        if let Some(attribute) = as_attribute.or(setting.parent.attribute(name)) {
-            return Err(MigrationError::of(attribute, ItemProblem::AlsoSetAsAttribute));
+
+        let name = &member.name;
+        let old_attribute = setting.items.iter().copied().find(|item| !item.is_block());
+        if let Some(attribute) = old_attribute.or(setting.parent.attribute(name)) {
+            return Err(MigrationError::for_item(attribute, ItemProblem::AlsoSetAsAttribute));
         }
 
-        let form = match (&*member.layers, others) {
-            ([], []) => Form::Object,
-            ([], [second, ..]) => {
-                return Err(MigrationError::of(*second, ItemProblem::RepeatedBlock));
-            }
-            ([Collection::List | Collection::Set], _) => Form::List,
-            _ => return Err(MigrationError::of(*first, ItemProblem::NotObjects)),
+        let form = match *member.layers {
+            [] => ValueForm::Object,
+            [Collection::List | Collection::Set] => ValueForm::List,
+            _ => return Err(MigrationError::for_item(first, ItemProblem::NotObjects)),
         };
-        let code = if others.is_empty() && (form == Form::Object || first.is("dynamic")) {
-            self.with_comments(
-                *first,
-                &format!("{name} = {}", self.expression(*first, member, form)?),
-            )
+        if form == ValueForm::Object
+            && let Some(&second) = later_blocks.first()
+        {
+            return Err(MigrationError::for_item(second, ItemProblem::RepeatedBlock));
+        }
+
+        // The expression for a single `dynamic` block is a list already.
+        let needs_list =
+            form == ValueForm::List && (!later_blocks.is_empty() || !first.is("dynamic"));
+        let code = if needs_list {
+            format!("{name} = {}", self.blocks_to_list(&setting.items, member)?)
         } else {
-            format!("{name} = {}", self.list(&setting.items, member)?)
+            let value = self.block_to_expression(first, member, form)?;
+            self.with_block_comments(first, &format!("{name} = {value}"))
         };
 
-        let mut edits = removals_with_headings(others);
-        edits.push(replacement(*first, &code).or_refuse(*first)?);
+        let mut edits = remove_items_with_headings(later_blocks);
+        edits.push(replace_item(first, &code).or_unusual_form(first)?);
         Ok(edits)
     }
 
-    /// Returns the list of several blocks, in their order.
-    fn list(&self, blocks: &[Node<'_>], member: &Member) -> Attempt<String> {
+    /// Returns the list for several blocks, in their order. If some are `dynamic`, the list is joined from parts:
+    /// `concat([{ … }], [for item in var.items : { … }])`.
+    fn blocks_to_list(&self, blocks: &[Node<'_>], member: &Member) -> MigrationResult<String> {
         let line_break = self.line_break;
         let has_dynamic = blocks.iter().any(|block| block.is("dynamic"));
 
-        let mut lists = Vec::new();
-        for run in blocks.chunk_by(|a, b| a.is("dynamic") == b.is("dynamic")) {
-            let mut lines = String::new();
-            for block in run {
+        let mut arguments = Vec::new();
+        for group in blocks.chunk_by(|left, right| left.is("dynamic") == right.is("dynamic")) {
+            let mut elements = String::new();
+            for &block in group {
                 // The heading of the first block stays above the list.
-                if block.extent() != blocks[0].extent() && !heading_of(*block).is_empty() {
-                    lines += line_break;
-                    lines += heading_of(*block);
+                let heading = heading_of(block);
+                if block.extent() != blocks[0].extent() && !heading.is_empty() {
+                    elements += line_break;
+                    elements += heading;
                 }
 
-                let element = self.expression(*block, member, Form::List)? + ",";
-                lines += &self.with_comments(*block, &element);
-                lines += line_break;
+                let element = self.block_to_expression(block, member, ValueForm::List)? + ",";
+                elements += &self.with_block_comments(block, &element);
+                elements += line_break;
             }
 
             if !has_dynamic {
-                return Ok(format!("[{line_break}{lines}]"));
+                return Ok(format!("[{line_break}{elements}]"));
             }
-            lists.push(if run[0].is("dynamic") {
-                lines
+
+            if group[0].is("dynamic") {
+                arguments.push(elements);
             } else {
-                format!("[{line_break}{lines}],{line_break}")
-            });
+                arguments.push(format!("[{line_break}{elements}],{line_break}"));
+            }
         }
-        Ok(format!("concat({line_break}{})", lists.concat()))
+        Ok(format!("concat({line_break}{})", arguments.concat()))
     }
 
-    /// Returns `code` with the comments of a block that are not in its object or its collection.
-    fn with_comments(&self, block: Node<'_>, code: &str) -> String {
-        let whole = extent_with_comments(block);
-        let mut copied = vec![block.extent()];
-        if block.is("dynamic") {
-            let parts = block.items().iter().filter(|item| !item.is("iterator"));
-            copied = parts
-                .map(|item| if item.is_block() { item.extent() } else { item.value_span() })
-                .collect();
-        }
+    /// Surrounds the new `code` for a block with those comments of the block that the code does not contain.
+    fn with_block_comments(&self, block: Node<'_>, code: &str) -> String {
+        let extent = extent_with_comments(block);
+        let block_end = Span::at(block.extent().end as usize);
 
         let mut lines = Vec::new();
-        let mut start = whole.start;
-        for span in copied.into_iter().chain([Span::at(block.extent().end as usize)]) {
-            lines.extend(comments_in(block, Span { start, end: span.start }));
-            start = span.end;
+        let mut start = extent.start;
+        for copied in copied_spans(block).into_iter().chain([block_end]) {
+            lines.extend(comments_in(block, Span { start, end: copied.start }));
+            start = copied.end;
         }
         lines.push(code);
-        lines.join(self.line_break) + block.text(Span { start, end: whole.end })
+
+        let trailing_comment = block.text(Span { start, end: extent.end });
+        lines.join(self.line_break) + trailing_comment
     }
 
-    /// Returns the object for a block. For a `dynamic` one, returns a value of the `form`.
-    fn expression(&self, block: Node<'_>, member: &Member, form: Form) -> Attempt<String> {
-        let Some(dynamic) = block.dynamic_blocks().next() else {
-            return self.object(block, member);
-        };
+    /// Returns the object for a block. For a `dynamic` block, returns a value of the given `form`.
+    fn block_to_expression(
+        &self,
+        block: Node<'_>,
+        member: &Member,
+        form: ValueForm,
+    ) -> MigrationResult<String> {
+        match block.dynamic_blocks().next() {
+            Some(dynamic) => self.dynamic_to_expression(&dynamic, member, form),
+            None => self.body_to_object(block, member),
+        }
+    }
+
+    fn dynamic_to_expression(
+        &self,
+        dynamic: &Dynamic<'_>,
+        member: &Member,
+        form: ValueForm,
+    ) -> MigrationResult<String> {
         let line_break = self.line_break;
+        let block = dynamic.block;
 
-        let variables = LoopVariables::of(&dynamic).ok_or_else(|| iterator_refusal(&dynamic))?;
-        let is_unused = variables.edits.is_empty();
-        let object = self
-            .with_edits(variables.edits)
-            .object(block.items().find("content").or_refuse(block)?, member)?;
+        let IteratorVariables { names, edits } = IteratorVariables::new(dynamic)?;
+        let uses_iterator = !edits.is_empty();
+        let content = block.items().find("content").or_unusual_form(block)?;
+        let object = self.with_edits(edits).body_to_object(content, member)?;
 
-        let for_each = dynamic.for_each().or_refuse(block)?;
-        if is_unused && let Some(condition) = switch_condition(for_each) {
+        // `for_each = var.enabled ? [1] : []` needs no loop.
+        let for_each = dynamic.for_each().or_unusual_form(block)?;
+        if !uses_iterator && let Some(condition) = switch_condition(for_each) {
             let condition = self.source(condition)?;
             return Ok(match form {
-                Form::Object => format!("{condition} ? {object} : null"),
-                Form::List => format!("{condition} ? [{line_break}{object},{line_break}] : []"),
+                ValueForm::Object => format!("{condition} ? {object} : null"),
+                ValueForm::List => {
+                    format!("{condition} ? [{line_break}{object},{line_break}] : []")
+                }
             });
         }
 
         let mut collection = self.source(for_each.value_span())?;
-        if for_each.tree().or_refuse(for_each)?.expression().is_conditional() {
+        if for_each.tree().or_unusual_form(for_each)?.expression().is_conditional() {
             collection = format!("({collection})");
         }
-        let list =
-            format!("[{line_break}for {} in {collection} : {object}{line_break}]", variables.names);
-        Ok(if form == Form::Object { format!("one({list})") } else { list })
+
+        let list = format!("[{line_break}for {names} in {collection} : {object}{line_break}]");
+        Ok(match form {
+            ValueForm::Object => format!("one({list})"),
+            ValueForm::List => list,
+        })
     }
 
     /// Returns the body of a block, with attributes in place of its nested blocks.
-    fn object(&self, block: Node<'_>, member: &Member) -> Attempt<String> {
-        // In an object, an unknown name is no error and would be dropped.
-        let definition = |item| {
-            member
-                .get(&name_of(item))
-                .ok_or_else(|| MigrationError::of(item, ItemProblem::NoNewPlace))
-        };
-        let mut nested = BTreeMap::new();
+    fn body_to_object(&self, block: Node<'_>, member: &Member) -> MigrationResult<String> {
+        let mut nested_members = BTreeMap::new();
         for item in block.items().iter() {
-            let inner = definition(item)?;
+            // In an object, an unknown name is not an error, and would be dropped.
+            let name = name_of(item);
+            let Some(item_member) = member.get(&name) else {
+                return Err(MigrationError::for_item(item, ItemProblem::NoNewPlace));
+            };
             if item.is_block() {
-                nested.insert(name_of(item), inner);
+                nested_members.insert(name, item_member);
             }
         }
 
         let mut edits = Vec::new();
-        for (name, inner) in nested {
-            edits.extend(self.to_attribute(&Setting::of(block, &name), inner)?);
+        for (name, nested_member) in nested_members {
+            edits.extend(self.to_attribute(&BlockSetting::new(block, &name), nested_member)?);
         }
-        Ok(format!("{{{}}}", self.with_edits(edits).source(inside_of(block).or_refuse(block)?)?))
+
+        let body = span_between_braces(block).or_unusual_form(block)?;
+        Ok(format!("{{{}}}", self.with_edits(edits).source(body)?))
     }
 }
 
-/// The variables of a `for` expression that replace the iterator of a `dynamic` block.
-struct LoopVariables {
-    /// The text between `for` and `in`.
-    names: String,
-    /// The edits that write them in place of `ITERATOR.key` and `ITERATOR.value`.
-    edits: Vec<Edit>,
-}
-
-impl LoopVariables {
-    fn of(dynamic: &Dynamic<'_>) -> Option<Self> {
-        let uses = iterator_uses(dynamic)?;
-        let has_key = uses.iter().any(|found| found.has_step(0, "key"));
-
-        // In nested loops, only the names of the iterators are known to differ.
-        let content = dynamic.block.items().find("content")?;
-        let has_blocks = content.items().iter().any(Node::is_block);
-        let choose = |short: &str| {
-            let long = format!("{}_{short}", dynamic.iterator);
-            let mut names = [short.to_owned(), long].into_iter().skip(usize::from(has_blocks));
-            names.find(|name| *name == dynamic.iterator || is_free_in(dynamic, name))
-        };
-        let key = choose("key")?;
-        let value = choose(if has_key { "value" } else { "item" })?;
-
-        let mut edits = Vec::new();
-        for found in &uses {
-            let step = found.step(0)?;
-            let span = found.root.as_ref()?.span.to(step.span);
-            // Other spellings, such as `set["key"]`, have delimiters outside of the span.
-            let variable = match dynamic.block.text(span).strip_prefix(&*dynamic.iterator)? {
-                ".key" => &key,
-                ".value" => &value,
-                _ => return None,
-            };
-            edits.push(Edit::replace(span, variable));
-        }
-
-        Some(Self { names: if has_key { format!("{key}, {value}") } else { value }, edits })
+/// Returns the parts of a block that its expression copies with their comments.
+fn copied_spans(block: Node<'_>) -> Vec<Span> {
+    if !block.is("dynamic") {
+        return vec![block.extent()];
     }
+
+    block
+        .items()
+        .iter()
+        .filter(|item| !item.is("iterator"))
+        .map(|item| if item.is_block() { item.extent() } else { item.value_span() })
+        .collect()
 }
 
 /// Returns the span of the condition in `CONDITION ? [1] : []`, which only turns a block on or off.
 fn switch_condition(for_each: Node<'_>) -> Option<Span> {
-    let tree =
-        for_each.tree().filter(|_| comments_in(for_each, for_each.value_span()).is_empty())?;
-    let Expression::Conditional(choice) = unwrapped(tree.expression()) else { return None };
+    if has_comments_in_value(for_each) {
+        return None;
+    }
 
-    let is_switch =
-        choice.true_expr.as_array()?.len() == 1 && choice.false_expr.as_array()?.is_empty();
-    let condition = tree.span_of(&choice.cond_expr);
-    (is_switch && !for_each.text(condition).contains('\n')).then_some(condition)
+    let tree = for_each.tree()?;
+    let conditional = unwrapped(tree.expression()).as_conditional()?;
+    let if_true = conditional.true_expr.as_array()?;
+    let if_false = conditional.false_expr.as_array()?;
+    if if_true.len() != 1 || !if_false.is_empty() {
+        return None;
+    }
+
+    let condition = tree.span_of(&conditional.cond_expr);
+    if for_each.text(condition).contains('\n') {
+        return None;
+    }
+    Some(condition)
 }

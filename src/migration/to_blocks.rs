@@ -1,9 +1,18 @@
-//! Rewrites an attribute as blocks: one for each of its elements, or one with its value.
+//! Rewrites an attribute as blocks: one for each of its elements, or one with its whole value.
+//!
+//! The `content` of a built-in migration is the template of each block. Its placeholders are `each.key` and
+//! `each.value` for an element, or `old` for the whole value:
+//!
+//! ```hcl
+//! content = ["order = each.key", "compute_environment = each.value"]
+//! content = ["name = \"vpc-id\"", "values = [old]"]
+//! ```
 
-use super::error::{Attempt, OrRefuse};
-use super::in_place::check_not_set;
-use super::rewriter::Rewriter;
-use super::setting::{Setting, comments_in, extent_with_comments, removals, replacement};
+use super::body_edits::{remove_items, replace_item};
+use super::error::{MigrationError, MigrationResult, OrUnusualForm};
+use super::item::{comments_in, extent_with_comments, has_comments_in_value};
+use super::rewriter::ItemRewriter;
+use super::setting::{BlockSetting, check_not_set};
 use crate::diagnostic::edit::Edit;
 use crate::lint_files::migrations::Change;
 use crate::span::Span;
@@ -11,104 +20,113 @@ use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::types::Type;
 
-impl Rewriter<'_> {
-    /// Returns the edit that replaces an attribute with blocks of the type `name`.
+impl ItemRewriter<'_> {
+    /// Returns the edits that replace the attribute of a setting with blocks.
     pub(super) fn to_blocks(
         &self,
-        setting: &Setting<'_>,
-        name: &str,
+        setting: &BlockSetting<'_>,
+        block_type: &str,
         change: &Change,
-    ) -> Attempt<Vec<Edit>> {
+    ) -> MigrationResult<Vec<Edit>> {
         let attribute = setting.items[0];
-        let tree = attribute
-            .tree()
-            .filter(|tree| !tree.expression().is_heredoc_template())
-            .or_refuse(attribute)?;
+        let tree = attribute.tree().or_unusual_form(attribute)?;
+        if tree.expression().is_heredoc_template() {
+            return Err(MigrationError::unusual_form(attribute));
+        }
         if let Some(need) = change.needs {
             self.check_need(attribute, need)?;
         }
 
-        let content = change.content.join(self.line_break);
-        let is_repeated = content.contains("each.");
-        if is_repeated {
-            check_not_set(setting.parent, name)?;
-        }
+        let template = change.content.join(self.line_break);
+        let is_for_each_element = template.contains("each.");
+        let blocks = if is_for_each_element {
+            check_not_set(setting.parent, block_type)?;
 
-        let blank_line = self.line_break.repeat(2);
-        let code = if is_repeated
-            && let Some(elements) = self.written_elements(attribute, &tree, &content)
-        {
-            let block = |(index, element): (usize, &String)| {
-                self.block(
-                    name,
-                    &content.replace("each.key", &index.to_string()).replace("each.value", element),
-                )
-            };
-            elements.iter().enumerate().map(block).collect::<Vec<_>>().join(&blank_line)
-        } else if is_repeated {
-            let for_each = self.collection(attribute, &tree, change)?;
-            let content = self.block("content", &content.replace("each.", &format!("{name}.")));
-            self.block(
-                &format!("dynamic \"{name}\""),
-                &format!("for_each = {for_each}{blank_line}{content}"),
-            )
+            if let Some(elements) = self.literal_elements(attribute, &tree, &template) {
+                self.blocks_for_elements(block_type, &template, &elements)
+            } else {
+                let for_each = self.for_each_value(attribute, &tree, change)?;
+                self.dynamic_block(block_type, &template, &for_each)
+            }
         } else {
-            self.block(name, &content.replace("old", &self.source(attribute.value_span())?))
+            let old_value = self.source(attribute.value_span())?;
+            self.block_text(block_type, &template.replace("old", &old_value))
         };
 
-        let code = self.with_outer_comments(attribute, &code);
+        // An empty list becomes no block at all.
+        let code = self.with_attribute_comments(attribute, &blocks);
         if code.is_empty() {
-            return Ok(removals(&[attribute]));
+            return Ok(remove_items(&[attribute]));
         }
-        Ok(vec![replacement(attribute, &code).or_refuse(attribute)?])
+        Ok(vec![replace_item(attribute, &code).or_unusual_form(attribute)?])
     }
 
-    fn block(&self, header: &str, body: &str) -> String {
-        format!("{header} {{{0}{body}{0}}}", self.line_break)
-    }
-
-    /// Returns the sources of the elements of a list, if each can be written into a block of its own.
-    fn written_elements(
+    /// Returns the source text of each element of `[a, b]`, if each can be written into a block of its own.
+    fn literal_elements(
         &self,
         attribute: Node<'_>,
         tree: &ValueTree<'_>,
-        content: &str,
+        template: &str,
     ) -> Option<Vec<String>> {
         let elements = unwrapped(tree.expression()).as_array()?;
-        if content.contains("each.value.")
-            || !comments_in(attribute, attribute.value_span()).is_empty()
-        {
+
+        let selects_from_element = template.contains("each.value.");
+        if selects_from_element || has_comments_in_value(attribute) {
             return None;
         }
         elements.iter().map(|element| self.source(tree.span_of(element)).ok()).collect()
     }
 
-    /// Returns the `for_each` for the value of an attribute. Unlike that, it must not be `null`.
-    fn collection(
+    fn blocks_for_elements(&self, block_type: &str, template: &str, elements: &[String]) -> String {
+        let mut blocks = Vec::new();
+        for (index, element) in elements.iter().enumerate() {
+            let body =
+                template.replace("each.key", &index.to_string()).replace("each.value", element);
+            blocks.push(self.block_text(block_type, &body));
+        }
+        blocks.join(&self.line_break.repeat(2))
+    }
+
+    /// Returns the `for_each` for the value of an attribute. Unlike an attribute, a `for_each` must not be `null`.
+    fn for_each_value(
         &self,
         attribute: Node<'_>,
         tree: &ValueTree<'_>,
         change: &Change,
-    ) -> Attempt<String> {
-        let mut written = self.source(attribute.value_span())?;
+    ) -> MigrationResult<String> {
+        let mut collection = self.source(attribute.value_span())?;
         if !self.possible_values(attribute).iter().all(Type::is_never_null) {
-            written = format!("coalesce({written}, [])");
+            collection = format!("coalesce({collection}, [])");
         }
 
-        match &change.value {
-            Some(new) => {
-                new.substitute(tree.expression(), &written, self.line_break).or_refuse(attribute)
-            }
-            None => Ok(written),
-        }
+        let Some(conversion) = &change.value else { return Ok(collection) };
+        conversion
+            .substitute(tree.expression(), &collection, self.line_break)
+            .or_unusual_form(attribute)
+    }
+
+    fn dynamic_block(&self, block_type: &str, template: &str, for_each: &str) -> String {
+        // The iterator has the name of the block.
+        let content_body = template.replace("each.", &format!("{block_type}."));
+        let content = self.block_text("content", &content_body);
+
+        let blank_line = self.line_break.repeat(2);
+        let body = format!("for_each = {for_each}{blank_line}{content}");
+        self.block_text(&format!("dynamic \"{block_type}\""), &body)
+    }
+
+    fn block_text(&self, header: &str, body: &str) -> String {
+        let line_break = self.line_break;
+        format!("{header} {{{line_break}{body}{line_break}}}")
     }
 
     /// Puts the comments around the value of an attribute above its new `code`.
-    fn with_outer_comments(&self, attribute: Node<'_>, code: &str) -> String {
-        let (whole, value) = (extent_with_comments(attribute), attribute.value_span());
+    fn with_attribute_comments(&self, attribute: Node<'_>, code: &str) -> String {
+        let extent = extent_with_comments(attribute);
+        let value = attribute.value_span();
 
-        let mut lines = comments_in(attribute, Span { end: value.start, ..whole });
-        lines.extend(comments_in(attribute, Span { start: value.end, ..whole }));
+        let mut lines = comments_in(attribute, Span { start: extent.start, end: value.start });
+        lines.extend(comments_in(attribute, Span { start: value.end, end: extent.end }));
         lines.push(code);
         lines.join(self.line_break)
     }

@@ -1,89 +1,107 @@
-//! Removes the arguments that an ID makes unnecessary, as `private_dns_zone_id` does with `resource_group_name`.
+//! Removes the arguments that an ID makes unnecessary.
+//!
+//! ```hcl
+//! private_dns_zone_name = azurerm_private_dns_zone.main.name # becomes `private_dns_zone_id`
+//! resource_group_name   = var.group                          # is removed, if the zone is in this group
+//! ```
 
-use super::{Fixer, Target};
+use super::{FixTarget, MigrationFixer};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::ItemProblem;
 use crate::lint_files::migrations::{Change, Destination};
-use crate::migration::error::{Attempt, MigrationError};
-use crate::migration::rewriter::{Rewriter, Rule};
-use crate::migration::setting::Setting;
+use crate::migration::error::{MigrationError, MigrationResult};
+use crate::migration::rewriter::{ItemRewriter, ItemRule};
+use crate::migration::setting::BlockSetting;
 use crate::sort;
 use crate::syntax::document::Node;
 use crate::syntax::fingerprint::Fingerprint;
 use crate::terraform::model::Declaration;
 use crate::terraform::origins::Origin;
 
-impl<'a> Fixer<'a> {
+impl<'a> MigrationFixer<'a> {
     /// Returns the edits that remove the arguments with these `names` from the block of a setting.
     pub(super) fn drop_arguments(
         &self,
-        target: &Target<'a>,
-        setting: &Setting<'a>,
+        target: &FixTarget<'a>,
+        setting: &BlockSetting<'a>,
         names: &[String],
-    ) -> Attempt<Vec<Edit>> {
-        let removal = Change { to: Destination::Nowhere, ..Change::default() };
-        let rewriter = Rewriter::new(setting.parent, Some(self.context));
-
+    ) -> MigrationResult<Vec<Edit>> {
         let mut dropped = Vec::new();
         for name in names {
             let Some(argument) = setting.parent.attribute(name) else { continue };
-            let resources = self.resources_in(setting.items[0]).unwrap_or_default();
-            if resources.is_empty()
-                || !resources.iter().all(|resource| self.agrees_with(argument, resource))
-            {
-                return Err(MigrationError::of(
-                    argument,
-                    ItemProblem::NotOfSameResource { argument: setting.name.clone() },
-                ));
+
+            let resources = self.source_resources(setting.items[0]);
+            let is_implied = !resources.is_empty()
+                && resources.iter().all(|resource| self.agrees_with(argument, resource));
+            if !is_implied {
+                let problem = ItemProblem::NotOfSameResource { argument: setting.name.clone() };
+                return Err(MigrationError::for_item(argument, problem));
             }
 
             if let Some(resource) = target.resource() {
-                self.check_not_read(resource, std::slice::from_ref(name))?;
+                self.check_attribute_not_read(resource, name)?;
             }
             dropped.push(argument);
         }
 
-        sort::by_key(&mut dropped, |argument| argument.extent());
         if dropped.is_empty() {
             return Ok(Vec::new());
         }
-        rewriter
-            .in_place(&setting.with_items(dropped), Rule { change: &removal, is_required: false })
+        sort::by_key(&mut dropped, |argument| argument.extent());
+
+        let removal = Change { to: Destination::Nowhere, ..Change::default() };
+        let rewriter = ItemRewriter::new(setting.parent, Some(self.context));
+        rewriter.rewrite_in_place(&setting.with_items(dropped), ItemRule::optional(&removal))
     }
 
-    /// Returns the resources of the module whose attributes a value consists of, unless it has other parts.
-    fn resources_in(&self, argument: Node<'_>) -> Option<Vec<&'a Declaration>> {
+    /// Returns the resources of the module whose attributes a value consists of. The list is empty if the value
+    /// has any other part.
+    fn source_resources(&self, argument: Node<'_>) -> Vec<&'a Declaration> {
         let module = self.context.module;
-        let resource = |origin| match origin {
-            Origin::Attribute(found) if found.directory == module.directory => {
-                module.symbol(&found.address)
-            }
-            _ => None,
-        };
-        self.context.origins(argument).into_iter().map(resource).collect()
-    }
 
-    /// Checks whether an argument says what a resource says about itself.
-    fn agrees_with(&self, argument: Node<'_>, resource: &Declaration) -> bool {
-        // As in `resource_group_name = var.group`, in both blocks.
-        if let Some(own) = self.context.argument(resource, &argument.name()) {
-            let [a, b] = [own, argument]
-                .map(|node| node.tree().map(|tree| Fingerprint::of(tree.expression())));
-            let [first, second] = [own, argument].map(|node| self.context.value_of(node));
-            if (a.is_some() && a == b)
-                || (first.as_str().is_some() && first.as_str() == second.as_str())
+        let mut resources = Vec::new();
+        for origin in self.context.origins(argument) {
+            if let Origin::Attribute(attribute) = origin
+                && attribute.directory == module.directory
+                && let Some(resource) = module.symbol(&attribute.address)
             {
-                return true;
+                resources.push(resource);
+            } else {
+                return Vec::new();
             }
         }
+        resources
+    }
 
-        // It is an attribute of the resource, or of one that the resource refers to.
-        let items = self.context.sources().items(resource);
-        let parents: Vec<_> =
-            items.into_iter().filter_map(|item| self.resources_in(item)).flatten().collect();
-        let is_related = |other: &&Declaration| {
-            parents.iter().chain([&resource]).any(|known| known.id == other.id)
-        };
-        self.resources_in(argument).is_some_and(|all| !all.is_empty() && all.iter().all(is_related))
+    /// Checks whether an argument only repeats what a resource says about itself.
+    fn agrees_with(&self, argument: Node<'_>, resource: &Declaration) -> bool {
+        // Both blocks have `resource_group_name = var.group`.
+        if let Some(in_resource) = self.context.argument(resource, &argument.name())
+            && self.has_same_value(in_resource, argument)
+        {
+            return true;
+        }
+
+        // The value is an attribute of the resource, or of another resource that it refers to.
+        let mut related = vec![resource.id];
+        for item in self.context.sources().items(resource) {
+            related.extend(self.source_resources(item).iter().map(|parent| parent.id));
+        }
+
+        let sources = self.source_resources(argument);
+        !sources.is_empty() && sources.iter().all(|source| related.contains(&source.id))
+    }
+
+    /// Checks whether two attributes have the same expression, or evaluate to the same string.
+    fn has_same_value(&self, left: Node<'_>, right: Node<'_>) -> bool {
+        if let (Some(left), Some(right)) = (left.tree(), right.tree())
+            && Fingerprint::of(left.expression()) == Fingerprint::of(right.expression())
+        {
+            return true;
+        }
+
+        let left = self.context.value_of(left);
+        let right = self.context.value_of(right);
+        left.as_str().is_some() && left.as_str() == right.as_str()
     }
 }

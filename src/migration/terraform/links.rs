@@ -2,7 +2,7 @@
 //!
 //! The link of a companion is the argument that names that resource: `bucket = aws_s3_bucket.logs.id`.
 
-use super::split::Split;
+use super::split::ResourceSplit;
 use crate::syntax::document::{Node, ValueTree};
 use crate::syntax::parse::unwrapped;
 use crate::terraform::model::{Declaration, Module, SymbolKind};
@@ -11,26 +11,29 @@ use foldhash::{HashMap, HashSet};
 use hcl_edit::expr::{Expression, TraversalOperator};
 use std::cell::RefCell;
 
-/// The links of each type of resources that was asked for.
+/// The links of each resource type that has been looked up so far.
 #[derive(Default)]
-pub(super) struct LinksByType(RefCell<HashMap<String, Links>>);
+pub(super) struct LinksByType(RefCell<HashMap<String, CompanionLinks>>);
 
 impl LinksByType {
     /// Checks whether a resource of a type may belong to the old resource of a split.
     pub(super) fn may_include(
         &self,
         resource_type: &str,
-        split: Split<'_>,
+        split: ResourceSplit<'_>,
         context: &ModuleContext<'_>,
     ) -> bool {
-        let find = || Links::of(resource_type, &split.companion.link, context);
-        self.0.borrow_mut().entry(resource_type.to_owned()).or_insert_with(find).may_include(split)
+        let mut by_type = self.0.borrow_mut();
+        let links = by_type.entry(resource_type.to_owned()).or_insert_with(|| {
+            CompanionLinks::collect(resource_type, &split.companion.link, context)
+        });
+        links.may_include(split)
     }
 }
 
 /// The values of the link argument, such as `bucket`, in all resources of one type in a module.
 #[derive(Default)]
-struct Links {
+struct CompanionLinks {
     /// The addresses in values such as `aws_s3_bucket.logs.id`.
     addresses: HashSet<String>,
     /// The literal values, such as `"logs"`.
@@ -39,8 +42,8 @@ struct Links {
     has_unknown: bool,
 }
 
-impl Links {
-    fn of(resource_type: &str, link: &str, context: &ModuleContext<'_>) -> Self {
+impl CompanionLinks {
+    fn collect(resource_type: &str, link: &str, context: &ModuleContext<'_>) -> Self {
         let mut links = Self::default();
 
         for resource in context.module.symbols(SymbolKind::Resource) {
@@ -66,9 +69,9 @@ impl Links {
         }
     }
 
-    /// Returns whether a link may point to the old resource, which may have its own name in an argument
+    /// Checks whether a link may point to the old resource, which may have its own name in an argument
     /// that is called like the link: `bucket = "logs"`.
-    fn may_include(&self, split: Split<'_>) -> bool {
+    fn may_include(&self, split: ResourceSplit<'_>) -> bool {
         let has_name = match split.block.attribute(&split.companion.link).and_then(Node::literal) {
             Some(name) => self.names.contains(&*name.text),
             // A name that is not a literal could equal any of them.
@@ -78,7 +81,7 @@ impl Links {
     }
 }
 
-/// Returns whether the argument `link` of `companion` refers to `target`.
+/// Checks whether the argument `link` of `companion` refers to `target`.
 pub(super) fn refers_to(
     companion: &Declaration,
     link: &str,

@@ -1,241 +1,219 @@
-//! Updates the mocks and overrides in the tests that run a module. Without that, a renamed attribute would get
-//! a random value there.
+//! Updates the mocks and overrides in the tests that run a module. Otherwise, a renamed attribute would get
+//! a random value in these tests.
+//!
+//! ```hcl
+//! mock_resource "aws_db_instance" {
+//!   defaults = { name = "shop" } # becomes `db_name = "shop"`
+//! }
+//! ```
 
-use super::Fixer;
-use super::patch::Edits;
-use crate::db::{Derived, Files, ParsedFile, parent};
+use super::MigrationFixer;
+use super::patch::EditsByFile;
+use super::test_files::{MockFile, find_mock_files};
+use super::use_index::{attribute_names, selected_resource};
 use crate::diagnostic::edit::Edit;
-use crate::diagnostic::refusal::{MigrationRefusal, TestProblem};
-use crate::languages::{FileType, Semantics};
-use crate::migration::error::{Attempt, MigrationError};
-use crate::migration::setting::line_start;
+use crate::diagnostic::refusal::TestProblem;
+use crate::migration::error::MigrationResult;
+use crate::migration::item::start_of_indent;
 use crate::source::text::{indent_at, line_break};
-use crate::syntax::document::{Items, Node, ValueTree};
+use crate::span::Span;
+use crate::syntax::document::{Document, Items, Node, ValueTree};
 use crate::syntax::parse::{key_name, unwrapped};
+use crate::syntax::selections::{Selection, Selections};
 use crate::terraform::identifiers::reference_names;
-use crate::terraform::model::{
-    Declaration, FileReferences, Module, Role, SymbolKind, callers, module_directory, reachable,
-};
+use crate::terraform::model::{Declaration, SymbolKind, module_directory};
 use crate::terraform::pass::is_written_by_hand;
-use crate::text::find_word;
-use foldhash::HashSet;
-use hcl_edit::expr::Expression;
-use std::cell::LazyCell;
-use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use hcl_edit::expr::{Expression, Object};
 
-/// The paths of all tests and files of mocks in a repository.
-#[derive(PartialEq, Eq)]
-struct AllTests(Vec<PathBuf>);
-
-impl Derived for AllTests {
-    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
-
-    fn derive(repository: &Path, files: Files<'_>) -> Self {
-        let tree = files.tree(repository);
-        let terraform = tree
-            .files()
-            .filter(|entry| entry.file_type.map(FileType::semantics) == Some(Semantics::Terraform));
-        let tests = terraform.filter(|entry| Role::of_file(&entry.path) == Role::Test);
-        Self(tests.map(|entry| entry.path.clone()).collect())
-    }
-}
-
-/// A file whose mocks may apply to the module.
-pub(super) struct TestFile {
-    path: PathBuf,
-    parsed: Arc<ParsedFile>,
-    /// Whether it only runs this module, and runs it directly.
-    is_own: bool,
-}
-
-impl TestFile {
-    /// Returns a refusal that is due to this file, which may not be one of the module.
-    fn refusal(&self, problem: TestProblem) -> MigrationError {
-        let name = self.path.file_name().unwrap_or_default().display();
-        MigrationError::new(MigrationRefusal::Test { file_name: name.to_string(), problem })
-    }
-}
-
-/// A block that gives values to a resource.
-struct Mock<'t> {
-    file: &'t TestFile,
-    block: Node<'t>,
-    /// Whether it may also apply to other resources, which may still need the old names.
-    is_shared: bool,
-}
-
-impl Fixer<'_> {
+impl MigrationFixer<'_> {
     /// Returns the edits that make mocks set `new_name` to the value that they have at `path`.
-    pub(super) fn edits_of_mocks(
+    pub(super) fn rename_in_mocks(
         &self,
         resource: &Declaration,
         path: &[String],
         new_name: &str,
-    ) -> Attempt<Edits> {
-        // The references in a test of another directory, such as `e2e`, are not renamed.
-        let reference = format!("{}.{}", resource.symbol.address, path[0]);
-        let is_foreign = |file: &&TestFile| {
-            module_directory(&file.path, self.context.files()) != self.context.module.directory
-        };
-        let mut foreign =
-            self.test_files.get_or_init(|| self.find_test_files()).iter().filter(is_foreign);
-        if let Some(file) = foreign.find(|file| find_word(&file.parsed.text, &reference).is_some())
-        {
-            return Err(file.refusal(TestProblem::ReadsFromOtherDirectory { reference }));
-        }
+    ) -> MigrationResult<EditsByFile> {
+        self.check_not_read_by_other_tests(resource, &path[0])?;
 
-        let mut all = Edits::new();
-        for mock in self.mocks(resource)? {
-            let Some(values) = mock.block.attribute("defaults").or(mock.block.attribute("values"))
-            else {
-                continue;
-            };
-            let edits = values
-                .tree()
-                .and_then(|tree| mock.rename_key(&tree, tree.expression(), path, new_name));
-            let edits = edits.ok_or_else(|| mock.file.refusal(TestProblem::UnclearMock))?;
-            mock.add_edits(&mut all, edits)?;
+        let mut edits = EditsByFile::new();
+        for mock in self.mocks_of(resource)? {
+            let Some(values) = mock.values() else { continue };
+
+            let unclear = || mock.file.error(TestProblem::UnclearMock);
+            let tree = values.tree().ok_or_else(unclear)?;
+            let key_edits =
+                mock.rename_key(&tree, tree.expression(), path, new_name).ok_or_else(unclear)?;
+            mock.add_edits(&mut edits, key_edits)?;
         }
-        Ok(all)
+        Ok(edits)
     }
 
-    /// Returns the edits for the mocks of a type that is renamed. The `target` of an override is a reference.
-    pub(super) fn edits_of_mocked_type(
+    /// Returns the edits for the mocks of a type that is renamed. The `target` of an override is a reference, and
+    /// is renamed with the other references.
+    pub(super) fn rename_mocked_type(
         &self,
-        source: &Declaration,
+        data_source: &Declaration,
         new_type: &str,
-    ) -> Attempt<Edits> {
-        let mut all = Edits::new();
-        for mock in self.mocks(source)? {
+    ) -> MigrationResult<EditsByFile> {
+        let mut edits = EditsByFile::new();
+        for mock in self.mocks_of(data_source)? {
             if mock.is_shared {
-                return Err(mock.file.refusal(TestProblem::SharedMock));
+                return Err(mock.file.error(TestProblem::SharedMock));
             }
             if let Some(label) = mock.block.label() {
                 let span = mock.block.document().without_quotes(label.span);
-                mock.add_edits(&mut all, vec![Edit::replace(span, new_type)])?;
+                mock.add_edits(&mut edits, vec![Edit::replace(span, new_type)])?;
             }
         }
-        Ok(all)
+        Ok(edits)
     }
 
-    /// Returns the mocks of a resource, unless a file that may have one cannot be read.
-    fn mocks(&self, resource: &Declaration) -> Attempt<Vec<Mock<'_>>> {
-        let type_name = resource.symbol.type_name().unwrap_or_default();
-        let has_others = || {
-            let mut others =
-                self.context.module.declarations.iter().filter(|other| other.id != resource.id);
-            others.any(|other| {
-                other.call().is_some()
-                    || (other.symbol.kind == resource.symbol.kind
-                        && other.symbol.type_name() == Some(type_name))
-            })
+    fn mock_files(&self) -> &[MockFile] {
+        self.mock_files.get_or_init(|| find_mock_files(self.context.module, self.context.files()))
+    }
+
+    /// Refuses if a test in another directory, such as `e2e`, reads the attribute `name` of a resource. The
+    /// references in such a test are not renamed.
+    fn check_not_read_by_other_tests(
+        &self,
+        resource: &Declaration,
+        name: &str,
+    ) -> MigrationResult<()> {
+        let module = self.context.module;
+        let reads_attribute = |selection: &Selection| {
+            selected_resource(selection, module).is_some_and(|selected| selected.id == resource.id)
+                && attribute_names(selection, resource)
+                    .first()
+                    .is_some_and(|attribute| attribute.text == name)
         };
 
-        let mut mocks = Vec::new();
-        for file in self.test_files.get_or_init(|| self.find_test_files()) {
-            let unreadable = || file.refusal(TestProblem::UnreadableMock);
-            // A test that is encrypted as a whole has no code to search.
-            if file.parsed.valid_document().is_none() && !file.parsed.text.contains('{') {
-                return Err(unreadable());
-            }
-            if !file.parsed.text.contains(type_name) {
+        for file in self.mock_files() {
+            if module_directory(&file.path, self.context.files()) == module.directory {
                 continue;
             }
 
-            let native = file.parsed.valid_document().filter(|document| !document.is_json());
-            let document = native.ok_or_else(unreadable)?;
+            // `mocks_of` refuses an invalid file that mentions the type.
+            let Some(document) = file.parsed.valid_document() else { continue };
+            if Selections::with_name(document, name).may_have(reads_attribute) {
+                let reference = format!("{}.{name}", resource.symbol.address);
+                return Err(file.error(TestProblem::ReadsFromOtherDirectory { reference }));
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the mocks of a resource. Refuses if a file that may have such a mock cannot be read.
+    fn mocks_of(&self, resource: &Declaration) -> MigrationResult<Vec<ResourceMock<'_>>> {
+        let type_name = resource.symbol.type_name().unwrap_or_default();
+
+        let mut mocks = Vec::new();
+        for file in self.mock_files() {
+            let Some(document) = document_mentioning(file, type_name)? else { continue };
+
             for block in mock_blocks(document.top_level(), resource.symbol.kind) {
-                match block.label() {
-                    Some(label) if label.text == type_name => {
-                        mocks.push(Mock { file, block, is_shared: !file.is_own || has_others() });
+                if let Some(label) = block.label() {
+                    // mock_resource "aws_db_instance" { … }
+                    if label.text == type_name {
+                        let is_shared = !file.is_exclusive || self.may_share_type(resource);
+                        mocks.push(ResourceMock { file, block, is_shared });
                     }
-                    None if may_override(block, resource, file).ok_or_else(unreadable)? => {
-                        mocks.push(Mock { file, block, is_shared: !file.is_own });
-                    }
-                    _ => {}
+                } else if may_override(block, resource, file)? {
+                    // override_resource { target = aws_db_instance.main }
+                    mocks.push(ResourceMock { file, block, is_shared: !file.is_exclusive });
                 }
             }
         }
         Ok(mocks)
     }
 
-    /// Returns the tests of the module and of its callers, with the files of mocks that they load.
-    fn find_test_files(&self) -> Vec<TestFile> {
-        let (module, files) = (self.context.module, self.context.files());
-        let all = files.get::<AllTests>(&files.repository(&module.directory));
-        let users = LazyCell::new(|| {
-            reachable(&module.directory, |called| callers(called, files)).collect::<HashSet<_>>()
-        });
+    /// Checks whether the module, or a module that it calls, may have another resource of the same type.
+    fn may_share_type(&self, resource: &Declaration) -> bool {
+        let has_same_type = |other: &Declaration| {
+            other.symbol.kind == resource.symbol.kind
+                && other.symbol.type_name() == resource.symbol.type_name()
+        };
 
-        let mut found = BTreeMap::new();
-        for path in &all.0 {
-            let is_module = |directory: &&Path| files.get::<Module>(directory).has_primary_file();
-            let Some(root) = files.ancestors(module_directory(path, files)).find(is_module) else {
-                continue;
-            };
-            let runs = &files.get::<FileReferences>(path).runs;
-            let mut others = runs.iter().filter_map(|run| files.directory(root, &*run.source));
-            if !users.contains(root) && !others.any(|other| users.contains(&other)) {
-                continue;
-            }
-
-            found
-                .insert(path, module_directory(path, files) == module.directory && runs.is_empty());
-            for source in mock_sources(&files.get(path)) {
-                let Some((source, _)) = files.locate(root, Path::new(&source)) else { continue };
-                for mocks in
-                    all.0.iter().filter(|other| **other == source || parent(other) == source)
-                {
-                    found.entry(mocks).or_insert(false);
-                }
-            }
-        }
-        found
-            .into_iter()
-            .map(|(path, is_own)| TestFile { path: path.clone(), parsed: files.get(path), is_own })
-            .collect()
+        let declarations = &self.context.module.declarations;
+        declarations
+            .iter()
+            .filter(|other| other.id != resource.id)
+            .any(|other| other.call().is_some() || has_same_type(other))
     }
 }
 
-/// Returns the `source` of each `mock_provider` in a test.
-fn mock_sources(test: &ParsedFile) -> Vec<String> {
-    let Some(document) = test.valid_document() else { return Vec::new() };
-    let providers = document.top_level().blocks("mock_provider", 1);
-    providers
-        .filter_map(|provider| Some(provider.attribute("source")?.literal()?.text.into_owned()))
-        .collect()
+/// Returns the document of a file, unless it cannot have a mock for a type. Refuses if it cannot be edited.
+fn document_mentioning<'f>(
+    file: &'f MockFile,
+    type_name: &str,
+) -> MigrationResult<Option<Document<'f>>> {
+    let text = &file.parsed.text;
+    let document = file.parsed.valid_document();
+
+    // A test that is encrypted as a whole has no code to search.
+    if document.is_none() && !text.contains('{') {
+        return Err(file.error(TestProblem::UnreadableMock));
+    }
+
+    // This search only skips files that cannot matter.
+    if !text.contains(type_name) {
+        return Ok(None);
+    }
+
+    match document {
+        Some(document) if !document.is_json() => Ok(Some(document)),
+        _ => Err(file.error(TestProblem::UnreadableMock)),
+    }
 }
 
 /// Returns the mocks and the overrides for resources of a kind, at any depth.
 fn mock_blocks(items: Items<'_>, kind: SymbolKind) -> Vec<Node<'_>> {
-    let types = if kind == SymbolKind::Data {
+    let block_types = if kind == SymbolKind::Data {
         ["mock_data", "override_data"]
     } else {
         ["mock_resource", "override_resource"]
     };
 
-    let mut found = Vec::new();
+    let mut blocks = Vec::new();
     for block in items.iter().filter(|item| item.is_block()) {
-        if types.contains(&&*block.name()) {
-            found.push(block);
+        if block_types.contains(&&*block.name()) {
+            blocks.push(block);
         } else {
-            found.extend(mock_blocks(block.items(), kind));
+            blocks.extend(mock_blocks(block.items(), kind));
         }
     }
-    found
+    blocks
 }
 
-/// Checks whether the `target` of an override may be a resource. In the test of a caller, calls precede it.
-fn may_override(block: Node<'_>, resource: &Declaration, file: &TestFile) -> Option<bool> {
-    let tree = block.attribute("target")?.tree()?;
-    let target = reference_names(tree.expression())?.join(".");
+/// Checks whether the `target` of an override may be a resource. Refuses if the target cannot be read.
+fn may_override(block: Node<'_>, resource: &Declaration, file: &MockFile) -> MigrationResult<bool> {
+    let Some(target) = override_target(block) else {
+        return Err(file.error(TestProblem::UnreadableMock));
+    };
+
+    // The test of a caller has `target = module.database.aws_db_instance.main`.
     let address = &*resource.symbol.address;
-    Some(target == address || (!file.is_own && target.ends_with(&format!(".{address}"))))
+    Ok(target == address || (!file.is_exclusive && target.ends_with(&format!(".{address}"))))
 }
 
-impl Mock<'_> {
+fn override_target(block: Node<'_>) -> Option<String> {
+    let tree = block.attribute("target")?.tree()?;
+    Some(reference_names(tree.expression())?.join("."))
+}
+
+/// A mock or an override that gives values to a resource.
+struct ResourceMock<'t> {
+    file: &'t MockFile,
+    block: Node<'t>,
+    /// Whether the block may also apply to other resources, which may still need the old names.
+    is_shared: bool,
+}
+
+impl<'t> ResourceMock<'t> {
+    /// Returns the `defaults` of a mock, or the `values` of an override.
+    fn values(&self) -> Option<Node<'t>> {
+        self.block.attribute("defaults").or_else(|| self.block.attribute("values"))
+    }
+
     /// Returns the edits for the key at a path in `value`, unless it is not clear what the mock sets.
     fn rename_key(
         &self,
@@ -244,52 +222,76 @@ impl Mock<'_> {
         path: &[String],
         new_name: &str,
     ) -> Option<Vec<Edit>> {
-        let entries = match unwrapped(value) {
-            Expression::Object(entries) => entries,
+        match unwrapped(value) {
+            Expression::Object(object) => self.rename_key_in_object(tree, object, path, new_name),
+            // Nested blocks are mocked as `rule = [{ … }, { … }]`.
             Expression::Array(blocks) => {
-                let edits = blocks.iter().map(|block| self.rename_key(tree, block, path, new_name));
-                return Some(edits.collect::<Option<Vec<_>>>()?.concat());
+                let mut edits = Vec::new();
+                for block in blocks {
+                    edits.extend(self.rename_key(tree, block, path, new_name)?);
+                }
+                Some(edits)
             }
-            _ => return None,
-        };
+            _ => None,
+        }
+    }
 
-        let entry = |name: &str| entries.iter().find(|(key, _)| key_name(key) == Some(name));
-        let Some((key, old)) = entry(&path[0]) else { return Some(Vec::new()) };
+    fn rename_key_in_object(
+        &self,
+        tree: &ValueTree<'_>,
+        object: &Object,
+        path: &[String],
+        new_name: &str,
+    ) -> Option<Vec<Edit>> {
+        let entry = |name: &str| object.iter().find(|(key, _)| key_name(key) == Some(name));
+
+        let Some((old_key, old_value)) = entry(&path[0]) else { return Some(Vec::new()) };
         if path.len() > 1 {
-            return self.rename_key(tree, old.expr(), &path[1..], new_name);
+            return self.rename_key(tree, old_value.expr(), &path[1..], new_name);
         }
 
-        let source = self.block.text(tree.span_of(old.expr()));
-        if let Some((_, new)) = entry(new_name) {
-            return (self.block.text(tree.span_of(new.expr())) == source).then(Vec::new);
+        // A mock that sets both names needs no edit, but only if their values agree.
+        let value_span = tree.span_of(old_value.expr());
+        if let Some((_, new_value)) = entry(new_name) {
+            let new_source = self.block.text(tree.span_of(new_value.expr()));
+            if new_source != self.block.text(value_span) {
+                return None;
+            }
+            return Some(Vec::new());
         }
 
-        let key = tree.span_of(key);
-        if !self.is_shared {
-            return Some(vec![Edit::replace(key, new_name)]);
+        let key_span = tree.span_of(old_key);
+        if self.is_shared {
+            Some(vec![self.copy_entry(key_span, value_span, new_name)])
+        } else {
+            Some(vec![Edit::replace(key_span, new_name)])
         }
+    }
 
+    /// Returns the edit that writes a copy of the entry `key = value` before it, with `new_name` as its key.
+    fn copy_entry(&self, key: Span, value: Span, new_name: &str) -> Edit {
         let text = &self.file.parsed.text;
-        let separator = match line_start(text, key.start) {
+        let separator = match start_of_indent(text, key.start) {
             Some(_) => format!("{}{}", line_break(text), indent_at(text, key.start)),
             None => ", ".to_owned(),
         };
-        // The edit covers the value that it copies, so that a secret in it is not shown.
-        let whole = key.to(tree.span_of(old.expr()));
-        Some(vec![Edit::replace(
-            whole,
-            format!("{new_name} = {source}{separator}{}", self.block.text(whole)),
-        )])
+
+        // The edit covers the value that it copies, so that a secret in the value is not shown.
+        let entry = key.to(value);
+        let copy = format!("{new_name} = {}", self.block.text(value));
+        Edit::replace(entry, format!("{copy}{separator}{}", self.block.text(entry)))
     }
 
-    fn add_edits(&self, all: &mut Edits, edits: Vec<Edit>) -> Attempt<()> {
-        if edits.is_empty() {
+    /// Adds edits in the file of the mock. Refuses if that file is generated.
+    fn add_edits(&self, edits: &mut EditsByFile, new_edits: Vec<Edit>) -> MigrationResult<()> {
+        if new_edits.is_empty() {
             return Ok(());
         }
         if !is_written_by_hand(self.block.document()) {
-            return Err(self.file.refusal(TestProblem::GeneratedMock));
+            return Err(self.file.error(TestProblem::GeneratedMock));
         }
-        all.entry(self.file.path.clone()).or_default().extend(edits);
+
+        edits.entry(self.file.path.clone()).or_default().extend(new_edits);
         Ok(())
     }
 }

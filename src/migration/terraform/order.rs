@@ -4,22 +4,22 @@
 //! resource do not wait for the new one, so an object could be uploaded before its bucket is encrypted.
 
 use super::links;
-use super::split::Split;
+use super::split::ResourceSplit;
 use crate::diagnostic::refusal::MigrationRefusal;
-use crate::migration::error::{Attempt, MigrationError};
-use crate::migration::setting::Setting;
+use crate::migration::error::{MigrationError, MigrationResult};
+use crate::migration::setting::BlockSetting;
 use crate::terraform::model::{Declaration, SymbolKind, callers};
 use crate::terraform::pass::ModuleContext;
 use foldhash::HashSet;
 
-/// The dependency graph of a module, from each declaration to those that depend on it.
-pub(super) struct Dependents<'a> {
+/// The dependency graph of a module, from each declaration to the declarations that depend on it.
+pub(super) struct DependentsGraph<'a> {
     context: &'a ModuleContext<'a>,
     /// For the ID of each declaration, the declarations that refer to it, including through `depends_on`.
     direct: Vec<Vec<&'a Declaration>>,
 }
 
-impl<'a> Dependents<'a> {
+impl<'a> DependentsGraph<'a> {
     pub(super) fn new(context: &'a ModuleContext<'a>) -> Self {
         let declarations = &context.module.declarations;
         let mut direct = vec![Vec::new(); declarations.len()];
@@ -31,32 +31,35 @@ impl<'a> Dependents<'a> {
         Self { context, direct }
     }
 
-    /// Returns all that depends on a declaration, also indirectly.
-    pub(super) fn of(&self, declaration: &Declaration) -> Vec<&'a Declaration> {
+    /// Returns the declarations that depend on a declaration, directly or indirectly.
+    pub(super) fn transitive_dependents(&self, declaration: &Declaration) -> Vec<&'a Declaration> {
+        let mut dependents = Vec::new();
         let mut visited = HashSet::default();
-        let mut found = Vec::new();
         let mut pending = vec![declaration.id];
+
         while let Some(id) = pending.pop() {
-            for &dependent in
-                self.direct[id].iter().filter(|dependent| visited.insert(dependent.id))
-            {
-                found.push(dependent);
-                pending.push(dependent.id);
+            for &dependent in &self.direct[id] {
+                if visited.insert(dependent.id) {
+                    dependents.push(dependent);
+                    pending.push(dependent.id);
+                }
             }
         }
-        found
+        dependents
     }
 
     /// Refuses if anything that waits for the old resource may need the setting.
-    pub(super) fn check_order(&self, split: Split<'_>) -> Attempt<()> {
-        let Some(user) = self.first_in_need(split) else { return Ok(()) };
-        let reason =
-            MigrationRefusal::DependentWouldNotWait { address: user.symbol.address.to_string() };
-        Err(MigrationError::at((user.file, user.header), reason))
+    pub(super) fn check_order(&self, split: ResourceSplit<'_>) -> MigrationResult<()> {
+        let Some(user) = self.first_user_of_setting(split) else { return Ok(()) };
+
+        let address = user.symbol.address.to_string();
+        let refusal = MigrationRefusal::DependentWouldNotWait { address };
+        Err(MigrationError::at(user.file, user.header, refusal))
     }
 
-    fn first_in_need<'s>(&'s self, split: Split<'s>) -> Option<&'s Declaration> {
-        let dependents = self.of(split.resource);
+    /// Returns the first declaration that may need the setting before the companion is created.
+    fn first_user_of_setting<'s>(&'s self, split: ResourceSplit<'s>) -> Option<&'s Declaration> {
+        let dependents = self.transitive_dependents(split.resource);
 
         // A data source such as `aws_s3_bucket_policy` would read the setting before it is applied.
         let old_type = split.resource.symbol.type_name().unwrap_or_default();
@@ -64,23 +67,27 @@ impl<'a> Dependents<'a> {
             dependent.symbol.kind == SymbolKind::Data
                 && dependent.symbol.full_name().starts_with(old_type)
         };
-        let reader = dependents.iter().copied().find(reads_settings);
-        if reader.is_some() || split.companion.needed_by.is_empty() {
-            return reader;
+        if let Some(reader) = dependents.iter().copied().find(reads_settings) {
+            return Some(reader);
+        }
+        if split.companion.needed_by.is_empty() {
+            return None;
         }
 
         // A provisioner of the old resource would run before the new resource exists.
         if self.has_block(split.resource, "provisioner") {
             return Some(split.resource);
         }
-        dependents.into_iter().find(|dependent| self.needs(dependent, split))
+        dependents.into_iter().find(|dependent| self.needs_setting(dependent, split))
     }
 
-    /// Returns whether `dependent` itself may need the setting when it is created.
-    fn needs(&self, dependent: &Declaration, split: Split<'_>) -> bool {
+    /// Checks whether `dependent` itself may need the setting when it is created.
+    fn needs_setting(&self, dependent: &Declaration, split: ResourceSplit<'_>) -> bool {
         match dependent.symbol.kind {
-            SymbolKind::Resource | SymbolKind::Data => self.resource_needs(dependent, split),
-            // A called module can contain any resource.
+            SymbolKind::Resource | SymbolKind::Data => {
+                self.resource_needs_setting(dependent, split)
+            }
+            // A child module can contain any resource.
             SymbolKind::Module => true,
             // A caller can pass the output to any resource.
             SymbolKind::Output => {
@@ -90,31 +97,35 @@ impl<'a> Dependents<'a> {
         }
     }
 
-    fn resource_needs(&self, resource: &Declaration, split: Split<'_>) -> bool {
-        let is_listed = |entry: &String| match entry.as_str() {
+    fn resource_needs_setting(&self, resource: &Declaration, split: ResourceSplit<'_>) -> bool {
+        // A provisioner can do anything.
+        if self.has_block(resource, "provisioner") {
+            return true;
+        }
+
+        split.companion.needed_by.iter().any(|entry| match entry.as_str() {
             "*" => {
                 resource.symbol.kind == SymbolKind::Resource && !self.is_companion(resource, split)
             }
             name => resource.symbol.type_name() == Some(name) || self.has_block(resource, name),
-        };
-        // A provisioner can do anything.
-        self.has_block(resource, "provisioner") || split.companion.needed_by.iter().any(is_listed)
+        })
     }
 
     fn has_block(&self, resource: &Declaration, block_type: &str) -> bool {
         let mut blocks = self.context.sources().nodes(resource);
-        blocks.any(|block| Setting::of(block, block_type).is_written())
+        blocks.any(|block| BlockSetting::new(block, block_type).is_written())
     }
 
-    /// Returns whether `other` configures the old resource, as `aws_s3_bucket_acl` does a bucket.
-    fn is_companion(&self, other: &Declaration, split: Split<'_>) -> bool {
+    /// Checks whether a `resource` configures the old resource, as `aws_s3_bucket_acl` configures a bucket.
+    fn is_companion(&self, resource: &Declaration, split: ResourceSplit<'_>) -> bool {
         let old_type = split.resource.symbol.type_name().unwrap_or_default();
-        let type_name = other.symbol.type_name().unwrap_or_default();
+        let type_name = resource.symbol.type_name().unwrap_or_default();
+
         // `aws_s3_bucket_object` is only named like a companion.
         if !type_name.starts_with(old_type) || type_name.ends_with("_object") {
             return false;
         }
 
-        links::refers_to(other, &split.companion.link, split.resource, self.context)
+        links::refers_to(resource, &split.companion.link, split.resource, self.context)
     }
 }

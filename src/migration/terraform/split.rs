@@ -1,18 +1,24 @@
-//! Moves settings of a resource to a new resource, its *companion*. For example, the `versioning` block of
-//! `aws_s3_bucket` moves to an `aws_s3_bucket_versioning`.
+//! Moves settings of a resource to a new resource, its *companion*. For example, the `acl` of a bucket becomes:
+//!
+//! ```hcl
+//! resource "aws_s3_bucket_acl" "logs" {
+//!   bucket = aws_s3_bucket.logs.id
+//!   acl    = "private"
+//! }
+//! ```
 
-use super::patch::{Edits, Patch};
-use super::{Fixer, Target};
+use super::patch::{EditsByFile, MigrationPatch};
+use super::{FixTarget, MigrationFixer};
 use crate::diagnostic::edit::Edit;
 use crate::diagnostic::refusal::{ItemProblem, MigrationRefusal};
 use crate::id::Id;
-use crate::lint_files::migrations::{self, Companion, Destination, Migration};
-use crate::migration::error::{Attempt, MigrationError, OrRefuse};
-use crate::migration::fragment::{Fragment, indented};
-use crate::migration::in_place::check_not_set;
-use crate::migration::rewriter::{Rewriter, Rule};
-use crate::migration::setting::{Setting, extent_with_comments, name_of, removals};
-use crate::span::Span;
+use crate::lint_files::migrations::{Companion, Destination, Migration, of_provider};
+use crate::migration::body_edits::remove_items;
+use crate::migration::error::{MigrationError, MigrationResult, OrUnusualForm};
+use crate::migration::fragment::{BodyFragment, format_and_indent};
+use crate::migration::item::{extent_with_comments, name_of, span_after_name};
+use crate::migration::rewriter::{ItemRewriter, ItemRule};
+use crate::migration::setting::{BlockSetting, check_not_set};
 use crate::syntax::document::Node;
 use crate::terraform::ignore_changes::may_cover;
 use crate::terraform::model::{Declaration, Repetition, SymbolKind};
@@ -20,173 +26,210 @@ use crate::terraform::model::{Declaration, Repetition, SymbolKind};
 /// The meta-arguments that a companion copies from the old resource.
 const META_ARGUMENTS: [&str; 3] = ["count", "for_each", "provider"];
 
-/// An old resource with the companion that it is to get.
+/// An old resource, with the companion that it is to get.
 #[derive(Clone, Copy)]
-pub(super) struct Split<'a> {
+pub(super) struct ResourceSplit<'a> {
     pub(super) resource: &'a Declaration,
     pub(super) block: Node<'a>,
     pub(super) companion: &'a Companion,
 }
 
-impl<'a> Fixer<'a> {
-    pub(super) fn split(&self, target: &Target<'a>, migration: &'a Migration) -> Attempt<Patch> {
+/// The items that leave the old resource, and their code in the companion.
+#[derive(Default)]
+struct MovedItems<'a> {
+    old_items: Vec<Node<'a>>,
+    fragments: Vec<BodyFragment>,
+}
+
+impl<'a> MigrationFixer<'a> {
+    /// Returns the patch that moves a target to the companion of a `migration`.
+    pub(super) fn patch_split(
+        &self,
+        target: &FixTarget<'a>,
+        migration: &'a Migration,
+    ) -> MigrationResult<MigrationPatch> {
         let (Some(resource), Some(schema), Some(companion)) =
             (target.resource(), target.schema, &migration.companion)
         else {
             return Err(MigrationError::NoMigration);
         };
-        let split = Split { resource, block: target.block, companion };
-        let rewriter = Rewriter::new(split.block, Some(self.context));
+        let block = target.block;
+        let split = ResourceSplit { resource, block, companion };
+        let rewriter = ItemRewriter::new(block, Some(self.context));
 
-        // All settings of one companion move together, since it would reset those that it lacks.
-        let mut items = Vec::new();
-        let mut fragments = Vec::new();
-        let provider = migrations::of_provider(schema.schema_fit.provider.address());
-        let siblings: Vec<_> = provider
+        // All settings of one companion move together, since the companion would reset the settings that it lacks.
+        let related_migrations: Vec<_> = of_provider(schema.schema_fit.provider.address())
             .iter()
-            .filter(|other| split.is_goal_of(other) && other.blocks == migration.blocks)
+            .filter(|other| split.has_companion_of(other) && other.blocks == migration.blocks)
             .collect();
-        for item in split.block.items().iter() {
-            let name = name_of(item).into_owned();
-            let Some(sibling) = siblings.iter().find(|sibling| sibling.from.contains(&name)) else {
-                continue;
-            };
-            fragments
-                .extend(rewriter.item(item, Rule { change: &sibling.change, is_required: false })?);
-            items.push(item);
+        let moved = self.move_items(split, &related_migrations, &rewriter)?;
 
-            if item.is("dynamic") {
-                return Err(MigrationError::of(item, ItemProblem::DynamicBlock));
-            }
-            self.check_unused(split, name, sibling)?;
-        }
-        self.check_conflicts(split)?;
+        self.check_no_conflicts(split)?;
         self.dependents().check_order(split)?;
 
-        let mut all = Edits::new();
+        let mut edits = EditsByFile::new();
+
         // Only other values than the default would need the companion.
         if migration.change.to == Destination::Nowhere {
-            let rule = Rule { change: &migration.change, is_required: false };
-            self.add_edits(
-                &mut all,
-                split.block.file,
-                rewriter.in_place(&Setting::of(split.block, target.name()), rule)?,
-            )?;
-            return self.together("remove it, since this is the default".to_owned(), all);
+            let setting = BlockSetting::new(block, target.name());
+            let removal =
+                rewriter.rewrite_in_place(&setting, ItemRule::optional(&migration.change))?;
+            self.add_edits(&mut edits, block.file, removal)?;
+            return self.joint_patch("remove it, since this is the default".to_owned(), edits);
         }
 
-        let new_resource = indented(&split.new_resource(fragments, rewriter.line_break), "")
-            .or_refuse(split.block)?;
-        let mut edits = removals(&items);
-        edits.push(Edit::insert(
-            self.end_of_companions(split).or_refuse(split.block)?,
-            rewriter.line_break.repeat(2) + &new_resource,
-        ));
-        self.add_edits(&mut all, split.block.file, edits)?;
-        self.together(format!("move it to the new resource `{}`", split.address()), all)
+        let code = split.companion_code(moved.fragments, rewriter.line_break);
+        let code = format_and_indent(&code, "").or_unusual_form(block)?;
+        let offset = self.end_of_companions(split).or_unusual_form(block)?;
+        let insertion = Edit::insert(offset, rewriter.line_break.repeat(2) + &code);
+
+        self.add_edits(&mut edits, block.file, remove_items(&moved.old_items))?;
+        self.add_edits(&mut edits, block.file, [insertion])?;
+
+        let title = format!("move it to the new resource `{}`", split.companion_address());
+        self.joint_patch(title, edits)
+    }
+
+    /// Rewrites the items of the old resource that any of the `migrations` moves.
+    fn move_items(
+        &self,
+        split: ResourceSplit<'a>,
+        migrations: &[&Migration],
+        rewriter: &ItemRewriter<'_>,
+    ) -> MigrationResult<MovedItems<'a>> {
+        let mut moved = MovedItems::default();
+        for item in split.block.items().iter() {
+            let name = name_of(item).into_owned();
+            let Some(migration) =
+                migrations.iter().find(|migration| migration.from.contains(&name))
+            else {
+                continue;
+            };
+
+            let fragments = rewriter.rewrite_item(item, ItemRule::optional(&migration.change))?;
+            if item.is("dynamic") {
+                return Err(MigrationError::for_item(item, ItemProblem::DynamicBlock));
+            }
+            self.check_unused(split.resource, &name, migration)?;
+
+            moved.old_items.push(item);
+            moved.fragments.extend(fragments);
+        }
+        Ok(moved)
     }
 
     /// Refuses if an expression or `ignore_changes` may rely on the setting `name` in the old resource.
-    fn check_unused(&self, split: Split<'a>, name: String, migration: &Migration) -> Attempt<()> {
-        if let Some(list) = self.context.lifecycle(split.resource, "ignore_changes")
-            && may_cover(list, &name)
+    fn check_unused(
+        &self,
+        resource: &'a Declaration,
+        name: &str,
+        migration: &Migration,
+    ) -> MigrationResult<()> {
+        if let Some(ignore_changes) = self.context.lifecycle(resource, "ignore_changes")
+            && may_cover(ignore_changes, name)
         {
-            return Err(MigrationError::of(list, ItemProblem::Covers { name: name.clone() }));
+            let problem = ItemProblem::Covers { name: name.to_owned() };
+            return Err(MigrationError::for_item(ignore_changes, problem));
         }
-        self.check_not_read(split.resource, &[name])?;
-        let mut paths = migration.derived.chunks(1);
-        paths.try_for_each(|derived| self.check_not_read(split.resource, derived))
+
+        self.check_attribute_not_read(resource, name)?;
+        for derived in &migration.derived {
+            self.check_attribute_not_read(resource, derived)?;
+        }
+        Ok(())
     }
 
     /// Refuses if the companion could conflict with other code.
-    fn check_conflicts(&self, split: Split<'a>) -> Attempt<()> {
+    fn check_no_conflicts(&self, split: ResourceSplit<'a>) -> MigrationResult<()> {
         let Companion { resource_type, not_beside, not_with, needed_by, .. } = split.companion;
-        not_beside.iter().try_for_each(|name| check_not_set(split.block, name))?;
-
-        let address = split.address();
-        if let Some(other) = self.context.module.symbol(&address) {
-            return Err(MigrationError::at(
-                (other.file, other.header),
-                MigrationRefusal::AddressDefined { address },
-            ));
-        }
-        if let Some((file, found)) =
-            self.context.references().all().find(|(_, found)| *found.symbol.address == address)
-        {
-            return Err(MigrationError::at(
-                (file, found.span),
-                MigrationRefusal::AddressInUse { address },
-            ));
+        for name in not_beside {
+            check_not_set(split.block, name)?;
         }
 
-        // Unlike dependencies, links include those by name, such as `bucket = "logs"`.
-        let mut linked_types = [resource_type].into_iter().chain(not_with).chain(needed_by);
-        match linked_types.find(|linked| self.links.may_include(linked, split, self.context)) {
-            Some(linked) => Err(MigrationError::new(MigrationRefusal::CompanionMayExist {
-                resource_type: linked.clone(),
-            })),
-            None => Ok(()),
+        let address = split.companion_address();
+        if let Some(existing) = self.context.module.symbol(&address) {
+            let refusal = MigrationRefusal::AddressDefined { address };
+            return Err(MigrationError::at(existing.file, existing.header, refusal));
         }
+        for (file, reference) in self.context.references().all() {
+            if *reference.symbol.address == address {
+                let refusal = MigrationRefusal::AddressInUse { address };
+                return Err(MigrationError::at(file, reference.span, refusal));
+            }
+        }
+
+        // Unlike a dependency, a link can also be a plain name, such as `bucket = "logs"`.
+        for linked_type in [resource_type].into_iter().chain(not_with).chain(needed_by) {
+            if self.links.may_include(linked_type, split, self.context) {
+                let resource_type = linked_type.clone();
+                let refusal = MigrationRefusal::CompanionMayExist { resource_type };
+                return Err(MigrationError::new(refusal));
+            }
+        }
+        Ok(())
     }
 
     /// Returns the offset after the old resource and the companions that follow it.
-    fn end_of_companions(&self, split: Split<'a>) -> Option<usize> {
+    fn end_of_companions(&self, split: ResourceSplit<'a>) -> Option<usize> {
         let resource = split.resource;
         let type_name = resource.symbol.type_name()?;
-        let is_same_or_companion = |other: &&Declaration| {
+        let is_resource_or_companion = |other: &&Declaration| {
             other.file == resource.file
                 && other.symbol.kind == SymbolKind::Resource
                 && other.symbol.name() == resource.symbol.name()
                 && other.symbol.address.starts_with(type_name)
         };
 
-        let following = self.context.module.declarations[resource.id.index()..].iter();
-        let last = following.take_while(is_same_or_companion).last()?;
-        Some(extent_with_comments(self.context.sources().nodes(last).next()?).end as usize)
+        let from_resource = &self.context.module.declarations[resource.id.index()..];
+        let last = from_resource.iter().take_while(is_resource_or_companion).last()?;
+        let last_block = self.context.sources().nodes(last).next()?;
+        Some(extent_with_comments(last_block).end as usize)
     }
 }
 
-impl Split<'_> {
-    fn is_goal_of(self, migration: &Migration) -> bool {
-        let companion = migration.companion.as_ref();
-        companion.is_some_and(|other| other.resource_type == self.companion.resource_type)
+impl ResourceSplit<'_> {
+    /// Checks whether a migration moves its settings to the same type of companion.
+    fn has_companion_of(self, migration: &Migration) -> bool {
+        let Some(companion) = &migration.companion else { return false };
+        companion.resource_type == self.companion.resource_type
     }
 
-    /// Returns the address of the new resource, which has the name of the old one.
-    fn address(self) -> String {
+    /// Returns the address of the companion, which has the name of the old resource.
+    fn companion_address(self) -> String {
         format!("{}.{}", self.companion.resource_type, self.resource.symbol.name())
     }
 
-    /// Returns the unformatted text of the new resource that contains `fragments`. It has one instance for
-    /// each instance of the old resource.
-    fn new_resource(self, fragments: Vec<Fragment>, line_break: &str) -> String {
+    /// Returns the unformatted text of the companion that contains `fragments`. It has one instance for each
+    /// instance of the old resource.
+    fn companion_code(self, fragments: Vec<BodyFragment>, line_break: &str) -> String {
         let Companion { resource_type, link, link_to, .. } = self.companion;
-        let key = match self.resource.repetition {
+        let symbol = &self.resource.symbol;
+
+        // bucket = aws_s3_bucket.logs[each.key].id
+        let instance_key = match self.resource.repetition {
             Some(Repetition::Count) => "[count.index]",
             Some(Repetition::ForEach) => "[each.key]",
             None => "",
         };
         let link =
-            Fragment::item(link, &format!(" = {}{key}.{link_to}", self.resource.symbol.address));
+            BodyFragment::item(link, &format!(" = {}{instance_key}.{link_to}", symbol.address));
 
-        let mut body: Vec<_> = META_ARGUMENTS.iter().filter_map(|name| self.copy(name)).collect();
-        body.push(Fragment { follows_blank_line: true, ..link });
-        body.extend(self.copy("region"));
+        let mut body: Vec<_> =
+            META_ARGUMENTS.iter().filter_map(|name| self.copy_attribute(name)).collect();
+        body.push(BodyFragment { follows_blank_line: true, ..link });
+        body.extend(self.copy_attribute("region"));
         body.extend(fragments);
-        body.extend(self.copy("lifecycle.enabled"));
+        body.extend(self.copy_attribute("lifecycle.enabled"));
 
-        let body = Fragment::join(body, line_break);
-        format!(
-            "resource \"{resource_type}\" \"{}\" {{{line_break}{body}{line_break}}}",
-            self.resource.symbol.name()
-        )
+        let header = format!("resource \"{resource_type}\" \"{}\"", symbol.name());
+        let body = BodyFragment::join(body, line_break);
+        format!("{header} {{{line_break}{body}{line_break}}}")
     }
 
     /// Returns the attribute at a path in the old resource, if it is set.
-    fn copy(self, path: &str) -> Option<Fragment> {
+    fn copy_attribute(self, path: &str) -> Option<BodyFragment> {
         let attribute =
             path.split('.').try_fold(self.block, |block, name| block.items().find(name))?;
-        let after_name = Span { start: attribute.name_span().end, end: attribute.extent().end };
-        Some(Fragment::item(path, attribute.text(after_name)))
+        Some(BodyFragment::item(path, attribute.text(span_after_name(attribute))))
     }
 }

@@ -1,139 +1,138 @@
 //! Finds the expressions that name a resource or one of its attributes.
 
-use super::Fixer;
+use super::MigrationFixer;
+use super::use_index::{NameUses, attribute_names, selected_resource, steps_after_symbol};
 use crate::db::{Files, ParsedFile};
 use crate::diagnostic::refusal::MigrationRefusal;
-use crate::id::{DeclarationId, FileId};
+use crate::id::FileId;
 use crate::languages::FileType;
-use crate::migration::error::{Attempt, MigrationError, OrRefuse};
-use crate::migration::setting::selections_in;
+use crate::migration::error::{MigrationError, MigrationResult, OrUnusualForm};
+use crate::migration::item::selections_in;
 use crate::span::{Name, Span};
-use crate::syntax::document::Node;
+use crate::syntax::document::ValueTree;
+use crate::syntax::parse::unwrapped;
 use crate::syntax::selections::{Selection, Selections, selections};
 use crate::terraform::model::{Declaration, Module, SymbolKind, callers, local_calls, reachable};
 use crate::text::find_word;
-use foldhash::HashMap;
-use std::cell::RefCell;
+use hcl_edit::expr::TraversalOperator;
 use std::rc::Rc;
 
 /// The arguments in which a reference to a whole resource reads none of its attributes.
 const ADDRESS_ARGUMENTS: [&str; 2] = ["depends_on", "replace_triggered_by"];
 
-/// The selections in a module that may contain a name.
-#[derive(Default)]
-struct Found {
-    /// Those that start with a resource, by its id.
-    of_resources: HashMap<DeclarationId, Vec<(FileId, Selection)>>,
-    /// The places in all others at which the name is selected. Variables are left out, since they cannot hold a
-    /// resource of their own module.
-    of_other_values: Vec<(FileId, Span)>,
-}
-
-/// The results of searches in a module, by the names.
-#[derive(Default)]
-pub(super) struct Uses(RefCell<HashMap<String, Attempt<Rc<Found>>>>);
-
-impl Fixer<'_> {
-    /// Returns the places at which references select the attribute at `path`. Refuses if it may also be
+impl MigrationFixer<'_> {
+    /// Returns the places at which references select the attribute at `path`. Refuses if the attribute may also be
     /// read where the resource is not named, as in `[for r in a.b : r.name]`.
     pub(super) fn references(
         &self,
         resource: &Declaration,
         path: &[String],
-    ) -> Attempt<Vec<(FileId, Span)>> {
+    ) -> MigrationResult<Vec<(FileId, Span)>> {
+        let uses = self.uses_of_type(resource)?;
+
         let mut places = Vec::new();
-        let mut passed_on = None;
-        let found = self.search(resource.symbol.type_name().unwrap_or_default())?;
-        for (file, selection) in found.of_resources.get(&resource.id).into_iter().flatten() {
+        let mut first_whole_use = None;
+        for &(file, ref selection) in uses.starting_with(resource) {
             let names = attribute_names(selection, resource);
-            places.extend(end_of_path(&names, path).map(|span| (*file, span)));
+            if let Some(span) = end_of_path(&names, path) {
+                places.push((file, span));
+            }
 
-            let is_above = names.len() < path.len()
-                && names.iter().zip(path).all(|(name, step)| name.text == *step);
-            if let Some(root) = selection.root.as_ref().filter(|_| is_above)
-                && !self.is_only_address(*file, root.span)
+            // The value of the selection is an object that contains the attribute.
+            let ends_above_attribute = names.len() < path.len() && is_on_path(&names, path);
+            if ends_above_attribute
+                && let Some(root) = &selection.root
+                && !self.is_only_address(file, root.span)
             {
-                passed_on.get_or_insert((*file, root.span));
+                first_whole_use.get_or_insert((file, root.span));
             }
         }
+        places.extend(self.self_references(resource, path)?);
 
-        // Inside of its own block, the resource is called `self`.
-        if let Some(block) = self.context.sources().nodes(resource).next()
-            && block.has_name_in_code("self")
-        {
-            for selection in selections_in(block)
-                .or_refuse(block)?
-                .iter()
-                .filter(|found| found.root_named("self").is_some())
-            {
-                let names: Vec<_> = selection.steps.iter().flatten().collect();
-                places.extend(end_of_path(&names, path).map(|span| (block.file, span)));
-            }
-        }
-
-        if let (Some(place), Some(name)) = (passed_on, path.last())
+        if let Some((file, span)) = first_whole_use
+            && let Some(name) = path.last()
             && self.may_select_indirectly(resource, name)
         {
-            let address = &resource.symbol.address;
-            return Err(MigrationError::at(
-                place,
-                MigrationRefusal::PassedAsWhole {
-                    address: address.to_string(),
-                    name: name.clone(),
-                },
-            ));
+            let address = resource.symbol.address.to_string();
+            let refusal = MigrationRefusal::PassedAsWhole { address, name: name.clone() };
+            return Err(MigrationError::at(file, span, refusal));
         }
-        self.in_own_module(places)
+
+        self.check_not_in_foreign_runs(&places)?;
+        Ok(places)
     }
 
-    /// Returns the spans of the references to an attribute, from the address on. Refuses if one has a splat.
+    /// Returns the places at which the block of a resource selects the attribute at `path` from `self`.
+    fn self_references(
+        &self,
+        resource: &Declaration,
+        path: &[String],
+    ) -> MigrationResult<Vec<(FileId, Span)>> {
+        let mut places = Vec::new();
+        let Some(block) = self.context.sources().nodes(resource).next() else { return Ok(places) };
+        if !block.has_name_in_code("self") {
+            return Ok(places);
+        }
+
+        for selection in selections_in(block).or_unusual_form(block)? {
+            if selection.root_named("self").is_none() {
+                continue;
+            }
+            let names: Vec<_> = selection.steps.iter().flatten().collect();
+            if let Some(span) = end_of_path(&names, path) {
+                places.push((block.file, span));
+            }
+        }
+        Ok(places)
+    }
+
+    /// Returns the spans of the references to an attribute, from the address on: all of `data.a.b.ids`. Refuses if
+    /// such a span cannot become the argument of a call.
     pub(super) fn whole_references(
         &self,
         resource: &Declaration,
         name: &str,
-    ) -> Attempt<Vec<(FileId, Span)>> {
-        let ends = self.references(resource, &[name.to_owned()])?;
-        let found = self.search(resource.symbol.type_name().unwrap_or_default())?;
+    ) -> MigrationResult<Vec<(FileId, Span)>> {
+        let attribute_places = self.references(resource, &[name.to_owned()])?;
+        let uses = self.uses_of_type(resource)?;
 
-        let mut spans = Vec::new();
-        for (file, selection) in found.of_resources.get(&resource.id).into_iter().flatten() {
-            let Some((root, last)) =
-                selection.root.as_ref().zip(attribute_names(selection, resource).first().copied())
-            else {
+        let mut places = Vec::new();
+        for &(file, ref selection) in uses.starting_with(resource) {
+            let Some(root) = &selection.root else { continue };
+            let Some(&attribute) = attribute_names(selection, resource).first() else { continue };
+            if !attribute_places.contains(&(file, attribute.span)) {
                 continue;
-            };
-            if ends.contains(&(*file, last.span)) {
-                let span = root.span.to(last.span);
-                let written = &self.context.sources().text(*file)[span.range()];
-                if written.contains(['*', '(']) || !written.ends_with(&format!(".{name}")) {
-                    return Err(MigrationError::at(
-                        (*file, span),
-                        MigrationRefusal::ReadInUnusualForm { name: name.to_owned() },
-                    ));
-                }
-                spans.push((*file, span));
             }
+
+            let span = root.span.to(attribute.span);
+            if !is_plain_traversal(&self.context.sources().text(file)[span.range()]) {
+                let refusal = MigrationRefusal::ReadInUnusualForm { name: name.to_owned() };
+                return Err(MigrationError::at(file, span, refusal));
+            }
+            places.push((file, span));
         }
-        Ok(spans)
+        Ok(places)
     }
 
     /// Refuses if the attribute at `path` may be read.
-    pub(super) fn check_not_read(&self, resource: &Declaration, path: &[String]) -> Attempt<()> {
-        match self.references(resource, path)?.first() {
-            Some(place) => Err(MigrationError::at(
-                *place,
-                MigrationRefusal::WouldLoseValue { path: path.join(".") },
-            )),
-            None => Ok(()),
-        }
+    pub(super) fn check_not_read(
+        &self,
+        resource: &Declaration,
+        path: &[String],
+    ) -> MigrationResult<()> {
+        let Some(&(file, span)) = self.references(resource, path)?.first() else { return Ok(()) };
+
+        let refusal = MigrationRefusal::WouldLoseValue { path: path.join(".") };
+        Err(MigrationError::at(file, span, refusal))
     }
 
-    /// Refuses if the uses in a file of the module are not known.
-    pub(super) fn check_readable(&self) -> Attempt<()> {
-        match self.context.module.unreadable_file() {
-            Some(gap) => Err(MigrationError::new(MigrationRefusal::Gap(gap.reason.clone()))),
-            None => Ok(()),
-        }
+    /// Like [`Self::check_not_read`], for an attribute that is not in a nested block.
+    pub(super) fn check_attribute_not_read(
+        &self,
+        resource: &Declaration,
+        name: &str,
+    ) -> MigrationResult<()> {
+        self.check_not_read(resource, &[name.to_owned()])
     }
 
     /// Returns the places at which `ignore_changes` names the attribute at `path`.
@@ -142,164 +141,171 @@ impl Fixer<'_> {
         resource: &Declaration,
         path: &[String],
     ) -> Vec<(FileId, Span)> {
-        let Some(list) = self.context.lifecycle(resource, "ignore_changes") else {
-            return Vec::new();
-        };
-        let entries = entries_of(list);
-        let ends = entries.iter().filter_map(|entry| end_of_path(&relative_names(entry), path));
-        ends.map(|end| (list.file, end)).collect()
+        let mut places = Vec::new();
+        let Some(list) = self.context.lifecycle(resource, "ignore_changes") else { return places };
+
+        for entry in list.elements().unwrap_or_default() {
+            // An entry can be quoted: `ignore_changes = ["tags"]`.
+            let Some(tree) = list.document().unquoted_tree(entry) else { continue };
+
+            for Selection { root, steps } in selections(&tree) {
+                let names: Vec<_> = root.iter().chain(steps.iter().flatten()).collect();
+                if let Some(span) = end_of_path(&names, path) {
+                    places.push((list.file, span));
+                }
+            }
+        }
+        places
     }
 
     /// Returns the places of the type in all references to a data source.
-    pub(super) fn type_names(&self, source: &Declaration) -> Attempt<Vec<(FileId, Span)>> {
-        let found = self.search(source.symbol.type_name().unwrap_or_default())?;
-        let references = found.of_resources.get(&source.id).into_iter().flatten();
-        self.in_own_module(
-            references
-                .filter_map(|(file, selection)| Some((*file, selection.step(0)?.span)))
-                .collect(),
-        )
+    pub(super) fn type_references(
+        &self,
+        data_source: &Declaration,
+    ) -> MigrationResult<Vec<(FileId, Span)>> {
+        let places: Vec<_> = self
+            .uses_of_type(data_source)?
+            .starting_with(data_source)
+            .iter()
+            .filter_map(|(file, selection)| Some((*file, selection.step(0)?.span)))
+            .collect();
+
+        self.check_not_in_foreign_runs(&places)?;
+        Ok(places)
     }
 
-    /// Returns `places`, unless one is in a test that runs other modules, where its address may be of these.
-    fn in_own_module(&self, places: Vec<(FileId, Span)>) -> Attempt<Vec<(FileId, Span)>> {
-        let files = &self.context.references().files;
-        match places.iter().find(|(file, _)| !files[*file].runs.is_empty()) {
-            Some(place) => Err(MigrationError::at(*place, MigrationRefusal::InTestOfOtherModules)),
-            None => Ok(places),
+    /// Returns the selections that may contain the type of a resource.
+    fn uses_of_type(&self, resource: &Declaration) -> MigrationResult<Rc<NameUses>> {
+        let type_name = resource.symbol.type_name().unwrap_or_default();
+        self.uses.search(type_name, self.context.sources())
+    }
+
+    /// Refuses if a place is in a test that runs other modules, where an address may belong to those modules.
+    fn check_not_in_foreign_runs(&self, places: &[(FileId, Span)]) -> MigrationResult<()> {
+        let references = self.context.references();
+        for &(file, span) in places {
+            if !references.files[file].runs.is_empty() {
+                return Err(MigrationError::at(file, span, MigrationRefusal::InTestOfOtherModules));
+            }
         }
+        Ok(())
     }
 
     /// Checks whether a reference only names a resource, as in `depends_on` or in a `moved` block.
     fn is_only_address(&self, file: FileId, span: Span) -> bool {
         let Some(owner) = self.context.declaration_at(file, span) else { return true };
-        let mut blocks = self.context.sources().nodes(owner).filter(|block| block.file == file);
-        let around = blocks.find_map(|block| block.items().attribute_around(span));
-        around.is_some_and(|(attribute, _)| ADDRESS_ARGUMENTS.contains(&&*attribute.name()))
+
+        let enclosing = self
+            .context
+            .sources()
+            .nodes(owner)
+            .filter(|block| block.file == file)
+            .find_map(|block| block.items().attribute_around(span));
+        enclosing.is_some_and(|(attribute, _)| ADDRESS_ARGUMENTS.contains(&&*attribute.name()))
     }
 
     /// Checks whether anything that depends on a resource selects `name` from a value that may be the resource.
     fn may_select_indirectly(&self, resource: &Declaration, name: &str) -> bool {
-        let (module, files) = (self.context.module, self.context.files());
-        let dependents = self.dependents().of(resource);
-        let Ok(found) = self.search(name) else { return true };
+        let Ok(uses) = self.uses.search(name, self.context.sources()) else { return true };
+        let dependents = self.dependents().transitive_dependents(resource);
 
-        // The dependencies of `provider` blocks and of tests are not known.
-        let is_selected_here = found.of_other_values.iter().any(|(file, span)| {
-            self.context.declaration_at(*file, *span).is_none_or(|user| {
-                user.provider().is_some()
-                    || dependents.iter().any(|dependent| dependent.id == user.id)
-            })
-        });
-
-        let reaches = |kind| dependents.iter().any(|dependent| dependent.symbol.kind == kind);
-        let mut above = reachable(&module.directory, |called| callers(called, files)).skip(1);
-        let mut below = reachable(&module.directory, |caller| local_calls(caller, files)).skip(1);
-        is_selected_here
-            || (reaches(SymbolKind::Output)
-                && above.any(|caller| selects(&files.get(&caller), name, Side::Caller, files)))
-            || (reaches(SymbolKind::Module)
-                && below.any(|called| selects(&files.get(&called), name, Side::Called, files)))
-    }
-
-    fn search(&self, name: &str) -> Attempt<Rc<Found>> {
-        let mut known = self.uses.0.borrow_mut();
-        known.entry(name.to_owned()).or_insert_with(|| self.search_files(name).map(Rc::new)).clone()
-    }
-
-    fn search_files(&self, name: &str) -> Attempt<Found> {
-        let (module, sources) = (self.context.module, self.context.sources());
-        self.check_readable()?;
-
-        let mut found = Found::default();
-        for file in module.file_ids().filter(|file| sources.text(*file).contains(name)) {
-            let all =
-                sources.valid_document(file).map(|document| Selections::with_name(document, name));
-            let Some(all) = all.filter(|all| all.is_complete) else {
-                return Err(MigrationError::new(MigrationRefusal::UnreadableValue {
-                    file_name: module.files[file].name(),
-                }));
-            };
-
-            for selection in all.found.into_iter().filter(|found| found.root_named("var").is_none())
+        for &(file, span) in &uses.in_other_values {
+            // The dependencies of tests and of `provider` blocks are not known.
+            let Some(reader) = self.context.declaration_at(file, span) else { return true };
+            if reader.provider().is_some()
+                || dependents.iter().any(|dependent| dependent.id == reader.id)
             {
-                if let Some(resource) = resource_of(&selection, module) {
-                    found.of_resources.entry(resource.id).or_default().push((file, selection));
-                } else {
-                    let steps = selected_from_values(&selection).filter(|step| step.text == name);
-                    found.of_other_values.extend(steps.map(|step| (file, step.span)));
-                }
+                return true;
             }
         }
-        Ok(found)
+
+        // The resource can leave the module through an output, or through an argument of a call.
+        let reaches = |kind| dependents.iter().any(|dependent| dependent.symbol.kind == kind);
+        (reaches(SymbolKind::Output) && self.may_be_selected_by(ModuleRelation::Caller, name))
+            || (reaches(SymbolKind::Module) && self.may_be_selected_by(ModuleRelation::Child, name))
+    }
+
+    /// Checks whether a module with this direct or indirect relation may select an attribute `name`.
+    fn may_be_selected_by(&self, relation: ModuleRelation, name: &str) -> bool {
+        let files = self.context.files();
+        let directories = reachable(&self.context.module.directory, |directory| match relation {
+            ModuleRelation::Caller => callers(directory, files),
+            ModuleRelation::Child => local_calls(directory, files),
+        });
+
+        // The first directory is the directory of the module itself.
+        directories
+            .skip(1)
+            .any(|directory| may_select(&files.get(&directory), name, relation, files))
     }
 }
 
-/// Returns the resource or the data source that a selection starts with.
-fn resource_of<'m>(selection: &Selection, module: &'m Module) -> Option<&'m Declaration> {
-    let first = &selection.step(0)?.text;
-    let found = match &*selection.root.as_ref()?.text {
-        "data" => module.named(SymbolKind::Data, &[first, &selection.step(1)?.text]),
-        type_name => module.named(SymbolKind::Resource, &[type_name, first]),
-    };
-    found.filter(|found| found.resource().is_some())
-}
-
-/// Returns the names that a selection has after the address and the instance key of its resource.
-fn attribute_names<'s>(selection: &'s Selection, resource: &Declaration) -> Vec<&'s Name<'static>> {
-    let address_steps = if resource.symbol.kind == SymbolKind::Data { 2 } else { 1 };
-    let key_steps = usize::from(resource.repetition.is_some());
-    selection.steps.iter().skip(address_steps + key_steps).flatten().collect()
-}
-
-/// Returns the steps of a selection, without the name of a variable or a local value.
-fn selected_from_values(selection: &Selection) -> impl Iterator<Item = &Name<'static>> {
-    let is_symbol = ["var", "local"].iter().any(|root| selection.root_named(root).is_some());
-    selection.steps.iter().skip(usize::from(is_symbol)).flatten()
-}
-
-/// Returns the entries of `ignore_changes`, which can be quoted.
-fn entries_of(list: Node<'_>) -> Vec<Selection> {
-    let entries = list.elements().unwrap_or_default().into_iter();
-    let trees = entries.filter_map(|entry| list.document().unquoted_tree(entry));
-    trees.flat_map(|tree| selections(&tree)).collect()
-}
-
-/// Returns the names in an entry of `ignore_changes`.
-fn relative_names(entry: &Selection) -> Vec<&Name<'static>> {
-    entry.root.iter().chain(entry.steps.iter().flatten()).collect()
-}
-
-/// Returns the span of the last step of `path`, if `names` start with it.
-fn end_of_path(names: &[&Name<'_>], path: &[String]) -> Option<Span> {
-    let start = names.get(..path.len())?;
-    start.iter().zip(path).all(|(name, step)| name.text == *step).then_some(start.last()?.span)
-}
-
-/// The relation of another module to the one with a resource.
+/// The relation of another module to the module with a resource.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Side {
+enum ModuleRelation {
     Caller,
-    Called,
+    Child,
 }
 
-/// Checks whether another module may select an attribute `name` from a value that it gets from this one.
-fn selects(module: &Module, name: &str, side: Side, files: Files<'_>) -> bool {
-    module.unreadable_file().is_some()
-        || module.files.iter().any(|file| {
-            let text = file.text(files);
-            if find_word(&text, name).is_none() {
-                return false;
-            }
+/// Checks whether another `module` may select an attribute `name` from a value that it gets from this module.
+fn may_select(module: &Module, name: &str, relation: ModuleRelation, files: Files<'_>) -> bool {
+    if module.unreadable_file().is_some() {
+        return true;
+    }
 
-            let parsed =
-                ParsedFile::new(text, FileType { is_json: file.is_json(), ..FileType::TERRAFORM });
-            let Some(document) = parsed.valid_document() else { return true };
-            Selections::with_name(document, name).may_have(|found| {
-                let is_own_input = side == Side::Caller && found.root_named("var").is_some();
-                !is_own_input
-                    && resource_of(found, module).is_none()
-                    && selected_from_values(found).any(|step| step.text == name)
-            })
-        })
+    let selects_name = |selection: &Selection| {
+        // A caller gets the resource from an output, and not from its own variables.
+        let is_input_of_caller =
+            relation == ModuleRelation::Caller && selection.root_named("var").is_some();
+        !is_input_of_caller
+            && selected_resource(selection, module).is_none()
+            && steps_after_symbol(selection).any(|step| step.text == name)
+    };
+
+    for file in &module.files {
+        // This search only skips files that cannot matter.
+        let text = file.text(files);
+        if find_word(&text, name).is_none() {
+            continue;
+        }
+
+        let file_type = FileType { is_json: file.is_json(), ..FileType::TERRAFORM };
+        let parsed = ParsedFile::new(text, file_type);
+        let Some(document) = parsed.valid_document() else { return true };
+        if Selections::with_name(document, name).may_have(selects_name) {
+            return true;
+        }
+    }
+    false
+}
+
+/// Checks whether the `source` of a reference is a whole expression without a splat, such as `data.a.b[0].ids`.
+///
+/// The span of a reference is not a whole expression in `(data.a.b).ids` and in `data.a.b["ids"]`.
+fn is_plain_traversal(source: &str) -> bool {
+    // A line break in the reference is only valid in parentheses.
+    let source = format!("({source})");
+    let Some(tree) = ValueTree::of_text(&source) else { return false };
+    let Some(traversal) = unwrapped(tree.expression()).as_traversal() else { return false };
+
+    !traversal.operators.iter().any(|operator| {
+        matches!(
+            operator.value(),
+            TraversalOperator::AttrSplat(_) | TraversalOperator::FullSplat(_)
+        )
+    })
+}
+
+/// Returns the span of the last step of `path`, if `names` start with the path.
+fn end_of_path(names: &[&Name<'_>], path: &[String]) -> Option<Span> {
+    let names = names.get(..path.len())?;
+    if !is_on_path(names, path) {
+        return None;
+    }
+    Some(names.last()?.span)
+}
+
+/// Checks whether `names` and `path` agree, up to the end of the shorter list.
+fn is_on_path(names: &[&Name<'_>], path: &[String]) -> bool {
+    names.iter().zip(path).all(|(name, step)| name.text == *step)
 }

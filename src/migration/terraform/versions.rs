@@ -1,39 +1,58 @@
 //! Decides whether every version of a provider that a module allows has the result of a migration.
 
-use super::{Fixer, Target};
+use super::{FixTarget, MigrationFixer};
 use crate::db::Files;
 use crate::diagnostic::refusal::MigrationRefusal;
 use crate::lint_files::migrations::Migration;
-use crate::migration::error::{Attempt, MigrationError};
+use crate::migration::error::{MigrationError, MigrationResult};
 use crate::terraform::model::{Module, callers, reachable};
 use crate::terraform::providers::{Locks, usage};
 use crate::terraform::purpose::may_rely_on_lock_file;
 use crate::version::{Constraint, Version};
 
-impl Fixer<'_> {
+impl MigrationFixer<'_> {
+    /// Returns the first of the built-in `migrations` that is [available](Self::check_available) for a target.
+    pub(super) fn first_available<'m>(
+        &self,
+        target: &FixTarget<'_>,
+        migrations: impl Iterator<Item = &'m Migration>,
+    ) -> MigrationResult<&'m Migration> {
+        let mut first_error = MigrationError::NoMigration;
+        for migration in migrations {
+            match self.check_available(target, migration) {
+                Ok(()) => return Ok(migration),
+                Err(error) => first_error = first_error.or(error),
+            }
+        }
+        Err(first_error)
+    }
+
     /// Refuses unless a built-in migration has a fix in the versions that a target is used with.
     pub(super) fn check_available(
         &self,
-        target: &Target<'_>,
+        target: &FixTarget<'_>,
         migration: &Migration,
-    ) -> Attempt<()> {
+    ) -> MigrationResult<()> {
         if migration.is_by_hand {
             return Err(MigrationError::new(MigrationRefusal::NeedsDecision));
         }
-        match self.oldest_version(target) {
-            Some(oldest) if oldest < migration.since => {
-                Err(MigrationError::new(MigrationRefusal::ProviderTooOld {
-                    needed: migration.since.clone(),
-                    allowed: oldest,
-                }))
-            }
-            _ => Ok(()),
+
+        if let Some(oldest) = self.oldest_version(target)
+            && oldest < migration.since
+        {
+            let needed = migration.since.clone();
+            let refusal = MigrationRefusal::ProviderTooOld { needed, allowed: oldest };
+            return Err(MigrationError::new(refusal));
         }
+        Ok(())
     }
 
-    /// Returns `None` if nothing is known but an exported schema, which then decides alone.
-    fn oldest_version(&self, target: &Target<'_>) -> Option<Version> {
-        let (module, files) = (self.context.module, self.context.files());
+    /// Returns the oldest version of the provider that a fix has to work with. Returns `None` if nothing is known
+    /// but an exported schema, which then decides alone.
+    fn oldest_version(&self, target: &FixTarget<'_>) -> Option<Version> {
+        let module = self.context.module;
+        let files = self.context.files();
+
         let declaration = target.declaration?;
         let schema_fit = self.context.typing().schema_fit(declaration)?;
         if let Some(upgrade) = &schema_fit.upgrade {
@@ -46,27 +65,28 @@ impl Fixer<'_> {
         let oldest = if target.is_deprecated() || is_only_locked_library(module, files) {
             oldest_allowed(module, &address, files)
         } else {
-            let providers = self.versions.get_or_init(|| usage(module, files));
-            let in_use = providers.iter().find(|used| used.address == address)?;
-            in_use.versions.iter().filter_map(Constraint::oldest).min().cloned()
+            let providers = self.used_providers.get_or_init(|| usage(module, files));
+            let provider = providers.iter().find(|provider| provider.address == address)?;
+            provider.versions.iter().filter_map(Constraint::oldest).min().cloned()
         };
         oldest.or_else(|| schema_fit.provider.oldest_release().cloned())
     }
 }
 
 /// Returns the oldest version of a provider that a module locks or allows. If the module does neither, returns
-/// the oldest one among its direct and indirect callers.
+/// the oldest version among its direct and indirect callers.
 fn oldest_allowed(module: &Module, address: &str, files: Files<'_>) -> Option<Version> {
     // No caller can use a version that the module itself excludes.
-    if let Some(version) = own_oldest(module, address, files) {
+    if let Some(version) = oldest_in_module(module, address, files) {
         return Some(version);
     }
 
     let directories = reachable(&module.directory, |directory| callers(directory, files));
-    directories.filter_map(|caller| own_oldest(&files.get(&caller), address, files)).min()
+    directories.filter_map(|caller| oldest_in_module(&files.get(&caller), address, files)).min()
 }
 
-fn own_oldest(module: &Module, address: &str, files: Files<'_>) -> Option<Version> {
+/// Returns the oldest version of a provider that the lock file or the constraints of a module allow.
+fn oldest_in_module(module: &Module, address: &str, files: Files<'_>) -> Option<Version> {
     let locks = files.get::<Locks>(&module.directory);
     match locks.providers.iter().find(|lock| lock.address == address) {
         Some(lock) if may_rely_on_lock_file(module, files) => Some(lock.version.clone()),

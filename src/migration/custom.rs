@@ -1,0 +1,144 @@
+//! Reports the settings that custom migrations replace. A team writes these migrations in `*.lint.hcl`.
+
+use super::MAX_FIX_COPIES;
+use super::error::{MigrationError, MigrationResult};
+use super::in_place::fix_title;
+use super::item::name_span;
+use super::matching::{Match, MatchFinder};
+use super::rewriter::{ItemRewriter, ItemRule};
+use crate::analysis::{FileReport, RefusedFix};
+use crate::diagnostic::edit::{Fix, are_disjoint};
+use crate::diagnostic::full::{FullDiagnostic, UnitDiagnostic};
+use crate::diagnostic::refusal::{MigrationRefusal, Refusal};
+use crate::languages::FileType;
+use crate::lint_files::custom::BlockSchema;
+use crate::lint_files::migrations::Migration;
+use crate::messages::{deprecated_attribute, deprecated_block};
+use crate::syntax::document::Document;
+use crate::terraform::pass::{ModuleContext, is_written_by_hand};
+use foldhash::HashSet;
+use std::sync::Arc;
+
+/// Returns the diagnostics of one lint for the custom migrations in a Terraform module. Their fixes are added
+/// later, together with the fixes of built-in migrations.
+pub(crate) fn own_diagnostics(context: &ModuleContext<'_>, lint: &str) -> Vec<UnitDiagnostic> {
+    let mut diagnostics = Vec::new();
+    for matched in custom_matches(context) {
+        let file = matched.block.file;
+        for diagnostic in matched.deprecations() {
+            if diagnostic.lint == lint && !context.typing().has_mistake_at(file, diagnostic.span) {
+                diagnostics.push(UnitDiagnostic { file, diagnostic });
+            }
+        }
+    }
+    diagnostics
+}
+
+/// Returns the settings of a Terraform module that custom migrations replace.
+pub(super) fn custom_matches<'a>(context: &ModuleContext<'a>) -> Vec<Match<'a>> {
+    let migrations = for_language(context.migrations, FileType::TERRAFORM.language.name);
+    if migrations.is_empty() {
+        return Vec::new();
+    }
+
+    let finder = MatchFinder::new(&migrations, Some(context)).written_only();
+    first_for_each_setting(finder.search_module(context.sources()))
+}
+
+/// Adds the diagnostics for a file in another language than Terraform to its report, with their fixes.
+pub(crate) fn check_file(
+    migrations: &[Arc<Migration>],
+    language: &str,
+    document: Document<'_>,
+    schema: BlockSchema<'_>,
+    report: &mut FileReport,
+) {
+    let migrations = for_language(migrations, language);
+    let finder = MatchFinder::new(&migrations, None).written_only();
+    let matches = first_for_each_setting(finder.search_document(document, schema));
+
+    let can_rewrite = is_written_by_hand(document);
+    let mut deprecations = Vec::new();
+    for matched in matches {
+        let fix = if can_rewrite {
+            matched.fix()
+        } else {
+            Err(MigrationError::new(Refusal::NotWrittenByHand))
+        };
+
+        for (index, diagnostic) in matched.deprecations().enumerate() {
+            let mut diagnostic = diagnostic.into_public();
+            match &fix {
+                Ok(fix) if index < MAX_FIX_COPIES => diagnostic.set_fix(fix.clone()),
+                Ok(_) => {
+                    let refusal = MigrationRefusal::FixedByEarlierDiagnostic.into();
+                    report.refusals.push(RefusedFix::new(&diagnostic, refusal));
+                }
+                Err(error) => {
+                    error.add_place(&mut diagnostic, matched.block.file, |_, span| span.into());
+                    report.refusals.push(RefusedFix::new(&diagnostic, error.refusal()));
+                }
+            }
+            deprecations.push(diagnostic);
+        }
+    }
+
+    // If a schema deprecates the same name, the diagnostic of the migration replaces its diagnostic.
+    let reported: HashSet<_> =
+        deprecations.iter().map(|diagnostic| (diagnostic.lint, diagnostic.span)).collect();
+    report.diagnostics.retain(|diagnostic| !reported.contains(&(diagnostic.lint, diagnostic.span)));
+    report.diagnostics.extend(deprecations);
+}
+
+fn for_language<'a>(migrations: &'a [Arc<Migration>], language: &str) -> Vec<&'a Migration> {
+    migrations
+        .iter()
+        .map(Arc::as_ref)
+        .filter(|migration| migration.is_for_language(language))
+        .collect()
+}
+
+/// Keeps only the first migration of each setting that several migrations match.
+fn first_for_each_setting(mut matches: Vec<Match<'_>>) -> Vec<Match<'_>> {
+    let mut seen = HashSet::default();
+    matches.retain(|matched| match matched.setting.items.first() {
+        Some(item) => seen.insert((item.file, item.extent())),
+        None => false,
+    });
+    matches
+}
+
+impl Match<'_> {
+    /// Returns a diagnostic for each item of the setting.
+    fn deprecations(&self) -> impl Iterator<Item = FullDiagnostic> {
+        let name = &self.setting.name;
+        let advice = match self.migration.replacement(name) {
+            Some(replacement) => deprecated_attribute::advice(Some(&replacement)),
+            None => "remove it".to_owned(),
+        };
+        let label = format!("by the migration `{}`", self.migration.name);
+
+        self.setting.items.iter().map(move |&item| {
+            let diagnostic = if item.is_block() {
+                deprecated_block::block(name_span(item), name, &advice)
+            } else {
+                deprecated_attribute::attribute(name_span(item), name, &advice)
+            };
+            self.about(diagnostic.label(&label))
+        })
+    }
+
+    /// Returns the fix for all items of the setting, without regard to references to it.
+    fn fix(&self) -> MigrationResult<Fix> {
+        self.setting.check_not_suppressed(deprecated_block::NAME)?;
+
+        let change = &self.migration.change;
+        let rewriter = ItemRewriter::new(self.block, None);
+        let edits = rewriter.rewrite_in_place(&self.setting, ItemRule::optional(change))?;
+        if !are_disjoint(&edits) {
+            return Err(MigrationError::overlapping_edits());
+        }
+
+        Ok(Fix::risky(fix_title(&self.setting.name, change), edits))
+    }
+}

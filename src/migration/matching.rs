@@ -1,0 +1,235 @@
+//! Finds the blocks that migrations apply to.
+
+use super::setting::BlockSetting;
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::full::FullDiagnostic;
+use crate::id::{FileId, Id};
+use crate::lint_files::custom::{BlockSchema, Condition, Header, KnownBlock, Recorded, nested};
+use crate::lint_files::migrations::Migration;
+use crate::providers::Member;
+use crate::schema::built_in::BuiltIn;
+use crate::span::Span;
+use crate::syntax::document::{Document, Node};
+use crate::terraform::grammar;
+use crate::terraform::model::Sources;
+use crate::terraform::pass::ModuleContext;
+use crate::terraform::upgrade::upgrades;
+use crate::types::Type;
+use foldhash::HashMap;
+use std::borrow::Cow;
+use std::rc::Rc;
+
+/// Returns the matches of migrations in the own files of a Terraform module.
+pub(crate) fn matches_in<'a>(
+    context: &ModuleContext<'a>,
+    migrations: &[&'a Migration],
+) -> Vec<Match<'a>> {
+    if migrations.is_empty() {
+        return Vec::new();
+    }
+
+    MatchFinder::new(migrations, Some(context)).search_module(context.sources())
+}
+
+/// Like [`matches_in`], in any module. Only literals are known in the conditions.
+pub(crate) fn matches_in_sources<'a>(
+    sources: &'a Sources<'a>,
+    migrations: &[&'a Migration],
+) -> Vec<Match<'a>> {
+    MatchFinder::new(migrations, None).search_module(sources)
+}
+
+/// A setting in a block that a migration applies to. The setting need not be written.
+pub(crate) struct Match<'a> {
+    pub(crate) migration: &'a Migration,
+    pub(crate) setting: BlockSetting<'a>,
+    pub(crate) block: Node<'a>,
+    top_level_header: Span,
+    /// The types of the nested blocks that lead from the top-level block to `block`.
+    nested_types: Vec<String>,
+}
+
+impl Match<'_> {
+    /// Makes the setting the subject of a diagnostic.
+    pub(crate) fn about(&self, diagnostic: Diagnostic) -> FullDiagnostic {
+        let path = [&self.nested_types[..], std::slice::from_ref(&self.setting.name)].concat();
+        FullDiagnostic::from(diagnostic)
+            .with_subject((self.block.file, self.top_level_header), &path)
+    }
+}
+
+/// Walks the blocks of a module or a file, and collects the matches of some migrations.
+pub(super) struct MatchFinder<'s, 'a> {
+    migrations: &'s [&'a Migration],
+    /// The migrations that may apply in a top-level block, for each block type so far.
+    by_block_type: HashMap<Cow<'a, str>, Rc<[&'a Migration]>>,
+    /// The source of values and schemas in Terraform.
+    module: Option<&'s ModuleContext<'a>>,
+    /// Whether a setting only matches if it is written.
+    is_written_only: bool,
+    /// The headers of the current block and of the blocks around it.
+    headers: Vec<Header<'a>>,
+    top_level_header: Span,
+    matches: Vec<Match<'a>>,
+}
+
+impl<'s, 'a> MatchFinder<'s, 'a> {
+    pub(super) fn new(
+        migrations: &'s [&'a Migration],
+        module: Option<&'s ModuleContext<'a>>,
+    ) -> Self {
+        Self {
+            migrations,
+            by_block_type: HashMap::default(),
+            module,
+            is_written_only: false,
+            headers: Vec::new(),
+            top_level_header: Span::default(),
+            matches: Vec::new(),
+        }
+    }
+
+    /// Leaves out the settings that a block does not have.
+    pub(super) fn written_only(self) -> Self {
+        Self { is_written_only: true, ..self }
+    }
+
+    pub(super) fn search_module(mut self, sources: &'a Sources<'a>) -> Vec<Match<'a>> {
+        for (id, file) in FileId::enumerate(&sources.module.files) {
+            if file.is_own() && !file.is_broken() {
+                let schema = BlockSchema::of(grammar::of_file(&file.path).map(BuiltIn::root));
+                self.visit_top_level(&mut sources.top_level(id), schema);
+            }
+        }
+        self.matches
+    }
+
+    pub(super) fn search_document(
+        mut self,
+        document: Document<'a>,
+        schema: BlockSchema<'a>,
+    ) -> Vec<Match<'a>> {
+        self.visit_top_level(&mut document.top_level().iter(), schema);
+        self.matches
+    }
+
+    fn visit_top_level(
+        &mut self,
+        items: &mut dyn Iterator<Item = Node<'a>>,
+        schema: BlockSchema<'a>,
+    ) {
+        for KnownBlock { node: block, mut schema, .. } in nested(items, schema, &|_| true) {
+            let candidates = self.candidates(block.name());
+            if candidates.is_empty() {
+                continue;
+            }
+
+            if let Some(module) = self.module
+                && let Some(declaration) = module.declaration_at(block.file, block.header())
+            {
+                schema.member = module.schema(declaration);
+            }
+            self.top_level_header = block.header();
+            self.visit_block(block, schema, &candidates);
+        }
+    }
+
+    /// Returns the migrations that may apply in a top-level block of this type.
+    fn candidates(&mut self, block_type: Cow<'a, str>) -> Rc<[&'a Migration]> {
+        let candidates = self.by_block_type.entry(block_type).or_insert_with_key(|block_type| {
+            let migrations = self.migrations.iter().copied();
+            migrations.filter(|migration| may_apply_in(migration, block_type)).collect()
+        });
+        Rc::clone(candidates)
+    }
+
+    fn visit_block(
+        &mut self,
+        block: Node<'a>,
+        schema: BlockSchema<'a>,
+        candidates: &[&'a Migration],
+    ) {
+        self.headers.push(Header::of(block));
+        let migrations = migrations_at_or_below(&self.headers, candidates);
+
+        for &migration in &migrations {
+            if migration.is_for(&self.headers)
+                && condition_holds(migration.condition.as_ref(), block, schema.member, self.module)
+            {
+                self.add_matches(block, migration);
+            }
+        }
+
+        if !migrations.is_empty() {
+            for child in nested(&mut block.items().iter(), schema, &|_| true) {
+                self.visit_block(child.node, child.schema, &migrations);
+            }
+        }
+        self.headers.pop();
+    }
+
+    /// Adds a match for each old name of a migration that applies to the current `block`.
+    fn add_matches(&mut self, block: Node<'a>, migration: &'a Migration) {
+        for name in &migration.from {
+            let setting = BlockSetting::new(block, name);
+            if self.is_written_only && !setting.is_written() {
+                continue;
+            }
+
+            let nested_types =
+                self.headers[1..].iter().map(|header| header.block_type().to_owned()).collect();
+            self.matches.push(Match {
+                migration,
+                setting,
+                block,
+                top_level_header: self.top_level_header,
+                nested_types,
+            });
+        }
+    }
+}
+
+fn may_apply_in(migration: &Migration, top_level_type: &str) -> bool {
+    migration.blocks.iter().any(|pattern| pattern.starts_with(top_level_type))
+}
+
+/// Returns the migrations that may apply to the block that `headers` lead to, or to a block in it.
+pub(super) fn migrations_at_or_below<'m>(
+    headers: &[Header<'_>],
+    migrations: &[&'m Migration],
+) -> Vec<&'m Migration> {
+    migrations
+        .iter()
+        .copied()
+        .filter(|migration| migration.blocks.iter().any(|pattern| pattern.leads_through(headers)))
+        .collect()
+}
+
+/// Checks whether a `where` is missing, or is known to be true for a block. `member` is the definition of the
+/// block by a provider.
+pub(super) fn condition_holds(
+    condition: Option<&Condition>,
+    block: Node<'_>,
+    member: Option<&Member>,
+    module: Option<&ModuleContext<'_>>,
+) -> bool {
+    let Some(condition) = condition else { return true };
+
+    let block = KnownBlock::new(block, BlockSchema { grammar: None, member });
+    let value_of = |attribute: Node<'_>| Some(value_in_condition(attribute, module?));
+    condition.is_true(&block, &mut Recorded(value_of))
+}
+
+/// Returns the value that a `where` sees for an attribute in a Terraform module.
+fn value_in_condition(attribute: Node<'_>, module: &ModuleContext<'_>) -> Type {
+    let value = module.value_of(attribute);
+    if upgrades(module.files()).is_empty() {
+        return value;
+    }
+
+    // As for fixes, an upgrade assumes that a variable is set unless its default or an input says otherwise.
+    match module.possible_values_at(attribute.file, attribute.value_span()) {
+        Some(values) if values.iter().all(Type::is_never_null) => value.not_null(),
+        _ => value,
+    }
+}

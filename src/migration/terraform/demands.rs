@@ -1,0 +1,52 @@
+//! Finds the code for which a new version of a provider demands more than its schema shows.
+
+use crate::lint_files::migrations::{Migration, of_provider};
+use crate::migration::matching::{Match, matches_in};
+use crate::sort;
+use crate::terraform::pass::ModuleContext;
+use crate::terraform::providers::SchemaFit;
+
+/// Returns the matches of the built-in migrations that `is_wanted` accepts, each with the schema of its provider.
+///
+/// Reading the migrations costs more than the check of a small module, so they are only used in an upgrade, and for
+/// a major version whose rules could not be learned.
+pub(crate) fn new_demands<'a>(
+    context: &ModuleContext<'a>,
+    is_wanted: fn(&Migration) -> bool,
+) -> Vec<(Match<'a>, &'a SchemaFit)> {
+    let mut demands = Vec::new();
+    for schema_fit in schemas_of_new_versions(context) {
+        let provider = &schema_fit.provider;
+        let Some(oldest_release) = provider.oldest_release() else { continue };
+
+        // The version in use may still be of the old major version.
+        if schema_fit.upgrade.is_none() && provider.spans_majors() {
+            continue;
+        }
+
+        let migrations: Vec<_> = of_provider(provider.address())
+            .iter()
+            .filter(|migration| is_wanted(migration) && migration.since <= *oldest_release)
+            .collect();
+        for matched in matches_in(context, &migrations) {
+            demands.push((matched, schema_fit));
+        }
+    }
+    demands
+}
+
+/// Returns one schema for each provider that is being upgraded, or whose major version has no learned rules.
+fn schemas_of_new_versions<'a>(context: &ModuleContext<'a>) -> Vec<&'a SchemaFit> {
+    let typing = context.typing();
+    let mut schema_fits: Vec<_> = context
+        .module
+        .declarations
+        .iter()
+        .filter_map(|declaration| typing.schema_fit(declaration))
+        .filter(|schema_fit| schema_fit.upgrade.is_some() || schema_fit.provider.is_new_major())
+        .collect();
+
+    sort::by_key(&mut schema_fits, |schema_fit| schema_fit.provider.address());
+    schema_fits.dedup_by_key(|schema_fit| schema_fit.provider.address());
+    schema_fits
+}

@@ -1,0 +1,115 @@
+//! Finds the tests that run a module, and the files of mocks that they load.
+
+use crate::db::{Derived, Files, ParsedFile, parent};
+use crate::diagnostic::refusal::{MigrationRefusal, TestProblem};
+use crate::languages::{FileType, Semantics};
+use crate::migration::error::MigrationError;
+use crate::terraform::model::{FileReferences, Module, Role, callers, module_directory, reachable};
+use foldhash::HashSet;
+use std::cell::LazyCell;
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// A test or a file of mocks whose mocks may apply to the module.
+pub(super) struct MockFile {
+    pub(super) path: PathBuf,
+    pub(super) parsed: Arc<ParsedFile>,
+    /// Whether the file is a test of the module itself, and runs no other module.
+    pub(super) is_exclusive: bool,
+}
+
+impl MockFile {
+    /// Returns an obstacle that is due to this file. It has no place, since the file may be of another module.
+    pub(super) fn error(&self, problem: TestProblem) -> MigrationError {
+        let file_name = self.path.file_name().unwrap_or_default().display().to_string();
+        MigrationError::new(MigrationRefusal::Test { file_name, problem })
+    }
+}
+
+/// Returns the tests of a module and of its callers, with the files of mocks that they load.
+pub(super) fn find_mock_files(module: &Module, files: Files<'_>) -> Vec<MockFile> {
+    let tests = files.get::<RepositoryTests>(&files.repository(&module.directory));
+    let module_and_callers = LazyCell::new(|| {
+        reachable(&module.directory, |called| callers(called, files)).collect::<HashSet<_>>()
+    });
+
+    let mut is_exclusive_by_path = BTreeMap::new();
+    for path in &tests.paths {
+        let directory = module_directory(path, files);
+        let Some(root) = files
+            .ancestors(directory)
+            .find(|ancestor| files.get::<Module>(ancestor).has_primary_file())
+        else {
+            continue;
+        };
+
+        // A `run` block can run another module: `module { source = "./setup" }`.
+        let other_runs = &files.get::<FileReferences>(path).runs;
+        let runs_module = module_and_callers.contains(root)
+            || other_runs
+                .iter()
+                .filter_map(|run| files.directory(root, &*run.source))
+                .any(|source| module_and_callers.contains(&source));
+        if !runs_module {
+            continue;
+        }
+        is_exclusive_by_path.insert(path, directory == module.directory && other_runs.is_empty());
+
+        for source in mock_sources(&files.get(path)) {
+            let Some((source, _)) = files.locate(root, Path::new(&source)) else { continue };
+            for mock_path in tests.paths_at(&source) {
+                is_exclusive_by_path.entry(mock_path).or_insert(false);
+            }
+        }
+    }
+
+    is_exclusive_by_path
+        .into_iter()
+        .map(|(path, is_exclusive)| MockFile {
+            path: path.clone(),
+            parsed: files.get(path),
+            is_exclusive,
+        })
+        .collect()
+}
+
+/// Returns the `source` of each `mock_provider` in a test.
+fn mock_sources(test: &ParsedFile) -> Vec<String> {
+    let Some(document) = test.valid_document() else { return Vec::new() };
+
+    document
+        .top_level()
+        .blocks("mock_provider", 1)
+        .filter_map(|provider| provider.attribute("source")?.literal())
+        .map(|source| source.text.into_owned())
+        .collect()
+}
+
+/// All tests and files of mocks in a repository.
+#[derive(PartialEq, Eq)]
+struct RepositoryTests {
+    paths: Vec<PathBuf>,
+}
+
+impl RepositoryTests {
+    /// Returns the files that a `source` loads, which is a file or a directory.
+    fn paths_at(&self, source: &Path) -> Vec<&PathBuf> {
+        self.paths.iter().filter(|path| *path == source || parent(path) == source).collect()
+    }
+}
+
+impl Derived for RepositoryTests {
+    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
+
+    fn derive(repository: &Path, files: Files<'_>) -> Self {
+        let paths = files
+            .tree(repository)
+            .files()
+            .filter(|entry| entry.file_type.map(FileType::semantics) == Some(Semantics::Terraform))
+            .filter(|entry| Role::of_file(&entry.path) == Role::Test)
+            .map(|entry| entry.path.clone())
+            .collect();
+        Self { paths }
+    }
+}

@@ -1,7 +1,8 @@
 //! The built-in schemas, and what is known about their providers. `.ci/providers` generates the data.
 
-use super::release::Release;
-use super::store::Stored;
+use super::release::SchemaRelease;
+use super::store::StoredRelease;
+use super::{Kind, Member};
 use crate::sort;
 use crate::version::Version;
 use std::borrow::Cow;
@@ -9,7 +10,7 @@ use std::sync::{Arc, LazyLock};
 
 static DATA: &[u8] = include_bytes!("builtin.bin");
 
-/// The releases after which their major version got no further one.
+/// The releases after which their major version got no further release.
 const LAST_RELEASES: [(&str, [u64; 3]); 6] = [
     ("hashicorp/aws", [4, 67, 0]),
     ("hashicorp/aws", [5, 100, 0]),
@@ -19,50 +20,72 @@ const LAST_RELEASES: [(&str, [u64; 3]); 6] = [
     ("hashicorp/template", [2, 2, 0]),
 ];
 
-/// Providers that have all the definitions of another one and more, each with that one.
+/// Variants of providers, each with its original. A variant has all the definitions of its original, and more.
 const VARIANTS: [(&str, &str); 1] = [("hashicorp/google-beta", "hashicorp/google")];
 
-/// The former addresses of providers, each with the current one.
+/// The former addresses of providers, each with the current address.
 const MOVED: [(&str, &str); 3] = [
     ("databrickslabs/databricks", "databricks/databricks"),
     ("hashicorp/github", "integrations/github"),
     ("hashicorp/oci", "oracle/oci"),
 ];
 
-/// The providers whose rules `.ci/providers` learns, each from a major version on.
+/// The providers whose rules `.ci/providers` learns, each with the first major version that has rules.
 const WITH_RULES: [(&str, u64); 3] =
     [("hashicorp/aws", 4), ("hashicorp/azurerm", 3), ("hashicorp/google", 5)];
 
 /// All releases, sorted by address and version.
-pub(super) static RELEASES: LazyLock<Vec<Arc<Release>>> = LazyLock::new(|| {
-    let stored = Stored::all(Cow::Borrowed(DATA)).into_iter();
-    let mut all: Vec<_> = stored.map(|stored| Arc::new(Release::from(stored))).collect();
-    sort::by(&mut all, |a, b| (&a.address, &a.version).cmp(&(&b.address, &b.version)));
-    all
+pub(super) static RELEASES: LazyLock<Vec<Arc<SchemaRelease>>> = LazyLock::new(|| {
+    let mut releases: Vec<_> = StoredRelease::read_all(Cow::Borrowed(DATA))
+        .into_iter()
+        .map(|stored| Arc::new(SchemaRelease::from(stored)))
+        .collect();
+    sort::by(&mut releases, |a, b| (&a.address, &a.version).cmp(&(&b.address, &b.version)));
+    releases
 });
+
+/// Checks whether `rf` has a schema for the provider with an [address](super::address).
+pub(crate) fn is_built_in(address: &str) -> bool {
+    !releases(original(address)).is_empty()
+}
+
+/// Checks whether the export of exactly this version of a provider is built in.
+pub(crate) fn is_built_in_release(address: &str, version: &Version) -> bool {
+    exports(main_address(address)).any(|release| release.version == *version)
+}
+
+/// Returns a definition from the newest built-in release that has it.
+pub(crate) fn in_any_release(address: &str, kind: Kind, name: &str) -> Option<Arc<Member>> {
+    releases(original(address)).iter().rev().find_map(|release| release.get(kind, name))
+}
 
 /// Returns the main address of a built-in provider that has several. Any other address is returned as it is.
 pub(crate) fn main_address(address: &str) -> &str {
-    let built_in = RELEASES.iter().map(|release| &*release.address);
-    let mut known = built_in.chain(VARIANTS.map(|(variant, _)| variant));
-    let main = match address.split_once('/') {
+    let main_address = match address.split_once('/') {
         Some(("opentofu", name)) => {
-            known.find(|known| known.strip_prefix("hashicorp/") == Some(name))
+            main_addresses().find(|candidate| candidate.strip_prefix("hashicorp/") == Some(name))
         }
         // Providers were in this namespace before their authors published them.
         Some(("terraform-providers", name)) => {
-            known.find(|known| known.rsplit('/').next() == Some(name))
+            main_addresses().find(|candidate| candidate.rsplit('/').next() == Some(name))
         }
         _ => MOVED.iter().find(|(former, _)| *former == address).map(|(_, current)| *current),
     };
-    main.unwrap_or(address)
+    main_address.unwrap_or(address)
 }
 
-/// Returns the provider whose schemas are used for one.
+fn main_addresses() -> impl Iterator<Item = &'static str> {
+    let variants = VARIANTS.map(|(variant, _)| variant);
+    RELEASES.iter().map(|release| &*release.address).chain(variants)
+}
+
+/// Returns the address of the built-in schemas for a provider: `hashicorp/google` for `hashicorp/google-beta`.
 pub(crate) fn original(address: &str) -> &str {
     let address = main_address(address);
-    let entry = VARIANTS.iter().find(|(variant, _)| *variant == address);
-    entry.map_or(address, |(_, original)| original)
+    match VARIANTS.iter().find(|(variant, _)| *variant == address) {
+        Some((_, original)) => original,
+        None => address,
+    }
 }
 
 pub(super) fn is_variant(address: &str) -> bool {
@@ -70,26 +93,27 @@ pub(super) fn is_variant(address: &str) -> bool {
 }
 
 /// Returns the releases of a provider, starting with the oldest.
-pub(super) fn releases(address: &str) -> &'static [Arc<Release>] {
+pub(super) fn releases(address: &str) -> &'static [Arc<SchemaRelease>] {
     let start = RELEASES.partition_point(|release| *release.address < *address);
     let end = RELEASES.partition_point(|release| *release.address <= *address);
     &RELEASES[start..end]
 }
 
-/// Like [`releases`], without those from bindings.
-pub(super) fn exports(address: &str) -> impl DoubleEndedIterator<Item = &'static Release> {
+/// Like [`releases`], without the releases that are only known from bindings.
+pub(super) fn exports(address: &str) -> impl DoubleEndedIterator<Item = &'static SchemaRelease> {
     releases(address).iter().map(Arc::as_ref).filter(|release| !release.is_from_bindings())
 }
 
+/// Checks whether a version is known to be the last release of its major version.
 pub(super) fn is_last_release(address: &str, version: &Version) -> bool {
     LAST_RELEASES.contains(&(main_address(address), [version.major, version.minor, version.patch]))
 }
 
 pub(super) fn first_major_with_rules(address: &str) -> Option<u64> {
-    WITH_RULES.iter().find(|(known, _)| *known == address).map(|(_, major)| *major)
+    WITH_RULES.iter().find(|(provider, _)| *provider == address).map(|(_, major)| *major)
 }
 
-/// Checks whether a major version is so old that it is hardly in use where a newer one is allowed.
+/// Checks whether a major version is so old that it is hardly in use where a newer version is allowed.
 pub(super) fn is_outdated(address: &str, major: u64) -> bool {
     first_major_with_rules(original(address)).is_some_and(|first| major < first)
 }

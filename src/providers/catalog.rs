@@ -1,10 +1,10 @@
 //! The schemas that the command line and the configuration make available.
 
-use super::choice::choose;
-use super::export::{InvalidExport, Writer};
-use super::release::Release;
+use super::choice::{ReleaseCandidate, choose};
+use super::export::InvalidExport;
+use super::release::SchemaRelease;
 use super::saved::SavedFiles;
-use super::store::Stored;
+use super::store::StoredRelease;
 use super::{Fit, NoSchema, Provider, Upgrade, is_built_in};
 use crate::config::FILE_NAME;
 use crate::db::{Derived, Files, Text};
@@ -24,86 +24,27 @@ pub(crate) struct Options {
     pub(crate) no_builtin: bool,
 }
 
-/// The providers in an export, or why it cannot be read.
-struct Export(Result<Vec<Arc<Provider>>, ExportError>);
-
-struct ExportError {
-    message: String,
-    /// What is wrong with the content, which it can quote.
-    details: Option<InvalidExport>,
+/// A provider that a unit uses.
+pub(crate) struct Use {
+    pub(crate) address: String,
+    /// A constraint for each way in which the unit is run.
+    pub(crate) versions: Vec<Constraint>,
+    pub(crate) schema: SchemaChoice,
 }
 
-impl Derived for Export {
-    fn derive(path: &Path, files: Files<'_>) -> Self {
-        let read = files.get::<Text>(path);
-        let shown = files.shown(path).display();
-        let Some(text) = &read.text else {
-            let reason = read.take_error().map(|error| error.to_string());
-            let message = reason.unwrap_or_else(|| format!("cannot read `{shown}`"));
-            return Self(Err(ExportError { message, details: None }));
-        };
-
-        let mut writer = Writer::new();
-        let bytes = writer.add(text, "", None).and_then(|()| writer.finish());
-        let bytes = bytes.map_err(|reason| ExportError {
-            message: format!("`{shown}` is not the output of `terraform providers schema -json`"),
-            details: Some(reason),
-        });
-
-        let provider = |release: Stored| {
-            let source = SchemaSource::Export { path: files.shown(path).to_owned() };
-            Arc::new(Provider::new(vec![Arc::new(Release::from(release))], Fit::Exact, source))
-        };
-        Self(bytes.map(|bytes| Stored::all(bytes.into()).into_iter().map(provider).collect()))
-    }
-}
+/// The schema of a provider, or why there is none.
+type SchemaChoice = Result<Arc<Provider>, NoSchema>;
 
 /// The schemas for the files with one configuration.
 pub(crate) struct Catalog {
-    /// Providers that apply to all versions. The last one with an address takes precedence.
-    fixed: Vec<Arc<Provider>>,
+    /// The providers in exports, which apply to all versions. The last provider with an address takes precedence.
+    exported: Vec<Arc<Provider>>,
     upgrades: Vec<Upgrade>,
     has_builtin: bool,
     /// Why an export cannot be read. Nothing is checked then.
     pub(crate) error: Option<String>,
     /// The choices among built-in schemas. Most modules of a repository have the same constraints.
-    choices: Mutex<HashMap<(String, Vec<Constraint>), Choice>>,
-}
-
-type Choice = Result<Arc<Provider>, NoSchema>;
-
-impl Derived for Catalog {
-    /// `directory` is that of the configuration, which is empty for the defaults.
-    fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let config = directory.has_root().then(|| files.config(&directory.join(FILE_NAME)));
-        let settings = &config.unwrap_or_default().more;
-        let default = Options::default();
-        let options = files.option().unwrap_or(&default);
-
-        let mut fixed = Vec::new();
-        let mut error = None;
-        for path in settings.provider_schemas.iter().chain(&options.exports) {
-            match &files.get::<Export>(path).0 {
-                Ok(providers) => fixed.extend_from_slice(providers),
-                Err(ExportError { message, details }) => {
-                    let is_quoted = options.exports.contains(path)
-                        || !is_outside(path, &files.repository(directory));
-                    error = Some(match details.as_ref().filter(|_| is_quoted) {
-                        Some(details) => format!("{message}: {details}"),
-                        None => message.clone(),
-                    });
-                }
-            }
-        }
-
-        Self {
-            fixed,
-            upgrades: options.upgrades.clone(),
-            has_builtin: settings.builtin_providers && !options.no_builtin,
-            error,
-            choices: Mutex::default(),
-        }
-    }
+    choices: Mutex<HashMap<(String, Vec<Constraint>), SchemaChoice>>,
 }
 
 impl Catalog {
@@ -117,46 +58,160 @@ impl Catalog {
         self.upgrades.iter().rfind(|upgrade| upgrade.address == address)
     }
 
-    /// Returns the schema for an [address](super::address) in the repository that contains `directory`. `uses`
-    /// returns one constraint for each way in which the code is run, and is only called if the result depends on it.
+    /// Returns the schema for an [address](super::address) in the repository that contains `directory`.
+    ///
+    /// `constraints` returns one constraint for each way in which the code is run. It is only called if the result
+    /// depends on the version.
     pub(crate) fn choose(
         &self,
         address: &str,
         directory: &Path,
         files: Files<'_>,
-        uses: impl FnOnce() -> Vec<Constraint>,
-    ) -> Choice {
-        self.choose_for(address, self.upgrade(address), directory, files, uses)
+        constraints: impl FnOnce() -> Vec<Constraint>,
+    ) -> SchemaChoice {
+        match self.upgrade(address) {
+            Some(upgrade) => self.choose_for_upgrade(upgrade, directory, files),
+            None => self.choose_without_upgrade(address, directory, files, constraints),
+        }
     }
 
-    /// Like [`Self::choose`], with the version that replaces the one in use, if there is one.
-    pub(crate) fn choose_for(
+    /// Returns the schema of the new version. An upgrade ignores exports, and always has the built-in schemas.
+    fn choose_for_upgrade(
         &self,
-        address: &str,
-        upgrade: Option<&Upgrade>,
+        upgrade: &Upgrade,
         directory: &Path,
         files: Files<'_>,
-        uses: impl FnOnce() -> Vec<Constraint>,
-    ) -> Choice {
-        match self.fixed.iter().rfind(|provider| provider.address() == address) {
-            _ if self.error.is_some() => return Err(NoSchema::BrokenExport),
-            Some(provider) if upgrade.is_none() => return Ok(Arc::clone(provider)),
-            _ => {}
+    ) -> SchemaChoice {
+        if self.error.is_some() {
+            return Err(NoSchema::BrokenExport);
+        }
+
+        let address = &upgrade.address;
+        let saved = files.get::<SavedFiles>(&files.repository(directory));
+        let candidates = saved.candidates(address, ReleaseCandidate::built_in(address), files);
+        choose(address, &candidates, &[Constraint::exactly(&upgrade.version)])
+    }
+
+    /// Like [`Self::choose`], but for the version in use, even if an upgrade replaces it.
+    pub(crate) fn choose_without_upgrade(
+        &self,
+        address: &str,
+        directory: &Path,
+        files: Files<'_>,
+        constraints: impl FnOnce() -> Vec<Constraint>,
+    ) -> SchemaChoice {
+        if self.error.is_some() {
+            return Err(NoSchema::BrokenExport);
+        }
+        if let Some(provider) = self.exported.iter().rfind(|provider| provider.address() == address)
+        {
+            return Ok(Arc::clone(provider));
         }
 
         let saved = files.get::<SavedFiles>(&files.repository(directory));
-        let candidates = saved.candidates(address, self.has_builtin || upgrade.is_some(), files);
-        match upgrade {
-            Some(upgrade) => choose(address, &candidates, &[Constraint::exactly(&upgrade.version)]),
-            None if candidates.is_empty() && is_built_in(address) => Err(NoSchema::Disabled),
-            None if candidates.is_empty() => Err(NoSchema::Provider),
-            None if saved.0.is_empty() => {
-                let key = (address.to_owned(), uses());
-                let mut choices = self.choices.lock().unwrap_or_else(PoisonError::into_inner);
-                let entry = choices.entry(key);
-                entry.or_insert_with_key(|(_, uses)| choose(address, &candidates, uses)).clone()
+        let built_in =
+            if self.has_builtin { ReleaseCandidate::built_in(address) } else { Vec::new() };
+        let candidates = saved.candidates(address, built_in, files);
+        if candidates.is_empty() {
+            return Err(if is_built_in(address) { NoSchema::Disabled } else { NoSchema::Provider });
+        }
+
+        // Only a choice among built-in schemas is the same in all repositories, and can be cached.
+        let constraints = constraints();
+        if !saved.files.is_empty() {
+            return choose(address, &candidates, &constraints);
+        }
+
+        let mut choices = self.choices.lock().unwrap_or_else(PoisonError::into_inner);
+        choices
+            .entry((address.to_owned(), constraints))
+            .or_insert_with_key(|(_, constraints)| choose(address, &candidates, constraints))
+            .clone()
+    }
+}
+
+impl Derived for Catalog {
+    /// `directory` contains the configuration file. It is empty for the default configuration.
+    fn derive(directory: &Path, files: Files<'_>) -> Self {
+        let config = if directory.has_root() {
+            files.config(&directory.join(FILE_NAME))
+        } else {
+            Arc::default()
+        };
+        let settings = &config.more;
+        let default_options = Options::default();
+        let options = files.option().unwrap_or(&default_options);
+
+        let mut exported = Vec::new();
+        let mut error = None;
+        for path in settings.provider_schemas.iter().chain(&options.exports) {
+            match &files.get::<ExportFile>(path).providers {
+                Ok(providers) => exported.extend_from_slice(providers),
+                Err(ExportError { message, details }) => {
+                    // A configuration must not make `rf` quote a file from outside of its repository.
+                    let may_quote = options.exports.contains(path)
+                        || !is_outside(path, &files.repository(directory));
+                    error = Some(match details {
+                        Some(details) if may_quote => format!("{message}: {details}"),
+                        _ => message.clone(),
+                    });
+                }
             }
-            None => choose(address, &candidates, &uses()),
+        }
+
+        Self {
+            exported,
+            upgrades: options.upgrades.clone(),
+            has_builtin: settings.builtin_providers && !options.no_builtin,
+            error,
+            choices: Mutex::default(),
         }
     }
+}
+
+/// A file with the output of `terraform providers schema -json`.
+struct ExportFile {
+    providers: Result<Vec<Arc<Provider>>, ExportError>,
+}
+
+/// The reason why an export cannot be read.
+struct ExportError {
+    message: String,
+    /// What is wrong with the content. The details can quote the content.
+    details: Option<InvalidExport>,
+}
+
+impl Derived for ExportFile {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        Self { providers: read_export(path, files) }
+    }
+}
+
+fn read_export(path: &Path, files: Files<'_>) -> Result<Vec<Arc<Provider>>, ExportError> {
+    let file = files.get::<Text>(path);
+    let shown_path = files.shown(path);
+
+    let Some(text) = &file.text else {
+        let message = match file.take_error() {
+            Some(error) => error.to_string(),
+            None => format!("cannot read `{}`", shown_path.display()),
+        };
+        return Err(ExportError { message, details: None });
+    };
+
+    let releases = StoredRelease::from_export(text).map_err(|details| ExportError {
+        message: format!(
+            "`{}` is not the output of `terraform providers schema -json`",
+            shown_path.display()
+        ),
+        details: Some(details),
+    })?;
+
+    let mut providers = Vec::new();
+    for stored in releases {
+        let release = Arc::new(SchemaRelease::from(stored));
+        let source = SchemaSource::Export { path: shown_path.to_owned() };
+        providers.push(Arc::new(Provider::new(vec![release], Fit::Exact, source)));
+    }
+    Ok(providers)
 }

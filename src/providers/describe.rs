@@ -1,6 +1,6 @@
 //! Members as they are shown to users.
 
-use super::{Member, flag};
+use super::{Member, Rules, flag};
 use crate::eval::{Number, Value};
 use crate::schema::Item;
 use crate::schema::rules::{AttributeRules, BlockRules, Located};
@@ -9,65 +9,53 @@ use crate::syntax::parse::expression;
 use crate::text::listed;
 
 impl Member {
-    /// Returns its flags as sentences.
+    /// Returns its flags and its rules as sentences, such as "Required. Length: 1 to 64 characters."
     pub(crate) fn notes(&self) -> String {
-        let is_optional =
-            self.is(flag::ATTRIBUTE) && !self.is(flag::REQUIRED | flag::READ_ONLY | flag::FIELD);
-        let advice = self.replacement.as_ref().map(|name| format!(": use `{name}` instead"));
-        let notes = [
-            (self.is(flag::DEPRECATED), &*format!("Deprecated{}.", advice.unwrap_or_default())),
-            (self.min > 0, "Required."),
-            (is_optional, "Optional."),
-            (is_optional && self.is(flag::COMPUTED), "Computed if it is not set."),
-            (self.is(flag::READ_ONLY), "Read-only."),
-            (self.is(flag::WRITE_ONLY), "Write-only."),
-            (self.is(flag::SENSITIVE), "Sensitive."),
-        ];
+        let mut notes = Vec::new();
 
-        let applying =
-            notes.iter().filter(|(applies, _)| *applies).map(|(_, note)| (*note).to_owned());
-        applying.chain(self.limits()).collect::<Vec<_>>().join(" ")
-    }
+        if self.is(flag::DEPRECATED) {
+            notes.push(match &self.replacement {
+                Some(replacement) => format!("Deprecated: use `{replacement}` instead."),
+                None => "Deprecated.".to_owned(),
+            });
+        }
 
-    /// Returns what the provider demands of its value as sentences.
-    fn limits(&self) -> Vec<String> {
-        let Some(rules) = self.rules() else { return Vec::new() };
-        let unit = if rules.in_bytes { "bytes" } else { "characters" };
-        let limits = [
-            rules.length.in_words().map(|limits| format!("Length: {limits} {unit}.")),
-            rules.range.in_words().map(|limits| format!("Value: {limits}.")),
-            rules.count.in_words().map(|limits| format!("Number: {limits}.")),
-            rules.pattern.as_ref().map(|pattern| format!("Matches `{pattern}`.")),
-            rules.format.map(|format| format!("Expects {}.", format.noun())),
-            (!rules.conflicts.is_empty())
-                .then(|| format!("Conflicts with {}.", listed(&rules.conflicts, "and"))),
-            (!rules.requires.is_empty())
-                .then(|| format!("Requires {}.", listed(&rules.requires, "and"))),
-        ];
-        limits.into_iter().flatten().collect()
-    }
+        if self.min > 0 {
+            notes.push("Required.".to_owned());
+        }
+        if self.is(flag::ATTRIBUTE) && !self.is(flag::REQUIRED | flag::READ_ONLY | flag::FIELD) {
+            notes.push("Optional.".to_owned());
+            if self.is(flag::COMPUTED) {
+                notes.push("Computed if it is not set.".to_owned());
+            }
+        }
 
-    /// Returns the allowed values of an attribute with a primitive type.
-    fn permitted(&self) -> Option<Located<Vec<Value>>> {
-        let value = |value: &serde_json::Value| match value.as_str() {
-            Some(text) => Some(Value::String(text.to_owned())),
-            None => Number::parse(&value.to_string()).map(Value::Number),
-        };
-        let rules =
-            self.rules().filter(|rules| !rules.values.is_empty() && self.layers.is_empty())?;
-        Some(Located { value: rules.values.iter().filter_map(value).collect(), origin: None })
+        for (flag, note) in [
+            (flag::READ_ONLY, "Read-only."),
+            (flag::WRITE_ONLY, "Write-only."),
+            (flag::SENSITIVE, "Sensitive."),
+        ] {
+            if self.is(flag) {
+                notes.push(note.to_owned());
+            }
+        }
+
+        if let Some(rules) = self.rules() {
+            notes.extend(describe_rules(rules));
+        }
+        notes.join(" ")
     }
 
     /// Returns the members that can be set in its body, with their types and notes.
     pub(crate) fn described_items(&self) -> Vec<Item> {
-        let Some((schema, id)) = self.body().map(super::member::Body::schema) else {
-            return Vec::new();
-        };
+        let Some(body) = self.body() else { return Vec::new() };
+        let (schema, body_id) = body.schema();
 
         let mut items = Vec::new();
-        for item in &schema.body(*id).items {
-            if let Some(member) =
-                self.get(item.key().1).filter(|member| !member.is(flag::READ_ONLY))
+        for item in &schema.body(*body_id).items {
+            let (_, name) = item.key();
+            if let Some(member) = body.get(name)
+                && !member.is(flag::READ_ONLY)
             {
                 items.push(member.describe(item.clone()));
             }
@@ -77,22 +65,22 @@ impl Member {
 
     /// Adds its type and its notes to its `item` in a schema.
     fn describe(&self, mut item: Item) -> Item {
-        let description = Some(self.notes()).filter(|notes| !notes.is_empty());
-        // The description has the advice.
+        let notes = self.notes();
+        let description = if notes.is_empty() { None } else { Some(notes) };
+
+        // The text of the deprecation is empty, since the description has the advice.
         let deprecated =
             self.is(flag::DEPRECATED).then(|| Located { value: String::new(), origin: None });
+
         match &mut item {
             Item::Attribute(attribute) => {
-                let written = expression(&self.constraint().to_string());
-                let of = written.and_then(|written| Type::read(&written).ok()).unwrap_or_default();
-                let rules = AttributeRules {
-                    of,
+                attribute.rules = Some(Box::new(AttributeRules {
+                    of: self.schema_type().unwrap_or_default(),
                     description,
                     deprecated,
-                    permitted: self.permitted(),
+                    permitted: self.permitted_values(),
                     ..AttributeRules::default()
-                };
-                attribute.rules = Some(Box::new(rules));
+                }));
             }
             Item::Block(block) => {
                 block.rules =
@@ -100,5 +88,60 @@ impl Member {
             }
         }
         item
+    }
+
+    /// Returns its type as a schema document would declare it.
+    fn schema_type(&self) -> Option<Type> {
+        let type_expression = expression(&self.constraint().to_string())?;
+        Type::read(&type_expression).ok()
+    }
+
+    /// Returns the allowed values of an attribute with a primitive type.
+    fn permitted_values(&self) -> Option<Located<Vec<Value>>> {
+        let rules = self.rules()?;
+        if rules.values.is_empty() || !self.layers.is_empty() {
+            return None;
+        }
+
+        let values = rules.values.iter().filter_map(string_or_number).collect();
+        Some(Located { value: values, origin: None })
+    }
+}
+
+/// Returns what a provider demands of a value as sentences.
+fn describe_rules(rules: &Rules) -> Vec<String> {
+    let mut sentences = Vec::new();
+
+    if let Some(limits) = rules.length.in_words() {
+        let unit = if rules.in_bytes { "bytes" } else { "characters" };
+        sentences.push(format!("Length: {limits} {unit}."));
+    }
+    if let Some(limits) = rules.range.in_words() {
+        sentences.push(format!("Value: {limits}."));
+    }
+    if let Some(limits) = rules.count.in_words() {
+        sentences.push(format!("Number: {limits}."));
+    }
+
+    if let Some(pattern) = &rules.pattern {
+        sentences.push(format!("Matches `{pattern}`."));
+    }
+    if let Some(format) = rules.format {
+        sentences.push(format!("Expects {}.", format.noun()));
+    }
+
+    if !rules.conflicts.is_empty() {
+        sentences.push(format!("Conflicts with {}.", listed(&rules.conflicts, "and")));
+    }
+    if !rules.requires.is_empty() {
+        sentences.push(format!("Requires {}.", listed(&rules.requires, "and")));
+    }
+    sentences
+}
+
+fn string_or_number(json: &serde_json::Value) -> Option<Value> {
+    match json.as_str() {
+        Some(text) => Some(Value::String(text.to_owned())),
+        None => Number::parse(&json.to_string()).map(Value::Number),
     }
 }

@@ -13,12 +13,17 @@
 /// Size of a number in bytes.
 pub(super) const WORD: usize = 3;
 
-/// Leaves that are not the offset of a body, which is never less than [`WORD`] + 1.
+/// The primitive leaves. Each is stored as its position, and any greater number is the offset of a body.
 pub(super) const LEAVES: [&str; 4] = ["dynamic", "string", "number", "bool"];
 
-/// Collections around a leaf. Each is stored as its position plus 1 in two bits, the outermost in
-/// the lowest.
+/// Collections around a leaf. Each is stored as its position plus 1, with the outermost in the lowest bits.
 pub(super) const LAYERS: [&str; 3] = ["list", "set", "map"];
+
+/// Size of a collection in bits.
+const LAYER_BITS: usize = 2;
+
+/// Maximum number of collections around a leaf.
+const MAX_LAYERS: usize = 8 * WORD / LAYER_BITS;
 
 /// The positions of the numbers in the record of a provider.
 pub(super) mod provider_field {
@@ -31,14 +36,14 @@ pub(super) mod provider_field {
 
 /// A type: a leaf, and the collections around it.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Shape {
+pub(super) struct StoredType {
     /// A position in [`LEAVES`], or the offset of a body.
     pub(super) leaf: usize,
     /// See [`LAYERS`].
     pub(super) layers: usize,
 }
 
-impl Shape {
+impl StoredType {
     /// The type that accepts anything.
     pub(super) const ANY: Self = Self::of_leaf(0);
 
@@ -46,19 +51,25 @@ impl Shape {
         Self { leaf, layers: 0 }
     }
 
-    /// Returns the shape inside of the collection `layer`, if that is one.
-    pub(super) fn inside(self, layer: &str) -> Self {
-        let is_full = self.layers >> (8 * WORD - 2) != 0;
-        match LAYERS.iter().position(|known| *known == layer) {
-            Some(_) if is_full => Self::ANY,
-            Some(position) => Self { layers: self.layers << 2 | (position + 1), ..self },
-            None => self,
+    /// Returns the type of a `collection` of this type. Any other word, such as `single`, leaves the type as it is.
+    pub(super) fn inside(self, collection: &str) -> Self {
+        let Some(position) = LAYERS.iter().position(|layer| *layer == collection) else {
+            return self;
+        };
+
+        let is_full = self.layers >> (LAYER_BITS * (MAX_LAYERS - 1)) != 0;
+        if is_full {
+            return Self::ANY;
         }
+        Self { layers: self.layers << LAYER_BITS | (position + 1), ..self }
     }
 
     /// Returns the positions in [`LAYERS`] of the collections, starting with the outermost.
     pub(super) fn layer_positions(self) -> impl Iterator<Item = usize> {
-        (0..4 * WORD).map_while(move |depth| ((self.layers >> (2 * depth)) & 3).checked_sub(1))
+        let mask = (1 << LAYER_BITS) - 1;
+        (0..MAX_LAYERS)
+            .map(move |depth| (self.layers >> (LAYER_BITS * depth)) & mask)
+            .map_while(|layer: usize| layer.checked_sub(1))
     }
 }
 
@@ -67,7 +78,7 @@ impl Shape {
 pub(super) struct MemberRecord {
     pub(super) name: usize,
     pub(super) flags: u32,
-    pub(super) shape: Shape,
+    pub(super) shape: StoredType,
     pub(super) max_blocks: usize,
     pub(super) min_blocks: usize,
     pub(super) replacement: usize,
@@ -77,7 +88,7 @@ pub(super) struct MemberRecord {
 impl MemberRecord {
     pub(super) fn from_numbers(numbers: [usize; 8]) -> Self {
         let [name, flags, leaf, layers, max_blocks, min_blocks, replacement, rules] = numbers;
-        let shape = Shape { leaf, layers };
+        let shape = StoredType { leaf, layers };
         Self { name, flags: flags as u32, shape, max_blocks, min_blocks, replacement, rules }
     }
 
@@ -109,7 +120,7 @@ pub(crate) mod flag {
     pub(crate) const VALUE_RULES: u32 = 1 << 10;
     /// It has rules for which members are set, or for the number of its blocks.
     pub(crate) const BODY_RULES: u32 = 1 << 11;
-    /// In a union of releases, one of them calls it or a part of it secret. This flag is never stored.
+    /// In a union of releases, some release marks it or a part of it as secret. This flag is never stored.
     pub(crate) const SECRET_IN_SOME: u32 = 1 << 12;
     /// Only bindings have it, so it is not known whether the provider calls it sensitive.
     pub(crate) const NEW: u32 = 1 << 13;
@@ -125,9 +136,10 @@ pub(crate) mod flag {
 /// public registries have the same providers.
 pub(crate) fn address(source: &str) -> String {
     let source = source.to_lowercase();
-    let mut hosts = ["registry.terraform.io/", "registry.opentofu.org/"].iter();
-    match hosts.find_map(|host| source.strip_prefix(host)).unwrap_or(&source) {
-        path if path.contains('/') => path.to_owned(),
-        name => format!("hashicorp/{name}"),
-    }
+    let path = ["registry.terraform.io/", "registry.opentofu.org/"]
+        .iter()
+        .find_map(|host| source.strip_prefix(host))
+        .unwrap_or(&source);
+
+    if path.contains('/') { path.to_owned() } else { format!("hashicorp/{path}") }
 }

@@ -23,7 +23,8 @@ pub(crate) struct Member {
     /// What to use if it is deprecated: a sibling or a resource type.
     pub(crate) replacement: Option<Arc<str>>,
     pub(super) rules: Option<Arc<LazyRules>>,
-    /// In the union of several major versions, the member of the newest one if that has rules. They can be stricter.
+    /// In the union of several major versions, the member of the newest version, if it has rules. These rules
+    /// can be stricter than those of the union.
     pub(crate) newest: Option<Arc<Self>>,
 }
 
@@ -42,7 +43,9 @@ pub(crate) struct Body {
     pub(crate) members: Vec<Arc<Member>>,
     /// The flags of all members at any depth.
     flags: u32,
-    value: OnceLock<Type>,
+    /// The type of a reference to the object.
+    value_type: OnceLock<Type>,
+    /// The type that an assigned object is converted to.
     constraint: OnceLock<Type>,
     schema: OnceLock<(Schema, BodyId)>,
 }
@@ -79,7 +82,7 @@ impl Member {
 
     /// Checks whether it or its elements are numbers.
     pub(crate) fn is_number(&self) -> bool {
-        matches!(&self.leaf, Leaf::Value(of) if *of == Type::NUMBER)
+        matches!(&self.leaf, Leaf::Value(leaf) if *leaf == Type::NUMBER)
     }
 
     pub(crate) fn rules(&self) -> Option<&Rules> {
@@ -101,19 +104,15 @@ impl Member {
 
     /// Returns the type that a reference to it has.
     pub(crate) fn value(&self) -> Type {
-        self.wrap(&self.layers, |body| {
-            let fields =
-                body.members.iter().map(|member| Field::new(member.name.clone(), member.value()));
-            body.value.get_or_init(|| Type::object(fields).or_null())
-        })
+        self.type_in(&self.layers, Body::value_type)
     }
 
     /// Returns the type that an assigned value is converted to.
     pub(crate) fn constraint(&self) -> Type {
-        let of = self.wrap(&self.layers, Body::constraint);
+        let constraint = self.type_in(&self.layers, Body::constraint);
 
         // The elements of a collection of `any` would have to be of one type.
-        if of.is_open() && !self.layers.is_empty() { Type::UNKNOWN } else { of }
+        if constraint.is_open() && !self.layers.is_empty() { Type::UNKNOWN } else { constraint }
     }
 
     /// Like [`Self::constraint`], but objects that have a part of any type are checked too, each on its own.
@@ -128,57 +127,109 @@ impl Member {
 
     /// Returns the constraint for a part of a value that has these collections around its objects.
     fn constraint_of_part(&self, part: &Type, layers: &[Collection]) -> Type {
-        let shared = self.wrap(layers, Body::constraint);
+        let general = self.type_in(layers, Body::constraint);
+
         match (part.shape(), layers) {
-            (Shape::Tuple(items), [outer, inner @ ..]) if !outer.is_keyed() => {
-                Type::tuple(items.iter().map(|item| self.constraint_of_part(item, inner)))
+            // `[{ … }, { … }]` for a list or a set.
+            (Shape::Tuple(elements), [outer, inner @ ..]) if !outer.is_keyed() => {
+                Type::tuple(elements.iter().map(|element| self.constraint_of_part(element, inner)))
             }
-            (Shape::Object(fields), [outer, inner @ ..]) if outer.is_keyed() => Type::object(
-                fields.iter().map(|field| field.with(self.constraint_of_part(&field.of, inner))),
+            // `{ a = { … }, b = { … } }` for a map.
+            (Shape::Object(entries), [outer, inner @ ..]) if outer.is_keyed() => Type::object(
+                entries.iter().map(|entry| entry.with(self.constraint_of_part(&entry.of, inner))),
             ),
+            // The object itself.
             (Shape::Object(_), []) => {
-                Type::object(shared.fields().unwrap_or_default().iter().map(|field| {
-                    match self.get(&field.name).zip(part.field(&field.name)) {
-                        Some((member, value)) => {
-                            Field { of: member.constraint_for(value), ..field.clone() }
-                        }
-                        None => field.clone(),
-                    }
-                }))
+                let fields = general.fields().unwrap_or_default();
+                Type::object(fields.iter().map(|field| self.constraint_of_field(field, part)))
             }
-            _ => shared,
+            _ => general,
         }
     }
 
-    fn wrap(&self, layers: &[Collection], object: fn(&Body) -> &Type) -> Type {
+    /// Adapts the constraint of a `field` to the value that it has in an `object`.
+    fn constraint_of_field(&self, field: &Field, object: &Type) -> Field {
+        if let Some(member) = self.get(&field.name)
+            && let Some(value) = object.field(&field.name)
+        {
+            return Field { of: member.constraint_for(value), ..field.clone() };
+        }
+        field.clone()
+    }
+
+    /// Returns the type of its leaf inside of the collections `layers`. `object_type` gives the type of a body.
+    fn type_in(&self, layers: &[Collection], object_type: fn(&Body) -> &Type) -> Type {
         let leaf = match &self.leaf {
-            Leaf::Value(of) => of,
-            Leaf::Object(body) => object(body),
+            Leaf::Value(leaf) => leaf,
+            Leaf::Object(body) => object_type(body),
         };
-        layers.iter().rfold(leaf.clone().bounded(), |of, kind| Type::collection(*kind, of))
+        layers
+            .iter()
+            .rfold(leaf.clone().bounded(), |element, layer| Type::collection(*layer, element))
+    }
+
+    /// Returns its declaration as an attribute in a schema.
+    fn attribute_schema(&self) -> schema::Attribute {
+        schema::Attribute {
+            name: self.name.to_string().into(),
+            required: self.is(flag::REQUIRED),
+            value: schema::Value::Any,
+            rules: None,
+        }
+    }
+
+    /// Returns its declaration as a type of blocks in a schema.
+    fn block_schema(&self, body: BodyId) -> schema::Block {
+        // The key of a block in a map is its label.
+        let label_count = usize::from(*self.layers == [Collection::Map]);
+        schema::Block {
+            block_type: self.name.to_string().into(),
+            labels: Labels::Exactly(label_count),
+            min: self.min,
+            max: self.max,
+            mixed_with_previous: false,
+            body,
+            rules: None,
+        }
     }
 }
 
 impl Body {
     pub(super) fn new(members: Vec<Arc<Member>>) -> Self {
-        let flags = members
-            .iter()
-            .fold(0, |all, member| all | member.flags | member.body().map_or(0, |body| body.flags));
+        let mut flags = 0;
+        for member in &members {
+            flags |= member.flags;
+            if let Some(body) = member.body() {
+                flags |= body.flags;
+            }
+        }
         Self { members, flags, ..Self::default() }
     }
 
+    fn value_type(&self) -> &Type {
+        self.value_type.get_or_init(|| {
+            let fields =
+                self.members.iter().map(|member| Field::new(member.name.clone(), member.value()));
+            Type::object(fields).or_null()
+        })
+    }
+
     fn constraint(&self) -> &Type {
-        let fields = self.members.iter().map(|member| {
-            let of = member.constraint();
-            let default = (!member.is(flag::REQUIRED | flag::FIELD)).then(|| of.null().into());
-            Field { name: member.name.clone(), of, default }
-        });
-        self.constraint.get_or_init(|| Type::object(fields).or_null())
+        self.constraint.get_or_init(|| {
+            let fields = self.members.iter().map(|member| {
+                let constraint = member.constraint();
+                let is_optional = !member.is(flag::REQUIRED | flag::FIELD);
+                let default = is_optional.then(|| constraint.null().into());
+                Field { name: member.name.clone(), of: constraint, default }
+            });
+            Type::object(fields).or_null()
+        })
     }
 
     pub(crate) fn get(&self, name: &str) -> Option<&Arc<Member>> {
-        let at = self.members.binary_search_by(|member| compare_names(&member.name, name)).ok()?;
-        Some(&self.members[at])
+        let index =
+            self.members.binary_search_by(|member| compare_names(&member.name, name)).ok()?;
+        Some(&self.members[index])
     }
 
     /// Returns the schema of this level. The bodies of its blocks are open.
@@ -186,27 +237,14 @@ impl Body {
         self.schema.get_or_init(|| {
             let mut schema = Schema::default();
             let mut body = schema::Body::default();
-            let open = schema.add(schema::Body { open: true, ..schema::Body::default() });
+            let open_body = schema.add(schema::Body { open: true, ..schema::Body::default() });
 
             for member in &self.members {
                 if member.is(flag::ATTRIBUTE) {
-                    body.items.push(Item::Attribute(schema::Attribute {
-                        name: member.name.to_string().into(),
-                        required: member.is(flag::REQUIRED),
-                        value: schema::Value::Any,
-                        rules: None,
-                    }));
+                    body.items.push(Item::Attribute(member.attribute_schema()));
                 }
                 if member.is(flag::BLOCK) {
-                    body.items.push(Item::Block(schema::Block {
-                        block_type: member.name.to_string().into(),
-                        labels: Labels::Exactly(usize::from(*member.layers == [Collection::Map])),
-                        min: member.min,
-                        max: member.max,
-                        mixed_with_previous: false,
-                        body: open,
-                        rules: None,
-                    }));
+                    body.items.push(Item::Block(member.block_schema(open_body)));
                 }
             }
 

@@ -7,89 +7,142 @@ use crate::types::Type;
 use foldhash::HashMap;
 use std::sync::Arc;
 
-/// The flags that allow something or leave it open. The union has them if either version does. All others demand or report
-/// something, such as `REQUIRED` and `READ_ONLY`, and so need both versions.
+/// The flags that allow something or leave it open. The union has them if either version has them. All other flags
+/// demand or report something, such as `REQUIRED` and `READ_ONLY`, and so need both versions.
 const PERMISSIONS: u32 =
     flag::ATTRIBUTE | flag::BLOCK | flag::WRITE_ONLY | flag::COMPUTED | flag::NEW | flag::INHERITED;
 
 /// The flags that make a member necessary, which it is not if only one version has it.
 const OBLIGATIONS: u32 = flag::REQUIRED | flag::FIELD | flag::BODY_RULES;
 
-/// Returns the union. Within a major version, the deprecations of `new` apply.
-pub(super) fn merge(old: &Arc<Member>, new: &Arc<Member>, is_same_major: bool) -> Arc<Member> {
-    Merge { is_same_major, bodies: HashMap::default() }.member(old, new)
+/// How far two versions of a definition are apart.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum VersionGap {
+    SameMajor,
+    DifferentMajors,
 }
 
-struct Merge {
-    is_same_major: bool,
-    /// Results by the addresses of the bodies, which can occur thousands of times in a definition.
-    bodies: HashMap<[*const Body; 2], Arc<Body>>,
+impl VersionGap {
+    pub(super) fn between(old_major: u64, new_major: u64) -> Self {
+        if old_major == new_major { Self::SameMajor } else { Self::DifferentMajors }
+    }
 }
 
-impl Merge {
-    fn member(&mut self, old: &Arc<Member>, new: &Arc<Member>) -> Arc<Member> {
+/// Returns the union of two versions of a definition. Within a major version, the deprecations of `new` apply.
+pub(super) fn merge(old: &Arc<Member>, new: &Arc<Member>, gap: VersionGap) -> Arc<Member> {
+    MemberMerger { gap, merged_bodies: HashMap::default() }.merge_members(old, new)
+}
+
+struct MemberMerger {
+    gap: VersionGap,
+    /// The results by the addresses of both bodies. The same bodies can occur thousands of times in a definition.
+    merged_bodies: HashMap<[*const Body; 2], Arc<Body>>,
+}
+
+impl MemberMerger {
+    fn merge_members(&mut self, old: &Arc<Member>, new: &Arc<Member>) -> Arc<Member> {
         if Arc::ptr_eq(old, new) {
             return Arc::clone(new);
         }
 
-        // If the types differ, any value is accepted.
-        let leaf = match (&old.leaf, &new.leaf) {
-            _ if old.layers != new.layers => None,
-            (Leaf::Object(old), Leaf::Object(new)) => Some(Leaf::Object(self.body(old, new))),
-            (Leaf::Value(a), Leaf::Value(b)) if a == b => Some(new.leaf.clone()),
+        let mut flags = self.merge_flags(old, new);
+        let (layers, leaf) = if let Some(leaf) = self.merge_leaves(old, new) {
+            if old.is(flag::SECRET) || new.is(flag::SECRET) {
+                flags |= flag::SECRET_IN_SOME;
+            }
+            (new.layers.clone(), leaf)
+        } else {
+            // A union of different types accepts any value, and has no parts that could keep their own flags.
+            if old.contains(flag::SECRET) || new.contains(flag::SECRET) {
+                flags |= flag::SECRET_IN_SOME;
+            }
+            (Box::default(), Leaf::Value(Type::UNKNOWN))
+        };
+
+        let max = match (old.max, new.max) {
+            (Some(old), Some(new)) => Some(old.max(new)),
             _ => None,
         };
-        let rules = old.rules.as_ref().zip(new.rules.as_ref()).map(|(old, new)| new.or_older(old));
-
-        let may_be_stricter =
-            !self.is_same_major && new.contains(flag::VALUE_RULES | flag::BODY_RULES);
-        let newest = new.newest.clone().or_else(|| may_be_stricter.then(|| Arc::clone(new)));
-
-        // A union of different types has no parts that could keep their own flags.
-        let has_flag = if leaf.is_some() { Member::is } else { Member::contains };
-        let is_secret = has_flag(old, flag::SECRET) || has_flag(new, flag::SECRET);
+        let rules = match (&old.rules, &new.rules) {
+            (Some(old), Some(new)) => Some(new.or_older(old)),
+            _ => None,
+        };
 
         Arc::new(Member {
             name: new.name.clone(),
-            newest,
-            flags: self.flags(old, new) | if is_secret { flag::SECRET_IN_SOME } else { 0 },
-            layers: if leaf.is_some() { new.layers.clone() } else { Box::default() },
-            leaf: leaf.unwrap_or(Leaf::Value(Type::UNKNOWN)),
+            flags,
+            layers,
+            leaf,
             min: old.min.min(new.min),
-            max: old.max.zip(new.max).map(|(old, new)| old.max(new)),
+            max,
             replacement: new.replacement.clone(),
             rules,
+            newest: self.newest_with_rules(new),
         })
     }
 
-    fn body(&mut self, old: &Arc<Body>, new: &Arc<Body>) -> Arc<Body> {
+    /// Returns the union of the leaves of two members, unless their types differ.
+    fn merge_leaves(&mut self, old: &Member, new: &Member) -> Option<Leaf> {
+        if old.layers != new.layers {
+            return None;
+        }
+
+        match (&old.leaf, &new.leaf) {
+            (Leaf::Object(old), Leaf::Object(new)) => {
+                Some(Leaf::Object(self.merge_bodies(old, new)))
+            }
+            (Leaf::Value(old), Leaf::Value(new)) if old == new => Some(Leaf::Value(new.clone())),
+            _ => None,
+        }
+    }
+
+    fn merge_bodies(&mut self, old: &Arc<Body>, new: &Arc<Body>) -> Arc<Body> {
+        if Arc::ptr_eq(old, new) {
+            return Arc::clone(new);
+        }
         let key = [old, new].map(Arc::as_ptr);
-        if let Some(known) = self.bodies.get(&key).or(Arc::ptr_eq(old, new).then_some(new)) {
-            return Arc::clone(known);
+        if let Some(merged) = self.merged_bodies.get(&key) {
+            return Arc::clone(merged);
         }
 
         let removed = old.members.iter().filter(|member| new.get(&member.name).is_none());
-        let mut members: Vec<_> = removed.map(|member| optional(member)).collect();
-        for member in &new.members {
-            members.push(match old.get(&member.name) {
-                Some(former) => self.member(former, member),
-                None => optional(member),
+        let mut members: Vec<_> = removed.map(|member| as_optional(member)).collect();
+        for new_member in &new.members {
+            members.push(match old.get(&new_member.name) {
+                Some(old_member) => self.merge_members(old_member, new_member),
+                None => as_optional(new_member),
             });
         }
-
         sort::by(&mut members, |a, b| a.name.cmp(&b.name));
-        Arc::clone(self.bodies.entry(key).or_insert(Arc::new(Body::new(members))))
+
+        let merged = Arc::new(Body::new(members));
+        self.merged_bodies.insert(key, Arc::clone(&merged));
+        merged
     }
 
-    fn flags(&self, old: &Member, new: &Member) -> u32 {
+    fn merge_flags(&self, old: &Member, new: &Member) -> u32 {
         let in_both = old.flags & new.flags;
         let permissions = (old.flags | new.flags) & PERMISSIONS;
-        let deprecation = if self.is_same_major { new.flags & flag::DEPRECATED } else { 0 };
+        let deprecation = match self.gap {
+            VersionGap::SameMajor => new.flags & flag::DEPRECATED,
+            VersionGap::DifferentMajors => 0,
+        };
         in_both | permissions | deprecation
+    }
+
+    /// Returns the [`Member::newest`] of a union with the member `new`.
+    fn newest_with_rules(&self, new: &Arc<Member>) -> Option<Arc<Member>> {
+        if let Some(newest) = &new.newest {
+            return Some(Arc::clone(newest));
+        }
+
+        let may_be_stricter = self.gap == VersionGap::DifferentMajors
+            && new.contains(flag::VALUE_RULES | flag::BODY_RULES);
+        may_be_stricter.then(|| Arc::clone(new))
     }
 }
 
-/// Returns a member that only one of the versions has.
-fn optional(member: &Member) -> Arc<Member> {
+/// Returns the union for a member that only one of the versions has.
+fn as_optional(member: &Member) -> Arc<Member> {
     Arc::new(Member { flags: member.flags & !OBLIGATIONS, min: 0, ..member.clone() })
 }

@@ -1,40 +1,45 @@
 //! The definitions of one version of a provider, wherever they come from.
 
-use super::saved::Saved;
-use super::store::Stored;
-use super::{Kind, Member, builtin};
+use super::saved::SavedDefinitions;
+use super::store::StoredRelease;
+use super::{Fit, Kind, Member, builtin};
 use crate::version::Version;
 use std::sync::Arc;
 
-pub(super) struct Release {
+/// The schema of one version of a provider.
+pub(super) struct SchemaRelease {
     pub(super) address: String,
-    /// It is `0.0.0` for an export, which does not contain it.
+    /// The version is `0.0.0` for an export of the user, since exports contain no version.
     pub(super) version: Version,
-    pub(super) definitions: Definitions,
+    pub(super) definitions: ReleaseDefinitions,
 }
 
-pub(super) enum Definitions {
-    Stored(Stored),
-    Saved(Saved),
+pub(super) enum ReleaseDefinitions {
+    /// The definitions are built in, or converted from an export of the user.
+    Stored(StoredRelease),
+    /// The definitions are in a file that `rf providers --save` has written.
+    Saved(SavedDefinitions),
 }
 
-impl From<Stored> for Release {
-    fn from(stored: Stored) -> Self {
+impl From<StoredRelease> for SchemaRelease {
+    fn from(stored: StoredRelease) -> Self {
         Self {
             address: stored.address().to_owned(),
             version: stored.version().unwrap_or_default(),
-            definitions: Definitions::Stored(stored),
+            definitions: ReleaseDefinitions::Stored(stored),
         }
     }
 }
 
-impl Release {
+impl SchemaRelease {
+    /// Checks whether the release is only known from its CDK bindings, and not from an export.
     pub(super) fn is_from_bindings(&self) -> bool {
-        matches!(&self.definitions, Definitions::Stored(stored) if stored.is_from_bindings())
+        matches!(&self.definitions, ReleaseDefinitions::Stored(stored) if stored.is_from_bindings())
     }
 
-    /// Returns the export that its rules and deprecations are from. That is itself, unless it is from bindings.
-    pub(super) fn base(&self) -> Option<&Self> {
+    /// Returns the export that its rules and deprecations are from. That is the release itself, unless it is
+    /// from bindings.
+    pub(super) fn base_export(&self) -> Option<&Self> {
         if !self.is_from_bindings() {
             return Some(self);
         }
@@ -43,7 +48,7 @@ impl Release {
 
     /// Returns the major version from which its rules for values were learned.
     pub(super) fn major_of_rules(&self) -> u64 {
-        self.base().unwrap_or(self).version.major
+        self.base_export().unwrap_or(self).version.major
     }
 
     /// Checks whether only earlier major versions have an export.
@@ -51,23 +56,33 @@ impl Release {
         self.major_of_rules() < self.version.major
     }
 
+    /// Returns how well the learned rules describe this release. Only built-in exports have rules of their own.
+    pub(super) fn fit_of_rules(&self) -> Fit {
+        match &self.definitions {
+            ReleaseDefinitions::Stored(stored) if stored.is_from_bindings() => Fit::Uncertain,
+            ReleaseDefinitions::Stored(_) => Fit::Exact,
+            ReleaseDefinitions::Saved(saved) => saved.fit_of_rules(),
+        }
+    }
+
     pub(super) fn names(&self, kind: Kind) -> Vec<&str> {
         match &self.definitions {
-            Definitions::Stored(stored) => stored.names(kind).collect(),
-            Definitions::Saved(saved) => saved.names(kind).collect(),
+            ReleaseDefinitions::Stored(stored) => stored.names(kind).collect(),
+            ReleaseDefinitions::Saved(saved) => saved.names(kind).collect(),
         }
     }
 
     pub(super) fn get(&self, kind: Kind, name: &str) -> Option<Arc<Member>> {
         match &self.definitions {
-            Definitions::Stored(stored) => stored.get(kind, name),
-            Definitions::Saved(saved) => saved.get(kind, name),
+            ReleaseDefinitions::Stored(stored) => stored.get(kind, name),
+            ReleaseDefinitions::Saved(saved) => saved.get(kind, name),
         }
     }
 
-    /// Returns a definition or a part of it. `path` is its name, followed by those of members.
+    /// Returns a definition or a part of it. `path` is its name, followed by the names of members.
     pub(super) fn member_at(&self, kind: Kind, path: &[&str]) -> Option<Arc<Member>> {
-        let (first, rest) = path.split_first()?;
-        rest.iter().try_fold(&self.get(kind, first)?, |member, name| member.get(name)).cloned()
+        let (definition_name, member_names) = path.split_first()?;
+        let definition = self.get(kind, definition_name)?;
+        member_names.iter().try_fold(&definition, |member, name| member.get(name)).cloned()
     }
 }

@@ -1,6 +1,7 @@
 //! Reading of [stored facts](super::format). A definition is decoded when it is first used.
 
 use super::Kind;
+use super::export::{InvalidExport, SchemaWriter};
 use super::format::{MemberRecord, WORD, provider_field};
 use super::member::{Body, Leaf, Member};
 use super::rules::LazyRules;
@@ -10,129 +11,178 @@ use foldhash::HashMap;
 use std::borrow::Cow;
 use std::sync::{Arc, Mutex, PoisonError};
 
-/// Decoded members, bodies and rules, by their offsets.
+/// The stored facts of one version of a provider.
+#[derive(Clone)]
+pub(super) struct StoredRelease {
+    store: Arc<SchemaStore>,
+    /// The offset of the record of the provider.
+    offset: usize,
+}
+
+impl StoredRelease {
+    /// Returns the providers in data that a [`SchemaWriter`] has written.
+    pub(super) fn read_all(bytes: Cow<'static, [u8]>) -> Vec<Self> {
+        let store = Arc::new(SchemaStore { bytes, decoded: Mutex::default() });
+        let list_offset = store.bytes.last_chunk().copied().map_or(0, decode_number);
+
+        store
+            .record(list_offset)
+            .iter()
+            .map(|&word| Self { store: Arc::clone(&store), offset: decode_number(word) })
+            .collect()
+    }
+
+    /// Returns the providers in the output of `terraform providers schema -json`.
+    pub(super) fn from_export(json: &str) -> Result<Vec<Self>, InvalidExport> {
+        let mut writer = SchemaWriter::new();
+        writer.add_export(json, "", None)?;
+        Ok(Self::read_all(writer.finish()?.into()))
+    }
+
+    /// Returns the version, which only a built-in release has.
+    pub(super) fn version(&self) -> Option<Version> {
+        Version::parse(self.store.text(self.field(provider_field::VERSION)))
+    }
+
+    pub(super) fn address(&self) -> &str {
+        self.store.text(self.field(provider_field::ADDRESS))
+    }
+
+    pub(super) fn is_from_bindings(&self) -> bool {
+        self.field(provider_field::IS_FROM_BINDINGS) != 0
+    }
+
+    pub(super) fn names(&self, kind: Kind) -> impl Iterator<Item = &str> {
+        self.definitions(kind).iter().map(|&definition| self.definition_name(definition))
+    }
+
+    pub(super) fn get(&self, kind: Kind, name: &str) -> Option<Arc<Member>> {
+        let definitions = self.definitions(kind);
+        let index = definitions
+            .binary_search_by(|&definition| self.definition_name(definition).cmp(name))
+            .ok()?;
+
+        let mut decoded = self.store.decoded.lock().unwrap_or_else(PoisonError::into_inner);
+        Some(self.store.decode_member(decode_number(definitions[index]), &mut decoded))
+    }
+
+    fn field(&self, index: usize) -> usize {
+        self.store.field(self.offset, index)
+    }
+
+    /// Returns the offsets of the definitions of a kind, sorted by their names.
+    fn definitions(&self, kind: Kind) -> &[Word] {
+        self.store.record(self.field(provider_field::FIRST_BODY + kind as usize))
+    }
+
+    fn definition_name(&self, definition: Word) -> &str {
+        // The name is the first field of a member.
+        self.store.text(self.store.field(decode_number(definition), 0))
+    }
+}
+
+/// The bytes of a stored number.
+type Word = [u8; WORD];
+
+fn decode_number([low, middle, high]: Word) -> usize {
+    u32::from_le_bytes([low, middle, high, 0]) as usize
+}
+
+/// The data of some releases, which share their equal entries.
+struct SchemaStore {
+    bytes: Cow<'static, [u8]>,
+    decoded: Mutex<DecodedEntries>,
+}
+
+/// The members, bodies and rules that have been decoded so far, by their offsets.
 #[derive(Default)]
-struct Decoded {
+struct DecodedEntries {
     members: HashMap<usize, Arc<Member>>,
     bodies: HashMap<usize, Arc<Body>>,
     rules: HashMap<usize, Arc<LazyRules>>,
 }
 
-struct Store {
-    bytes: Cow<'static, [u8]>,
-    decoded: Mutex<Decoded>,
-}
-
-fn number([low, middle, high]: [u8; WORD]) -> usize {
-    u32::from_le_bytes([low, middle, high, 0]) as usize
-}
-
-impl Store {
+impl SchemaStore {
+    /// Returns the content of the entry at an offset, without its length.
     fn entry(&self, offset: usize) -> &[u8] {
-        let parts = self.bytes[offset..].split_first_chunk();
-        parts.map_or(&[], |(length, rest)| &rest[..number(*length)])
+        match self.bytes[offset..].split_first_chunk() {
+            Some((length, rest)) => &rest[..decode_number(*length)],
+            None => &[],
+        }
     }
 
     fn text(&self, offset: usize) -> &str {
         str::from_utf8(self.entry(offset)).unwrap_or_default()
     }
 
-    fn record(&self, offset: usize) -> &[[u8; WORD]] {
+    fn record(&self, offset: usize) -> &[Word] {
         self.entry(offset).as_chunks().0
     }
 
-    fn field(&self, offset: usize, at: usize) -> usize {
-        self.record(offset).get(at).copied().map_or(0, number)
+    /// Returns a number in the record at an offset. The numbers after the end of a record are 0.
+    fn field(&self, offset: usize, index: usize) -> usize {
+        self.record(offset).get(index).copied().map_or(0, decode_number)
     }
 
-    fn member(&self, offset: usize, decoded: &mut Decoded) -> Arc<Member> {
+    fn decode_member(&self, offset: usize, decoded: &mut DecodedEntries) -> Arc<Member> {
         if let Some(member) = decoded.members.get(&offset) {
             return Arc::clone(member);
         }
 
-        let record = MemberRecord::from_numbers(std::array::from_fn(|at| self.field(offset, at)));
+        let record =
+            MemberRecord::from_numbers(std::array::from_fn(|index| self.field(offset, index)));
+
+        // These lists are in the order of `LAYERS` and `LEAVES`.
         let collections = [Collection::List, Collection::Set, Collection::Map];
         let primitives = [Type::UNKNOWN, Type::STRING, Type::NUMBER, Type::BOOL];
+
+        let layers = record.shape.layer_positions().map(|position| collections[position]).collect();
+        let leaf = match primitives.get(record.shape.leaf) {
+            Some(primitive) => Leaf::Value(primitive.clone()),
+            None => Leaf::Object(self.decode_body(record.shape.leaf, decoded)),
+        };
+
         let member = Arc::new(Member {
             name: self.text(record.name).into(),
             flags: record.flags,
-            layers: record.shape.layer_positions().map(|position| collections[position]).collect(),
-            leaf: match primitives.get(record.shape.leaf) {
-                Some(of) => Leaf::Value(of.clone()),
-                None => Leaf::Object(self.body(record.shape.leaf, decoded)),
-            },
+            layers,
+            leaf,
             min: record.min_blocks,
-            max: (record.max_blocks > 0).then_some(record.max_blocks),
-            replacement: (record.replacement > 0).then(|| self.text(record.replacement).into()),
+            max: non_zero(record.max_blocks),
+            replacement: non_zero(record.replacement).map(|offset| self.text(offset).into()),
+            rules: non_zero(record.rules).map(|offset| self.decode_rules(offset, decoded)),
             newest: None,
-            rules: (record.rules > 0).then(|| {
-                let rules = || Arc::new(LazyRules::new(self.text(record.rules)));
-                Arc::clone(decoded.rules.entry(record.rules).or_insert_with(rules))
-            }),
         });
-
         decoded.members.insert(offset, Arc::clone(&member));
         member
     }
 
-    fn body(&self, offset: usize, decoded: &mut Decoded) -> Arc<Body> {
+    fn decode_body(&self, offset: usize, decoded: &mut DecodedEntries) -> Arc<Body> {
         if let Some(body) = decoded.bodies.get(&offset) {
             return Arc::clone(body);
         }
 
-        let members =
-            self.record(offset).iter().map(|member| self.member(number(*member), decoded));
-        let body = Arc::new(Body::new(members.collect()));
+        let members = self
+            .record(offset)
+            .iter()
+            .map(|&member| self.decode_member(decode_number(member), decoded))
+            .collect();
+
+        let body = Arc::new(Body::new(members));
         decoded.bodies.insert(offset, Arc::clone(&body));
         body
     }
+
+    fn decode_rules(&self, offset: usize, decoded: &mut DecodedEntries) -> Arc<LazyRules> {
+        let rules = decoded
+            .rules
+            .entry(offset)
+            .or_insert_with(|| Arc::new(LazyRules::new(self.text(offset))));
+        Arc::clone(rules)
+    }
 }
 
-/// The stored facts of one version of a provider.
-#[derive(Clone)]
-pub(super) struct Stored {
-    store: Arc<Store>,
-    offset: usize,
-}
-
-impl Stored {
-    /// Returns the providers in data that [`super::export::Writer`] has written.
-    pub(super) fn all(bytes: Cow<'static, [u8]>) -> Vec<Self> {
-        let store = Arc::new(Store { bytes, decoded: Mutex::default() });
-        let root = store.bytes.last_chunk().copied().map_or(0, number);
-        let offsets = store.record(root).iter().copied().map(number);
-        offsets.map(|offset| Self { store: Arc::clone(&store), offset }).collect()
-    }
-
-    /// Returns the version, which an export does not contain.
-    pub(super) fn version(&self) -> Option<Version> {
-        Version::parse(self.store.text(self.store.field(self.offset, provider_field::VERSION)))
-    }
-
-    pub(super) fn address(&self) -> &str {
-        self.store.text(self.store.field(self.offset, provider_field::ADDRESS))
-    }
-
-    pub(super) fn is_from_bindings(&self) -> bool {
-        self.store.field(self.offset, provider_field::IS_FROM_BINDINGS) != 0
-    }
-
-    fn definitions(&self, kind: Kind) -> &[[u8; WORD]] {
-        self.store.record(self.store.field(self.offset, provider_field::FIRST_BODY + kind as usize))
-    }
-
-    fn name(&self, definition: [u8; WORD]) -> &str {
-        self.store.text(self.store.field(number(definition), 0))
-    }
-
-    pub(super) fn names(&self, kind: Kind) -> impl Iterator<Item = &str> {
-        self.definitions(kind).iter().map(|definition| self.name(*definition))
-    }
-
-    pub(super) fn get(&self, kind: Kind, name: &str) -> Option<Arc<Member>> {
-        let all = self.definitions(kind);
-        let at = all.binary_search_by(|definition| self.name(*definition).cmp(name)).ok()?;
-        let mut decoded = self.store.decoded.lock().unwrap_or_else(PoisonError::into_inner);
-        Some(self.store.member(number(all[at]), &mut decoded))
-    }
+/// Returns a field of a record, in which 0 stands for none.
+fn non_zero(number: usize) -> Option<usize> {
+    (number != 0).then_some(number)
 }

@@ -1,11 +1,30 @@
 //! The formats of strings that providers demand. Each is checked loosely, so that no version of a
 //! provider accepts what is rejected here.
 
-use super::rules::Format;
 use crate::types::Network;
+use serde::Deserialize;
+
+/// A format that a string must have.
+#[derive(Clone, Copy, Deserialize, PartialEq, Eq)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Format {
+    Arn,
+    AccountId,
+    Json,
+    Cidr,
+    /// A CIDR block without host bits.
+    NetworkCidr,
+    Ip,
+    Uuid,
+    Url,
+    Rfc3339,
+    Base64,
+    AzureId,
+    NotEmpty,
+}
 
 impl Format {
-    /// Returns a value of this format with an article.
+    /// Returns what messages call a value of this format, with its article.
     pub(crate) const fn noun(self) -> &'static str {
         match self {
             Self::Arn => "an ARN",
@@ -55,8 +74,11 @@ mod tests {
 
     #[test]
     fn lenient_spellings_are_accepted() {
-        assert!(Format::Rfc3339.accepts("Everything") && !Format::Rfc3339.accepts("2030-01-31"));
-        assert!(Format::AzureId.accepts("subscriptions/a") && !Format::AzureId.accepts("a"));
+        assert!(Format::Rfc3339.accepts("Everything"));
+        assert!(!Format::Rfc3339.accepts("2030-01-31"));
+
+        assert!(Format::AzureId.accepts("subscriptions/a"));
+        assert!(!Format::AzureId.accepts("a"));
     }
 
     #[test]

@@ -5,37 +5,38 @@ use serde::Deserialize;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-pub(super) type Named<T> = BTreeMap<String, T>;
+pub(super) type ByName<T> = BTreeMap<String, T>;
 
+/// The whole output, with all providers of a module.
 #[derive(Deserialize)]
 #[serde(expecting = "an object")]
-pub(super) struct Export {
+pub(super) struct ExportDocument {
     pub(super) format_version: String,
     #[serde(default)]
-    pub(super) provider_schemas: Named<Schemas>,
-    /// Other commands also print a `format_version`.
+    pub(super) provider_schemas: ByName<ProviderExport>,
+    /// The unknown fields. They reveal the output of another command, which also has a `format_version`.
     #[serde(flatten)]
-    pub(super) others: Named<Value>,
+    pub(super) other_fields: ByName<Value>,
 }
 
 /// The definitions of one provider.
 #[derive(Deserialize, Default)]
 #[serde(default, expecting = "an object")]
-pub(super) struct Schemas {
-    pub(super) provider: Option<Blocks>,
+pub(super) struct ProviderExport {
+    pub(super) provider: Option<BlockExport>,
     #[serde(rename = "resource_schemas")]
-    pub(super) resources: Named<Blocks>,
+    pub(super) resources: ByName<BlockExport>,
     #[serde(rename = "data_source_schemas")]
-    pub(super) data: Named<Blocks>,
+    pub(super) data: ByName<BlockExport>,
     #[serde(rename = "ephemeral_resource_schemas")]
-    pub(super) ephemeral: Named<Blocks>,
-    pub(super) functions: Named<Function>,
+    pub(super) ephemeral: ByName<BlockExport>,
+    pub(super) functions: ByName<FunctionExport>,
     #[serde(rename = "action_schemas")]
-    pub(super) actions: Named<Blocks>,
+    pub(super) actions: ByName<BlockExport>,
     #[serde(rename = "list_resource_schemas")]
-    pub(super) lists: Named<Blocks>,
+    pub(super) lists: ByName<BlockExport>,
     #[serde(rename = "resource_identity_schemas")]
-    pub(super) identities: Named<Item>,
+    pub(super) identities: ByName<ItemExport>,
     /// Only `generator/bindings` writes this.
     pub(super) is_from_bindings: bool,
 }
@@ -43,8 +44,8 @@ pub(super) struct Schemas {
 /// A type of blocks, or a whole definition.
 #[derive(Deserialize, Default)]
 #[serde(default, expecting = "an object")]
-pub(super) struct Blocks {
-    pub(super) block: Item,
+pub(super) struct BlockExport {
+    pub(super) block: ItemExport,
     pub(super) nesting_mode: String,
     pub(super) min_items: u16,
     pub(super) max_items: u64,
@@ -54,12 +55,12 @@ pub(super) struct Blocks {
 #[derive(Deserialize, Default)]
 #[serde(default, expecting = "an object")]
 #[expect(clippy::struct_excessive_bools, reason = "they are the fields of the export")]
-pub(super) struct Item {
-    pub(super) attributes: Named<Box<Item>>,
-    pub(super) block_types: Named<Box<Blocks>>,
+pub(super) struct ItemExport {
+    pub(super) attributes: ByName<Box<ItemExport>>,
+    pub(super) block_types: ByName<Box<BlockExport>>,
     #[serde(rename = "type")]
-    pub(super) of: Value,
-    pub(super) nested_type: Option<Box<Item>>,
+    pub(super) value_type: Value,
+    pub(super) nested_type: Option<Box<ItemExport>>,
     pub(super) nesting_mode: String,
     pub(super) name: String,
     pub(super) required: bool,
@@ -77,30 +78,32 @@ pub(super) struct Item {
     pub(super) is_cut_off: bool,
 }
 
+/// The signature of a function.
 #[derive(Deserialize, Default)]
 #[serde(default, expecting = "an object")]
-pub(super) struct Function {
-    pub(super) parameters: Vec<Item>,
-    pub(super) variadic_parameter: Option<Item>,
+pub(super) struct FunctionExport {
+    pub(super) parameters: Vec<ItemExport>,
+    pub(super) variadic_parameter: Option<ItemExport>,
     pub(super) return_type: Value,
 }
 
-impl Export {
+impl ExportDocument {
     pub(super) fn parse(json: &str) -> Result<Self, InvalidExport> {
         let export: Self = serde_json::from_str(json.trim_start_matches('\u{feff}'))?;
+
         if !matches!(export.format_version.split('.').next(), Some("0" | "1")) {
             return Err(InvalidExport::UnsupportedVersion { version: export.format_version });
         }
-        if export.provider_schemas.is_empty() && !export.others.is_empty() {
+        if export.provider_schemas.is_empty() && !export.other_fields.is_empty() {
             return Err(InvalidExport::MissingSchemas);
         }
         Ok(export)
     }
 }
 
-impl Schemas {
-    /// Returns the resource types, data sources and ephemeral resource types.
-    pub(super) fn types(&self) -> [&Named<Blocks>; 3] {
-        [&self.resources, &self.data, &self.ephemeral]
+impl ProviderExport {
+    /// Checks whether the provider has a resource type, a data source or an ephemeral resource type with a name.
+    pub(super) fn has_type(&self, name: &str) -> bool {
+        [&self.resources, &self.data, &self.ephemeral].iter().any(|types| types.contains_key(name))
     }
 }

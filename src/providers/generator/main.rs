@@ -14,11 +14,15 @@ use std::io::Write;
 fn main() -> Result<(), Box<dyn Error>> {
     let mut paths: Vec<String> = std::env::args().skip(1).collect();
     paths.sort();
-    let mut writer = export::Writer::new();
+
+    let mut writer = export::SchemaWriter::new();
     for path in &paths {
         let version = path.trim_end_matches(".json").rsplit('-').next().unwrap_or_default();
+        let json = std::fs::read_to_string(path)?;
         let rules = std::fs::read_to_string(path.replace(".json", ".rules")).ok();
-        writer.add(&std::fs::read_to_string(path)?, version, rules.as_deref())?;
+        writer.add_export(&json, version, rules.as_deref())?;
     }
-    Ok(std::io::stdout().write_all(&writer.finish()?)?)
+
+    std::io::stdout().write_all(&writer.finish()?)?;
+    Ok(())
 }

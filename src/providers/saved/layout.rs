@@ -12,9 +12,8 @@
 //! So a diff shows what has changed, and a definition can be found without parsing the others.
 
 use crate::db::Files;
-use crate::providers::InvalidExport;
-use crate::providers::export::Writer;
-use crate::providers::{Kind, address};
+use crate::providers::export::SchemaWriter;
+use crate::providers::{InvalidExport, Kind, address};
 use crate::source::text::strip_bom;
 use foldhash::HashMap;
 use serde_json::{Value, json};
@@ -38,24 +37,28 @@ const SECTIONS: [(Kind, &str); 8] = [
 /// The keys of the texts that are left out.
 const DESCRIPTIONS: [&str; 3] = ["description", "description_kind", "summary"];
 
-/// The text before the source of the provider, and the last line.
+/// The text before the source of the provider.
 const START: &str = r#"{"format_version":"1.0","provider_schemas":{"#;
+
+/// The last line.
 const END: &str = "}}}";
 
 /// Returns the text of the file for each provider in an export, by its address.
 pub(crate) fn split_export(json: &str) -> Result<BTreeMap<String, String>, InvalidExport> {
-    Writer::new().add(json, "", None)?;
+    // The conversion only checks that the export is valid.
+    SchemaWriter::new().add_export(json, "", None)?;
+
     let mut export: Value = serde_json::from_str(strip_bom(json))?;
     remove_descriptions(&mut export);
     export.sort_all_objects();
 
     let providers = export["provider_schemas"].as_object().into_iter().flatten();
-    Ok(providers.map(|(source, schemas)| (address(source), write(source, schemas))).collect())
+    Ok(providers.map(|(source, schemas)| (address(source), file_text(source, schemas))).collect())
 }
 
 fn remove_descriptions(value: &mut Value) {
     match value {
-        // An attribute with such a name has an object as its value.
+        // An attribute that is called `description` stays, since its value is an object.
         Value::Object(entries) => {
             entries
                 .retain(|key, value| !(value.is_string() && DESCRIPTIONS.contains(&key.as_str())));
@@ -69,92 +72,113 @@ fn remove_descriptions(value: &mut Value) {
     }
 }
 
-fn write(source: &str, schemas: &Value) -> String {
+/// Returns the text of the file for the provider with a `source`.
+fn file_text(source: &str, schemas: &Value) -> String {
     let mut sections = Vec::new();
     for (kind, key) in SECTIONS {
-        let Some(definitions) = schemas[key].as_object().filter(|all| !all.is_empty()) else {
+        let Some(definitions) = schemas[key].as_object() else { continue };
+        if definitions.is_empty() {
             continue;
-        };
+        }
 
-        sections.push(if kind == Kind::Configuration {
-            format!("\"{key}\":{}", schemas[key])
+        if kind == Kind::Configuration {
+            sections.push(format!("\"{key}\":{}", schemas[key]));
         } else {
-            let line = |(name, definition)| format!("{}:{definition}", json!(name));
-            let lines: Vec<_> = definitions.iter().map(line).collect();
-            format!("\"{key}\":{{\n{}\n}}", lines.join(",\n"))
-        });
+            let lines: Vec<_> = definitions
+                .iter()
+                .map(|(name, definition)| format!("{}:{definition}", json!(name)))
+                .collect();
+            sections.push(format!("\"{key}\":{{\n{}\n}}", lines.join(",\n")));
+        }
     }
+
     format!("{START}{}:{{\n{}\n{END}\n", json!(source), sections.join(",\n"))
 }
 
-/// A file with the places of its definitions.
-pub(super) struct Index {
+/// The text of a saved file, with the range of the line of each definition.
+pub(super) struct DefinitionIndex {
     text: Arc<str>,
-    places: HashMap<Kind, HashMap<String, Range<usize>>>,
+    lines: HashMap<Kind, HashMap<String, Range<usize>>>,
 }
 
-impl Index {
-    /// Reads the file of the provider with an address. Returns `None` if it is not an export of that.
+impl DefinitionIndex {
+    /// Reads the file at `path`. Returns `None` if it is not an export of the provider with this address.
     pub(super) fn read(path: &Path, provider: &str, files: Files<'_>) -> Option<Self> {
         let text = files.text(path)?;
+        if let Some(index) = Self::parse(Arc::clone(&text), provider) {
+            return Some(index);
+        }
+
         // A formatter for JSON may have changed the lines.
-        Self::of(Arc::clone(&text), provider)
-            .or_else(|| Self::of(split_export(&text).ok()?.remove(provider)?.into(), provider))
+        let restored_text = split_export(&text).ok()?.remove(provider)?;
+        Self::parse(restored_text.into(), provider)
     }
 
-    /// Returns `None` if the text has other lines than those that [`write`] writes.
-    fn of(text: Arc<str>, provider: &str) -> Option<Self> {
+    /// Returns `None` if the text does not have the layout of [`file_text`].
+    fn parse(text: Arc<str>, provider: &str) -> Option<Self> {
         let (first_line, _) = text.split_once('\n')?;
         let source = first_line.trim_end().strip_prefix(START)?.strip_suffix(":{")?;
         if address(source.trim_matches('"')) != provider {
             return None;
         }
 
-        let mut places: HashMap<_, HashMap<_, _>> = HashMap::default();
+        let mut lines: HashMap<_, HashMap<_, _>> = HashMap::default();
         let mut section = None;
         let mut start = first_line.len() + 1;
         for end in memchr::memchr_iter(b'\n', text.as_bytes()).skip(1) {
             let line = text[start..end].trim_end_matches(['\r', ',']);
-            match line {
-                END if end + 1 == text.len() => return Some(Self { text, places }),
-                "" | "}" => section = None,
-                _ => {
-                    let (key, value) = line.strip_prefix('"')?.split_once('"')?;
-                    let (kind, name) = match section {
-                        Some(kind) => (kind, key),
-                        None => (SECTIONS.iter().find(|(_, known)| *known == key)?.0, ""),
-                    };
-
-                    if section.is_none() && value == ":{" {
-                        section = Some(kind);
-                    } else {
-                        let of_kind = places.entry(kind).or_default();
-                        of_kind.insert(name.to_owned(), start..start + line.len());
-                    }
-                }
-            }
+            let range = start..start + line.len();
             start = end + 1;
+
+            if line == END && start == text.len() {
+                return Some(Self { text, lines });
+            }
+            if line.is_empty() || line == "}" {
+                section = None;
+                continue;
+            }
+
+            let (key, after_key) = line.strip_prefix('"')?.split_once('"')?;
+            if let Some(kind) = section {
+                // "shop_shelf":{"block":{},"version":0}
+                lines.entry(kind).or_default().insert(key.to_owned(), range);
+            } else if after_key == ":{" {
+                // "resource_schemas":{
+                section = Some(kind_of_section(key)?);
+            } else {
+                // "provider":{"block":{},"version":0}
+                lines.entry(kind_of_section(key)?).or_default().insert(String::new(), range);
+            }
         }
         None
     }
 
     pub(super) fn names(&self, kind: Kind) -> impl Iterator<Item = &str> {
-        self.places.get(&kind).into_iter().flat_map(HashMap::keys).map(String::as_str)
+        self.lines.get(&kind).into_iter().flat_map(HashMap::keys).map(String::as_str)
     }
 
     pub(super) fn contains(&self, kind: Kind, name: &str) -> bool {
-        self.places.get(&kind).is_some_and(|names| names.contains_key(name))
+        self.lines.get(&kind).is_some_and(|names| names.contains_key(name))
     }
 
     /// Returns an export with only one definition.
     pub(super) fn export_of(&self, kind: Kind, name: &str) -> Option<String> {
-        let line = &self.text[self.places.get(&kind)?.get(name)?.clone()];
-        let (_, key) = SECTIONS.iter().find(|(known, _)| *known == kind)?;
+        let range = self.lines.get(&kind)?.get(name)?;
+        let line = &self.text[range.clone()];
+
         let section = if kind == Kind::Configuration {
             line.to_owned()
         } else {
-            format!("\"{key}\":{{{line}}}")
+            format!("\"{}\":{{{line}}}", key_of_section(kind)?)
         };
         Some(format!("{START}\"any\":{{{section}{END}"))
     }
+}
+
+fn kind_of_section(key: &str) -> Option<Kind> {
+    SECTIONS.into_iter().find(|(_, section_key)| *section_key == key).map(|(kind, _)| kind)
+}
+
+fn key_of_section(kind: Kind) -> Option<&'static str> {
+    SECTIONS.into_iter().find(|(section_kind, _)| *section_kind == kind).map(|(_, key)| key)
 }

@@ -3,7 +3,9 @@
 //! A binding links a name in the source, such as a resource or its argument `ami`, to the [`Member`] of
 //! the schema that defines it. Type inference looks the bindings up to check values and references.
 
-use super::bodies::{BodyChecker, Merging};
+use super::bodies::{BodyChecker, OverrideRole};
+use super::matches::{Matches, MemberBinding, NamePosition};
+use super::secret_arguments::BodyValidity;
 use super::{Providers, SchemaFit, SecretArgument, is_used, secret_arguments};
 use crate::db::Files;
 use crate::diagnostic::Severity;
@@ -15,111 +17,34 @@ use crate::providers::{Kind, Member, flag};
 use crate::span::Span;
 use crate::suggest::{Budget, similar_name};
 use crate::syntax::document::Node;
-use crate::terraform::model::{Declaration, Definition, Module, Role, Sources};
+use crate::terraform::model::{Definition, Module, Role, Sources};
 use crate::types::{TypeTable, convert, infer_constant, is_known_to_fit};
-use foldhash::HashMap;
 use std::cell::LazyCell;
 use std::sync::Arc;
 
-/// The key of a binding: the start of a name, without its quotes.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub(super) struct NamePosition {
-    file: FileId,
-    offset: u32,
-}
-
-impl NamePosition {
-    pub(super) fn new(file: FileId, name: Span) -> Self {
-        Self { file, offset: name.start }
-    }
-}
-
-/// The definition of a resource or an argument in a schema.
-#[derive(Clone)]
-pub(super) struct Binding {
-    pub(super) member: Arc<Member>,
-    /// The index in [`Matches::schema_fits`].
-    pub(super) schema_fit_index: usize,
-}
-
-/// A [`Binding`] with its [`SchemaFit`].
-#[derive(Clone, Copy)]
-pub(crate) struct Bound<'a> {
-    pub(crate) schema_fit: &'a SchemaFit,
-    pub(crate) member: &'a Arc<Member>,
-}
-
-impl Bound<'_> {
-    /// Returns the schema of the identity of a managed resource, if its type has one.
-    pub(crate) fn identity(self) -> Option<Arc<Member>> {
-        if self.schema_fit.kind != Kind::Resource {
-            return None;
-        }
-        self.schema_fit.provider.get(Kind::Identity, &self.member.name)
-    }
-}
-
 /// The member that the fix of an unknown argument suggests, such as `ami` for `amii`.
 #[derive(Clone)]
-pub(super) struct Suggestion {
+pub(super) struct SuggestedMember {
     /// The span of the value of the argument.
     pub(super) value: Span,
     pub(super) member: Arc<Member>,
     /// The index in [`Bindings::found`] of the diagnostic that has the fix.
-    pub(super) found_index: usize,
-}
-
-/// The bindings of all resources and arguments of a module. They do not borrow the syntax.
-#[derive(Clone, Default)]
-pub(crate) struct Matches {
-    pub(super) names: HashMap<NamePosition, Binding>,
-    schema_fits: Vec<SchemaFit>,
-    /// The schemas that lack the type of a resource, by the name of that.
-    unknown_types: HashMap<NamePosition, SchemaFit>,
-}
-
-impl Matches {
-    pub(super) fn get(&self, file: FileId, name: Span) -> Option<Bound<'_>> {
-        let binding = self.names.get(&NamePosition::new(file, name))?;
-        Some(Bound {
-            schema_fit: &self.schema_fits[binding.schema_fit_index],
-            member: &binding.member,
-        })
-    }
-
-    /// Returns the definition of a resource or a `provider` block.
-    pub(crate) fn of_declaration(&self, declaration: &Declaration) -> Option<Bound<'_>> {
-        self.get(declaration.file, declaration.name)
-    }
-
-    /// Returns the schema that a declaration was checked against, even if it lacks the type.
-    pub(crate) fn schema_fit(&self, declaration: &Declaration) -> Option<&SchemaFit> {
-        match self.of_declaration(declaration) {
-            Some(bound) => Some(bound.schema_fit),
-            None => self.unknown_types.get(&NamePosition::new(declaration.file, declaration.name)),
-        }
-    }
-
-    pub(crate) fn of_resource(&self, resource: &Declaration) -> Option<Bound<'_>> {
-        let bound = self.of_declaration(resource)?;
-        resource.resource().is_some().then_some(bound)
-    }
-
-    pub(crate) fn of_argument(&self, argument: Node<'_>) -> Option<Bound<'_>> {
-        self.get(argument.file, argument.name_span())
-    }
+    pub(super) diagnostic_index: usize,
 }
 
 /// The result of matching the blocks of a module with the schemas of its providers.
 pub(crate) struct Bindings<'m> {
     pub(crate) providers: Providers<'m>,
+    /// The diagnostics about the types and the structure of the blocks.
     pub(crate) found: Vec<UnitDiagnostic>,
+    /// The arguments whose values no output may show.
     pub(crate) secrets: Vec<SecretArgument<'m>>,
     /// The number of bodies so far that do not fit their schemas.
     pub(super) faulty_bodies: usize,
     pub(crate) omissions: Omissions,
     pub(crate) matches: Matches,
-    pub(super) suggestions: Vec<Suggestion>,
+    /// The fixes of unknown arguments that [`Self::review_suggestions`] still has to check.
+    pub(super) suggestions: Vec<SuggestedMember>,
     pub(super) module: &'m Module,
     files: Files<'m>,
     /// Limits the number of searches for similar names.
@@ -151,21 +76,9 @@ impl<'m> Bindings<'m> {
             if definition.provider_name().is_none() || !module.files[file].role.is_configuration() {
                 continue;
             }
-            let Some(block) = sources.node(file, definition.node) else { continue };
-            let faulty_before = bindings.faulty_bodies;
-
-            // If an exported schema file cannot be read, no provider has a schema. Report that only once.
-            if let Some(error) = &bindings.providers.catalog.error {
-                if bindings.found.is_empty() {
-                    bindings.report(
-                        file,
-                        unresolved_schema::unreadable(definition.header, error).into(),
-                    );
-                }
-            } else {
-                bindings.bind_definition(block, definition);
+            if let Some(block) = sources.node(file, definition.node) {
+                bindings.check_definition(block, definition);
             }
-            bindings.find_secrets(block, definition, bindings.faulty_bodies > faulty_before);
         }
 
         for block_type in ["action", "list"] {
@@ -178,24 +91,46 @@ impl<'m> Bindings<'m> {
 
     /// Withdraws or confirms the fix of each unknown argument, by whether its value fits the suggested name.
     pub(crate) fn review_suggestions(&mut self, sources: &Sources<'_>, types: &TypeTable) {
-        for Suggestion { value, member, found_index } in &self.suggestions {
-            let UnitDiagnostic { file, diagnostic } = &mut self.found[*found_index];
+        for SuggestedMember { value, member, diagnostic_index } in &self.suggestions {
+            let UnitDiagnostic { file, diagnostic } = &mut self.found[*diagnostic_index];
             let Some(document) = sources.valid_document(*file) else { continue };
-            let literal = || Some(infer_constant(document.attribute_at(*value)?).of);
-            let Some(value) = types.get(*file, *value).or_else(literal) else { continue };
+            let infer_literal = || Some(infer_constant(document.attribute_at(*value)?).of);
+            let Some(value) = types.get(*file, *value).or_else(infer_literal) else { continue };
 
             let target = member.constraint();
             if convert(&value, &target).is_err() {
                 diagnostic.text_mut().fix_in_words();
             } else if is_known_to_fit(&value, &target) {
-                let written = document.text()[diagnostic.span.range()].trim_matches('"');
-                diagnostic.text_mut().confirm_suggestion(written, &member.name);
+                let unknown_name = document.text()[diagnostic.span.range()].trim_matches('"');
+                diagnostic.text_mut().confirm_suggestion(unknown_name, &member.name);
             }
         }
     }
 
     pub(super) fn report(&mut self, file: FileId, diagnostic: FullDiagnostic) {
         self.found.push(UnitDiagnostic { file, diagnostic });
+    }
+
+    /// Binds a resource or a `provider` block, and finds its secret arguments.
+    fn check_definition(&mut self, block: Node<'m>, definition: &Definition) {
+        let faulty_before = self.faulty_bodies;
+
+        // If an exported schema file cannot be read, no provider has a schema. Report that only once.
+        match &self.providers.catalog.error {
+            None => self.bind_definition(block, definition),
+            Some(error) if self.found.is_empty() => {
+                let diagnostic = unresolved_schema::unreadable(definition.header, error);
+                self.report(block.file, diagnostic.into());
+            }
+            Some(_) => {}
+        }
+
+        let validity = if self.faulty_bodies > faulty_before {
+            BodyValidity::HasFaults
+        } else {
+            BodyValidity::NoFaults
+        };
+        self.find_secrets(block, definition, validity);
     }
 
     /// Matches a resource or a `provider` block with its schema.
@@ -219,18 +154,18 @@ impl<'m> Bindings<'m> {
             return;
         };
 
-        let schema_fit_index = self.add_schema_fit(&schema_fit);
-        self.matches
-            .names
-            .insert(position, Binding { member: Arc::clone(&member), schema_fit_index });
+        let schema_fit_index = self.matches.add_schema_fit(&schema_fit);
+        let binding = MemberBinding { member: Arc::clone(&member), schema_fit_index };
+        self.matches.names.insert(position, binding);
 
-        let merging = if module.files[block.file].role == Role::Override {
-            Merging::Overrides
+        let override_role = if module.files[block.file].role == Role::Override {
+            OverrideRole::Overrides
         } else if overridden.is_some() {
-            Merging::IsOverridden
+            OverrideRole::IsOverridden
         } else {
-            Merging::None
+            OverrideRole::None
         };
+
         // Terraform checks every resource, but a `provider` block only if it is used.
         let is_checked =
             LazyCell::new(|| definition.provider().is_none() || is_used(definition, module, files));
@@ -247,7 +182,7 @@ impl<'m> Bindings<'m> {
             schema_fit: &schema_fit,
             schema_fit_index,
             address: &definition.symbol.address,
-            merging,
+            override_role,
             is_checked: &|| *is_checked,
             path: Vec::new(),
             severity: Severity::Error,
@@ -280,7 +215,7 @@ impl<'m> Bindings<'m> {
             return;
         };
 
-        let schema_fit_index = self.add_schema_fit(&schema_fit);
+        let schema_fit_index = self.matches.add_schema_fit(&schema_fit);
         let mut checker = BodyChecker {
             bindings: self,
             file: block.file,
@@ -289,7 +224,7 @@ impl<'m> Bindings<'m> {
             schema_fit: &schema_fit,
             schema_fit_index,
             address: &label.text,
-            merging: Merging::None,
+            override_role: OverrideRole::None,
             is_checked: &|| true,
             path: Vec::new(),
             severity: Severity::Error,
@@ -298,13 +233,6 @@ impl<'m> Bindings<'m> {
             checker.check_body(&config.to_block(), &label.text, &member);
             checker.bindings.secrets.extend(secret_arguments(config, Some(&member)));
         }
-    }
-
-    /// Stores a [`SchemaFit`], and returns its index for [`Binding::schema_fit_index`].
-    fn add_schema_fit(&mut self, schema_fit: &SchemaFit) -> usize {
-        let schema_fits = &mut self.matches.schema_fits;
-        schema_fits.push(schema_fit.clone());
-        schema_fits.len() - 1
     }
 
     /// Returns the schema of the provider with the local `name`. Records an omission if there is no schema,
@@ -316,27 +244,27 @@ impl<'m> Bindings<'m> {
         name: &str,
     ) -> Option<SchemaFit> {
         let kind = Kind::of_block(&block.name())?;
-        match self.providers.schema_fit(name, kind) {
-            Ok(schema_fit) => {
-                let provider = &schema_fit.provider;
-                if provider.lacks_rules() {
-                    let reason =
-                        SchemaLimit::ExportWithoutRules { provider: provider.address().to_owned() };
-                    self.omissions.add(OmissionKind::Values, reason, None);
-                } else if provider.is_outdated() {
-                    let reason = SchemaLimit::MajorWithoutRules { schema: provider.label.clone() };
-                    self.omissions.add(OmissionKind::Values, reason, None);
-                }
-                Some(schema_fit)
-            }
+        let schema_fit = match self.providers.schema_fit(name, kind) {
+            Ok(schema_fit) => schema_fit,
             Err(cause) => {
                 let address = self.module.requirements.address(name);
                 let provider = if address.is_empty() { name.to_owned() } else { address };
                 let reason = SchemaLimit::NoSchema { provider, cause };
                 self.record_unchecked_resource(definition, reason);
-                None
+                return None;
             }
+        };
+
+        let provider = &schema_fit.provider;
+        if provider.lacks_rules() {
+            let reason =
+                SchemaLimit::ExportWithoutRules { provider: provider.address().to_owned() };
+            self.omissions.add(OmissionKind::Values, reason, None);
+        } else if provider.is_outdated() {
+            let reason = SchemaLimit::MajorWithoutRules { schema: provider.label.clone() };
+            self.omissions.add(OmissionKind::Values, reason, None);
         }
+        Some(schema_fit)
     }
 
     /// Returns the definition of the type of a block, and reports a type that is unknown or deprecated.
@@ -385,11 +313,8 @@ impl<'m> Bindings<'m> {
     /// Records that a resource is not checked.
     fn record_unchecked_resource(&mut self, definition: &Definition, reason: SchemaLimit) {
         if definition.resource().is_some() {
-            self.omissions.add(
-                OmissionKind::Resources,
-                reason,
-                [definition.symbol.address.to_string()],
-            );
+            let address = definition.symbol.address.to_string();
+            self.omissions.add(OmissionKind::Resources, reason, [address]);
         }
     }
 

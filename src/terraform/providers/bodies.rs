@@ -3,7 +3,8 @@
 //! Values are not checked here. Unknown, missing and repeated items are reported in [`super::faults`].
 
 use super::SchemaFit;
-use super::bindings::{Binding, Bindings, NamePosition};
+use super::bindings::Bindings;
+use super::matches::{MemberBinding, NamePosition};
 use crate::diagnostic::Severity;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::OmissionKind;
@@ -49,7 +50,7 @@ pub(crate) fn meta_arguments(kind: Kind) -> &'static [&'static str] {
 
 /// The way in which override files affect a block.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Merging {
+pub(super) enum OverrideRole {
     /// No override file has a block with its address.
     None,
     /// An override file changes it.
@@ -66,11 +67,11 @@ pub(super) struct BodyChecker<'a, 'm> {
     pub(super) header: Span,
     pub(super) document: Document<'m>,
     pub(super) schema_fit: &'a SchemaFit,
-    /// The index of `schema_fit` in [`super::Matches`], which each [`Binding`] stores.
+    /// The index of `schema_fit` in [`super::Matches`], which each [`MemberBinding`] stores.
     pub(super) schema_fit_index: usize,
     /// The address of the block, for the list of arguments that are not checked.
     pub(super) address: &'a str,
-    pub(super) merging: Merging,
+    pub(super) override_role: OverrideRole,
     /// Returns whether Terraform checks the block at all. If not, mistakes are only warnings.
     pub(super) is_checked: &'a dyn Fn() -> bool,
     /// The resource type and the nested blocks that lead to the current body, such as
@@ -154,7 +155,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         }
 
         // An override file can replace the nested blocks, so mistakes in them are then only warnings.
-        let max_severity = Severity::warning_if(self.merging == Merging::IsOverridden);
+        let max_severity = Severity::warning_if(self.override_role == OverrideRole::IsOverridden);
         self.with_max_severity(max_severity, |checker| {
             checker.check_written_blocks(&matched.contents, member);
             checker.check_dynamic_blocks(&matched.dynamic_blocks, member);
@@ -170,8 +171,8 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
 
     /// Records that `member` defines an argument.
     fn bind_attribute(&mut self, attribute: &Attribute<'m>, member: &Arc<Member>) {
-        // In JSON, Terraform reads a member that can be both as an attribute. But among several versions, it may be
-        // only a block in the one that is in use. That looks the same and has different rules, so it is left unbound.
+        // In JSON, Terraform reads a member as an attribute if it can be an attribute or a block. But the version in
+        // use may only allow a block, which looks the same and has different rules. So the member is left unbound.
         if self.document.is_json()
             && member.is(flag::BLOCK)
             && self.schema_fit.provider.fit != Fit::Exact
@@ -188,7 +189,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         }
 
         let position = self.name_position(&attribute.name);
-        let binding = Binding { member, schema_fit_index: self.schema_fit_index };
+        let binding = MemberBinding { member, schema_fit_index: self.schema_fit_index };
         self.bindings.matches.names.insert(position, binding);
     }
 
@@ -202,21 +203,19 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
         let is_certain = self.schema_fit.deprecates(&path, member);
         if !is_certain {
             let name = format!("{}.{}", self.address, path[1..].join("."));
-            self.bindings.omissions.add(
-                OmissionKind::Arguments,
-                self.schema_fit.unchecked_deprecation_reason(),
-                [name],
-            );
+            let reason = self.schema_fit.unchecked_deprecation_reason();
+            self.bindings.omissions.add(OmissionKind::Arguments, reason, [name]);
         }
         is_certain
     }
 
     /// Returns what to use in place of a deprecated member of the current body.
     fn replacement(&self, member: &Member) -> Option<Arc<str>> {
-        self.schema_fit.replacement(&[&self.path[..], &[&member.name]].concat(), Some(member))
+        let path = [&self.path[..], &[&member.name]].concat();
+        self.schema_fit.replacement(&path, Some(member))
     }
 
-    /// Reports a block whose type is deprecated, or is read-only. The latter has at most `read_only_severity`.
+    /// Reports a block whose type is deprecated or read-only. A read-only type has at most `read_only_severity`.
     fn check_block_type(
         &mut self,
         block_type: &Name<'_>,
@@ -225,10 +224,8 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
     ) {
         if member.is(flag::READ_ONLY) {
             let diagnostic = unknown_attribute::read_only(block_type.span, &member.name);
-            self.report_item(
-                &member.name,
-                self.schema_fit.adjust_error(diagnostic).at_most(read_only_severity),
-            );
+            let diagnostic = self.schema_fit.adjust_error(diagnostic).at_most(read_only_severity);
+            self.report_item(&member.name, diagnostic);
         } else if self.check_deprecation(member) {
             let replacement = self.replacement(member);
             let diagnostic = deprecated_block::of_provider(
@@ -259,6 +256,7 @@ impl<'a, 'm> BodyChecker<'a, 'm> {
             if !member.is(flag::BLOCK) {
                 continue;
             }
+
             // The `for_each` may be empty, so a read-only block type is only a warning.
             self.check_block_type(&as_generated(dynamic).block_type, member, Severity::Warning);
 

@@ -10,12 +10,14 @@ use crate::span::Span;
 use std::sync::Arc;
 
 impl SchemaFit {
-    /// Returns the built-in migrations of a name. `path` is that of its definition, followed by those of members.
+    /// Returns the built-in migrations of a name. `path` is the name of its definition, followed by the names
+    /// of members.
     pub(crate) fn migrations(&self, path: &[&str]) -> Vec<&'static Migration> {
         of_member(self.provider.address(), self.kind, path)
     }
 
-    /// Returns what to use in place of the `old` member at `path`: by a migration, or else by its provider.
+    /// Returns what to use in place of the `old` member at `path`. A migration takes precedence over the
+    /// advice of the provider.
     pub(super) fn replacement(&self, path: &[&str], old: Option<&Member>) -> Option<Arc<str>> {
         let name = path.last()?;
         match self.migrations(path).iter().find_map(|migration| migration.replacement(name)) {
@@ -44,9 +46,10 @@ impl SchemaFit {
         SchemaLimit::UncertainDeprecation { schema: self.provider.newest_label() }
     }
 
-    /// Returns the member at `path` in the major version before this one.
+    /// Returns the member at `path` in the previous major version.
     pub(crate) fn former(&self, path: &[&str]) -> Option<Arc<Member>> {
-        Some(self.removed(path)?.1)
+        let (_, member) = self.removed(path)?;
+        Some(member)
     }
 
     /// Returns the diagnostic for a resource type, if it is deprecated.
@@ -55,28 +58,26 @@ impl SchemaFit {
         span: impl FnOnce() -> Span,
         definition: &Member,
     ) -> Option<FullDiagnostic> {
-        if !self.deprecates(&[&definition.name], definition) || self.kind == Kind::Configuration {
+        let name = &*definition.name;
+        if self.kind == Kind::Configuration || !self.deprecates(&[name], definition) {
             return None;
         }
 
-        let noun = self.kind.noun();
-        let replacement = self.replacement(&[&definition.name], Some(definition));
-        Some(self.with_newest_schema(deprecated_block::of_provider(
-            span(),
-            noun,
-            &definition.name,
-            replacement.as_deref(),
-        )))
+        let replacement = self.replacement(&[name], Some(definition));
+        let diagnostic =
+            deprecated_block::of_provider(span(), self.kind.noun(), name, replacement.as_deref());
+        Some(self.with_newest_schema(diagnostic))
     }
 
     /// Returns the diagnostic for an output of a whole resource, as in `value = aws_instance.web`, if the
     /// resource has deprecated attributes.
     pub(crate) fn exported(&self, span: Span, definition: &Member) -> Option<FullDiagnostic> {
-        let deprecated = definition
+        let names: Vec<&str> = definition
             .members()
             .iter()
-            .filter(|member| self.deprecates(&[&definition.name, &member.name], member));
-        let names: Vec<&str> = deprecated.map(|member| &*member.name).collect();
+            .filter(|member| self.deprecates(&[&definition.name, &member.name], member))
+            .map(|member| &*member.name)
+            .collect();
         if names.is_empty() {
             return None;
         }

@@ -3,8 +3,8 @@
 //! The schema validator finds these faults. It does not know meta-arguments, `dynamic` blocks or
 //! override files, so its list is adjusted first.
 
-use super::bindings::Suggestion;
-use super::bodies::{BodyChecker, MatchedBody, Merging, as_generated};
+use super::bindings::SuggestedMember;
+use super::bodies::{BodyChecker, MatchedBody, OverrideRole, as_generated};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::OmissionKind;
@@ -97,11 +97,11 @@ impl<'m> BodyChecker<'_, 'm> {
             })
         };
 
-        let is_merged = self.is_outermost() && self.merging != Merging::None;
+        let is_merged = self.is_outermost() && self.override_role != OverrideRole::None;
         // Required arguments can be set elsewhere: in the `_` block, in the block that this one overrides, or
         // for a provider in the environment or at a prompt.
         let is_partial = special.has_escaping_block
-            || (self.is_outermost() && self.merging == Merging::Overrides)
+            || (self.is_outermost() && self.override_role == OverrideRole::Overrides)
             || self.schema_fit.kind == Kind::Configuration;
 
         matched.contents.faults.retain(|fault| match fault {
@@ -110,7 +110,8 @@ impl<'m> BodyChecker<'_, 'm> {
                 !is_merged && !is_partial && !is_generated(&block.block_type)
             }
             Fault::TooManyBlocks { .. } => !is_merged,
-            // The syntax check reports them in native syntax, and the grammar in the outermost block.
+            // Duplicates are already reported: by the syntax check in native syntax, and by the grammar in the
+            // outermost block.
             Fault::DuplicateAttribute { .. } => self.document.is_json() && !self.is_outermost(),
             _ => true,
         });
@@ -125,20 +126,19 @@ impl<'m> BodyChecker<'_, 'm> {
 
         let taken_names = matched.contents.taken_names();
         for fault in &matched.contents.faults {
-            let mut diagnostic = self.diagnose_fault(fault, matched, &taken_names);
-            if let Fault::UnknownAttribute(attribute) = fault {
-                self.record_suggestion(
-                    attribute,
-                    diagnostic.as_mut().map(FullDiagnostic::text_mut),
-                    matched.member,
-                );
-            }
+            let Some(mut diagnostic) = self.diagnose_fault(fault, matched, &taken_names) else {
+                if let Some(name) = fault.misplaced_name() {
+                    self.record_unchecked_argument(name);
+                }
+                continue;
+            };
 
-            match (diagnostic, fault.misplaced_name()) {
-                (Some(diagnostic), Some(name)) => self.report_item(&name.text, diagnostic),
-                (Some(diagnostic), None) => self.report(diagnostic),
-                (None, Some(name)) => self.record_unchecked_argument(name),
-                (None, None) => {}
+            if let Fault::UnknownAttribute(attribute) = fault {
+                self.record_suggestion(attribute, diagnostic.text_mut(), matched.member);
+            }
+            match fault.misplaced_name() {
+                Some(name) => self.report_item(&name.text, diagnostic),
+                None => self.report(diagnostic),
             }
         }
     }
@@ -149,25 +149,24 @@ impl<'m> BodyChecker<'_, 'm> {
     fn record_suggestion(
         &mut self,
         attribute: &Attribute<'m>,
-        diagnostic: Option<&mut Diagnostic>,
+        diagnostic: &mut Diagnostic,
         parent: &Member,
     ) {
-        if let Some(diagnostic) = diagnostic
-            && let Some(fix) = &diagnostic.fix
-            && let [edit] = &fix.edits[..]
-            && let Some(member) = parent.get(edit.text.trim_matches('"'))
-        {
-            if member.is(flag::READ_ONLY) {
-                diagnostic.fix = None;
-                return;
-            }
+        let Some(fix) = &diagnostic.fix else { return };
+        let [rename] = &fix.edits[..] else { return };
+        let Some(member) = parent.get(rename.text.trim_matches('"')) else { return };
 
-            self.bindings.suggestions.push(Suggestion {
-                value: attribute.value.span(),
-                member: Arc::clone(member),
-                found_index: self.bindings.found.len(),
-            });
+        // A read-only attribute cannot be set either.
+        if member.is(flag::READ_ONLY) {
+            diagnostic.fix = None;
+            return;
         }
+
+        self.bindings.suggestions.push(SuggestedMember {
+            value: attribute.value.span(),
+            member: Arc::clone(member),
+            diagnostic_index: self.bindings.found.len(),
+        });
     }
 
     /// Records an unknown name that is not reported.
@@ -175,11 +174,9 @@ impl<'m> BodyChecker<'_, 'm> {
         // The path starts with the type of the resource, which the address already contains.
         let nested_blocks = &self.path[1..];
         let path = [&[self.address], nested_blocks, &[&*name.text]].concat().join(".");
-        self.bindings.omissions.add(
-            OmissionKind::Arguments,
-            self.schema_fit.unchecked_reason(),
-            [path],
-        );
+
+        let reason = self.schema_fit.unchecked_reason();
+        self.bindings.omissions.add(OmissionKind::Arguments, reason, [path]);
     }
 
     /// Returns the diagnostic for a fault, or `None` if it is not reported. The `taken_names` must not be
@@ -211,7 +208,7 @@ impl<'m> BodyChecker<'_, 'm> {
             {
                 None
             }
-            // Bindings only show a limit of 1. Any other is that of an earlier release.
+            // Bindings only show a limit of 1. Any other limit comes from an earlier release.
             Fault::TooManyBlocks { declared, .. }
                 if declared.max > Some(1) && self.schema_fit.provider.is_from_bindings() =>
             {
@@ -280,21 +277,22 @@ impl<'m> BodyChecker<'_, 'm> {
         matched: &MatchedBody<'_, 'm>,
     ) -> Option<FullDiagnostic> {
         let (name, is_block) = fault.unknown_name()?;
-        let written = &*name.text;
+        let unknown_name = &*name.text;
         let members = matched.member.members();
 
-        let has_help = diagnostic.fix.is_some()
-            || similar_name(written, &match_body::names(matched.contents.declared, is_block))
+        let has_suggestion = diagnostic.fix.is_some()
+            || similar_name(unknown_name, &match_body::names(matched.contents.declared, is_block))
                 .is_some();
-        if !has_help {
+        if !has_suggestion {
             diagnostic = self.with_suggestion(diagnostic, name, members);
         }
 
         let arguments = members.iter().filter(|member| !member.is(flag::READ_ONLY));
-        let mut known: Vec<&str> = arguments.map(|member| &*member.name).collect();
-        known.extend(self.meta_arguments());
-        let path = [&self.path[..], &[written]].concat();
-        self.schema_fit.adjust_unknown_name(diagnostic, &path, &known)
+        let mut valid_names: Vec<&str> = arguments.map(|member| &*member.name).collect();
+        valid_names.extend(self.meta_arguments());
+
+        let path = [&self.path[..], &[unknown_name]].concat();
+        self.schema_fit.adjust_unknown_name(diagnostic, &path, &valid_names)
     }
 
     /// Suggests a similar meta-argument for an unknown name, or else `members` that contain the name.
@@ -304,15 +302,15 @@ impl<'m> BodyChecker<'_, 'm> {
         name: &Name<'_>,
         members: &[Arc<Member>],
     ) -> Diagnostic {
-        let written = &*name.text;
-        if let Some(meta_argument) = similar_name(written, self.meta_arguments()) {
+        let unknown_name = &*name.text;
+        if let Some(meta_argument) = similar_name(unknown_name, self.meta_arguments()) {
             let span = self.document.without_quotes(name.span);
             return diagnostic.suggest(span, meta_argument);
         }
 
         let longer_names: Vec<&str> = members
             .iter()
-            .filter(|member| !member.is(flag::READ_ONLY) && member.name.contains(written))
+            .filter(|member| !member.is(flag::READ_ONLY) && member.name.contains(unknown_name))
             .map(|member| &*member.name)
             .take(MAX_LONGER_NAMES)
             .collect();

@@ -29,23 +29,24 @@ pub(crate) fn check_call(
     let schema_fit = providers.schema_fit(local_name, Kind::Function).ok()?;
     let name = call.name.name.as_str();
     let Some(function) = schema_fit.provider.get(Kind::Function, name) else {
-        if let Some(diagnostic) = unknown(&schema_fit, name, span) {
+        if let Some(diagnostic) = diagnose_unknown_function(&schema_fit, name, span) {
             problems.push(Problem::mistake(diagnostic));
         } else {
-            let called = format!("provider::{}::{name}", local_name.as_str());
-            omissions.add(OmissionKind::Values, schema_fit.unchecked_reason(), [called]);
+            let full_name = format!("provider::{}::{name}", local_name.as_str());
+            omissions.add(OmissionKind::Values, schema_fit.unchecked_reason(), [full_name]);
         }
         return None;
     };
 
     // The first member of a function describes its result.
     let (result, parameters) = function.members().split_first()?;
+
     // With `f(list...)`, the arguments cannot be matched with the parameters.
     if call.args.expand_final() {
         return None;
     }
 
-    let signature = Signature { schema_fit: &schema_fit, name, parameters };
+    let signature = ProviderSignature { schema_fit: &schema_fit, name, parameters };
     if let Some(problem) =
         signature.check_count(arguments.len(), span).or_else(|| signature.check_types(arguments))
     {
@@ -65,31 +66,38 @@ pub(crate) fn check_call(
 }
 
 /// Returns the diagnostic for a function that the provider lacks, unless a newer version may have it.
-fn unknown(schema_fit: &SchemaFit, name: &str, span: Span) -> Option<FullDiagnostic> {
-    let known = schema_fit.provider.names(Kind::Function);
+fn diagnose_unknown_function(
+    schema_fit: &SchemaFit,
+    name: &str,
+    span: Span,
+) -> Option<FullDiagnostic> {
+    let functions = schema_fit.provider.names(Kind::Function);
+
     // A schema without any functions does not prove that there are none: older exports leave them out, and
     // with OpenTofu the configuration of a provider can add some.
-    let severity = Severity::warning_if(known.is_empty());
-    let diagnostic = unknown_function::unknown(span, name, similar_name(name, &known));
-    schema_fit.adjust_unknown_name(diagnostic.at_most(severity), &[name], &known)
+    let severity = Severity::warning_if(functions.is_empty());
+    let diagnostic = unknown_function::unknown(span, name, similar_name(name, &functions));
+    schema_fit.adjust_unknown_name(diagnostic.at_most(severity), &[name], &functions)
 }
 
 /// The parameters of a function of a provider.
-struct Signature<'a> {
+struct ProviderSignature<'a> {
     schema_fit: &'a SchemaFit,
     name: &'a str,
     parameters: &'a [Arc<Member>],
 }
 
-impl Signature<'_> {
+impl ProviderSignature<'_> {
+    /// Returns the last parameter, if it can be repeated.
     fn variadic(&self) -> Option<&Arc<Member>> {
         self.parameters.last().filter(|last| last.is(flag::VARIADIC))
     }
 
-    fn check_count(&self, found: usize, span: Span) -> Option<Problem> {
+    /// Returns the problem with a call that has too few or too many arguments.
+    fn check_count(&self, count: usize, span: Span) -> Option<Problem> {
         let is_variadic = self.variadic().is_some();
         let min = self.parameters.len() - usize::from(is_variadic);
-        if found == min || (is_variadic && found > min) {
+        if count == min || (is_variadic && count > min) {
             return None;
         }
 
@@ -97,25 +105,28 @@ impl Signature<'_> {
         let ellipsis = if is_variadic { "..." } else { "" };
         let label = format!("{}({}{ellipsis})", self.name, names.join(", "));
         let max = if is_variadic { None } else { Some(min) };
-        let diagnostic = invalid_call::argument_count(span, self.name, &label, (min, max), found);
+        let diagnostic = invalid_call::argument_count(span, self.name, &label, (min, max), count);
         Some(Problem::mistake(self.schema_fit.adjust_error(diagnostic)))
     }
 
     /// Returns the problem with the first argument that cannot be converted to its parameter.
     fn check_types(&self, arguments: &[(Type, Span)]) -> Option<Problem> {
-        arguments.iter().enumerate().find_map(|(index, (value, span))| {
+        for (index, (value, span)) in arguments.iter().enumerate() {
             let parameter = self.parameters.get(index).or(self.variadic())?;
-            let mismatch = convert(value, &parameter.constraint()).err()?.swap_remove(0);
+            let Err(mismatches) = convert(value, &parameter.constraint()) else { continue };
+            let mismatch = &mismatches[0];
 
             let subject = format!("argument `{}` of `{}`", parameter.name, self.name);
-            let diagnostic = self.schema_fit.adjust_error(wrong_type::in_expression(
-                *span,
-                &subject,
-                &mismatch.reason,
-            ));
+            let diagnostic = wrong_type::in_expression(*span, &subject, &mismatch.reason);
             let certainty =
                 if mismatch.is_certain { Certainty::Always } else { Certainty::Possible };
-            Some(Problem { diagnostic, certainty, is_reported_in_try: false })
-        })
+
+            return Some(Problem {
+                diagnostic: self.schema_fit.adjust_error(diagnostic),
+                certainty,
+                is_reported_in_try: false,
+            });
+        }
+        None
     }
 }

@@ -1,4 +1,12 @@
 //! Reads `.terraform.lock.hcl`, which has the versions of providers that `init` has selected.
+//!
+//! ```hcl
+//! provider "registry.terraform.io/hashicorp/aws" {
+//!   version     = "6.46.0"
+//!   constraints = "~> 6.0"
+//!   hashes      = ["h1:…"]
+//! }
+//! ```
 
 use crate::db::{Derived, Files, ParsedFile};
 use crate::diagnostic::{Diagnostic, Severity};
@@ -48,15 +56,19 @@ impl Derived for Locks {
             };
         };
 
-        let mut locks = Self { errors: GRAMMAR.check(document, &|_, _| {}), ..Self::default() };
-        // The warnings are about names that a newer release may write.
-        locks.errors.retain(|found| found.severity() == Severity::Error);
-        let repeated =
-            file.diagnostics.iter().filter(|found| found.lint == duplicate_attribute::NAME);
-        locks.errors.extend(repeated.cloned());
+        // The warnings of the grammar are about names that a newer release may write.
+        let mut errors = GRAMMAR.check(document, &|_, _| {});
+        errors.retain(|diagnostic| diagnostic.severity() == Severity::Error);
 
+        let duplicates = file
+            .diagnostics
+            .iter()
+            .filter(|diagnostic| diagnostic.lint == duplicate_attribute::NAME);
+        errors.extend(duplicates.cloned());
+
+        let mut locks = Self { errors, ..Self::default() };
         for block in document.top_level().blocks("provider", 1) {
-            locks.add(block);
+            locks.add_provider(block);
         }
         locks.is_broken = !locks.errors.is_empty();
         locks
@@ -65,12 +77,13 @@ impl Derived for Locks {
 
 impl Locks {
     /// Adds the version in a `provider` block, and the mistakes in its values.
-    fn add(&mut self, block: Node<'_>) {
+    fn add_provider(&mut self, block: Node<'_>) {
         let [source] = &block.labels()[..] else { return };
         if source.text.matches('/').count() != 2 || source.text.contains(char::is_uppercase) {
             let reason = "a lock file needs `host/namespace/type`, in lower case";
             self.errors.push(invalid_source::provider(source.span, reason));
         }
+
         self.errors.extend(block.attribute("constraints").and_then(check_constraints));
         self.errors.extend(block.attribute("hashes").and_then(check_hashes));
 
@@ -87,14 +100,22 @@ impl Locks {
     }
 }
 
-/// Compares a value with its normalized form. Pre-releases and builds are skipped, since parsing changes them.
+/// Returns the diagnostic for a value whose `text` is not written as Terraform writes it.
 fn check_form(attribute: Node<'_>, text: &str, normalized: &str) -> Option<Diagnostic> {
-    (text != normalized && !text.contains(['-', '+']))
-        .then(|| invalid_version::not_normalized(attribute.value_span(), normalized))
+    // Parsing changes a pre-release or a build, so the normalized form of such a version is not known.
+    let has_suffix = text.contains(['-', '+']);
+    if has_suffix || text == normalized {
+        return None;
+    }
+    Some(invalid_version::not_normalized(attribute.value_span(), normalized))
 }
 
 fn check_constraints(attribute: Node<'_>) -> Option<Diagnostic> {
-    let text = attribute.literal().filter(|literal| !literal.text.is_empty())?.text;
+    let text = attribute.literal()?.text;
+    if text.is_empty() {
+        return None;
+    }
+
     match Constraint::parse(&text) {
         Ok(constraint) => check_form(attribute, &text, &normalize(constraint.clauses)),
         Err(clause) => Some(invalid_version::invalid(attribute.value_span(), clause)),
@@ -103,10 +124,12 @@ fn check_constraints(attribute: Node<'_>) -> Option<Diagnostic> {
 
 /// Returns a constraint as Terraform writes it: sorted, with all numbers, and without duplicates or `=`.
 fn normalize(mut clauses: Vec<Clause>) -> String {
+    // Only `~> 1.2` keeps two numbers, since `~> 1.2.0` has a different meaning.
     for clause in &mut clauses {
         let is_short = clause.operator == Operator::Pessimistic && clause.precision < 3;
         clause.precision = if is_short { 2 } else { 3 };
     }
+
     sort::by_key(&mut clauses, |clause| {
         (clause.version.clone(), clause.operator, clause.precision == 2)
     });
@@ -116,14 +139,19 @@ fn normalize(mut clauses: Vec<Clause>) -> String {
     text.trim_start_matches("= ").replace(", = ", ", ")
 }
 
+/// Returns the diagnostic for a value that is not a list with at least one hash, or for its first invalid hash.
 fn check_hashes(attribute: Node<'_>) -> Option<Diagnostic> {
-    let lacks_scheme = |hash: &&ValueRef<'_>| {
-        hash.string(attribute.document().text())
-            .is_some_and(|hash| matches!(hash.text.find(':'), None | Some(0)))
-    };
+    let text = attribute.document().text();
     let span = match attribute.elements() {
-        Some(hashes) if !hashes.is_empty() => hashes.iter().find(lacks_scheme)?.span(),
+        Some(hashes) if !hashes.is_empty() => {
+            hashes.into_iter().find(|hash| lacks_scheme(*hash, text))?.span()
+        }
         _ => attribute.value_span(),
     };
     Some(invalid_value::expected(span, "hashes", "a list of hashes, such as `[\"h1:…\"]`"))
+}
+
+/// Checks whether a hash in the file `text` is a string that does not start with a scheme such as `h1:`.
+fn lacks_scheme(hash: ValueRef<'_>, text: &str) -> bool {
+    hash.string(text).is_some_and(|hash| matches!(hash.text.find(':'), None | Some(0)))
 }

@@ -80,8 +80,8 @@ impl SchemaFit {
         steps: &[Step<'_>],
     ) -> PathOutcome {
         // A deprecated type is reported at the block of the resource.
-        let of_type = address.and_then(|span| self.deprecated_type(|| span, definition));
-        let deprecation = of_type.map(FullDiagnostic::superseded);
+        let type_deprecation = address.and_then(|span| self.deprecated_type(|| span, definition));
+        let deprecation = type_deprecation.map(FullDiagnostic::superseded);
         let mut cursor = SchemaCursor {
             schema_fit: self,
             resource,
@@ -156,18 +156,20 @@ impl<'a> SchemaCursor<'a> {
             }
             Access::Attribute(name) => self.follow_attribute(name, span),
             Access::Index(Expression::Number(_)) | Access::LegacyIndex(_) if self.was_list() => {
-                let mut diagnostic =
-                    FullDiagnostic::from(invalid_index::of_former_list(span, &self.member.name));
-                diagnostic.set_migration(
-                    Fix::risky("remove the index", [Edit::delete(span)]),
-                    Vec::new(),
-                );
-                self.reject(diagnostic)
+                self.reject_former_index(span)
             }
             Access::Index(Expression::Number(_) | Expression::String(_))
             | Access::LegacyIndex(_) => self.follow_index(span, KeyKind::Literal),
             Access::Index(_) => self.follow_index(span, KeyKind::Computed),
         }
+    }
+
+    /// Rejects the index in `metadata[0].name`, after the list has become a single object.
+    fn reject_former_index(&self, span: Span) -> StepOutcome {
+        let mut diagnostic =
+            FullDiagnostic::from(invalid_index::of_former_list(span, &self.member.name));
+        diagnostic.set_migration(Fix::risky("remove the index", [Edit::delete(span)]), Vec::new());
+        self.reject(diagnostic)
     }
 
     /// Moves to the elements of the outermost collection.
@@ -177,7 +179,7 @@ impl<'a> SchemaCursor<'a> {
     }
 
     /// Makes the member at a `path` of the schema the subject of a diagnostic.
-    fn about(&self, path: &[&str], diagnostic: FullDiagnostic) -> FullDiagnostic {
+    fn with_subject(&self, path: &[&str], diagnostic: FullDiagnostic) -> FullDiagnostic {
         diagnostic.with_subject((self.resource.file, self.resource.header), &path[1..])
     }
 
@@ -193,8 +195,8 @@ impl<'a> SchemaCursor<'a> {
             (Some(_), _) if self.is_at_resource() => return StepOutcome::Unknown,
             (None, Leaf::Object(body)) => return self.enter_member(body, name, span),
             (Some(Collection::Map), _) => return self.enter_collection(),
-            (None, Leaf::Value(of)) if of.is_unknown() => return StepOutcome::Unknown,
-            (None, Leaf::Value(of)) => of.noun(),
+            (None, Leaf::Value(leaf)) if leaf.is_unknown() => return StepOutcome::Unknown,
+            (None, Leaf::Value(leaf)) => leaf.noun(),
             (Some(Collection::Set), _) => "a set",
             (Some(_), _) => "a list",
         };
@@ -206,23 +208,12 @@ impl<'a> SchemaCursor<'a> {
     /// Moves to the member `name` of an object. Only the first deprecation on a path is kept.
     fn enter_member(&mut self, body: &'a Body, name: &'a str, span: Span) -> StepOutcome {
         let Some(member) = body.get(name) else {
-            let known: Vec<&str> = body.members.iter().map(|member| &*member.name).collect();
-            let diagnostic = unknown_attribute::of_named(span, &self.member.name, name, &known);
-            let path = [&self.path[..], &[name]].concat();
-            let mistake = self.schema_fit.adjust_unknown_name(diagnostic, &path, &known);
-            if mistake.is_none() {
-                self.result.unchecked = Some(self.address_of(&path));
-            }
-            return StepOutcome::Invalid(mistake.map(|mistake| self.about(&path, mistake)));
+            return self.reject_unknown_member(body, name, span);
         };
 
         self.path.push(name);
-        if self.schema_fit.deprecates(&self.path, member) && self.result.deprecation.is_none() {
-            let replacement = self.schema_fit.replacement(&self.path, Some(member));
-            let deprecation = self.schema_fit.deprecated(span, name, replacement.as_deref());
-            self.result.deprecation = Some(self.about(&self.path, deprecation));
-        } else if member.is(flag::DEPRECATED) && self.result.deprecation.is_none() {
-            self.result.unchecked_deprecation = Some(self.address_of(&self.path));
+        if member.is(flag::DEPRECATED) && self.result.deprecation.is_none() {
+            self.record_deprecation(member, name, span);
         }
 
         self.member = member;
@@ -231,6 +222,33 @@ impl<'a> SchemaCursor<'a> {
         StepOutcome::Valid
     }
 
+    /// Rejects a `name` that an object lacks, or records it as unchecked if a newer version may have it.
+    fn reject_unknown_member(&mut self, body: &Body, name: &str, span: Span) -> StepOutcome {
+        let valid_names: Vec<&str> = body.members.iter().map(|member| &*member.name).collect();
+        let diagnostic = unknown_attribute::of_named(span, &self.member.name, name, &valid_names);
+
+        let path = [&self.path[..], &[name]].concat();
+        let Some(mistake) = self.schema_fit.adjust_unknown_name(diagnostic, &path, &valid_names)
+        else {
+            self.result.unchecked = Some(self.address_of(&path));
+            return StepOutcome::Invalid(None);
+        };
+        StepOutcome::Invalid(Some(self.with_subject(&path, mistake)))
+    }
+
+    /// Records the deprecation of the `member` at the end of the current path.
+    fn record_deprecation(&mut self, member: &Member, name: &str, span: Span) {
+        if !self.schema_fit.deprecates(&self.path, member) {
+            self.result.unchecked_deprecation = Some(self.address_of(&self.path));
+            return;
+        }
+
+        let replacement = self.schema_fit.replacement(&self.path, Some(member));
+        let deprecation = self.schema_fit.deprecated(span, name, replacement.as_deref());
+        self.result.deprecation = Some(self.with_subject(&self.path, deprecation));
+    }
+
+    /// Returns a `path` of the schema as a reference, such as `aws_instance.web.ami`.
     fn address_of(&self, path: &[&str]) -> String {
         format!("{}.{}", self.resource.symbol.address, path[1..].join("."))
     }
@@ -239,8 +257,8 @@ impl<'a> SchemaCursor<'a> {
     fn follow_index(&mut self, span: Span, key_kind: KeyKind) -> StepOutcome {
         let mistake = match (self.layers.first(), &self.member.leaf) {
             (None, Leaf::Object(_)) => return StepOutcome::Unknown,
-            (None, Leaf::Value(of)) if of.is_unknown() => return StepOutcome::Unknown,
-            (None, Leaf::Value(of)) => Some(invalid_index::not_indexable(span, of.noun())),
+            (None, Leaf::Value(leaf)) if leaf.is_unknown() => return StepOutcome::Unknown,
+            (None, Leaf::Value(leaf)) => Some(invalid_index::not_indexable(span, leaf.noun())),
             (Some(Collection::Set), _) => Some(invalid_index::of_set(span, self.span_so_far)),
             (Some(_), _) => None,
         };

@@ -18,7 +18,8 @@ pub(crate) struct SchemaFile {
 }
 
 impl SchemaFile {
-    /// Returns the files for an `export` of the module in `directory`, or why none can be written.
+    /// Returns the files for an `export` of the module in `directory`, or why none can be written. The export has
+    /// the text for each provider by its address. A release that is built in needs no file.
     pub(crate) fn all(
         export: BTreeMap<String, String>,
         directory: &Path,
@@ -36,7 +37,7 @@ impl SchemaFile {
         }
 
         let repository = files.repository(directory);
-        let mut all = Vec::new();
+        let mut schema_files = Vec::new();
         for (address, text) in export.into_iter().filter(|(address, _)| address != CORE) {
             let Some(lock) = locks.providers.iter().find(|lock| lock.address == address) else {
                 return Err(format!(
@@ -51,22 +52,26 @@ impl SchemaFile {
             };
 
             let path = repository.join(relative);
-            if let Some(link) = path
-                .ancestors()
-                .take_while(|part| *part != repository)
-                .find(|part| part.is_symlink())
-            {
+            if let Some(link) = find_symlink(&path, &repository) {
                 return Err(format!("`{}` is a symlink; remove it", files.shown(link).display()));
             }
+
             if !is_built_in_release(&address, &lock.version) {
-                all.push(Self { path: files.shown(&path).to_owned(), text });
+                schema_files.push(Self { path: files.shown(&path).to_owned(), text });
             }
         }
-        Ok(all)
+        Ok(schema_files)
     }
 
     pub(crate) fn write(&self) -> io::Result<()> {
         fs::create_dir_all(parent(&self.path))?;
         write_whole(&self.path, true, |file| file.write_all(self.text.as_bytes()))
     }
+}
+
+/// Returns the innermost symlink between a `repository` and a `path` in it, including that path itself.
+fn find_symlink<'p>(path: &'p Path, repository: &Path) -> Option<&'p Path> {
+    path.ancestors()
+        .take_while(|ancestor| *ancestor != repository)
+        .find(|ancestor| ancestor.is_symlink())
 }

@@ -6,7 +6,6 @@
 use crate::diagnostic::full::FullDiagnostic;
 use crate::diagnostic::omission::{SchemaLabel, SchemaLimit};
 use crate::diagnostic::{Assumptions, Diagnostic, Severity};
-use crate::lint_files::migrations::Migration;
 use crate::messages::unknown_attribute;
 use crate::providers::{CORE, Fit, Kind, Member, Provider, is_misspelled};
 use crate::text::on_one_line;
@@ -24,7 +23,8 @@ pub(crate) struct SchemaFit {
     pub(crate) kind: Kind,
     /// The version that `--provider-version` names for the provider.
     pub(crate) upgrade: Option<Arc<Version>>,
-    /// The address in the module. That of the schema can differ, as `google-beta` has the schema of `google`.
+    /// The address of the provider in the module. The schema can have another address: `google-beta` has the
+    /// schema of `google`.
     pub(crate) address: SmolStr,
 }
 
@@ -35,11 +35,12 @@ impl SchemaFit {
         self.provider.fit == Fit::Uncertain && self.provider.address() != CORE
     }
 
-    /// See [`Provider::removed`]. An upgrade can skip major versions, so it looks further back. So does a new
-    /// major version, whose users may not have followed the upgrade guide before it.
+    /// Returns the major version that has removed the name at `path`, and the member that it had before.
     pub(super) fn removed(&self, path: &[&str]) -> Option<(u64, Arc<Member>)> {
-        if self.upgrade.is_some() || (self.provider.is_new_major() && !self.provider.spans_majors())
-        {
+        // An upgrade can skip major versions, so it looks further back. So does a new major version, whose users
+        // may not have followed the previous upgrade guide.
+        let is_only_new_major = || self.provider.is_new_major() && !self.provider.spans_majors();
+        if self.upgrade.is_some() || is_only_new_major() {
             self.provider.removed_at_any_time(self.kind, path)
         } else {
             self.provider.removed(self.kind, path)
@@ -73,8 +74,8 @@ impl SchemaFit {
 
     /// Like [`Self::adjust_error`], for a list in place of a string, a block in place of an attribute and the
     /// like. Providers only change these with a major version, so it stays an error even if the version is
-    /// uncertain. It is a warning if the provider in use is only a variant of the one in the schema, or
-    /// only known from bindings: those are mostly generated from an API, and change shapes in any release.
+    /// uncertain. It is a warning if the provider in use is only a variant of the provider in the schema,
+    /// or only known from bindings: such providers are mostly generated from an API, and change shapes in any release.
     pub(crate) fn adjust_shape_error(
         &self,
         diagnostic: impl Into<FullDiagnostic>,
@@ -97,12 +98,12 @@ impl SchemaFit {
     }
 
     /// Adjusts the diagnostic for an unknown attribute or block, which is the last name in `path` and not one
-    /// of `known`. Returns `None` if a newer version has probably added the name.
+    /// of the `valid_names`. Returns `None` if a newer version has probably added the name.
     pub(super) fn adjust_unknown_name(
         &self,
         diagnostic: Diagnostic,
         path: &[&str],
-        known: &[&str],
+        valid_names: &[&str],
     ) -> Option<FullDiagnostic> {
         let name = path.last()?;
         let is_core = self.provider.address() == CORE;
@@ -110,9 +111,10 @@ impl SchemaFit {
             if is_core { diagnostic.given(Assumptions::KNOWN_RELEASE) } else { diagnostic };
 
         // A later version is known to have the name, and may be the one in use.
-        if (is_core && NEWER_IN_CORE.contains(&path))
-            || (self.is_uncertain() && self.provider.is_in_next_major(self.kind, path))
-        {
+        if is_core && NEWER_IN_CORE.contains(&path) {
+            return None;
+        }
+        if self.is_uncertain() && self.provider.is_in_next_major(self.kind, path) {
             return None;
         }
 
@@ -123,24 +125,15 @@ impl SchemaFit {
             return Some(self.adjust_error(removed));
         }
 
-        let is_typo = known.iter().any(|known| is_misspelled(name, known));
+        // Bindings may lack a valid name, so only a typo is reported, and only as a warning.
+        let is_typo = valid_names.iter().any(|valid_name| is_misspelled(name, valid_name));
         if self.provider.may_omit(self.kind, path) {
-            return is_typo.then(|| self.adjust_error(diagnostic).warning());
+            return if is_typo { Some(self.adjust_error(diagnostic).warning()) } else { None };
         }
 
-        // Only the migrations know the names of earlier versions.
-        let is_past = |migration: &&Migration| {
-            migration.rejects.is_empty()
-                && self.provider.oldest_release().is_none_or(|oldest| migration.since <= *oldest)
-        };
-        if (!self.is_uncertain() || self.upgrade.is_some())
-            && self.migrations(path).iter().any(is_past)
-        {
-            let removed = unknown_attribute::removed(
-                diagnostic,
-                None,
-                self.replacement(path, None).as_deref(),
-            );
+        if self.is_old_name_in_migration(path) {
+            let replacement = self.replacement(path, None);
+            let removed = unknown_attribute::removed(diagnostic, None, replacement.as_deref());
             return Some(self.adjust_error(removed));
         }
 
@@ -151,6 +144,21 @@ impl SchemaFit {
 
         // The name is not a typo, so it may be new. Only Terraform's own provider gets a warning for that.
         if is_core { Some(self.with_newest_schema(diagnostic).warning()) } else { None }
+    }
+
+    /// Checks whether a migration shows that an earlier version had the name at `path`. Only the migrations know
+    /// the names of the versions without a schema.
+    fn is_old_name_in_migration(&self, path: &[&str]) -> bool {
+        if self.is_uncertain() && self.upgrade.is_none() {
+            return false;
+        }
+
+        // A migration with `rejects` is about the values of a name, and not about its removal.
+        let oldest_release = self.provider.oldest_release();
+        self.migrations(path).iter().any(|migration| {
+            migration.rejects.is_empty()
+                && oldest_release.is_none_or(|oldest| migration.since <= *oldest)
+        })
     }
 
     /// Appends the `label` of a schema to the message, in parentheses. Removes the error code, since the shared

@@ -1,4 +1,6 @@
-//! The arguments whose values are secret. An export decides where it knows the name, and otherwise the name itself.
+//! Finds the arguments whose values are secret.
+//!
+//! If an export of the provider has an argument, its flags decide. Otherwise the name of the argument decides.
 
 use super::{Bindings, Bound};
 use crate::providers::{Kind, Member, flag, in_any_release, is_misspelled};
@@ -9,65 +11,12 @@ use crate::terraform::model::Definition;
 use crate::types::Collection;
 use std::sync::Arc;
 
-fn has_secret_name(member: &Member) -> bool {
-    member.is(flag::NEW) && is_named_like_secret(&member.name)
-}
-
 /// An attribute whose value is secret, or has secret parts.
 pub(crate) struct SecretArgument<'m> {
     pub(crate) attribute: Node<'m>,
-    /// The top-level block that contains it.
+    /// The top-level block that contains the attribute.
     pub(crate) block: Node<'m>,
     pub(crate) parts: SecretParts,
-}
-
-/// The secret attributes of the objects in a value.
-pub(crate) enum SecretParts {
-    All,
-    Only(String),
-    InSchema(Arc<Member>),
-    ByName,
-}
-
-impl SecretParts {
-    pub(crate) fn includes(&self, key: &str) -> bool {
-        match self {
-            Self::All => true,
-            Self::Only(name) => name == key,
-            Self::InSchema(member) => member
-                .get(key)
-                .is_none_or(|part| part.contains(flag::SECRET) || has_secret_name(part)),
-            Self::ByName => is_named_like_secret(key),
-        }
-    }
-
-    /// Returns `None` if nothing is secret in an attribute of a body with the definition `parent`.
-    pub(crate) fn of(attribute: Node<'_>, parent: Option<&Member>) -> Option<Self> {
-        let name = attribute.name();
-        if let Some(member) = parent.and_then(|parent| parent.get(&name))
-            && (member.contains(flag::SECRET) || !member.contains(flag::NEW))
-        {
-            let is_whole = member.is(flag::SECRET) || member.layers.contains(&Collection::Map);
-            let parts = || if is_whole { Self::All } else { Self::InSchema(Arc::clone(member)) };
-            return member.contains(flag::SECRET).then(parts);
-        }
-
-        // The report of a typo would show the value.
-        let is_meant = |member: &Arc<Member>| {
-            (member.is(flag::SECRET) || has_secret_name(member))
-                && is_misspelled(&name, &member.name)
-        };
-        if is_named_like_secret(&name)
-            || parent.is_some_and(|parent| parent.members().iter().any(is_meant))
-        {
-            return Some(Self::All);
-        }
-
-        let Some(ValueRef::Native(tokens)) = attribute.value() else { return None };
-        names_in(tokens, attribute.document().text())
-            .any(is_named_like_secret)
-            .then_some(Self::ByName)
-    }
 }
 
 /// Returns the secret arguments at any depth of a top-level block, which may have a `definition`.
@@ -75,33 +24,120 @@ pub(crate) fn secret_arguments<'m>(
     block: Node<'m>,
     definition: Option<&Member>,
 ) -> Vec<SecretArgument<'m>> {
-    let mut found = Vec::new();
+    let mut secrets = Vec::new();
     let mut pending = vec![(block, definition)];
+
     while let Some((body, parent)) = pending.pop() {
-        let member = |name: &str| parent?.get(name).map(Arc::as_ref);
         for item in body.items().iter() {
             if item.is("dynamic") && item.is_block() {
                 for dynamic in item.dynamic_blocks() {
-                    pending.extend(
-                        dynamic.generated().map(|content| (content, member(&dynamic.label.text))),
-                    );
+                    let member = child_member(parent, &dynamic.label.text);
+                    pending.extend(dynamic.generated().map(|content| (content, member)));
                 }
-                continue;
-            }
-
-            // In JSON, an object can be a value or a block.
-            let is_declared_block =
-                || member(&item.name()).is_some_and(|member| member.is(flag::BLOCK));
-            let is_value = !item.is_block() || (item.is_json() && !is_declared_block());
-            if is_value && let Some(parts) = SecretParts::of(item, parent) {
-                found.push(SecretArgument { attribute: item, block, parts });
+            } else if may_be_attribute(item, parent)
+                && let Some(parts) = SecretParts::of(item, parent)
+            {
+                secrets.push(SecretArgument { attribute: item, block, parts });
             } else if item.is_block() {
-                pending
-                    .extend(item.blocks(0).into_iter().map(|inner| (inner, member(&item.name()))));
+                let member = child_member(parent, &item.name());
+                pending.extend(item.blocks(0).into_iter().map(|nested| (nested, member)));
             }
         }
     }
-    found
+    secrets
+}
+
+fn child_member<'a>(parent: Option<&'a Member>, name: &str) -> Option<&'a Member> {
+    parent?.get(name).map(Arc::as_ref)
+}
+
+/// Checks whether an item may be an attribute in a body with the definition `parent`.
+fn may_be_attribute(item: Node<'_>, parent: Option<&Member>) -> bool {
+    if !item.is_block() {
+        return true;
+    }
+
+    // In JSON, an object can be a value or a block.
+    item.is_json()
+        && !child_member(parent, &item.name()).is_some_and(|member| member.is(flag::BLOCK))
+}
+
+/// The secret attributes of the objects in a value.
+pub(crate) enum SecretParts {
+    /// The whole value is secret.
+    All,
+    /// Only the attribute with this name is secret.
+    Only(String),
+    /// The definition of the value says which attributes are secret.
+    InSchema(Arc<Member>),
+    /// The attributes with names such as `password` are secret.
+    ByName,
+}
+
+impl SecretParts {
+    /// Returns the secret parts of an attribute in a body with the definition `parent`, if it has any.
+    pub(crate) fn of(attribute: Node<'_>, parent: Option<&Member>) -> Option<Self> {
+        let name = attribute.name();
+
+        if let Some(member) = parent.and_then(|parent| parent.get(&name)) {
+            if member.contains(flag::SECRET) {
+                let is_whole = member.is(flag::SECRET) || member.layers.contains(&Collection::Map);
+                return Some(if is_whole { Self::All } else { Self::InSchema(Arc::clone(member)) });
+            }
+
+            // Bindings do not say whether a new member is sensitive.
+            if !member.contains(flag::NEW) {
+                return None;
+            }
+        }
+
+        // The diagnostic for a typo would show the value.
+        if is_named_like_secret(&name)
+            || parent.is_some_and(|parent| is_misspelled_secret(&name, parent))
+        {
+            return Some(Self::All);
+        }
+
+        // settings = { password = "…" }
+        let Some(ValueRef::Native(tokens)) = attribute.value() else { return None };
+        let has_secret_key =
+            names_in(tokens, attribute.document().text()).any(is_named_like_secret);
+        has_secret_key.then_some(Self::ByName)
+    }
+
+    /// Checks whether the attribute `key` of an object in the value is secret, or has secret parts.
+    pub(crate) fn includes(&self, key: &str) -> bool {
+        match self {
+            Self::All => true,
+            Self::Only(name) => name == key,
+            Self::InSchema(member) => member
+                .get(key)
+                .is_none_or(|part| part.contains(flag::SECRET) || is_guessed_secret(part)),
+            Self::ByName => is_named_like_secret(key),
+        }
+    }
+}
+
+/// Checks whether a member that only bindings have is named like a secret.
+fn is_guessed_secret(member: &Member) -> bool {
+    member.is(flag::NEW) && is_named_like_secret(&member.name)
+}
+
+/// Checks whether `name` is a misspelling of a secret member of `parent`.
+fn is_misspelled_secret(name: &str, parent: &Member) -> bool {
+    parent
+        .members()
+        .iter()
+        .filter(|member| member.is(flag::SECRET) || is_guessed_secret(member))
+        .any(|member| is_misspelled(name, &member.name))
+}
+
+/// The result of checking the bodies of a block against its schema.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum BodyValidity {
+    NoFaults,
+    /// A body has an unknown, missing or repeated item.
+    HasFaults,
 }
 
 impl<'m> Bindings<'m> {
@@ -110,18 +146,17 @@ impl<'m> Bindings<'m> {
         &mut self,
         block: Node<'m>,
         definition: &Definition,
-        has_faults: bool,
+        validity: BodyValidity,
     ) {
         // Most providers do not mark their own credentials, since no plan shows them.
         if definition.provider().is_some() {
             self.secrets.extend(secret_arguments(block, None));
         }
 
-        let has_login =
-            || block.items().iter().any(|item| item.is("connection") || item.is("provisioner"));
+        let has_faults = validity == BodyValidity::HasFaults;
         let bound = self.matches.get(block.file, definition.name);
         if let Some(Bound { schema_fit, member }) = bound {
-            if has_faults || member.contains(flag::SECRET | flag::NEW) || has_login() {
+            if has_faults || member.contains(flag::SECRET | flag::NEW) || may_have_login(block) {
                 self.secrets.extend(secret_arguments(block, Some(member)));
             }
             if !has_faults && schema_fit.upgrade.is_none() {
@@ -129,24 +164,35 @@ impl<'m> Bindings<'m> {
             }
         }
 
-        // The code may be written for another release than that of its schema.
+        // The code may be written for another release than the release of its schema.
         let Some(kind) = Kind::of_block(&block.name()) else { return };
         let local_name = definition.provider_name().unwrap_or_default();
-        let type_name =
-            definition.resource().and(definition.symbol.type_name()).unwrap_or_default();
-        let others = [
-            bound.and_then(|bound| bound.schema_fit.former(&[type_name])),
-            self.providers
-                .before_upgrade(local_name)
-                .and_then(|before| before.get(kind, type_name)),
-            in_any_release(&self.module.requirements.address(local_name), kind, type_name),
-        ];
+        let type_name = match definition.resource() {
+            Some(_) => definition.symbol.type_name().unwrap_or_default(),
+            None => "",
+        };
 
-        for other in others.iter().flatten() {
-            self.secrets.extend(secret_arguments(block, Some(other)));
+        let in_previous_major = bound.and_then(|bound| bound.schema_fit.former(&[type_name]));
+        let before_upgrade = self
+            .providers
+            .before_upgrade(local_name)
+            .and_then(|schema| schema.get(kind, type_name));
+        let built_in =
+            in_any_release(&self.module.requirements.address(local_name), kind, type_name);
+
+        let other_definitions = [in_previous_major, before_upgrade, built_in];
+        for other_definition in other_definitions.iter().flatten() {
+            self.secrets.extend(secret_arguments(block, Some(other_definition)));
         }
-        if bound.is_none() && others.iter().all(Option::is_none) {
+
+        // Without any definition, only the names decide.
+        if bound.is_none() && other_definitions.iter().all(Option::is_none) {
             self.secrets.extend(secret_arguments(block, None));
         }
     }
+}
+
+/// Checks whether a resource has a block that can contain the credentials for a host. No schema describes such blocks.
+fn may_have_login(block: Node<'_>) -> bool {
+    block.items().iter().any(|item| item.is("connection") || item.is("provisioner"))
 }

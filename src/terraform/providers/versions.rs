@@ -3,180 +3,25 @@
 //! Terraform selects one version for a root module and everything that it calls. A module therefore
 //! has a version for each root module and Terragrunt unit that reaches it.
 
+use super::runs::{RootRun, RootRuns};
 use super::{Locks, SchemaFit};
 use crate::config::FILE_NAME;
-use crate::db::{Derived, Files};
+use crate::db::Files;
 use crate::providers::{CORE, Catalog, Kind, NoSchema, Provider, Use};
-use crate::terraform::analyzer::Roots;
-use crate::terraform::deployment::{Deployment, orchestrator};
-use crate::terraform::model::{Module, ModuleFile, Requirements, callers, local_calls, reachable};
+use crate::terraform::model::{Module, Requirements, callers, reachable};
 use crate::version::{Constraint, Operator, Version};
 use foldhash::HashMap;
 use smol_str::SmolStr;
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
 use std::sync::Arc;
-
-/// A root module with everything that it calls, and its lock file.
-#[derive(PartialEq, Eq)]
-struct Run {
-    /// The directory of the root module, or of the Terragrunt unit that runs it.
-    directory: PathBuf,
-    /// The requirements of each module, starting with the root module.
-    modules: Vec<Arc<Requirements>>,
-    locks: Arc<Locks>,
-}
-
-impl Run {
-    /// Returns the versions of a provider that all of its modules allow.
-    fn allowed(&self, address: &str) -> Constraint {
-        let mut allowed = Constraint::default();
-        for module in &self.modules {
-            module.constrain(address, &mut allowed);
-        }
-        allowed
-    }
-
-    /// Adds the locked versions of a provider to `out`. If none of them satisfies the constraints of the
-    /// modules, also adds these constraints.
-    fn add_versions(&self, address: &str, out: &mut Vec<Constraint>) {
-        let allowed = self.allowed(address);
-        let mut add = |constraint: &Constraint| {
-            if !out.contains(constraint) {
-                out.push(constraint.clone());
-            }
-        };
-        let locks = || self.locks.providers.iter().filter(|lock| lock.address == address);
-        for lock in locks() {
-            add(&lock.exact);
-        }
-        if !locks().any(|lock| allowed.allows(&lock.version)) {
-            add(&allowed);
-        }
-    }
-
-    /// Returns the run of the same modules from a deployment, which adds files to `root`.
-    fn for_deployment(&self, root: &Module, deployment: &Deployment, files: Files<'_>) -> Self {
-        // Terragrunt copies the files of the unit into the root module, and generates others.
-        let mut added = Vec::new();
-        let unit = files.get::<Module>(&deployment.directory);
-        if unit.directory != root.directory {
-            added.extend(unit.files.iter().map(ModuleFile::copied));
-        }
-        // Only files with a `provider` or a `required_providers` block matter, and both contain this word.
-        let with_providers =
-            deployment.generated.iter().filter(|file| file.text.contains("provider"));
-        added.extend(with_providers.map(|file| ModuleFile::generated(file, files)));
-
-        let mut modules = self.modules.clone();
-        modules[0] = Arc::new(Requirements::new(root.files.iter().chain(&added)));
-
-        let unit_locks = files.get::<Locks>(&deployment.directory);
-        let locks =
-            if unit_locks.providers.is_empty() { Arc::clone(&self.locks) } else { unit_locks };
-        Self { directory: deployment.directory.clone(), modules, locks }
-    }
-}
-
-/// The ways in which a module is run as a root module: once for each deployment, or else directly.
-/// Deriving them searches the repository.
-#[derive(PartialEq, Eq)]
-struct Runs {
-    runs: Vec<Run>,
-}
-
-impl Derived for Runs {
-    const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
-
-    fn derive(directory: &Path, files: Files<'_>) -> Self {
-        let deployments = orchestrator(files).deployments_of(directory, files);
-        let locks = files.get::<Locks>(directory);
-
-        // A called module only counts as a root module if it is also deployed or has a lock file.
-        if deployments.is_empty()
-            && locks.providers.is_empty()
-            && !callers(directory, files).is_empty()
-        {
-            return Self { runs: Vec::new() };
-        }
-
-        let modules = reachable(directory, |caller| local_calls(caller, files));
-        let direct = Run {
-            directory: directory.to_owned(),
-            modules: modules.map(|module| Requirements::of(&module, files)).collect(),
-            locks,
-        };
-        if deployments.is_empty() {
-            return Self { runs: vec![direct] };
-        }
-
-        let root = files.get::<Module>(directory);
-        let runs =
-            deployments.iter().map(|deployment| direct.for_deployment(&root, deployment, files));
-        Self { runs: runs.collect() }
-    }
-}
-
-/// The version of a provider in one root module or Terragrunt unit.
-#[derive(Clone)]
-pub(crate) struct RootVersion {
-    pub(crate) directory: PathBuf,
-    pub(crate) locked: Option<Version>,
-    allowed: Constraint,
-}
-
-impl RootVersion {
-    /// Returns the versions in all roots that run the module in `directory`. Searches the repository.
-    pub(crate) fn all(directory: &Path, address: &str, files: Files<'_>) -> Vec<Self> {
-        let roots = Roots::in_directory(directory, files);
-        let users = reachable(directory, |called| callers(called, files));
-
-        let mut all = Vec::new();
-        for root in users.filter(|user| roots.root(user.clone()).is_some()) {
-            for run in &files.get::<Runs>(&root).runs {
-                let lock = run.locks.providers.iter().find(|lock| lock.address == address);
-                all.push(Self {
-                    directory: run.directory.clone(),
-                    locked: lock.map(|lock| lock.version.clone()),
-                    allowed: run.allowed(address),
-                });
-            }
-        }
-        all
-    }
-
-    /// Checks whether the state is known to be from a version before this major one.
-    pub(crate) fn is_before(&self, major: u64) -> bool {
-        match &self.locked {
-            Some(locked) => locked.major < major,
-            None => self.allowed.lowest_from(&Version::start_of(major)).is_none(),
-        }
-    }
-
-    /// Checks whether nothing is locked, and a constraint starts before this major version.
-    pub(crate) fn may_be_before(&self, major: u64) -> bool {
-        self.locked.is_none() && self.allowed.oldest().is_some_and(|oldest| oldest.major < major)
-    }
-
-    pub(crate) fn is_after(&self, major: u64) -> bool {
-        self.allowed.oldest().is_some_and(|oldest| oldest.major > major)
-    }
-
-    /// Checks whether the next `init` without `-upgrade` selects a version before this one.
-    pub(crate) fn stays_before(&self, version: &Version) -> bool {
-        match self.locked.as_ref().filter(|locked| self.allowed.allows(locked)) {
-            Some(locked) => locked < version,
-            None => self.allowed.lowest_from(version).is_none(),
-        }
-    }
-}
 
 /// The providers of a module, by their local names.
 pub(crate) struct Providers<'m> {
     module: &'m Module,
     files: Files<'m>,
     pub(super) catalog: Arc<Catalog>,
-    resolutions: HashMap<String, Resolution>,
+    /// The providers that have been looked up so far.
+    resolved: HashMap<String, ResolvedProvider>,
     /// The one way of running the module that is checked, instead of all ways at once.
     only: Option<&'m SingleVersion>,
     /// The versions that reject more than all versions together do.
@@ -192,9 +37,10 @@ pub(crate) struct SingleVersion {
 }
 
 /// The schema that is selected for a local name.
-struct Resolution {
-    before_upgrade: Option<Arc<Provider>>,
+struct ResolvedProvider {
     schema: Result<Arc<Provider>, NoSchema>,
+    /// The schema of the version in use, if `--provider-version` replaces that version.
+    before_upgrade: Option<Arc<Provider>>,
     /// The version that `--provider-version` names.
     upgrade: Option<Arc<Version>>,
     address: SmolStr,
@@ -207,29 +53,25 @@ impl<'m> Providers<'m> {
             module,
             files,
             catalog,
-            resolutions: HashMap::default(),
+            resolved: HashMap::default(),
             only: None,
             stricter: Vec::new(),
         }
     }
 
-    /// Selects one version of a provider, if there is one.
+    /// Uses the version `only` for its provider, in place of all versions in use.
     pub(crate) fn with_only(self, only: Option<&'m SingleVersion>) -> Self {
         Self { only, ..self }
     }
 
+    /// Returns the schema of the provider with a local name.
     pub(crate) fn get(&mut self, name: &str) -> Option<Arc<Provider>> {
-        self.schema(name).ok()
+        self.resolve(name).schema.clone().ok()
     }
 
-    /// Returns the schema of the provider with a local name, or why there is none.
-    pub(super) fn schema(&mut self, name: &str) -> Result<Arc<Provider>, NoSchema> {
-        self.resolve(name).schema.clone()
-    }
-
-    /// Like [`Self::schema`], for the definitions of a kind.
+    /// Returns the schema for the definitions of a kind in the provider with a local name, or why there is none.
     pub(crate) fn schema_fit(&mut self, name: &str, kind: Kind) -> Result<SchemaFit, NoSchema> {
-        let Resolution { schema, upgrade, address, .. } = self.resolve(name);
+        let ResolvedProvider { schema, upgrade, address, .. } = self.resolve(name);
         Ok(SchemaFit {
             provider: schema.clone()?,
             kind,
@@ -244,28 +86,31 @@ impl<'m> Providers<'m> {
     }
 
     /// Selects the schema for a local name, or returns the cached result.
-    fn resolve(&mut self, name: &str) -> &Resolution {
-        if !self.resolutions.contains_key(name) {
-            let address = self.module.requirements.address(name);
-            let schema = match self.only.filter(|only| only.address == address) {
-                Some(only) => Ok(Arc::clone(&only.schema)),
-                None => self.choose_for_all_runs(name, &address),
-            };
-            let upgrade =
-                self.catalog.upgrade(&address).map(|upgrade| Arc::clone(&upgrade.version));
-            let before_upgrade = upgrade.as_ref().and_then(|_| {
-                self.catalog
-                    .choose_for(&address, None, &self.module.directory, self.files, || {
-                        self.find_constraints(name)
-                    })
-                    .ok()
-            });
-            self.resolutions.insert(
-                name.to_owned(),
-                Resolution { before_upgrade, schema, upgrade, address: address.into() },
-            );
+    fn resolve(&mut self, name: &str) -> &ResolvedProvider {
+        if !self.resolved.contains_key(name) {
+            let provider = self.resolve_uncached(name);
+            self.resolved.insert(name.to_owned(), provider);
         }
-        &self.resolutions[name]
+        &self.resolved[name]
+    }
+
+    fn resolve_uncached(&mut self, name: &str) -> ResolvedProvider {
+        let address = self.module.requirements.address(name);
+        let schema = match self.only {
+            Some(only) if only.address == address => Ok(Arc::clone(&only.schema)),
+            _ => self.choose_for_all_runs(name, &address),
+        };
+
+        let upgrade = self.catalog.upgrade(&address).map(|upgrade| Arc::clone(&upgrade.version));
+        let before_upgrade = if upgrade.is_some() {
+            let constraints = || self.find_constraints(name);
+            let directory = &self.module.directory;
+            self.catalog.choose_without_upgrade(&address, directory, self.files, constraints).ok()
+        } else {
+            None
+        };
+
+        ResolvedProvider { schema, before_upgrade, upgrade, address: address.into() }
     }
 
     /// Returns a schema that accepts what any version in use does. Records the versions that accept less.
@@ -285,13 +130,16 @@ impl<'m> Providers<'m> {
 
         for constraint in constraints {
             let Ok(schema) = self.choose(address, || vec![constraint.clone()]) else { continue };
-            let mut known = self.stricter.iter().map(|version| &version.schema).chain(&common);
-            if !known.any(|known| Arc::ptr_eq(known, &schema)) {
-                self.stricter.push(SingleVersion {
-                    address: address.to_owned(),
-                    constraint,
-                    schema,
-                });
+
+            let is_new_schema = !self
+                .stricter
+                .iter()
+                .map(|version| &version.schema)
+                .chain(&common)
+                .any(|earlier| Arc::ptr_eq(earlier, &schema));
+            if is_new_schema {
+                let address = address.to_owned();
+                self.stricter.push(SingleVersion { address, constraint, schema });
             }
         }
         common
@@ -300,16 +148,17 @@ impl<'m> Providers<'m> {
     fn choose(
         &self,
         address: &str,
-        uses: impl FnOnce() -> Vec<Constraint>,
+        constraints: impl FnOnce() -> Vec<Constraint>,
     ) -> Result<Arc<Provider>, NoSchema> {
-        self.catalog.choose(address, &self.module.directory, self.files, uses)
+        self.catalog.choose(address, &self.module.directory, self.files, constraints)
     }
 
     /// Returns the local names that the module declares or uses.
     pub(crate) fn names(&self) -> BTreeSet<String> {
         let used =
             self.module.declarations.iter().filter_map(|declaration| declaration.provider_name());
-        used.map(str::to_owned).chain(self.module.requirements.declared.keys().cloned()).collect()
+        let declared = self.module.requirements.declared.keys().cloned();
+        used.map(str::to_owned).chain(declared).collect()
     }
 
     /// Returns the distinct constraints for a provider in all the ways in which the module is run.
@@ -321,24 +170,20 @@ impl<'m> Providers<'m> {
             return vec![Constraint::default()];
         }
 
-        let standalone_run = Run {
-            directory: self.module.directory.clone(),
-            modules: vec![Arc::clone(&self.module.requirements)],
-            locks: self.files.get(&self.module.directory),
-        };
-        let mut own_constraints = Vec::new();
-        standalone_run.add_versions(&address, &mut own_constraints);
+        let standalone_run = RootRun::standalone(self.module, self.files);
+        let mut module_constraints = Vec::new();
+        standalone_run.add_versions(&address, &mut module_constraints);
 
         // Skip the search of the repository if no caller or deployment can change the version.
-        if address == CORE || self.is_pinned(&own_constraints, &standalone_run.locks) {
-            return own_constraints;
+        if address == CORE || self.is_pinned(&module_constraints, &standalone_run.locks) {
+            return module_constraints;
         }
 
         let Some(in_runs) = self.constraints_in_runs(name, &address) else {
             // Nothing is known about the version.
             return vec![Constraint::default()];
         };
-        let constraints = if in_runs.is_empty() { own_constraints } else { in_runs };
+        let constraints = if in_runs.is_empty() { module_constraints } else { in_runs };
 
         let allows_any_version = constraints.iter().all(|constraint| constraint.clauses.is_empty());
         if allows_any_version && let Some(wider) = self.with_ancestor_constraint(&address) {
@@ -360,7 +205,7 @@ impl<'m> Providers<'m> {
         constraints.iter().all(is_exact) && holds_for_callers && !self.module.is_deployed
     }
 
-    /// Returns the distinct constraints for a provider in the [`Runs`] of the module and of its callers,
+    /// Returns the distinct constraints for a provider in the [`RootRuns`] of the module and of its callers,
     /// direct or not. Searches the repository.
     ///
     /// Returns `None` if the module does not declare the local `name`, and a caller passes a different
@@ -376,7 +221,7 @@ impl<'m> Providers<'m> {
                 continue;
             }
 
-            for run in &files.get::<Runs>(&root).runs {
+            for run in &files.get::<RootRuns>(&root).runs {
                 run.add_versions(address, &mut constraints);
             }
 
@@ -389,7 +234,7 @@ impl<'m> Providers<'m> {
         Some(constraints)
     }
 
-    /// Returns the constraints for a module without any, if the nearest directory above it has one for an unknown
+    /// Returns the constraints for an unconstrained module, if the nearest directory above it requires an unknown
     /// or outdated version. That directory may call the module from code that a program generates. Since this is
     /// a guess, it only turns checks off.
     fn with_ancestor_constraint(&self, address: &str) -> Option<Vec<Constraint>> {
@@ -397,29 +242,39 @@ impl<'m> Providers<'m> {
             return None;
         }
 
-        let nearest =
-            self.files.ancestors(&self.module.directory).skip(1).find_map(|ancestor| {
-                let mut constraint = Constraint::default();
-                Requirements::of(ancestor, self.files).constrain(address, &mut constraint);
-                (!constraint.clauses.is_empty()).then_some(constraint)
-            })?;
-
+        let nearest = self.nearest_ancestor_constraint(address)?;
         match self.choose(address, || vec![nearest.clone()]) {
             Err(NoSchema::Version { .. }) => Some(vec![nearest]),
             Ok(schema) if schema.is_outdated() => Some(vec![nearest, Constraint::default()]),
             _ => None,
         }
     }
+
+    /// Returns the constraint for a provider in the nearest directory above the module that has such a constraint.
+    fn nearest_ancestor_constraint(&self, address: &str) -> Option<Constraint> {
+        for ancestor in self.files.ancestors(&self.module.directory).skip(1) {
+            let mut constraint = Constraint::default();
+            Requirements::of(ancestor, self.files).constrain(address, &mut constraint);
+            if !constraint.clauses.is_empty() {
+                return Some(constraint);
+            }
+        }
+        None
+    }
 }
 
 /// Returns the address, the versions and the schema of each provider of a module.
 pub(crate) fn usage(module: &Module, files: Files<'_>) -> Vec<Use> {
     let providers = Providers::new(module, files);
-    let describe = |name: String| {
+
+    let mut used = Vec::new();
+    for name in providers.names() {
         let address = module.requirements.address(&name);
         let versions = providers.find_constraints(&name);
         let schema = providers.choose(&address, || versions.clone());
-        Use { address: if address.is_empty() { name } else { address }, versions, schema }
-    };
-    providers.names().into_iter().map(describe).collect()
+
+        let address = if address.is_empty() { name } else { address };
+        used.push(Use { address, versions, schema });
+    }
+    used
 }

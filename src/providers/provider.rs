@@ -1,0 +1,295 @@
+//! The schema of a provider, for all of its versions that can be in use.
+
+use super::choice::choose_built_in;
+use super::merge::{VersionGap, merge};
+use super::release::SchemaRelease;
+use super::{Kind, Member, builtin, flag, is_misspelled, replacements};
+use crate::diagnostic::omission::{SchemaLabel, SchemaSource};
+use crate::version::{Constraint, Version};
+use foldhash::HashMap;
+use smol_str::SmolStr;
+use std::sync::{Arc, OnceLock, PoisonError, RwLock};
+
+/// How well a schema describes the version in use.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub(crate) enum Fit {
+    /// The schema is an export, or belongs to exactly that version.
+    Exact,
+    /// The version is between two known releases of its major version.
+    Between,
+    /// The version is of the same major version, but can be older than its first known release.
+    Earlier,
+    /// The version can be newer, or of several major versions. Mistakes are warnings, and an unknown
+    /// name is only reported if it [is misspelled](is_misspelled).
+    Uncertain,
+}
+
+impl Fit {
+    /// Checks whether the version is an older release of the same major version.
+    pub(crate) const fn is_older(self) -> bool {
+        matches!(self, Self::Between | Self::Earlier)
+    }
+}
+
+/// The schema of a provider. If several versions can be in use, it accepts what any of them accepts.
+///
+/// Several methods take a `path`. That is the name of a definition, followed by the names of members:
+/// `["aws_instance", "root_block_device", "iops"]`.
+pub(crate) struct Provider {
+    pub(crate) fit: Fit,
+    pub(crate) label: SchemaLabel,
+    /// Whether the provider in use is only a variant of this provider, as `google-beta` is of `google`.
+    pub(crate) is_of_variant: bool,
+    /// The releases that the schema is the union of, starting with the oldest. There is at least one.
+    pub(super) releases: Vec<Arc<SchemaRelease>>,
+    /// A release of the major version before the `releases`.
+    pub(super) previous_major: Option<Arc<SchemaRelease>>,
+    /// A release of the major version after the `releases`.
+    pub(super) next_major: Option<Arc<SchemaRelease>>,
+    /// The built-in schema that a module without constraints gets.
+    unconstrained: OnceLock<Option<Arc<Self>>>,
+    /// The definitions that have been looked up so far, for each [`Kind`].
+    definitions: [RwLock<HashMap<SmolStr, Arc<Member>>>; 8],
+}
+
+impl Provider {
+    pub(super) fn new(releases: Vec<Arc<SchemaRelease>>, fit: Fit, source: SchemaSource) -> Self {
+        let label = SchemaLabel { address: releases[0].address.clone(), source };
+        Self {
+            fit,
+            label,
+            is_of_variant: false,
+            releases,
+            previous_major: None,
+            next_major: None,
+            unconstrained: OnceLock::new(),
+            definitions: Default::default(),
+        }
+    }
+
+    pub(super) fn oldest(&self) -> &SchemaRelease {
+        &self.releases[0]
+    }
+
+    pub(super) fn newest(&self) -> &SchemaRelease {
+        &self.releases[self.releases.len() - 1]
+    }
+
+    pub(crate) fn address(&self) -> &str {
+        &self.oldest().address
+    }
+
+    /// Returns the oldest version that the schema describes, unless it is an export of the user.
+    pub(crate) fn oldest_release(&self) -> Option<&Version> {
+        if self.is_user_export() { None } else { Some(&self.oldest().version) }
+    }
+
+    /// Checks whether the schema is an export that the user has named. Its version is not known.
+    fn is_user_export(&self) -> bool {
+        self.oldest().version == Version::default()
+    }
+
+    /// Checks whether the schema is the union of several major versions.
+    pub(crate) fn spans_majors(&self) -> bool {
+        self.releases.iter().any(|release| release.version.major != self.oldest().version.major)
+    }
+
+    /// Checks whether the newest release is only known from bindings.
+    pub(crate) fn is_from_bindings(&self) -> bool {
+        self.newest().is_from_bindings()
+    }
+
+    /// Checks whether the newest release has the rules of an earlier major version.
+    pub(crate) fn is_new_major(&self) -> bool {
+        self.newest().is_new_major()
+    }
+
+    /// Checks whether the schema is from bindings, and no earlier release has an export.
+    pub(crate) fn has_only_bindings(&self) -> bool {
+        self.releases.iter().all(|release| release.base_export().is_none())
+    }
+
+    /// Checks whether the schema is from bindings that would not show the name at `path` if the provider had it.
+    pub(crate) fn may_omit(&self, kind: Kind, path: &[&str]) -> bool {
+        let newest = self.newest();
+        if !newest.is_from_bindings() {
+            return false;
+        }
+
+        match kind {
+            Kind::Function | Kind::Action | Kind::List | Kind::Identity => true,
+            Kind::Ephemeral => newest.names(kind).is_empty(),
+            Kind::Resource | Kind::Data | Kind::Configuration => (1..path.len())
+                .filter_map(|end| newest.member_at(kind, &path[..end]))
+                .any(|parent| parent.is(flag::INHERITED)),
+        }
+    }
+
+    /// Checks whether the schema is an export that replaces a built-in schema with rules.
+    pub(crate) fn lacks_rules(&self) -> bool {
+        self.is_user_export() && builtin::first_major_with_rules(self.address()).is_some()
+    }
+
+    /// Checks whether all releases are so old that a module without constraints is hardly written for them.
+    pub(crate) fn is_outdated(&self) -> bool {
+        !self.is_user_export()
+            && self
+                .releases
+                .iter()
+                .all(|release| builtin::is_outdated(&release.address, release.version.major))
+    }
+
+    /// Returns how well the learned rules describe the version in use.
+    pub(crate) fn fit_of_rules(&self) -> Fit {
+        self.releases.iter().map(|release| release.fit_of_rules()).fold(self.fit, Fit::max)
+    }
+
+    /// Returns the label for deprecations, which come from the newest release of a major version.
+    pub(crate) fn newest_label(&self) -> SchemaLabel {
+        if !self.fit.is_older() {
+            return self.label.clone();
+        }
+
+        let newest = self.newest();
+        SchemaLabel {
+            address: newest.address.clone(),
+            source: SchemaSource::Releases { versions: vec![newest.version.clone()] },
+        }
+    }
+
+    /// Returns a definition, such as the resource type `aws_vpc`.
+    pub(crate) fn get(&self, kind: Kind, name: &str) -> Option<Arc<Member>> {
+        let cache = &self.definitions[kind as usize];
+        if let Some(definition) = cache.read().unwrap_or_else(PoisonError::into_inner).get(name) {
+            return Some(Arc::clone(definition));
+        }
+
+        let successor = || self.next_major.as_ref()?.get(kind, name);
+        let definition = replacements::add_missing(self.merge_releases(kind, name)?, successor);
+
+        let mut cache = cache.write().unwrap_or_else(PoisonError::into_inner);
+        Some(Arc::clone(cache.entry(definition.name.clone()).or_insert(definition)))
+    }
+
+    /// Returns the union of a definition in all releases. For a function, returns its newest definition.
+    fn merge_releases(&self, kind: Kind, name: &str) -> Option<Arc<Member>> {
+        let mut newest_first = self
+            .releases
+            .iter()
+            .rev()
+            .filter_map(|release| Some((release.version.major, release.get(kind, name)?)));
+
+        let (mut later_major, mut union) = newest_first.next()?;
+        if kind == Kind::Function {
+            return Some(union);
+        }
+
+        for (major, older) in newest_first {
+            union = merge(&older, &union, VersionGap::between(major, later_major));
+            later_major = major;
+        }
+        Some(union)
+    }
+
+    /// Returns the sorted names of the definitions of a kind.
+    pub(crate) fn names(&self, kind: Kind) -> Vec<&str> {
+        let mut names: Vec<&str> =
+            self.releases.iter().flat_map(|release| release.names(kind)).collect();
+        names.sort_unstable();
+        names.dedup();
+        names
+    }
+
+    /// Returns the names of the definitions that `name` can be a misspelling of.
+    pub(crate) fn similar(&self, kind: Kind, name: &str) -> Vec<&str> {
+        let mut names = self.names(kind);
+        names.retain(|candidate| is_misspelled(name, candidate));
+        names
+    }
+
+    /// Returns the major version that has removed the name at `path`, and the member that it had before.
+    pub(crate) fn removed(&self, kind: Kind, path: &[&str]) -> Option<(u64, Arc<Member>)> {
+        let member = self.previous_major.as_ref()?.member_at(kind, path)?;
+        Some((self.oldest().version.major, member))
+    }
+
+    /// Like [`Self::removed`], but also searches the built-in releases before the previous major version.
+    pub(crate) fn removed_at_any_time(
+        &self,
+        kind: Kind,
+        path: &[&str],
+    ) -> Option<(u64, Arc<Member>)> {
+        if let Some(removal) = self.removed(kind, path) {
+            return Some(removal);
+        }
+
+        builtin::releases(self.address())
+            .iter()
+            .rev()
+            .filter(|release| release.version.major < self.oldest().version.major)
+            .find_map(|release| Some((release.version.major + 1, release.member_at(kind, path)?)))
+    }
+
+    /// Checks whether the name at `path` is only known from a release after the version in use.
+    pub(crate) fn may_precede(&self, kind: Kind, path: &[&str]) -> bool {
+        let lower_bound = match self.fit {
+            Fit::Between => self.releases.first(),
+            Fit::Earlier => self.previous_major.as_ref(),
+            Fit::Exact | Fit::Uncertain => return false,
+        };
+
+        let has_name = |release: &Arc<SchemaRelease>| release.member_at(kind, path).is_some();
+        self.releases.iter().any(has_name) && !lower_bound.is_some_and(has_name)
+    }
+
+    /// Checks whether the next major version has the name at `path`.
+    pub(crate) fn is_in_next_major(&self, kind: Kind, path: &[&str]) -> bool {
+        self.next_major.as_ref().is_some_and(|release| release.member_at(kind, path).is_some())
+    }
+
+    /// Returns the identity of a resource type. What identifies an object in the cloud does not depend on the
+    /// version of the provider, but only recent versions describe it.
+    pub(crate) fn identity_in_any_version(&self, name: &str) -> Option<Arc<Member>> {
+        let identity = self.get(Kind::Identity, name);
+        if identity.is_some() || self.next_major.is_none() {
+            return identity;
+        }
+
+        let recent_schema = self
+            .unconstrained
+            .get_or_init(|| choose_built_in(self.address(), Constraint::default()).ok());
+        recent_schema.as_ref()?.get(Kind::Identity, name)
+    }
+
+    /// Returns the URL of the documentation of a definition, if the provider is in the public registry.
+    pub(crate) fn documentation(&self, kind: Kind, name: &str) -> Option<String> {
+        let address = self.address();
+        let is_public = address.matches('/').count() == 1;
+        if !is_public || !is_plain_url_path(address) || !is_plain_url_path(name) {
+            return None;
+        }
+
+        // The page of `aws_vpc` is called `vpc`.
+        let page = name.split_once('_').map_or(name, |(_, page)| page);
+        let path = match kind {
+            Kind::Resource | Kind::Identity => format!("/resources/{page}"),
+            Kind::Data => format!("/data-sources/{page}"),
+            Kind::Ephemeral => format!("/ephemeral-resources/{page}"),
+            Kind::Function => format!("/functions/{name}"),
+            Kind::Action => format!("/actions/{page}"),
+            Kind::List => format!("/list-resources/{page}"),
+            Kind::Configuration => String::new(),
+        };
+
+        let version = if self.is_user_export() {
+            "latest".to_owned()
+        } else {
+            self.newest().version.to_string()
+        };
+        Some(format!("https://registry.terraform.io/providers/{address}/{version}/docs{path}"))
+    }
+}
+
+fn is_plain_url_path(text: &str) -> bool {
+    text.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '/' | '-' | '_'))
+}

@@ -1,0 +1,96 @@
+//! The definitions in provider schemas that the names in a module are bound to.
+
+use super::SchemaFit;
+use crate::id::FileId;
+use crate::providers::{Kind, Member};
+use crate::span::Span;
+use crate::syntax::document::Node;
+use crate::terraform::model::Declaration;
+use foldhash::HashMap;
+use std::sync::Arc;
+
+/// The bindings of all resources and arguments of a module. They do not borrow the syntax.
+#[derive(Clone, Default)]
+pub(crate) struct Matches {
+    pub(super) names: HashMap<NamePosition, MemberBinding>,
+    schema_fits: Vec<SchemaFit>,
+    /// The schemas that lack the type of a resource, by the position of the name of the resource.
+    pub(super) unknown_types: HashMap<NamePosition, SchemaFit>,
+}
+
+impl Matches {
+    /// Stores a [`SchemaFit`], and returns its index for [`MemberBinding::schema_fit_index`].
+    pub(super) fn add_schema_fit(&mut self, schema_fit: &SchemaFit) -> usize {
+        self.schema_fits.push(schema_fit.clone());
+        self.schema_fits.len() - 1
+    }
+
+    pub(super) fn get(&self, file: FileId, name: Span) -> Option<Bound<'_>> {
+        let binding = self.names.get(&NamePosition::new(file, name))?;
+        Some(Bound {
+            schema_fit: &self.schema_fits[binding.schema_fit_index],
+            member: &binding.member,
+        })
+    }
+
+    /// Returns the definition of a resource or a `provider` block.
+    pub(crate) fn of_declaration(&self, declaration: &Declaration) -> Option<Bound<'_>> {
+        self.get(declaration.file, declaration.name)
+    }
+
+    /// Returns the schema that a declaration was checked against, even if it lacks the type.
+    pub(crate) fn schema_fit(&self, declaration: &Declaration) -> Option<&SchemaFit> {
+        match self.of_declaration(declaration) {
+            Some(bound) => Some(bound.schema_fit),
+            None => self.unknown_types.get(&NamePosition::new(declaration.file, declaration.name)),
+        }
+    }
+
+    /// Like [`Self::of_declaration`], but returns `None` for a `provider` block.
+    pub(crate) fn of_resource(&self, resource: &Declaration) -> Option<Bound<'_>> {
+        if resource.resource().is_some() { self.of_declaration(resource) } else { None }
+    }
+
+    /// Returns the definition of an argument at any depth of a resource or a `provider` block.
+    pub(crate) fn of_argument(&self, argument: Node<'_>) -> Option<Bound<'_>> {
+        self.get(argument.file, argument.name_span())
+    }
+}
+
+/// The key of a binding: the start of a name, without its quotes.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) struct NamePosition {
+    file: FileId,
+    offset: u32,
+}
+
+impl NamePosition {
+    pub(super) fn new(file: FileId, name: Span) -> Self {
+        Self { file, offset: name.start }
+    }
+}
+
+/// The definition of a resource or an argument in a schema.
+#[derive(Clone)]
+pub(super) struct MemberBinding {
+    pub(super) member: Arc<Member>,
+    /// The index in [`Matches::schema_fits`].
+    pub(super) schema_fit_index: usize,
+}
+
+/// A [`MemberBinding`] with its [`SchemaFit`].
+#[derive(Clone, Copy)]
+pub(crate) struct Bound<'a> {
+    pub(crate) schema_fit: &'a SchemaFit,
+    pub(crate) member: &'a Arc<Member>,
+}
+
+impl Bound<'_> {
+    /// Returns the schema of the identity of a managed resource, if its type has one.
+    pub(crate) fn identity(self) -> Option<Arc<Member>> {
+        if self.schema_fit.kind != Kind::Resource {
+            return None;
+        }
+        self.schema_fit.provider.get(Kind::Identity, &self.member.name)
+    }
+}

@@ -1,15 +1,38 @@
-//! Gives a new file the permissions, the access control list and the extended attributes of the one it replaces.
+//! Gives a new file the owner, the permissions, the access control list and the extended attributes of the file
+//! that it replaces.
 
-use std::fs::File;
+use super::atomic_write::ReplaceErrorKind;
+use std::fs::{File, Metadata};
 use std::io;
 use std::path::Path;
 
+/// Gives the `new` file the owner and the group of the `old` file.
+#[cfg(unix)]
+pub(super) fn copy_owner(old: &Metadata, new: &File) -> Result<(), ReplaceErrorKind> {
+    use std::os::unix::fs::{MetadataExt, fchown};
+
+    let current = new.metadata()?;
+    let user = if old.uid() == current.uid() { None } else { Some(old.uid()) };
+    let group = if old.gid() == current.gid() { None } else { Some(old.gid()) };
+    if user.is_none() && group.is_none() {
+        return Ok(());
+    }
+
+    fchown(new, user, group).map_err(|_| ReplaceErrorKind::Owner { user, group })
+}
+
+#[cfg(not(unix))]
+#[expect(clippy::unnecessary_wraps, reason = "it can fail on Unix")]
+pub(super) fn copy_owner(_: &Metadata, _: &File) -> Result<(), ReplaceErrorKind> {
+    Ok(())
+}
+
 /// Copies the access rights and the extended attributes of the file at `old`. Fails if the rights would differ.
-pub(super) fn copy(old: &Path, new: &File) -> io::Result<()> {
+pub(super) fn copy_rights(old: &Path, new: &File) -> io::Result<()> {
     // With an access control list, the permissions of the group are its upper limit. If they were set first,
     // the group could read the file for a moment.
     #[cfg(unix)]
-    attributes::copy(old, new)?;
+    attributes::copy_all(old, new)?;
     new.set_permissions(old.metadata()?.permissions())
 }
 
@@ -21,36 +44,45 @@ mod attributes {
     use std::ffi::{OsStr, OsString};
     use xattr::FileExt;
 
-    /// Starts of the names of attributes that decide who can access a file.
-    const FOR_ACCESS: [&str; 4] =
+    /// Prefixes of the attributes that decide who can access a file.
+    const ACCESS_PREFIXES: [&str; 4] =
         ["system.", "security.selinux", "security.SMACK", "security.NTACL"];
 
     /// Checksums of the old content, which the kernel computes again.
     const CHECKSUMS: [&str; 2] = ["security.evm", "security.ima"];
 
-    pub(super) fn copy(old: &Path, new: &File) -> io::Result<()> {
+    /// Makes the extended attributes of `new` equal to those of `old`. Only fails for an attribute that controls
+    /// access.
+    pub(super) fn copy_all(old: &Path, new: &File) -> io::Result<()> {
         // The new file can have inherited a list from its directory. Listing fails where there are no attributes.
         let lists = [xattr::list(old), new.list_xattr()];
         let names: BTreeSet<OsString> = lists.into_iter().flatten().flatten().collect();
 
-        for name in names.iter().filter(|name| !CHECKSUMS.iter().any(|checksum| name == checksum)) {
-            let shown = name.to_string_lossy();
-            if let Err(error) = copy_one(name, old, new)
-                && FOR_ACCESS.iter().any(|start| shown.starts_with(start))
-            {
+        for name in &names {
+            if CHECKSUMS.iter().any(|checksum| name == checksum) {
+                continue;
+            }
+            let Err(error) = copy_attribute(name, old, new) else { continue };
+
+            let name = name.to_string_lossy();
+            if ACCESS_PREFIXES.iter().any(|prefix| name.starts_with(prefix)) {
                 let reason = sentence(&error);
-                return Err(io::Error::other(format!(
-                    "cannot preserve its access rights in `{shown}`: {reason}"
-                )));
+                let message = format!("cannot preserve its access rights in `{name}`: {reason}");
+                return Err(io::Error::other(message));
             }
         }
         Ok(())
     }
 
-    fn copy_one(name: &OsStr, old: &Path, new: &File) -> io::Result<()> {
-        match xattr::get(old, name)? {
-            // Even setting the same label can need a privilege.
-            value if value == new.get_xattr(name)? => Ok(()),
+    fn copy_attribute(name: &OsStr, old: &Path, new: &File) -> io::Result<()> {
+        let old_value = xattr::get(old, name)?;
+
+        // Even setting the same label can need a privilege.
+        if old_value == new.get_xattr(name)? {
+            return Ok(());
+        }
+
+        match old_value {
             Some(value) => new.set_xattr(name, &value),
             None => new.remove_xattr(name),
         }

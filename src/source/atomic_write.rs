@@ -1,26 +1,16 @@
 //! Writing files atomically. A [`Replacer`] replaces the text of a file that was read before with a
 //! new one, by renaming a temporary file from [`super::temp_file`].
 
-use super::Source;
+use super::locked_file::{FileContent, LockedFile};
 use super::raw_bytes::Escapes;
-use super::read::{sentence, without_waiting};
-use super::signals::undivided;
-use super::temp_file::{self, Readers, directory_of};
+use super::signals::with_signals_delayed;
+use super::temp_file::{self, ReadAccess, directory_of};
+use super::{Source, access, sentence};
 use std::collections::HashSet;
-use std::fmt;
-use std::fs::{self, File, Metadata, OpenOptions};
-use std::io::{self, Read, Write};
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
-#[cfg(unix)]
-use std::time::Duration;
-use tempfile::NamedTempFile;
-
-/// Interval between attempts to lock a file, and the number of attempts.
-#[cfg(unix)]
-const STEP: Duration = Duration::from_millis(5);
-#[cfg(unix)]
-const STEPS: usize = 400;
+use std::{fmt, fs};
 
 /// Replaces the files of one run.
 #[derive(Default, Debug)]
@@ -55,224 +45,111 @@ impl Replacer {
     /// preserved on Unix, and with them the access control lists of Linux.
     pub fn replace(&self, source: &Source, new_text: &str) -> Result<(), ReplaceError> {
         // No temporary file exists yet, so a signal can terminate the process while it waits for the lock.
-        let (target, old) = self.prepare(source)?;
-        undivided(|| replace_file(source, &target, &old, new_text))
-            .map_err(|kind| source.error(kind))
+        let old_file = self.lock(source)?;
+        with_signals_delayed(|| replace_file(&old_file, &source.text, new_text))
+            .map_err(|kind| ReplaceError::new(source, kind))
     }
 
-    /// Like [`Self::replace`], for files that are only right together. If one cannot be replaced, those
-    /// before it get their old texts again. Returns the error for that file, followed by those for the files
+    /// Like [`Self::replace`], for files that are only right together. If a file cannot be replaced, the files
+    /// before it get their old texts again. Returns the error for that file, followed by the errors for the files
     /// that could not be restored.
-    pub(crate) fn replace_together(&self, all: &[(Source, &str)]) -> Result<(), Vec<ReplaceError>> {
-        // Most reasons show before anything is written. The locks are not kept, since there can be more
+    pub(crate) fn replace_together(
+        &self,
+        changes: &[(Source, &str)],
+    ) -> Result<(), Vec<ReplaceError>> {
+        // Most errors show before anything is written. The locks are not kept, since there can be more
         // files than may be open.
-        for (source, _) in all {
-            self.prepare(source).map_err(|error| vec![error])?;
+        for (source, _) in changes {
+            self.lock(source).map_err(|error| vec![error])?;
         }
 
-        let replace = |source: &Source, new_text: &str| {
-            let (target, old) = self.prepare(source)?;
-            replace_file(source, &target, &old, new_text).map_err(|kind| source.error(kind))
-        };
-        undivided(|| {
-            for (written, (source, new_text)) in all.iter().enumerate() {
-                let Err(error) = replace(source, new_text) else { continue };
-                let mut errors = vec![error];
-                for (source, new_text) in &all[..written] {
-                    let changed =
-                        Source { path: source.path.clone(), text: (*new_text).to_owned() };
-                    errors.extend(replace(&changed, &source.text).err());
+        with_signals_delayed(|| {
+            for (position, (source, new_text)) in changes.iter().enumerate() {
+                if let Err(error) = self.lock_and_replace(source, new_text) {
+                    let mut errors = vec![error];
+                    errors.extend(self.restore(&changes[..position]));
+                    return Err(errors);
                 }
-                return Err(errors);
             }
             Ok(())
         })
     }
 
-    /// Returns the path of the file to replace, and locks it.
-    fn prepare(&self, source: &Source) -> Result<(PathBuf, Locked), ReplaceError> {
-        let target = resolve(&source.path).map_err(|kind| source.error(kind))?;
+    /// Undoes changes that were written. Returns the errors for the files that could not be restored.
+    fn restore(&self, changes: &[(Source, &str)]) -> Vec<ReplaceError> {
+        let mut errors = Vec::new();
+        for (original, new_text) in changes {
+            let current = Source { path: original.path.clone(), text: (*new_text).to_owned() };
+            if let Err(error) = self.lock_and_replace(&current, &original.text) {
+                errors.push(error);
+            }
+        }
+        errors
+    }
+
+    /// Like [`Self::replace`], for a caller that delays signals itself.
+    fn lock_and_replace(&self, source: &Source, new_text: &str) -> Result<(), ReplaceError> {
+        let old_file = self.lock(source)?;
+        replace_file(&old_file, &source.text, new_text)
+            .map_err(|kind| ReplaceError::new(source, kind))
+    }
+
+    /// Locks the file to replace, which is the target if the path of `source` is a symlink.
+    fn lock(&self, source: &Source) -> Result<LockedFile, ReplaceError> {
+        let target = follow_symlink(&source.path)
+            .map_err(|error| ReplaceError::new(source, error.into()))?;
         self.sweep(directory_of(&target));
-        let old = writable(&target).map_err(|kind| source.error(kind))?;
-        Ok((target, old))
+        LockedFile::open(target).map_err(|kind| ReplaceError::new(source, kind))
     }
 
     /// Removes temporary files of killed runs from `directory`, once per run.
     fn sweep(&self, directory: &Path) {
         let mut swept = self.swept.lock().unwrap_or_else(PoisonError::into_inner);
-        if !swept.contains(directory) {
-            swept.insert(directory.to_owned());
-            drop(swept);
-            temp_file::sweep(directory);
+        if swept.contains(directory) {
+            return;
         }
+        swept.insert(directory.to_owned());
+        drop(swept);
+
+        temp_file::sweep(directory);
     }
 }
 
-impl Source {
-    fn error(&self, kind: ReplaceErrorKind) -> ReplaceError {
-        ReplaceError { path: self.path.clone(), kind }
-    }
-}
-
+/// Writes `new_text` to a temporary file, and renames it to the `old_file` if that still contains `old_text`.
 fn replace_file(
-    source: &Source,
-    target: &Path,
-    old: &Locked,
+    old_file: &LockedFile,
+    old_text: &str,
     new_text: &str,
 ) -> Result<(), ReplaceErrorKind> {
-    let mut file = temp_file::create(directory_of(target), Readers::Owner)
-        .map_err(ReplaceErrorKind::Directory)?;
-    let escapes = Escapes::of(&source.text);
-    let old_bytes = escapes.encode(&source.text);
+    let escapes = Escapes::of(old_text);
+    let old_bytes = escapes.encode(old_text);
     let new_bytes = escapes.encode(new_text);
-    file.write_all(&new_bytes)?;
-    keep_owner(file.as_file(), &old.metadata)?;
-    // After the owner, because changing the owner clears the set-user-ID bit.
-    super::access::copy(target, file.as_file())?;
-    match now(target, &old.metadata, &old_bytes, &new_bytes)? {
-        Now::New => Ok(()),
-        Now::Old => rename(file, target),
-        Now::Other => Err(ReplaceErrorKind::Changed),
+
+    let mut new_file = temp_file::create(directory_of(&old_file.path), ReadAccess::Owner)
+        .map_err(ReplaceErrorKind::Directory)?;
+    new_file.write_all(&new_bytes)?;
+
+    // The owner comes first, because changing it clears the set-user-ID bit.
+    access::copy_owner(&old_file.metadata, new_file.as_file())?;
+    access::copy_rights(&old_file.path, new_file.as_file())?;
+
+    // The temporary file is removed unless it is renamed.
+    match old_file.current_content(&old_bytes, &new_bytes)? {
+        FileContent::Old => {
+            new_file.persist(&old_file.path).map_err(|failure| failure.error)?;
+            Ok(())
+        }
+        FileContent::New => Ok(()),
+        FileContent::Other => Err(ReplaceErrorKind::Changed),
     }
 }
 
-/// Returns the path of the file to replace: the target if `path` is a symlink.
-fn resolve(path: &Path) -> Result<PathBuf, ReplaceErrorKind> {
+/// Returns the target of `path` if it is a symlink, or else `path` itself.
+fn follow_symlink(path: &Path) -> io::Result<PathBuf> {
     if fs::symlink_metadata(path)?.is_symlink() {
-        Ok(fs::canonicalize(path)?)
+        fs::canonicalize(path)
     } else {
         Ok(path.to_owned())
-    }
-}
-
-/// A file that will be replaced. It is locked until this is dropped.
-struct Locked {
-    /// Windows cannot replace a file that is open.
-    _file: Option<File>,
-    metadata: Metadata,
-}
-
-/// Opens and locks the file at `path`, if it is a regular file and writable.
-fn writable(path: &Path) -> Result<Locked, ReplaceErrorKind> {
-    // Opening the file is the only reliable check: permissions also depend on groups, access
-    // control lists and read-only mounts. Nothing is written through this handle.
-    let opened = without_waiting(OpenOptions::new().write(true)).open(path);
-    let file = opened.map_err(|error| match error.kind() {
-        io::ErrorKind::PermissionDenied | io::ErrorKind::ReadOnlyFilesystem => {
-            ReplaceErrorKind::ReadOnly
-        }
-        // It was replaced by a directory, or by a pipe without a reader.
-        _ if fs::metadata(path).is_ok_and(|metadata| !metadata.is_file()) => {
-            ReplaceErrorKind::Changed
-        }
-        _ => ReplaceErrorKind::from(error),
-    })?;
-    let metadata = file.metadata()?;
-    if !metadata.is_file() {
-        return Err(ReplaceErrorKind::Changed);
-    }
-    if links(&metadata) > 1 {
-        return Err(ReplaceErrorKind::HardLinked(links(&metadata)));
-    }
-    lock(&file)?;
-    Ok(Locked { _file: cfg!(unix).then_some(file), metadata })
-}
-
-/// Locks `file` until it is closed. Succeeds if the file system does not support locks.
-#[cfg(unix)]
-fn lock(file: &File) -> Result<(), ReplaceErrorKind> {
-    for _ in 0..STEPS {
-        match file.try_lock() {
-            Err(fs::TryLockError::WouldBlock) => std::thread::sleep(STEP),
-            Ok(()) | Err(fs::TryLockError::Error(_)) => return Ok(()),
-        }
-    }
-    Err(ReplaceErrorKind::Locked)
-}
-
-/// On other systems, a lock would prevent this process from reading and renaming the file.
-#[cfg(not(unix))]
-#[expect(clippy::unnecessary_wraps, reason = "it can fail on Unix")]
-fn lock(_: &File) -> Result<(), ReplaceErrorKind> {
-    Ok(())
-}
-
-/// Content of a file just before it is replaced.
-#[derive(PartialEq, Eq)]
-enum Now {
-    /// The new text.
-    New,
-    /// The text that was read before.
-    Old,
-    /// Any other text.
-    Other,
-}
-
-/// Compares the content of the file at `path` with the old and the new text. If it is not the
-/// `locked` file, another run has replaced it since, and its content does not count as old.
-fn now(path: &Path, locked: &Metadata, old: &[u8], new: &[u8]) -> Result<Now, ReplaceErrorKind> {
-    let mut file = without_waiting(OpenOptions::new().read(true)).open(path)?;
-    let metadata = file.metadata()?;
-    let length = metadata.len();
-    if !metadata.is_file() || (length != old.len() as u64 && length != new.len() as u64) {
-        return Ok(Now::Other);
-    }
-    let mut text = Vec::with_capacity(old.len().max(new.len()) + 1);
-    file.read_to_end(&mut text)?;
-    Ok(if text == new {
-        Now::New
-    } else if text == old && is_same(&metadata, locked) {
-        Now::Old
-    } else {
-        Now::Other
-    })
-}
-
-#[cfg(unix)]
-fn is_same(a: &Metadata, b: &Metadata) -> bool {
-    use std::os::unix::fs::MetadataExt;
-    (a.dev(), a.ino()) == (b.dev(), b.ino())
-}
-
-#[cfg(not(unix))]
-fn is_same(_: &Metadata, _: &Metadata) -> bool {
-    true
-}
-
-#[cfg(unix)]
-fn links(metadata: &Metadata) -> u64 {
-    std::os::unix::fs::MetadataExt::nlink(metadata)
-}
-
-#[cfg(not(unix))]
-fn links(_: &Metadata) -> u64 {
-    1
-}
-
-/// Sets the owner and group of `file` to those in `metadata`.
-#[cfg(unix)]
-pub(super) fn keep_owner(file: &File, metadata: &Metadata) -> Result<(), ReplaceErrorKind> {
-    use std::os::unix::fs::{MetadataExt, fchown};
-    let ours = file.metadata()?;
-    let user = Some(metadata.uid()).filter(|&id| id != ours.uid());
-    let group = Some(metadata.gid()).filter(|&id| id != ours.gid());
-    if user.is_none() && group.is_none() {
-        return Ok(());
-    }
-    fchown(file, user, group).map_err(|_| ReplaceErrorKind::Owner { user, group })
-}
-
-#[cfg(not(unix))]
-#[expect(clippy::unnecessary_wraps, reason = "it can fail on Unix")]
-pub(super) fn keep_owner(_: &File, _: &Metadata) -> Result<(), ReplaceErrorKind> {
-    Ok(())
-}
-
-/// Renames `file` to `target`. Removes it on failure.
-fn rename(file: NamedTempFile, target: &Path) -> Result<(), ReplaceErrorKind> {
-    match file.persist(target) {
-        Ok(_) => Ok(()),
-        Err(failure) => Err(failure.error.into()),
     }
 }
 
@@ -283,6 +160,12 @@ pub struct ReplaceError {
     pub path: PathBuf,
     /// The reason.
     pub kind: ReplaceErrorKind,
+}
+
+impl ReplaceError {
+    fn new(source: &Source, kind: ReplaceErrorKind) -> Self {
+        Self { path: source.path.clone(), kind }
+    }
 }
 
 /// Reason why a file could not be replaced.

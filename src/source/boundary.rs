@@ -3,15 +3,13 @@
 use std::fs;
 use std::path::Path;
 
-/// Returns the nearest directory with a `.git` above the absolute `path`. Without one, it is the `current`
-/// directory if that contains the file, or else the directory of the file.
+/// Returns the nearest directory with a `.git` above the absolute `path`. If there is none, returns the `current`
+/// directory if it contains the file, or else the directory of the file.
 pub(crate) fn repository_of<'p>(path: &'p Path, current: &'p Path) -> &'p Path {
-    let root = path.ancestors().skip(1).find(|above| above.join(".git").exists());
-    match root {
-        Some(root) => root,
-        None if path.starts_with(current) => current,
-        None => path.parent().unwrap_or(path),
+    if let Some(root) = path.ancestors().skip(1).find(|directory| directory.join(".git").exists()) {
+        return root;
     }
+    if path.starts_with(current) { current } else { path.parent().unwrap_or(path) }
 }
 
 /// Checks whether the file at the absolute `path` is outside of the repository at `root`, or in a `.git`.
@@ -24,8 +22,7 @@ pub(crate) fn is_outside(path: &Path, root: &Path) -> bool {
         // The file only exists in memory.
         _ => (path.to_owned(), root.to_owned()),
     };
-    match path.strip_prefix(root) {
-        Ok(below) => below.iter().any(|name| name.eq_ignore_ascii_case(".git")),
-        Err(_) => true,
-    }
+
+    let Ok(relative) = path.strip_prefix(root) else { return true };
+    relative.iter().any(|name| name.eq_ignore_ascii_case(".git"))
 }

@@ -27,14 +27,16 @@ impl Documents {
         let path = absolute(&self.current, path);
         let mut texts = self.texts.write().unwrap_or_else(PoisonError::into_inner);
         match text {
-            Some(text) => drop(texts.insert(path, text.into())),
-            None => drop(texts.remove(&path)),
-        }
+            Some(text) => texts.insert(path, text.into()),
+            None => texts.remove(&path),
+        };
     }
 
     /// Returns the text that was set for the file at `path`.
     pub fn get(&self, path: &Path) -> Option<Arc<str>> {
         let texts = self.texts.read().unwrap_or_else(PoisonError::into_inner);
+
+        // Fast path: without texts, the absolute path is not needed.
         if texts.is_empty() {
             return None;
         }

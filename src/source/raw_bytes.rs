@@ -8,60 +8,50 @@ use crate::syntax::lexer::lex;
 use std::borrow::Cow;
 
 /// The escape of a byte is this code point plus the byte.
-const BASE: u32 = 0xef00;
+const ESCAPE_BASE: u32 = 0xef00;
 
 /// Length of an escape in UTF-8.
-const LENGTH: usize = 3;
+const ESCAPE_LENGTH: usize = 3;
 
-fn escape_of(byte: u8) -> char {
-    char::from_u32(BASE + u32::from(byte)).unwrap_or(char::REPLACEMENT_CHARACTER)
-}
-
-fn byte_of(c: char) -> Option<u8> {
-    u8::try_from(u32::from(c).checked_sub(BASE)?).ok().filter(|byte| !byte.is_ascii())
-}
-
-/// Returns the offsets of the characters that may be escapes.
-fn candidates(text: &str) -> Vec<usize> {
-    let starts = memchr::memchr_iter(0xee, text.as_bytes());
-    starts.filter(|at| text[*at..].starts_with(|c| byte_of(c).is_some())).collect()
-}
-
-/// Returns the index of the first of `offsets` that is not in a comment.
-fn first_in_code(text: &str, offsets: &[usize]) -> Option<usize> {
-    offsets.first()?;
-    let tokens = lex(text);
-    offsets.iter().position(|at| {
-        let token = tokens.get(tokens.partition_point(|token| token.span.range().end <= *at));
-        !token.is_some_and(|token| token.kind.is_comment())
-    })
-}
+/// The first byte of each escape in UTF-8.
+const ESCAPE_FIRST_BYTE: u8 = 0xee;
 
 /// Decodes `bytes` with escapes. Fails with the offset of the first byte outside of comments that
-/// would need one.
+/// would need an escape.
 pub(super) fn decode(bytes: &[u8]) -> Result<String, usize> {
     // Most binary files are recognized at once: no comment can have started before their first invalid byte.
     if let Some(first) = bytes.utf8_chunks().next()
         && !first.invalid().is_empty()
         && !first.valid().contains(['#', '/'])
-        && candidates(first.valid()).is_empty()
+        && possible_escapes(first.valid()).is_empty()
     {
         return Err(first.valid().len());
     }
 
     let mut text = String::with_capacity(bytes.len());
     for chunk in bytes.utf8_chunks() {
-        let (valid, mut copied) = (chunk.valid(), 0);
-        for start in candidates(valid) {
-            text.push_str(&valid[copied..start]);
-            copied = start + LENGTH;
-            text.extend(valid[start..copied].bytes().map(escape_of));
-        }
-        text.push_str(&valid[copied..]);
-        text.extend(chunk.invalid().iter().copied().map(escape_of));
+        push_valid_text(&mut text, chunk.valid());
+        text.extend(chunk.invalid().iter().copied().map(escape_byte));
     }
-    let offsets = candidates(&text);
-    first_in_code(&text, &offsets).map_or(Ok(text), |at| Err(offsets[at] - at * (LENGTH - 1)))
+
+    let offsets = possible_escapes(&text);
+    match first_in_code(&text, &offsets) {
+        // Each earlier escape stands for a single byte of the file.
+        Some(index) => Err(offsets[index] - index * (ESCAPE_LENGTH - 1)),
+        None => Ok(text),
+    }
+}
+
+/// Appends valid UTF-8 to `text`. The bytes of each character that looks like an escape are escaped.
+fn push_valid_text(text: &mut String, valid: &str) {
+    let mut copied_end = 0;
+    for start in possible_escapes(valid) {
+        let end = start + ESCAPE_LENGTH;
+        text.push_str(&valid[copied_end..start]);
+        text.extend(valid[start..end].bytes().map(escape_byte));
+        copied_end = end;
+    }
+    text.push_str(&valid[copied_end..]);
 }
 
 /// Returns the bytes of the file with this text.
@@ -74,20 +64,23 @@ pub(crate) fn encode(text: &str) -> Cow<'_, [u8]> {
 pub(crate) struct Escapes(Vec<usize>);
 
 impl Escapes {
+    /// Finds the escapes in `text`. There are none if such a character also occurs outside of comments.
     pub(crate) fn of(text: &str) -> Self {
-        let offsets = candidates(text);
-        Self(if first_in_code(text, &offsets).is_none() { offsets } else { Vec::new() })
+        let offsets = possible_escapes(text);
+        if first_in_code(text, &offsets).is_some() {
+            return Self(Vec::new());
+        }
+        Self(offsets)
     }
 
     pub(crate) const fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Converts an offset in the text to one in the file.
+    /// Converts an offset in the text to an offset in the file.
     pub(super) fn file_offset(&self, offset: u32) -> u32 {
-        offset.saturating_sub(
-            (self.0.partition_point(|at| *at < offset as usize) * (LENGTH - 1)) as u32,
-        )
+        let earlier_escapes = self.0.partition_point(|escape| *escape < offset as usize);
+        offset.saturating_sub((earlier_escapes * (ESCAPE_LENGTH - 1)) as u32)
     }
 
     /// Returns the bytes for `output`, which was made from the text: a new version, or a diff.
@@ -95,9 +88,10 @@ impl Escapes {
         if self.is_empty() {
             return output.as_bytes().into();
         }
+
         let mut bytes = Vec::with_capacity(output.len());
         for c in output.chars() {
-            match byte_of(c) {
+            match unescape(c) {
                 Some(byte) => bytes.push(byte),
                 None => bytes.extend(c.encode_utf8(&mut [0; 4]).bytes()),
             }
@@ -107,8 +101,46 @@ impl Escapes {
 
     /// Replaces the escapes in `output`, which quotes the text, with U+FFFD.
     pub(crate) fn display(&self, output: String) -> String {
-        if self.is_empty() { output } else { output.replace(|c| byte_of(c).is_some(), "\u{fffd}") }
+        if self.is_empty() {
+            return output;
+        }
+        output.replace(is_escape, "\u{fffd}")
     }
+}
+
+/// Returns the offsets of the characters that are in the range of escapes.
+fn possible_escapes(text: &str) -> Vec<usize> {
+    memchr::memchr_iter(ESCAPE_FIRST_BYTE, text.as_bytes())
+        .filter(|offset| text[*offset..].starts_with(is_escape))
+        .collect()
+}
+
+/// Returns the index of the first of `offsets` that is not in a comment.
+fn first_in_code(text: &str, offsets: &[usize]) -> Option<usize> {
+    if offsets.is_empty() {
+        return None;
+    }
+
+    let tokens = lex(text);
+    let is_in_comment = |offset: usize| {
+        let index = tokens.partition_point(|token| token.span.range().end <= offset);
+        tokens.get(index).is_some_and(|token| token.kind.is_comment())
+    };
+    offsets.iter().position(|offset| !is_in_comment(*offset))
+}
+
+fn escape_byte(byte: u8) -> char {
+    char::from_u32(ESCAPE_BASE + u32::from(byte)).unwrap_or(char::REPLACEMENT_CHARACTER)
+}
+
+/// Returns the byte that `c` stands for, if it is in the range of escapes.
+fn unescape(c: char) -> Option<u8> {
+    let byte = u8::try_from(u32::from(c).checked_sub(ESCAPE_BASE)?).ok()?;
+    if byte.is_ascii() { None } else { Some(byte) }
+}
+
+fn is_escape(c: char) -> bool {
+    unescape(c).is_some()
 }
 
 #[cfg(test)]

@@ -1,69 +1,75 @@
 //! Hidden temporary files, which are renamed when they are complete, and removing those of killed
 //! runs.
 
-use super::signals::undivided;
+use super::access;
+use super::signals::with_signals_delayed;
 use std::fs::{self, File};
 use std::io;
 use std::path::Path;
 use tempfile::{Builder, NamedTempFile};
 
-/// Prefix of the names of temporary files.
+// A temporary file has a name such as `.rf-writing-a1B2c3D4.tmp`.
 const PREFIX: &str = ".rf-writing-";
+const RANDOM_LENGTH: usize = 8;
 const SUFFIX: &str = ".tmp";
-/// Number of random characters between prefix and suffix.
-const DRAWN: usize = 8;
 
-/// Maximum number of attempts to create a file, because another run may remove it in [`sweep`].
-const TRIES: usize = 8;
+/// Maximum number of times that a file is created again, because another run may remove it in [`sweep`].
+const MAX_RETRIES: usize = 8;
 
-/// Who can read a new file.
+/// The users who can read a new file.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Readers {
+pub(super) enum ReadAccess {
     /// Only its owner.
     Owner,
     /// Everybody, subject to the umask.
     Everybody,
 }
 
-/// Creates a hidden file in `directory`. It is removed on drop unless it was renamed, and locked
-/// until it is closed, so that other runs do not mistake it for a file of a killed run.
-pub(crate) fn create(directory: &Path, readers: Readers) -> io::Result<NamedTempFile> {
-    let mut builder = Builder::new();
-    builder.prefix(PREFIX).suffix(SUFFIX).rand_bytes(DRAWN);
-    permit(&mut builder, readers);
-    let mut file = builder.tempfile_in(directory)?;
-    for _ in 0..TRIES {
-        // If the file system does not support locks, [`sweep`] does not remove files either.
-        if !matches!(file.as_file().try_lock(), Err(fs::TryLockError::WouldBlock))
-            && is_linked(file.as_file())?
-        {
-            break;
-        }
-        file = builder.tempfile_in(directory)?;
-    }
-    Ok(file)
-}
-
-/// Writes the file at `path` atomically, with the content that `content` writes.
+/// Writes the file at `path` atomically, with the content that `write_content` writes.
 ///
-/// An existing file is replaced if `over` is set. Otherwise it is an error of the kind
+/// An existing file is replaced if `overwrite` is set. Otherwise it is an error of the kind
 /// [`io::ErrorKind::AlreadyExists`].
 pub(crate) fn write_whole(
     path: &Path,
-    over: bool,
-    content: impl FnOnce(&mut File) -> io::Result<()>,
+    overwrite: bool,
+    write_content: impl FnOnce(&mut File) -> io::Result<()>,
 ) -> io::Result<()> {
-    undivided(|| {
-        let mut file = create(directory_of(path), Readers::Everybody)?;
-        if let Some(old) = path.metadata().ok().filter(fs::Metadata::is_file) {
+    with_signals_delayed(|| {
+        let mut file = create(directory_of(path), ReadAccess::Everybody)?;
+
+        if let Ok(old_metadata) = path.metadata()
+            && old_metadata.is_file()
+        {
             // Only root can give a file away. Others still replace a file of another user, as Git does.
-            let _ = super::atomic_write::keep_owner(file.as_file(), &old);
-            super::access::copy(path, file.as_file())?;
+            let _ = access::copy_owner(&old_metadata, file.as_file());
+            access::copy_rights(path, file.as_file())?;
         }
-        content(file.as_file_mut())?;
-        let named = if over { file.persist(path) } else { file.persist_noclobber(path) };
-        named.map(drop).map_err(|failure| failure.error)
+
+        write_content(file.as_file_mut())?;
+
+        let renamed = if overwrite { file.persist(path) } else { file.persist_noclobber(path) };
+        renamed.map(drop).map_err(|failure| failure.error)
     })
+}
+
+/// Creates a hidden file in `directory`. It is removed on drop unless it was renamed, and locked
+/// until it is closed, so that other runs do not mistake it for a file of a killed run.
+pub(super) fn create(directory: &Path, read_access: ReadAccess) -> io::Result<NamedTempFile> {
+    let mut builder = Builder::new();
+    builder.prefix(PREFIX).suffix(SUFFIX).rand_bytes(RANDOM_LENGTH);
+    set_read_access(&mut builder, read_access);
+
+    let mut file = builder.tempfile_in(directory)?;
+    for _ in 0..MAX_RETRIES {
+        // Other errors are fine: if the file system does not support locks, `sweep` does not remove files either.
+        let is_being_swept = matches!(file.as_file().try_lock(), Err(fs::TryLockError::WouldBlock));
+        if !is_being_swept && is_linked(file.as_file())? {
+            break;
+        }
+
+        file = builder.tempfile_in(directory)?;
+    }
+    Ok(file)
 }
 
 /// Returns the directory of the file at `path`.
@@ -76,10 +82,12 @@ pub(crate) fn directory_of(path: &Path) -> &Path {
 
 /// Removes the temporary files of killed runs from `directory`. Files of other running processes
 /// are locked and skipped. Errors are ignored.
-pub(crate) fn sweep(directory: &Path) {
+pub(super) fn sweep(directory: &Path) {
     let Ok(entries) = fs::read_dir(directory) else { return };
-    for entry in entries.flatten().filter(|entry| is_ours(entry.file_name().as_encoded_bytes())) {
-        if entry.file_type().is_ok_and(|kind| kind.is_file())
+
+    for entry in entries.flatten() {
+        if is_temporary_name(entry.file_name().as_encoded_bytes())
+            && entry.file_type().is_ok_and(|file_type| file_type.is_file())
             && let Ok(file) = File::open(entry.path())
             && file.try_lock().is_ok()
         {
@@ -88,13 +96,14 @@ pub(crate) fn sweep(directory: &Path) {
     }
 }
 
-/// Checks whether a name is that of a temporary file.
-fn is_ours(name: &[u8]) -> bool {
-    let drawn =
-        name.strip_prefix(PREFIX.as_bytes()).and_then(|n| n.strip_suffix(SUFFIX.as_bytes()));
-    drawn.is_some_and(|drawn| drawn.len() == DRAWN && drawn.iter().all(u8::is_ascii_alphanumeric))
+/// Checks whether [`create`] could have chosen this name.
+fn is_temporary_name(name: &[u8]) -> bool {
+    let Some(rest) = name.strip_prefix(PREFIX.as_bytes()) else { return false };
+    let Some(random_part) = rest.strip_suffix(SUFFIX.as_bytes()) else { return false };
+    random_part.len() == RANDOM_LENGTH && random_part.iter().all(u8::is_ascii_alphanumeric)
 }
 
+/// Checks whether an open file still has a name in a directory.
 #[cfg(unix)]
 fn is_linked(file: &File) -> io::Result<bool> {
     Ok(std::os::unix::fs::MetadataExt::nlink(&file.metadata()?) > 0)
@@ -107,15 +116,15 @@ fn is_linked(_: &File) -> io::Result<bool> {
 }
 
 #[cfg(unix)]
-fn permit(builder: &mut Builder<'_, '_>, readers: Readers) {
+fn set_read_access(builder: &mut Builder<'_, '_>, read_access: ReadAccess) {
     use std::os::unix::fs::PermissionsExt;
-    if readers == Readers::Everybody {
+    if read_access == ReadAccess::Everybody {
         builder.permissions(fs::Permissions::from_mode(0o666));
     }
 }
 
 #[cfg(not(unix))]
-fn permit(_: &mut Builder<'_, '_>, _: Readers) {}
+fn set_read_access(_: &mut Builder<'_, '_>, _: ReadAccess) {}
 
 #[cfg(test)]
 mod tests {
@@ -136,11 +145,14 @@ mod tests {
             fs::write(dir.path().join(name), "").unwrap();
         }
         fs::create_dir(dir.path().join(".rf-writing-a2345678.tmp")).unwrap();
-        let in_use = create(dir.path(), Readers::Owner).unwrap();
-        let left = create(dir.path(), Readers::Owner).unwrap().into_temp_path().keep().unwrap();
-        assert!(left.exists());
+        let in_use = create(dir.path(), ReadAccess::Owner).unwrap();
+        let abandoned =
+            create(dir.path(), ReadAccess::Owner).unwrap().into_temp_path().keep().unwrap();
+        assert!(abandoned.exists());
+
         sweep(dir.path());
-        assert!(!left.exists() && in_use.path().exists());
+        assert!(!abandoned.exists() && in_use.path().exists());
+
         drop(in_use);
         let mut kept: Vec<_> = others.to_vec();
         kept.push(".rf-writing-a2345678.tmp");
@@ -170,6 +182,7 @@ mod tests {
         });
         assert!(failed.is_err());
         assert_eq!(names(dir.path()), [""; 0]);
+
         write_whole(&path, false, |file| io::Write::write_all(file, b"all")).unwrap();
         let again = write_whole(&path, false, |_| Ok(())).unwrap_err();
         assert_eq!(again.kind(), io::ErrorKind::AlreadyExists);

@@ -20,12 +20,12 @@ pub fn strip_bom(text: &str) -> &str {
 
 /// Like `str::floor_char_boundary`, which needs Rust 1.91.
 pub(crate) fn floor_char_boundary(text: &str, offset: usize) -> usize {
-    (0..=offset.min(text.len())).rfind(|at| text.is_char_boundary(*at)).unwrap_or(0)
+    (0..=offset.min(text.len())).rfind(|index| text.is_char_boundary(*index)).unwrap_or(0)
 }
 
 /// Like `str::ceil_char_boundary`, which needs Rust 1.91.
 pub(crate) fn ceil_char_boundary(text: &str, offset: usize) -> usize {
-    (offset..text.len()).find(|at| text.is_char_boundary(*at)).unwrap_or(text.len())
+    (offset..text.len()).find(|index| text.is_char_boundary(*index)).unwrap_or(text.len())
 }
 
 /// A position in a text, as line and column.
@@ -47,22 +47,24 @@ const STRIDE: usize = 1024;
 #[derive(Clone, Debug)]
 pub struct LineIndex<'t> {
     text: &'t str,
-    starts: Vec<u32>,
+    /// The offset of the first byte of each line.
+    line_starts: Vec<u32>,
     /// The number of characters before each multiple of [`STRIDE`]. Computed for the first position
     /// in a long line, so that not every position has to count them again.
-    counted: OnceLock<Vec<u32>>,
+    character_counts: OnceLock<Vec<u32>>,
     escapes: OnceLock<Escapes>,
 }
 
 impl<'t> LineIndex<'t> {
     /// Creates the index of `text`, which must be shorter than 4 GiB.
     pub fn new(text: &'t str) -> Self {
-        let breaks = memchr::memchr_iter(b'\n', text.as_bytes()).map(|at| at as u32 + 1);
-        let starts = std::iter::once(0).chain(breaks).collect();
-        Self { text, starts, counted: OnceLock::new(), escapes: OnceLock::new() }
+        let later_starts =
+            memchr::memchr_iter(b'\n', text.as_bytes()).map(|newline| newline as u32 + 1);
+        let line_starts = std::iter::once(0).chain(later_starts).collect();
+        Self { text, line_starts, character_counts: OnceLock::new(), escapes: OnceLock::new() }
     }
 
-    /// Converts an offset in the text to one in the file, whose comments may not be UTF-8.
+    /// Converts an offset in the text to an offset in the file, whose comments may not be UTF-8.
     pub(crate) fn file_offset(&self, offset: u32) -> u32 {
         self.escapes.get_or_init(|| Escapes::of(self.text)).file_offset(offset)
     }
@@ -74,68 +76,80 @@ impl<'t> LineIndex<'t> {
 
     /// Returns the position of the byte at `offset`.
     ///
-    /// An offset after the end is treated as the end, and one inside a character as its first byte.
+    /// An offset after the end is treated as the end, and an offset inside a character as its first byte.
     pub fn position(&self, offset: u32) -> Position {
         let offset = floor_char_boundary(self.text, offset as usize);
-        let after = self.starts.partition_point(|&start| start as usize <= offset);
-        let start = self.starts[after - 1] as usize;
-        let marked = start == 0 && offset > 0 && has_bom(self.text);
-        let column = self.characters(start, offset) - u32::from(marked) + 1;
-        Position { line: after as u32, column }
-    }
+        let line = self.line_number(offset);
+        let line_start = self.line_starts[line - 1] as usize;
 
-    /// Returns the number of characters that begin between the bytes `start` and `end`.
-    fn characters(&self, start: usize, end: usize) -> u32 {
-        if end - start <= 2 * STRIDE {
-            return begun(&self.text.as_bytes()[start..end]);
-        }
-        let bytes = self.text.as_bytes();
-        let counted = self.counted.get_or_init(|| {
-            let sum = |sum: &mut u32, chunk: &[u8]| {
-                let before = *sum;
-                *sum += begun(chunk);
-                Some(before)
-            };
-            bytes.chunks(STRIDE).scan(0, sum).collect()
-        });
-        let before = |at: usize| match counted.get(at / STRIDE) {
-            Some(&count) => count + begun(&bytes[at / STRIDE * STRIDE..at]),
-            // The end of a text whose length is a multiple of the stride.
-            None => counted.last().map_or(0, |&count| count + begun(&bytes[at - STRIDE..])),
-        };
-        before(end) - before(start)
+        let is_after_bom = line_start == 0 && offset > 0 && has_bom(self.text);
+        let column = self.characters_between(line_start, offset) - u32::from(is_after_bom) + 1;
+        Position { line: line as u32, column }
     }
 
     /// Returns the byte range of the line that contains `offset`, without its line break but with a
     /// byte order mark. An offset after the end is treated as the end.
     pub fn line_around(&self, offset: usize) -> Range<usize> {
-        let after = self.starts.partition_point(|&start| start as usize <= offset);
-        let start = self.starts[after - 1] as usize;
-        let end = match self.starts.get(after) {
-            Some(&next) => {
-                let end = next as usize - 1;
-                end - usize::from(self.text[start..end].ends_with('\r'))
-            }
-            None => self.text.len(),
-        };
+        let line = self.line_number(offset);
+        let start = self.line_starts[line - 1] as usize;
+        let Some(&next_start) = self.line_starts.get(line) else { return start..self.text.len() };
+
+        let newline = next_start as usize - 1;
+        let end = if self.text[start..newline].ends_with('\r') { newline - 1 } else { newline };
         start..end
     }
 
     /// Returns the span of `line` (starting at 1) without its line break and byte order mark, or
     /// `None` if the line does not exist.
     pub fn line_span(&self, line: u32) -> Option<Span> {
-        let start = *self.starts.get(line.checked_sub(1)? as usize)?;
-        let Range { mut start, end } = self.line_around(start as usize);
+        let line_start = *self.line_starts.get(line.checked_sub(1)? as usize)?;
+        let Range { mut start, end } = self.line_around(line_start as usize);
         if start == 0 && has_bom(self.text) {
             start = BOM.len_utf8();
         }
         Some(Span::new(start, end))
     }
+
+    /// Returns the line that contains `offset`, starting at 1.
+    fn line_number(&self, offset: usize) -> usize {
+        self.line_starts.partition_point(|&start| start as usize <= offset)
+    }
+
+    /// Returns the number of characters that begin between the bytes `start` and `end`.
+    fn characters_between(&self, start: usize, end: usize) -> u32 {
+        if end - start <= 2 * STRIDE {
+            return count_characters(&self.text.as_bytes()[start..end]);
+        }
+        self.characters_before(end) - self.characters_before(start)
+    }
+
+    /// Returns the number of characters that begin before the byte at `offset`, in the whole text.
+    fn characters_before(&self, offset: usize) -> u32 {
+        let bytes = self.text.as_bytes();
+        let counts = self.character_counts.get_or_init(|| count_by_stride(bytes));
+
+        let stride = offset / STRIDE;
+        counts[stride] + count_characters(&bytes[stride * STRIDE..offset])
+    }
+}
+
+/// Returns the number of characters before each multiple of [`STRIDE`] up to the end of `bytes`, starting with 0.
+fn count_by_stride(bytes: &[u8]) -> Vec<u32> {
+    let mut counts = Vec::with_capacity(bytes.len() / STRIDE + 1);
+    let mut total = 0;
+
+    counts.push(total);
+    for chunk in bytes.chunks_exact(STRIDE) {
+        total += count_characters(chunk);
+        counts.push(total);
+    }
+    counts
 }
 
 /// Returns the number of characters that begin in `bytes`, a part of a UTF-8 text.
-fn begun(bytes: &[u8]) -> u32 {
-    bytes.iter().filter(|&&byte| byte & 0b1100_0000 != 0b1000_0000).count() as u32
+fn count_characters(bytes: &[u8]) -> u32 {
+    let is_continuation = |byte: u8| byte & 0b1100_0000 == 0b1000_0000;
+    bytes.iter().filter(|&&byte| !is_continuation(byte)).count() as u32
 }
 
 /// A line ending.
@@ -175,24 +189,29 @@ impl LineEndings {
 
 /// Returns the line endings of `text`.
 pub fn line_endings(text: &str) -> LineEndings {
-    let mut breaks = text.match_indices('\n').map(|(at, _)| {
-        if text[..at].ends_with('\r') {
-            (LineEnding::CrLf, Span::new(at - 1, at + 1))
-        } else {
-            (LineEnding::Lf, Span::new(at, at + 1))
-        }
-    });
-    let Some((first, _)) = breaks.next() else {
+    let mut endings = text.match_indices('\n').map(|(newline, _)| line_ending_at(text, newline));
+    let Some((first, _)) = endings.next() else {
         return LineEndings { first: None, different: None };
     };
-    let different = breaks.find(|&(kind, _)| kind != first).map(|(_, span)| span);
+
+    let different = endings.find(|&(ending, _)| ending != first).map(|(_, span)| span);
     LineEndings { first: Some(first), different }
 }
 
-/// Returns the line break of the first line.
+/// Returns the line ending whose `\n` is at the offset `newline`, with its span.
+fn line_ending_at(text: &str, newline: usize) -> (LineEnding, Span) {
+    if text[..newline].ends_with('\r') {
+        (LineEnding::CrLf, Span::new(newline - 1, newline + 1))
+    } else {
+        (LineEnding::Lf, Span::new(newline, newline + 1))
+    }
+}
+
+/// Returns the line break of the first line, or `\n` if there is only one line.
 pub(crate) fn line_break(text: &str) -> &'static str {
-    let first = text.find('\n').and_then(|at| line_endings(&text[..=at]).first);
-    first.unwrap_or(LineEnding::Lf).as_str()
+    let Some(newline) = text.find('\n') else { return LineEnding::Lf.as_str() };
+    let (ending, _) = line_ending_at(text, newline);
+    ending.as_str()
 }
 
 /// Returns the spaces and tabs at the start of the line that contains `offset`.
@@ -206,36 +225,40 @@ pub(crate) fn indent_at(text: &str, offset: u32) -> &str {
 mod tests {
     use super::*;
 
-    fn at(text: &str, offset: u32) -> (u32, u32) {
+    fn line_and_column(text: &str, offset: u32) -> (u32, u32) {
         let Position { line, column } = LineIndex::new(text).position(offset);
         (line, column)
     }
 
     #[test]
     fn lines_and_columns_start_at_one() {
-        assert_eq!(at("", 0), (1, 1));
-        assert_eq!(at("ab\ncd", 2), (1, 3));
-        assert_eq!(at("ab\ncd", 3), (2, 1));
-        assert_eq!(at("ab\n", 3), (2, 1));
+        assert_eq!(line_and_column("", 0), (1, 1));
+        assert_eq!(line_and_column("ab\ncd", 2), (1, 3));
+        assert_eq!(line_and_column("ab\ncd", 3), (2, 1));
+        assert_eq!(line_and_column("ab\n", 3), (2, 1));
     }
 
     #[test]
     fn columns_count_characters_not_bytes() {
-        assert_eq!(at("é = \"🦀x\"", 10), (1, 7));
-        assert_eq!(at("é = \"🦀x\"", 8), (1, 6), "inside the crab");
+        assert_eq!(line_and_column("é = \"🦀x\"", 10), (1, 7));
+        assert_eq!(line_and_column("é = \"🦀x\"", 8), (1, 6), "inside the crab");
     }
 
     #[test]
     fn only_lf_and_crlf_end_a_line() {
-        assert_eq!(at("a\r\nb", 3), (2, 1));
-        assert_eq!(at("a\rb", 2), (1, 3));
+        assert_eq!(line_and_column("a\r\nb", 3), (2, 1));
+        assert_eq!(line_and_column("a\rb", 2), (1, 3));
     }
 
     #[test]
     fn byte_order_mark_has_no_column() {
-        assert_eq!(at("\u{feff}a", 0), (1, 1));
-        assert_eq!(at("\u{feff}a", 3), (1, 1));
-        assert_eq!(at("\u{feff}a\n\u{feff}b", 8), (2, 2), "only at the start of the text");
+        assert_eq!(line_and_column("\u{feff}a", 0), (1, 1));
+        assert_eq!(line_and_column("\u{feff}a", 3), (1, 1));
+        assert_eq!(
+            line_and_column("\u{feff}a\n\u{feff}b", 8),
+            (2, 2),
+            "only at the start of the text"
+        );
     }
 
     #[test]
@@ -246,10 +269,10 @@ mod tests {
                 let index = LineIndex::new(&text);
                 let mut line = 1;
                 let mut column = 1;
-                for (at, c) in text.char_indices() {
-                    assert_eq!(index.position(at as u32), Position { line, column });
+                for (offset, c) in text.char_indices() {
+                    assert_eq!(index.position(offset as u32), Position { line, column });
                     match c {
-                        BOM if at == 0 => {}
+                        BOM if offset == 0 => {}
                         '\n' => (line, column) = (line + 1, 1),
                         _ => column += 1,
                     }
@@ -261,8 +284,8 @@ mod tests {
 
     #[test]
     fn line_at_an_offset_excludes_its_line_break() {
-        let around = |text: &str, at| {
-            let range = LineIndex::new(text).line_around(at);
+        let around = |text: &str, offset| {
+            let range = LineIndex::new(text).line_around(offset);
             text[range].to_owned()
         };
         assert_eq!(around("ab\r\nc\n", 3), "ab");
@@ -274,7 +297,7 @@ mod tests {
 
     #[test]
     fn offset_after_the_end_is_the_end() {
-        assert_eq!(at("ab", 99), (1, 3));
+        assert_eq!(line_and_column("ab", 99), (1, 3));
     }
 
     #[test]

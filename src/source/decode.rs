@@ -1,0 +1,106 @@
+//! Converting the bytes of a file to its text.
+
+use super::ReadErrorKind;
+use super::raw_bytes::{self, Escapes};
+use super::read::MAX_FILE_SIZE;
+use super::text::LineIndex;
+use crate::languages::{FileType, Semantics, is_markdown};
+use std::path::Path;
+
+/// The place that the bytes of a text were read from.
+#[derive(Clone, Copy)]
+pub(super) enum TextOrigin {
+    File,
+    Stdin,
+}
+
+/// Decodes the `bytes` of the file at `path`. They must be UTF-8, except in the comments of languages that allow
+/// [other bytes](raw_bytes) there.
+pub(super) fn decode(
+    bytes: Vec<u8>,
+    path: &Path,
+    origin: TextOrigin,
+) -> Result<String, ReadErrorKind> {
+    if bytes.starts_with(b"\0GITCRYPT\0") {
+        return Err(ReadErrorKind::git_crypt());
+    }
+
+    match String::from_utf8(bytes) {
+        // Without a byte order mark, UTF-16 can be valid UTF-8, and even a single comment.
+        Ok(text) if is_utf16(text.as_bytes()) => Err(encoding_error(text.as_bytes(), 0)),
+        Ok(text) if Escapes::of(&text).is_empty() => Ok(text),
+        // The comments contain characters that would be taken for escapes, so these are escaped too.
+        Ok(text) => decode_with_escapes(text.as_bytes()),
+        Err(error) => {
+            let bytes = error.as_bytes();
+
+            // Markdown without a fence has nothing to read.
+            if is_markdown(path) && !may_have_fence(bytes) {
+                return Ok(String::new());
+            }
+
+            if !allows_raw_comments(path, origin) || is_utf16(bytes) {
+                return Err(encoding_error(bytes, error.utf8_error().valid_up_to()));
+            }
+            decode_with_escapes(bytes)
+        }
+    }
+}
+
+fn decode_with_escapes(bytes: &[u8]) -> Result<String, ReadErrorKind> {
+    if is_too_large_to_convert(bytes) {
+        return Err(ReadErrorKind::TooLarge);
+    }
+    raw_bytes::decode(bytes).map_err(|offset| encoding_error(bytes, offset))
+}
+
+/// Returns the error for `bytes` that cannot be decoded from `offset` on.
+fn encoding_error(bytes: &[u8], offset: usize) -> ReadErrorKind {
+    if is_too_large_to_convert(bytes) {
+        return ReadErrorKind::TooLarge;
+    }
+
+    let text_before = String::from_utf8_lossy(&bytes[..offset]);
+    let position = LineIndex::new(&text_before).position(text_before.len() as u32);
+    ReadErrorKind::NotUtf8 { position, offset: offset as u32, utf16: is_utf16(bytes) }
+}
+
+/// Checks whether the text could exceed the maximum size. Escapes and replacement characters make it up to three
+/// times as long as its `bytes`.
+fn is_too_large_to_convert(bytes: &[u8]) -> bool {
+    bytes.len() as u64 > MAX_FILE_SIZE / 3
+}
+
+/// Checks whether Markdown can contain a fenced code block. The search would miss a fence in UTF-16.
+fn may_have_fence(bytes: &[u8]) -> bool {
+    is_utf16(bytes) || bytes.windows(3).any(|window| matches!(window, b"```" | b"~~~"))
+}
+
+/// Checks whether the program that reads the file accepts any bytes in comments.
+fn allows_raw_comments(path: &Path, origin: TextOrigin) -> bool {
+    let file_type = FileType::of(path);
+    if file_type.is_json {
+        return false;
+    }
+
+    match origin {
+        TextOrigin::File => {
+            file_type.semantics() != Semantics::Rootform
+                && path.extension() != Some("toml".as_ref())
+        }
+        // The language may depend on the text, so it is not known yet.
+        TextOrigin::Stdin => true,
+    }
+}
+
+/// Checks whether `bytes` start with the byte order mark of UTF-16, or with two of its ASCII
+/// characters.
+const fn is_utf16(bytes: &[u8]) -> bool {
+    matches!(
+        bytes,
+        [0xff, 0xfe, ..]
+            | [0xfe, 0xff, ..]
+            | [1..0x80, 0, 1..0x80, 0, ..]
+            | [0, 1..0x80, 0, 1..0x80, ..]
+    )
+}

@@ -1,0 +1,156 @@
+//! Errors for files that cannot be read.
+
+use super::text::Position;
+use std::path::PathBuf;
+use std::{fmt, fs, io};
+
+/// Error for a file that could not be read.
+#[derive(Debug)]
+pub struct ReadError {
+    /// The path as it was given; `-` for standard input.
+    pub path: PathBuf,
+    /// The reason.
+    pub kind: ReadErrorKind,
+}
+
+/// Reason why a file could not be read.
+#[derive(Debug)]
+pub enum ReadErrorKind {
+    /// The file does not exist.
+    NotFound,
+    /// It is a symlink whose target does not exist.
+    Dangling,
+    /// It is a directory.
+    Directory,
+    /// It is a pipe, a socket or a device.
+    NotRegular,
+    /// Permission was denied.
+    PermissionDenied,
+    /// It is 4 GiB or larger.
+    TooLarge,
+    /// It is not UTF-8.
+    NotUtf8 {
+        /// The position of the first byte that is not UTF-8.
+        position: Position,
+        /// The offset of that byte, starting at 0.
+        offset: u32,
+        /// Whether the file is UTF-16.
+        utf16: bool,
+    },
+    /// Any other error of the operating system.
+    Io(io::Error),
+}
+
+impl ReadErrorKind {
+    /// Returns the reason for an encrypted file. This enum is public, so it cannot get a variant for that.
+    pub(super) fn git_crypt() -> Self {
+        Self::Io(io::Error::other(GitCryptError))
+    }
+}
+
+/// The error for a file that git-crypt has not decrypted.
+#[derive(Debug)]
+struct GitCryptError;
+
+impl fmt::Display for GitCryptError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("it is encrypted with git-crypt; unlock or exclude it")
+    }
+}
+
+impl std::error::Error for GitCryptError {}
+
+impl ReadError {
+    /// Checks whether the file is encrypted with git-crypt.
+    pub(crate) fn is_git_crypt(&self) -> bool {
+        let ReadErrorKind::Io(error) = &self.kind else { return false };
+        error.get_ref().is_some_and(<dyn std::error::Error + Send + Sync>::is::<GitCryptError>)
+    }
+
+    /// Converts an error of the operating system.
+    pub(super) fn from_io(path: PathBuf, error: io::Error) -> Self {
+        let kind = match error.kind() {
+            // This is only checked after an error, so that a successful read needs one system call
+            // less.
+            io::ErrorKind::NotFound if fs::symlink_metadata(&path).is_ok() => {
+                ReadErrorKind::Dangling
+            }
+            io::ErrorKind::NotFound | io::ErrorKind::NotADirectory => ReadErrorKind::NotFound,
+            // A browser has no disk.
+            io::ErrorKind::Unsupported if cfg!(target_family = "wasm") => ReadErrorKind::NotFound,
+            io::ErrorKind::IsADirectory => ReadErrorKind::Directory,
+            io::ErrorKind::PermissionDenied => ReadErrorKind::PermissionDenied,
+            _ => ReadErrorKind::Io(error),
+        };
+        Self { path, kind }
+    }
+
+    /// Returns Rootform's diagnostic code for this error.
+    pub fn code(&self) -> &'static str {
+        match self.kind {
+            ReadErrorKind::Directory | ReadErrorKind::NotRegular => "FILE_NOT_REGULAR",
+            _ => "FILE_UNREADABLE",
+        }
+    }
+}
+
+impl fmt::Display for ReadError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "cannot read `{}`: ", self.path.display())?;
+        match &self.kind {
+            ReadErrorKind::NotFound => f.write_str("the file does not exist"),
+            ReadErrorKind::Dangling => {
+                f.write_str("it is a broken symlink; restore its target or remove it")
+            }
+            ReadErrorKind::Directory => f.write_str("it is a directory"),
+            ReadErrorKind::NotRegular => f.write_str("it is not a regular file"),
+            ReadErrorKind::PermissionDenied => f.write_str("permission denied"),
+            ReadErrorKind::TooLarge => f.write_str("it must be smaller than 4 GiB"),
+            ReadErrorKind::NotUtf8 { utf16: true, .. } => {
+                f.write_str("expected UTF-8, found UTF-16")
+            }
+            ReadErrorKind::NotUtf8 { position, offset, .. } => write!(
+                f,
+                "invalid UTF-8 at line {}, column {} (byte {offset})",
+                position.line, position.column,
+            ),
+            ReadErrorKind::Io(error) => f.write_str(&sentence(error)),
+        }
+    }
+}
+
+impl std::error::Error for ReadError {}
+
+/// Returns a message of the operating system in the style of our messages: `Permission denied (os error 13)` becomes
+/// `permission denied`.
+pub(crate) fn sentence(error: &io::Error) -> String {
+    let message = error.to_string();
+    let message = match message.split_once(" (os error") {
+        Some((description, _)) => description,
+        None => &message,
+    };
+
+    let mut characters = message.chars();
+    let Some(first) = characters.next() else { return String::new() };
+
+    // An abbreviation such as `I/O` keeps its capital letter.
+    let starts_with_word = characters.as_str().starts_with(|c: char| c.is_lowercase() || c == ' ');
+    if starts_with_word {
+        first.to_lowercase().chain(characters).collect()
+    } else {
+        message.to_owned()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn system_errors_are_written_in_lower_case() {
+        let message = sentence(&io::Error::from_raw_os_error(5));
+        assert!(!message.contains("os error"), "{message}");
+        assert_eq!(sentence(&io::Error::other("I/O trouble")), "I/O trouble");
+        assert_eq!(sentence(&io::Error::other("Not now")), "not now");
+    }
+}

@@ -3,11 +3,14 @@
 use super::{FileType, bake, nomad, terragrunt};
 use crate::suggest::similar_name;
 use crate::syntax::native::Reader;
-use crate::syntax::token::TokenKind;
+use crate::syntax::token::{Token, TokenKind};
 use std::path::Path;
 
-/// Top-level blocks that only Rootform has, with their numbers of labels.
-const ROOTFORM: [(&str, usize); 7] = [
+/// The type of a top-level block, and the number of its labels.
+type BlockShape<'a> = (&'a str, usize);
+
+/// The blocks that only Rootform has.
+const ROOTFORM_BLOCKS: &[BlockShape<'_>] = &[
     ("concept", 1),
     ("context", 1),
     ("dialect", 1),
@@ -17,18 +20,16 @@ const ROOTFORM: [(&str, usize); 7] = [
     ("rule", 1),
 ];
 
-const NOMAD: [(&str, usize); 1] = [("job", 1)];
+const NOMAD_BLOCKS: &[BlockShape<'_>] = &[("job", 1)];
 
-const BAKE: [&str; 4] = ["function", "group", "target", "variable"];
+const PACKER_BLOCKS: &[BlockShape<'_>] = &[("build", 0), ("packer", 0), ("source", 2)];
 
-/// Attributes that tell a `target` of Bake from those of other programs.
-const IN_BAKE: [&str; 4] = ["cache-from", "dockerfile", "inherits", "platforms"];
+const BAKE_BLOCKS: &[BlockShape<'_>] = &[("group", 1), ("target", 1)];
 
-/// Blocks of access policies of Vault, Consul and Nomad, which are often in a `root.hcl`.
-const POLICY: [(&str, usize); 5] =
-    [("path", 1), ("namespace", 1), ("key_prefix", 1), ("node_prefix", 1), ("service_prefix", 1)];
+const TERRAGRUNT_BLOCKS: &[BlockShape<'_>] =
+    &[("dependency", 1), ("generate", 1), ("include", 0), ("include", 1), ("remote_state", 0)];
 
-const TERRAFORM_TEST: [(&str, usize); 8] = [
+const TERRAFORM_TEST_BLOCKS: &[BlockShape<'_>] = &[
     ("mock_data", 1),
     ("mock_provider", 1),
     ("mock_resource", 1),
@@ -39,7 +40,9 @@ const TERRAFORM_TEST: [(&str, usize); 8] = [
     ("variables", 0),
 ];
 
-const TERRAFORM: [(&str, usize); 14] = [
+const TERRAFORM_QUERY_BLOCKS: &[BlockShape<'_>] = &[("list", 2)];
+
+const TERRAFORM_BLOCKS: &[BlockShape<'_>] = &[
     ("action", 2),
     ("check", 1),
     ("data", 2),
@@ -56,80 +59,32 @@ const TERRAFORM: [(&str, usize); 14] = [
     ("variable", 1),
 ];
 
+/// Blocks of access policies of Vault, Consul and Nomad, which are often in a `root.hcl`.
+const POLICY_BLOCKS: &[BlockShape<'_>] =
+    &[("path", 1), ("namespace", 1), ("key_prefix", 1), ("node_prefix", 1), ("service_prefix", 1)];
+
+/// The types of all top-level blocks of Bake.
+const BAKE_BLOCK_TYPES: [&str; 4] = ["function", "group", "target", "variable"];
+
+/// Attributes that tell a `target` of Bake from the `target` blocks of other programs.
+const BAKE_TARGET_ATTRIBUTES: [&str; 4] = ["cache-from", "dockerfile", "inherits", "platforms"];
+
 /// The name of standard input, if nothing indicates another language.
 pub(crate) const UNNAMED: &str = "stdin.rf.hcl";
 
-/// Top-level blocks, and the name of a file with one of them.
-type Name = (&'static [(&'static str, usize)], &'static str);
-
-/// Languages that also have some of the blocks of Terraform.
-const LIKE_TERRAFORM: [Name; 3] = [
-    (&[("build", 0), ("packer", 0), ("source", 2)], "stdin.pkr.hcl"),
-    (&[("group", 1), ("target", 1)], "docker-bake.hcl"),
-    (
-        &[("dependency", 1), ("generate", 1), ("include", 0), ("include", 1), ("remote_state", 0)],
-        "terragrunt.hcl",
-    ),
+/// The name of standard input if it contains one of these blocks. The first row that matches applies.
+///
+/// Terraform comes last, since Packer, Bake and Terragrunt also have some of its blocks.
+const STDIN_NAMES: [(&[BlockShape<'_>], &str); 8] = [
+    (ROOTFORM_BLOCKS, UNNAMED),
+    (NOMAD_BLOCKS, "stdin.nomad.hcl"),
+    (PACKER_BLOCKS, "stdin.pkr.hcl"),
+    (BAKE_BLOCKS, "docker-bake.hcl"),
+    (TERRAGRUNT_BLOCKS, "terragrunt.hcl"),
+    (TERRAFORM_TEST_BLOCKS, "stdin.tftest.hcl"),
+    (TERRAFORM_QUERY_BLOCKS, "stdin.tfquery.hcl"),
+    (TERRAFORM_BLOCKS, "stdin.tf"),
 ];
-
-/// Names of standard input by its blocks. The first that matches applies.
-const NAMES: [Name; 5] = [
-    (&ROOTFORM, UNNAMED),
-    (&NOMAD, "stdin.nomad.hcl"),
-    (&TERRAFORM_TEST, "stdin.tftest.hcl"),
-    (&[("list", 2)], "stdin.tfquery.hcl"),
-    (&TERRAFORM, "stdin.tf"),
-];
-
-/// Returns the types of the top-level blocks, with their numbers of labels.
-fn blocks<'a>(text: &'a str, reader: &'a Reader) -> impl Iterator<Item = (&'a str, usize)> {
-    let Reader { tokens, outline } = reader;
-    outline.body(None).map(|at| outline.item(at)).filter(|item| item.is_block()).map(|item| {
-        let kinds = tokens[item.labels()].iter().map(|token| token.kind);
-        let labels =
-            kinds.filter(|kind| matches!(kind, TokenKind::Identifier | TokenKind::OpenQuote));
-        (tokens[item.name].text(text), labels.count())
-    })
-}
-
-/// Returns the name for a text on standard input, which determines its language.
-pub(crate) fn name_of_stdin(text: &str) -> &'static str {
-    let mut reader = Reader::default();
-    reader.read(text);
-    // Comments alone count as attributes, so that a file whose code is commented out keeps its form.
-    if blocks(text, &reader).next().is_none() {
-        return "stdin.tfvars";
-    }
-    let has = |known: &[(&str, usize)]| blocks(text, &reader).any(|block| known.contains(&block));
-    let find = |names: &[Name]| names.iter().find(|(known, _)| has(known)).map(|(_, name)| *name);
-    match find(&NAMES) {
-        Some(name) if name.starts_with("stdin.tf") => find(&LIKE_TERRAFORM).unwrap_or(name),
-        name => name.or_else(|| find(&LIKE_TERRAFORM)).unwrap_or(UNNAMED),
-    }
-}
-
-/// Checks whether the file at `path` is a text template, although its name ends like that of HCL.
-pub(crate) fn is_template(path: &Path) -> bool {
-    let name = path.as_os_str().as_encoded_bytes();
-    [".pkrtpl.hcl", ".tftpl.hcl"].iter().any(|end| name.ends_with(end.as_bytes()))
-}
-
-/// Checks whether the name of a file is also used for other things than HCL, so that the file only
-/// counts if its content has a language.
-pub(crate) fn needs_content(path: &Path) -> bool {
-    path.as_os_str().as_encoded_bytes().ends_with(b".job")
-}
-
-fn is_bake(text: &str, reader: &Reader) -> bool {
-    let name = |at| reader.tokens[reader.outline.item(at).name].text(text);
-    let is_target = |at| {
-        reader.outline.item(at).is_block()
-            && name(at) == "target"
-            && reader.outline.body(Some(at)).any(|inner| IN_BAKE.contains(&name(inner)))
-    };
-    blocks(text, reader).all(|(name, _)| BAKE.contains(&name))
-        && reader.outline.body(None).any(is_target)
-}
 
 impl FileType {
     /// Checks whether the content of a file can change the type that its name implies.
@@ -140,26 +95,121 @@ impl FileType {
 
     /// Returns the type of a file whose name implies `self`, and whose `text` the `reader` has read.
     pub(crate) fn with_content(self, text: &str, reader: &Reader) -> Self {
-        if self == Self::HCL && blocks(text, reader).any(|block| NOMAD.contains(&block)) {
-            return Self { language: &nomad::NOMAD, ..self };
+        if self == Self::HCL {
+            if has_any_block(text, reader, NOMAD_BLOCKS) {
+                return Self { language: &nomad::NOMAD, ..self };
+            }
+            if is_bake(text, reader) {
+                return Self { language: &bake::BAKE, ..self };
+            }
         }
-        if self == Self::HCL && is_bake(text, reader) {
-            return Self { language: &bake::BAKE, ..self };
+
+        // Other programs also use names such as `bake.hcl` and `root.hcl`.
+        if *self.language == bake::BAKE && has_only_blocks_unlike_bake(text, reader) {
+            return Self::HCL;
         }
-        let mut blocks = blocks(text, reader).peekable();
-        let is_other = if *self.language == bake::BAKE {
-            blocks.peek().is_some() && blocks.all(|(name, _)| similar_name(name, &BAKE).is_none())
-        } else {
-            *self.language == terragrunt::TERRAGRUNT && blocks.any(|block| POLICY.contains(&block))
-        };
-        if is_other { Self::HCL } else { self }
+        if *self.language == terragrunt::TERRAGRUNT && has_any_block(text, reader, POLICY_BLOCKS) {
+            return Self::HCL;
+        }
+        self
     }
 
     /// Like [`FileType::with_content`]. Calls `read` for the text only if it matters.
     pub(crate) fn with_text(self, read: impl FnOnce() -> Option<String>) -> Self {
-        let Some(text) = self.is_uncertain().then(read).flatten() else { return self };
+        if !self.is_uncertain() {
+            return self;
+        }
+        let Some(text) = read() else { return self };
+
         let mut reader = Reader::default();
         reader.read(&text);
         self.with_content(&text, &reader)
     }
+}
+
+/// Returns the name for a text on standard input, which determines its language.
+pub(crate) fn name_of_stdin(text: &str) -> &'static str {
+    let mut reader = Reader::default();
+    reader.read(text);
+
+    // Comments alone count as attributes, so that a file whose code is commented out keeps its form.
+    if top_level_blocks(text, &reader).next().is_none() {
+        return "stdin.tfvars";
+    }
+
+    for (blocks, name) in STDIN_NAMES {
+        if has_any_block(text, &reader, blocks) {
+            return name;
+        }
+    }
+    UNNAMED
+}
+
+/// Checks whether the file at `path` is a text template, although its name ends with `.hcl`.
+pub(crate) fn is_template(path: &Path) -> bool {
+    let name = path.as_os_str().as_encoded_bytes();
+    [".pkrtpl.hcl", ".tftpl.hcl"].iter().any(|suffix| name.ends_with(suffix.as_bytes()))
+}
+
+/// Checks whether the name of a file is also used for other things than HCL, so that the file only
+/// counts if its content has a language.
+pub(crate) fn needs_content(path: &Path) -> bool {
+    path.as_os_str().as_encoded_bytes().ends_with(b".job")
+}
+
+/// Checks whether all blocks of a file belong to Bake, and one of them is a typical `target`:
+///
+/// ```hcl
+/// target "web" {
+///   dockerfile = "web.Dockerfile"
+/// }
+/// ```
+fn is_bake(text: &str, reader: &Reader) -> bool {
+    if top_level_blocks(text, reader).any(|(block_type, _)| !BAKE_BLOCK_TYPES.contains(&block_type))
+    {
+        return false;
+    }
+
+    let Reader { tokens, outline } = reader;
+    let name_of = |index| tokens[outline.item(index).name].text(text);
+    for index in outline.body(None) {
+        let is_target = outline.item(index).is_block() && name_of(index) == "target";
+        if is_target
+            && outline
+                .body(Some(index))
+                .map(name_of)
+                .any(|name| BAKE_TARGET_ATTRIBUTES.contains(&name))
+        {
+            return true;
+        }
+    }
+    false
+}
+
+/// Checks whether a file has blocks, and none of them is a block of Bake or a misspelling of one.
+fn has_only_blocks_unlike_bake(text: &str, reader: &Reader) -> bool {
+    let mut blocks = top_level_blocks(text, reader).peekable();
+    blocks.peek().is_some()
+        && blocks.all(|(block_type, _)| similar_name(block_type, &BAKE_BLOCK_TYPES).is_none())
+}
+
+fn has_any_block(text: &str, reader: &Reader, shapes: &[BlockShape<'_>]) -> bool {
+    top_level_blocks(text, reader).any(|block| shapes.contains(&block))
+}
+
+fn top_level_blocks<'a>(text: &'a str, reader: &'a Reader) -> impl Iterator<Item = BlockShape<'a>> {
+    let Reader { tokens, outline } = reader;
+    outline
+        .body(None)
+        .map(|index| outline.item(index))
+        .filter(|item| item.is_block())
+        .map(|block| (tokens[block.name].text(text), count_labels(&tokens[block.labels()])))
+}
+
+/// Counts the labels in the tokens between the type and the body of a block. Labels can be quoted or bare.
+fn count_labels(tokens: &[Token]) -> usize {
+    tokens
+        .iter()
+        .filter(|token| matches!(token.kind, TokenKind::Identifier | TokenKind::OpenQuote))
+        .count()
 }

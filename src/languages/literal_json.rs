@@ -6,22 +6,26 @@ use crate::syntax::json::{Kind, Value};
 use std::path::Path;
 
 /// Paths of the properties that are evaluated without variables. `*` is any label.
-const LITERALS: [&[&str]; 4] = [
+const LITERAL_PATHS: [&[&str]; 4] = [
     &["variable", "*", "default"],
     &["variable", "*", "description"],
     &["output", "*", "description"],
     &["terraform", "backend"],
 ];
 
-/// Returns the values with such strings in the file at `path`.
+/// Returns the values in the file at `path` whose strings are plain text.
+///
+/// ```json
+/// { "variable": { "greeting": { "default": "Hello, ${name}" } } }
+/// ```
 pub(crate) fn literal_values(document: Document<'_>, path: &Path) -> Areas {
     let mut spans = Vec::new();
     if let Document::Json { text, value } = document {
-        match path.file_stem().and_then(|stem| Path::new(stem).extension()?.to_str()) {
+        match inner_extension(path) {
             Some("tfvars" | "pkrvars") => spans.push(value.span),
             Some("tf" | "tofu") => {
-                for names in LITERALS {
-                    collect(text, value, names, &mut spans);
+                for names in LITERAL_PATHS {
+                    collect_values(text, value, names, &mut spans);
                 }
             }
             _ => {}
@@ -30,20 +34,30 @@ pub(crate) fn literal_values(document: Document<'_>, path: &Path) -> Areas {
     Areas::of(spans)
 }
 
-/// Appends the spans of the values at the path `names`.
-fn collect(text: &str, value: &Value, names: &[&str], out: &mut Vec<Span>) {
-    match (names, &value.kind) {
-        ([], _) => out.push(value.span),
-        (_, Kind::Array(bodies)) => {
+/// Returns the extension before the last extension, such as `tf` for `main.tf.json`.
+fn inner_extension(path: &Path) -> Option<&str> {
+    Path::new(path.file_stem()?).extension()?.to_str()
+}
+
+/// Appends the spans of the values that the path `names` leads to from `value`.
+fn collect_values(text: &str, value: &Value, names: &[&str], spans: &mut Vec<Span>) {
+    let [name, remaining_names @ ..] = names else {
+        spans.push(value.span);
+        return;
+    };
+
+    match &value.kind {
+        // Blocks can also be written as an array of objects: `"variable": [{ "a": {} }, { "b": {} }]`.
+        Kind::Array(bodies) => {
             for body in bodies.iter().filter(|body| body.as_object().is_some()) {
-                collect(text, body, names, out);
+                collect_values(text, body, names, spans);
             }
         }
-        ([name, rest @ ..], Kind::Object(properties)) => {
-            for property in
-                properties.iter().filter(|p| *name == "*" || p.name.value(text) == *name)
-            {
-                collect(text, &property.value, rest, out);
+        Kind::Object(properties) => {
+            for property in properties {
+                if *name == "*" || property.name.value(text) == *name {
+                    collect_values(text, &property.value, remaining_names, spans);
+                }
             }
         }
         _ => {}

@@ -15,11 +15,11 @@ mod terragrunt;
 mod unrelated;
 
 pub(crate) use content::{UNNAMED, is_template, name_of_stdin, needs_content};
+pub(crate) use family::Family;
 pub(crate) use scripts::may_run_terraform;
 pub(crate) use unrelated::{has_hcl_name, has_unrelated_name, is_environment, is_script};
 
 use crate::syntax::json;
-pub(crate) use family::Family;
 use std::path::Path;
 use std::ptr;
 
@@ -121,6 +121,7 @@ impl FileType {
     /// A Terraform file.
     pub const TERRAFORM: Self = Self { language: &terraform::TERRAFORM, is_json: false };
 
+    /// Markdown, which can contain blocks of HCL.
     pub(crate) const MARKDOWN: Self = Self { language: &hcl::MARKDOWN, is_json: false };
 
     /// Returns the rules for repeated properties in JSON.
@@ -132,43 +133,62 @@ impl FileType {
         }
     }
 
+    /// Checks whether the file belongs to a Terraform stack, such as `app.tfcomponent.hcl`.
     pub(crate) fn is_terraform_stack(self) -> bool {
-        std::ptr::eq(self.language, &raw const terraform::STACKS)
+        *self.language == terraform::STACKS
     }
 
     /// Returns the type of the file at `path`. An unknown name is treated as HCL, in JSON if it
     /// ends with `.json`, and as Markdown if it ends with `.md` or `.markdown`.
     pub fn of(path: &Path) -> Self {
-        Self::recognize(path).unwrap_or_else(|| {
-            match path.file_name().unwrap_or_default().as_encoded_bytes() {
-                name if name.ends_with(b".json") => Self::HCL_JSON,
-                _ if is_markdown(path) => Self::MARKDOWN,
-                _ => Self::HCL,
-            }
-        })
+        if let Some(file_type) = Self::recognize(path) {
+            return file_type;
+        }
+
+        let name = path.file_name().unwrap_or_default().as_encoded_bytes();
+        if name.ends_with(b".json") {
+            Self::HCL_JSON
+        } else if is_markdown(path) {
+            Self::MARKDOWN
+        } else {
+            Self::HCL
+        }
     }
 
     /// Returns the type of the file at `path`, or `None` if no language has files with this name.
     pub fn recognize(path: &Path) -> Option<Self> {
         let name = crate::path::file_name(path)?.as_encoded_bytes();
-        let matches = |pattern: &&str| match pattern.as_bytes() {
-            // The last byte rules out most patterns.
-            [.., last] if Some(last) != name.last() => false,
-            [b'*', end @ ..] => name.ends_with(end),
-            whole => name == whole,
-        };
         let is_json = name.ends_with(b".json");
-        let names =
-            |language: &Language| if is_json { language.json_files } else { language.files };
-        let language = ALL.into_iter().find(|language| names(language).iter().any(matches))?;
-        let is_bake = *language == hcl::HCL && !is_json && bake::is_usual_name(name);
-        let language = if is_bake { &bake::BAKE } else { language };
-        (!is_template(path)).then_some(Self { language, is_json })
+
+        let language = ALL.into_iter().find(|language| {
+            let patterns = if is_json { language.json_files } else { language.files };
+            patterns.iter().any(|pattern| matches_pattern(name, pattern))
+        })?;
+        if is_template(path) {
+            return None;
+        }
+
+        // A name such as `bake-web.hcl` only stands for Bake if no other language has it.
+        if *language == hcl::HCL && !is_json && bake::is_usual_name(name) {
+            return Some(Self { language: &bake::BAKE, is_json });
+        }
+        Some(Self { language, is_json })
     }
 
     /// Returns the meaning of the blocks.
     pub fn semantics(self) -> Semantics {
         self.language.semantics
+    }
+}
+
+/// Checks whether the `name` of a file matches one of the patterns in [`Language::files`].
+#[inline]
+fn matches_pattern(name: &[u8], pattern: &str) -> bool {
+    match pattern.as_bytes() {
+        // The last byte rules out most patterns.
+        [.., last] if Some(last) != name.last() => false,
+        [b'*', suffix @ ..] => name.ends_with(suffix),
+        whole_name => name == whole_name,
     }
 }
 
@@ -181,8 +201,8 @@ mod tests {
     use super::*;
 
     fn name_of(path: &str) -> Option<(&'static str, bool)> {
-        let found = FileType::recognize(Path::new(path))?;
-        Some((found.language.name, found.is_json))
+        let file_type = FileType::recognize(Path::new(path))?;
+        Some((file_type.language.name, file_type.is_json))
     }
 
     #[test]
@@ -226,8 +246,8 @@ mod tests {
 
     #[test]
     fn names_of_stacks_do_not_match_those_of_terraform() {
-        let of = |name: &str| FileType::of(Path::new(name)).language.form;
-        assert_eq!(of("app.tfstack.hcl"), Form::Layout);
-        assert_eq!(of("app.tofu"), Form::Terraform);
+        let form_of = |name: &str| FileType::of(Path::new(name)).language.form;
+        assert_eq!(form_of("app.tfstack.hcl"), Form::Layout);
+        assert_eq!(form_of("app.tofu"), Form::Terraform);
     }
 }

@@ -9,17 +9,23 @@ const EXTENSIONS: [&str; 25] = [
     "py", "rake", "rb", "sh", "tmpl", "toml", "tpl", "ts", "yaml", "yml", "zsh",
 ];
 
-/// The starts of the names of such files that can have any extension.
-const STEMS: [&str; 6] =
+/// The prefixes of the names of such files, which can have any extension.
+const NAME_PREFIXES: [&str; 6] =
     [".env", ".tool-versions", "Dockerfile", "Jenkinsfile", "Makefile", "package.json"];
 
-/// Checks whether the name of a file is that of a script, a workflow or a template, or is one such as
-/// `pool.tf.disabled`.
+/// Checks whether the name of a file suggests a script, a workflow, a template or a disabled Terraform file.
 pub(crate) fn may_run_terraform(path: &Path) -> bool {
     let Some(name) = path.file_name().and_then(|name| name.to_str()) else { return false };
+
+    // Scripts often have no extension.
     let Some((stem, extension)) = name.rsplit_once('.') else { return true };
 
-    EXTENSIONS.contains(&extension)
-        || STEMS.iter().any(|start| name.starts_with(start))
-        || (stem.rsplit('.').next() == Some("tf") && !name.starts_with('.'))
+    if EXTENSIONS.contains(&extension)
+        || NAME_PREFIXES.iter().any(|prefix| name.starts_with(prefix))
+    {
+        return true;
+    }
+
+    // A file such as `pool.tf.disabled` becomes a part of its module if it is renamed.
+    stem.rsplit('.').next() == Some("tf") && !name.starts_with('.')
 }

@@ -2,7 +2,7 @@
 
 use super::{Form, Language, Semantics};
 
-/// Configurations of Terragrunt. `root.hcl` is the usual name of the one that others include.
+/// Configurations of Terragrunt. `root.hcl` is the usual name of the file that the others include.
 pub(super) static TERRAGRUNT: Language = Language {
     name: "terragrunt",
     files: &["terragrunt.hcl", "terragrunt.stack.hcl", "terragrunt.values.hcl", "root.hcl"],

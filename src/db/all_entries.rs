@@ -6,7 +6,7 @@ use std::ffi::OsString;
 use std::fs;
 use std::path::Path;
 
-/// The names in a directory. Unlike a [`Listing`](super::Listing), it has files of all types, and counts each
+/// The names in a directory. Unlike a [`Listing`](super::Listing), it contains files of all types, and counts each
 /// symlink as [`EntryKind::Unreadable`].
 #[derive(PartialEq, Eq)]
 pub(crate) struct AllEntries(pub(crate) BTreeMap<OsString, EntryKind>);
@@ -24,13 +24,14 @@ impl Derived for AllEntries {
             }
         }
 
-        for (path, kind) in files.workspace.overlay.get(directory).into_iter().flatten() {
+        for (path, kind) in files.overlay_entries(directory) {
             let name = path.file_name().unwrap_or_default();
             match kind {
                 Some(kind) => entries.insert(name.to_owned(), *kind),
                 None => entries.remove(name),
             };
         }
+
         Self(entries)
     }
 }

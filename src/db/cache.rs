@@ -15,11 +15,11 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 /// Other threads wait while it is computed. It must therefore not depend on itself, and must not
 /// use the thread pool; see [`Files::in_parallel`].
 pub(crate) trait Derived: Send + Sync + Sized + 'static {
-    /// Comparison of an old and a new value. With it, a change that leaves the value as it was does
+    /// Comparison of an old and a new value. If it is set, a change that leaves the value as it was does
     /// not affect the values that have read it.
     ///
-    /// It is then computed again while other values are still outdated. So it must not read its own kind
-    /// on the strength of one of them, which could lead back to itself.
+    /// The value is then computed again while other values are still outdated. So it must not use one of
+    /// them to choose a value of its own type to read: the outdated value could lead back to this one.
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = None;
 
     /// Whether the value only depends on the name and the text of a file, so that equal files can share it.
@@ -35,23 +35,18 @@ pub(crate) trait Derived: Send + Sync + Sized + 'static {
     fn derive(path: &Path, files: Files<'_>) -> Self;
 }
 
-/// Number of separately locked parts of the cache. It is a prime, so that a remainder depends on all bytes.
-const SHARDS: usize = 31;
-
-/// The nodes of each path.
-type Shard = HashMap<SharedPath, SmallVec<[Arc<Node>; 4]>>;
-
-pub(super) type Value = dyn Any + Send + Sync;
+/// A [`Derived`] value of any type.
+pub(super) type ErasedValue = dyn Any + Send + Sync;
 
 /// An implementation of [`Derived`] without its type, so that the cache is compiled once, and not for each type.
-pub(super) struct Kind {
-    pub(super) derive: fn(&Path, Files<'_>) -> Arc<Value>,
+pub(super) struct DerivedVTable {
+    pub(super) derive: fn(&Path, Files<'_>) -> Arc<ErasedValue>,
     is_shared: bool,
-    is_temporary: fn(&Value) -> bool,
-    is_same: Option<fn(&Value, &Value) -> bool>,
+    is_temporary: fn(&ErasedValue) -> bool,
+    is_same: Option<fn(&ErasedValue, &ErasedValue) -> bool>,
 }
 
-impl Kind {
+impl DerivedVTable {
     fn of<T: Derived>() -> &'static Self {
         const {
             &Self {
@@ -64,32 +59,35 @@ impl Kind {
     }
 }
 
-fn is_same<T: Derived>(old: &Value, new: &Value) -> bool {
-    match (T::IS_SAME, old.downcast_ref(), new.downcast_ref()) {
-        (Some(is_same), Some(old), Some(new)) => is_same(old, new),
-        _ => false,
-    }
+/// Applies [`Derived::IS_SAME`] to two values of the type `T`.
+fn is_same<T: Derived>(old: &ErasedValue, new: &ErasedValue) -> bool {
+    let Some(is_same) = T::IS_SAME else { return false };
+    let (Some(old), Some(new)) = (old.downcast_ref(), new.downcast_ref()) else { return false };
+    is_same(old, new)
 }
 
-/// All derived values.
-#[derive(Default)]
-pub(super) struct Cache([Mutex<Shard>; SHARDS]);
-
-/// A derived value with its readers.
-pub(super) struct Node {
+/// The value of one type for one path, with the nodes that depend on it.
+pub(super) struct CacheNode {
     pub(super) value_type: TypeId,
-    pub(super) kind: &'static Kind,
+    pub(super) vtable: &'static DerivedVTable,
     path: SharedPath,
-    /// It is locked while it is computed.
-    value: Mutex<Option<Arc<Value>>>,
-    readers: Mutex<SmallVec<[Weak<Node>; 2]>>,
+    /// `None` until the value is needed, and after it was released. It is locked while it is computed.
+    value: Mutex<Option<Arc<ErasedValue>>>,
+    /// The nodes that have read the value while their own values were computed.
+    readers: Mutex<SmallVec<[Weak<CacheNode>; 2]>>,
 }
 
-pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
-}
+impl CacheNode {
+    fn new(value_type: TypeId, vtable: &'static DerivedVTable, path: SharedPath) -> Arc<Self> {
+        Arc::new(Self {
+            value_type,
+            vtable,
+            path,
+            value: Mutex::default(),
+            readers: Mutex::default(),
+        })
+    }
 
-impl Node {
     pub(super) fn path(&self) -> &Path {
         &self.path
     }
@@ -98,25 +96,31 @@ impl Node {
         self.value_type == TypeId::of::<T>()
     }
 
-    fn value(self: &Arc<Self>, workspace: &Workspace) -> Arc<Value> {
-        let files = Files { workspace, reader: workspace.records_readers.then_some(self) };
+    /// Returns the value, and computes it if that has not been done yet.
+    fn value(self: &Arc<Self>, workspace: &Workspace) -> Arc<ErasedValue> {
+        let reader = if workspace.records_readers { Some(self) } else { None };
+        let files = Files { workspace, reader };
+
         let mut value = lock(&self.value);
         Arc::clone(value.get_or_insert_with(|| {
-            if self.kind.is_shared {
+            if self.vtable.is_shared {
                 files.derive_shared(self)
             } else {
-                (self.kind.derive)(self.path(), files)
+                (self.vtable.derive)(self.path(), files)
             }
         }))
     }
 
     /// Computes the value of a removed node again, and returns the new node if the value is the same.
     fn confirm(&self, workspace: &Workspace) -> Option<Arc<Self>> {
-        let before = lock(&self.value).clone()?;
-        let new = workspace.node(self.value_type, self.kind, self.path());
+        let old_value = lock(&self.value).clone()?;
+        let new_node = workspace.node(self.value_type, self.vtable, self.path());
+
         // A panic happens again, and is reported, when a reader needs the value.
-        let after = catch_unwind(AssertUnwindSafe(|| new.value(workspace))).ok()?;
-        self.kind.is_same?(&*before, &*after).then_some(new)
+        let new_value = catch_unwind(AssertUnwindSafe(|| new_node.value(workspace))).ok()?;
+
+        let is_same = self.vtable.is_same?;
+        if is_same(&*old_value, &*new_value) { Some(new_node) } else { None }
     }
 
     fn add_reader(&self, reader: &Arc<Self>) {
@@ -124,6 +128,8 @@ impl Node {
         if readers.last().is_some_and(|last| last.as_ptr() == Arc::as_ptr(reader)) {
             return;
         }
+
+        // Before the list grows, make room by dropping the readers that were discarded.
         if readers.len() == readers.capacity() {
             readers.retain(|reader| reader.strong_count() > 0);
         }
@@ -138,133 +144,174 @@ impl Node {
 impl Files<'_> {
     /// Returns the value for an absolute `path` without `.` and `..`.
     pub(crate) fn get<T: Derived>(self, path: &Path) -> Arc<T> {
-        let value = self.read(TypeId::of::<T>(), Kind::of::<T>(), path);
+        let value = self.get_erased(TypeId::of::<T>(), DerivedVTable::of::<T>(), path);
         let Ok(value) = value.downcast() else { unreachable!("a node has the value of its kind") };
         value
     }
 
-    /// Frees the [temporary](Derived::is_temporary) values of `path`. What depends on them stays valid.
-    pub(crate) fn release(self, path: &Path) {
-        if !self.frees_units() {
-            return;
-        }
-        for node in self.workspace.cache.nodes_at(path) {
-            // A value that is being computed is still needed.
-            let Ok(mut value) = node.value.try_lock() else { continue };
-            value.take_if(|value| (node.kind.is_temporary)(&**value));
-        }
-    }
-
-    /// Returns the paths of the values of type `T` that have read something at one of `paths`, also
-    /// through other values.
-    pub(crate) fn readers<T: Derived>(self, paths: &[&Path]) -> HashSet<PathBuf> {
-        let mut left: Vec<Arc<Node>> =
-            paths.iter().flat_map(|path| self.workspace.cache.nodes_at(path)).collect();
-        let mut seen = HashSet::default();
-        let mut found = HashSet::default();
-        while let Some(node) = left.pop() {
-            if node.is::<T>() {
-                found.insert(node.path().to_owned());
-            }
-            let readers = lock(&node.readers);
-            let new = readers.iter().filter(|reader| seen.insert(reader.as_ptr()));
-            left.extend(new.filter_map(Weak::upgrade));
-        }
-        found
-    }
-
-    fn read(self, value_type: TypeId, kind: &'static Kind, path: &Path) -> Arc<Value> {
-        let node = self.workspace.node(value_type, kind, path);
+    /// The part of [`Self::get`] that does not depend on the type.
+    fn get_erased(
+        self,
+        value_type: TypeId,
+        vtable: &'static DerivedVTable,
+        path: &Path,
+    ) -> Arc<ErasedValue> {
+        let node = self.workspace.node(value_type, vtable, path);
         if let Some(reader) = self.reader {
             node.add_reader(reader);
         }
         node.value(self.workspace)
     }
-}
 
-impl Cache {
-    fn shard(&self, path: &Path) -> MutexGuard<'_, Shard> {
-        // The map hashes the whole path. Its length and its end are enough to spread the paths, and faster.
-        let bytes = path.as_os_str().as_encoded_bytes();
-        let end = bytes.last_chunk().map_or(0, |end| u64::from_le_bytes(*end));
-        lock(&self.0[(bytes.len() + end as usize % SHARDS) % SHARDS])
+    /// Frees the [temporary](Derived::is_temporary) values of `path`. The values that depend on them stay valid.
+    pub(crate) fn release(self, path: &Path) {
+        if !self.frees_units() {
+            return;
+        }
+
+        for node in self.workspace.cache.nodes_at(path) {
+            // A value that is being computed is still needed.
+            let Ok(mut value) = node.value.try_lock() else { continue };
+            value.take_if(|value| (node.vtable.is_temporary)(&**value));
+        }
     }
 
-    /// Returns the node of a value. `new_key` returns the path for the first node that has it.
+    /// Returns the paths of the values of type `T` that have read something at one of `paths`, directly or
+    /// through other values.
+    pub(crate) fn readers<T: Derived>(self, paths: &[&Path]) -> HashSet<PathBuf> {
+        let mut pending: Vec<Arc<CacheNode>> =
+            paths.iter().flat_map(|path| self.workspace.cache.nodes_at(path)).collect();
+        let mut visited = HashSet::default();
+        let mut reader_paths = HashSet::default();
+
+        while let Some(node) = pending.pop() {
+            if node.is::<T>() {
+                reader_paths.insert(node.path().to_owned());
+            }
+
+            for reader in lock(&node.readers).iter() {
+                if visited.insert(reader.as_ptr()) {
+                    pending.extend(reader.upgrade());
+                }
+            }
+        }
+        reader_paths
+    }
+}
+
+/// Number of separately locked parts of the cache. It is a prime, so that a remainder depends on all bytes.
+const SHARD_COUNT: usize = 31;
+
+/// A part of the cache, with the nodes of each of its paths.
+type CacheShard = HashMap<SharedPath, SmallVec<[Arc<CacheNode>; 4]>>;
+
+/// All derived values of a workspace.
+#[derive(Default)]
+pub(super) struct ValueCache([Mutex<CacheShard>; SHARD_COUNT]);
+
+impl ValueCache {
+    /// Locks the shard that contains the nodes of `path`.
+    fn shard(&self, path: &Path) -> MutexGuard<'_, CacheShard> {
+        // The map hashes the whole path. Its length and its end are enough to spread the paths, and faster.
+        let bytes = path.as_os_str().as_encoded_bytes();
+        let last_bytes = bytes.last_chunk().map_or(0, |chunk| u64::from_le_bytes(*chunk));
+        let index = (bytes.len() + last_bytes as usize % SHARD_COUNT) % SHARD_COUNT;
+        lock(&self.0[index])
+    }
+
+    /// Returns the node of a value, and creates it if there is none. All nodes of a path share one copy of the
+    /// path, which `shared_path` provides for the first node.
     fn node(
         &self,
         value_type: TypeId,
-        kind: &'static Kind,
+        vtable: &'static DerivedVTable,
         path: &Path,
-        new_key: impl FnOnce() -> SharedPath,
-    ) -> Arc<Node> {
-        let create = |path| {
-            Arc::new(Node {
-                value_type,
-                kind,
-                path,
-                value: Mutex::default(),
-                readers: Mutex::default(),
-            })
-        };
+        shared_path: impl FnOnce() -> SharedPath,
+    ) -> Arc<CacheNode> {
         let mut shard = self.shard(path);
         let Some(nodes) = shard.get_mut(path.as_os_str()) else {
-            let node = create(new_key());
+            let node = CacheNode::new(value_type, vtable, shared_path());
             shard.entry(node.path.clone()).or_default().push(Arc::clone(&node));
             return node;
         };
+
         if let Some(position) = nodes.iter().position(|node| node.value_type == value_type) {
-            // A directory has dozens of values. Those that are read most move to the front.
-            let earlier = position / 2;
-            nodes.swap(earlier, position);
-            return Arc::clone(&nodes[earlier]);
+            // A directory has dozens of values. The values that are read most move to the front.
+            let new_position = position / 2;
+            nodes.swap(new_position, position);
+            return Arc::clone(&nodes[new_position]);
         }
-        let node = create(nodes.first().map_or_else(new_key, |node| node.path.clone()));
+
+        let path = match nodes.first() {
+            Some(first) => first.path.clone(),
+            None => shared_path(),
+        };
+        let node = CacheNode::new(value_type, vtable, path);
         nodes.push(Arc::clone(&node));
         node
     }
 
     /// Returns the node of a value, if it was computed.
-    pub(super) fn find<T: Derived>(&self, path: &Path) -> Option<Arc<Node>> {
+    pub(super) fn find<T: Derived>(&self, path: &Path) -> Option<Arc<CacheNode>> {
         self.nodes_at(path).into_iter().find(|node| node.is::<T>())
     }
 
-    fn nodes_at(&self, path: &Path) -> SmallVec<[Arc<Node>; 4]> {
+    fn nodes_at(&self, path: &Path) -> SmallVec<[Arc<CacheNode>; 4]> {
         self.shard(path).get(path.as_os_str()).cloned().unwrap_or_default()
     }
 
-    /// Returns all nodes that `is_wanted` accepts.
-    pub(super) fn filter(&self, is_wanted: impl Fn(&Node) -> bool) -> Vec<Arc<Node>> {
-        let mut found = Vec::new();
-        for shard in &self.0 {
-            found.extend(lock(shard).values().flatten().filter(|node| is_wanted(node)).cloned());
-        }
-        found
+    pub(super) fn all_nodes(&self) -> Vec<Arc<CacheNode>> {
+        self.nodes_matching(|_| true)
     }
 
-    /// Removes a node, and returns whether it was there.
-    fn remove(&self, node: &Arc<Node>) -> bool {
+    /// Returns all nodes that `is_wanted` accepts.
+    pub(super) fn nodes_matching(
+        &self,
+        is_wanted: impl Fn(&CacheNode) -> bool,
+    ) -> Vec<Arc<CacheNode>> {
+        let mut nodes = Vec::new();
+        for shard in &self.0 {
+            nodes.extend(lock(shard).values().flatten().filter(|node| is_wanted(node)).cloned());
+        }
+        nodes
+    }
+
+    /// Removes a node, and returns whether it was in the cache.
+    fn remove(&self, node: &Arc<CacheNode>) -> bool {
         let mut shard = self.shard(&node.path);
         let Some(nodes) = shard.get_mut(&node.path) else { return false };
-        let at = nodes.iter().position(|other| Arc::ptr_eq(other, node));
-        at.map(|at| nodes.remove(at)).is_some()
+        let Some(position) = nodes.iter().position(|other| Arc::ptr_eq(other, node)) else {
+            return false;
+        };
+
+        nodes.remove(position);
+        true
     }
 }
 
 impl Workspace {
-    fn node(&self, value_type: TypeId, kind: &'static Kind, path: &Path) -> Arc<Node> {
-        self.cache.node(value_type, kind, path, || {
-            let request = self.requested.get_key_value(path.as_os_str());
-            request.map_or_else(|| path.into(), |(requested, _)| requested.clone())
-        })
+    /// Returns the node of a value. The nodes of a requested file share their path with its request.
+    fn node(
+        &self,
+        value_type: TypeId,
+        vtable: &'static DerivedVTable,
+        path: &Path,
+    ) -> Arc<CacheNode> {
+        let shared_path = || match self.requested.get_key_value(path.as_os_str()) {
+            Some((requested_path, _)) => requested_path.clone(),
+            None => path.into(),
+        };
+        self.cache.node(value_type, vtable, path, shared_path)
     }
 
-    /// Discards the values that the changes since the last call affect. Returns the paths of those of
-    /// type `T`.
+    /// Discards the values that the changes since the last call affect. Returns the paths of the discarded
+    /// values of type `T`.
     pub(crate) fn apply_changes<T: Derived>(&mut self) -> Vec<SharedPath> {
         let mut outdated = mem::take(&mut self.outdated.0);
+
+        // If the readers are not known, any value can depend on a change.
         if !self.records_readers && !outdated.is_empty() {
-            outdated = self.cache.filter(|_| true);
+            outdated = self.cache.all_nodes();
         }
 
         let mut discarded = Vec::new();
@@ -277,19 +324,28 @@ impl Workspace {
                 if node.is::<T>() {
                     discarded.push(node.path.clone());
                 }
-                match node.kind.is_same {
-                    Some(_) => unconfirmed.push(node),
-                    None => outdated.extend(node.take_readers()),
+
+                // The readers of a value that can be compared are only outdated if the value differs.
+                if node.vtable.is_same.is_some() {
+                    unconfirmed.push(node);
+                } else {
+                    outdated.extend(node.take_readers());
                 }
             }
-            // A value that is confirmed with an outdated one is discarded again in the next round.
-            for old in unconfirmed.drain(..) {
-                match old.confirm(self) {
-                    Some(new) => lock(&new.readers).append(&mut *lock(&old.readers)),
-                    None => outdated.extend(old.take_readers()),
+
+            // A value that reads an outdated value while it is confirmed is discarded again in the next round.
+            for old_node in unconfirmed.drain(..) {
+                match old_node.confirm(self) {
+                    Some(new_node) => lock(&new_node.readers).append(&mut *lock(&old_node.readers)),
+                    None => outdated.extend(old_node.take_readers()),
                 }
             }
         }
         discarded
     }
+}
+
+/// Locks a mutex, even if a thread has panicked while it held the lock.
+pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -2,7 +2,7 @@
 //!
 //! Where each team or environment starts from a copy of a template, a third of the files repeat a recent one.
 
-use super::cache::{Node, Value, lock};
+use super::cache::{CacheNode, ErasedValue, lock};
 use super::{Files, Text};
 use crate::path::file_name;
 use crate::syntax::recent::Recent;
@@ -11,38 +11,42 @@ use std::ffi::OsString;
 use std::path::Path;
 use std::sync::{Arc, Mutex};
 
-/// The files with each recent text.
-pub(super) type EqualFiles = Recent<Arc<Group>>;
+/// The group of files for each recent text.
+pub(super) type EqualFiles = Recent<Arc<EqualFileGroup>>;
 
-/// The files that have one text, and the name of the first file with it.
-pub(super) struct Group {
+/// The values that the files with one text and one name share.
+pub(super) struct EqualFileGroup {
+    /// The name of the first file with the text. Files with another name do not belong to the group.
     name: OsString,
-    /// At most one of each type.
-    values: Mutex<SmallVec<[Arc<Value>; 3]>>,
+    /// At most one value of each type.
+    values: Mutex<SmallVec<[Arc<ErasedValue>; 3]>>,
 }
 
 impl Files<'_> {
     /// Computes a [shared](super::Derived::IS_SHARED) value, unless an equal file already has it.
-    pub(super) fn derive_shared(self, node: &Node) -> Arc<Value> {
-        let derive = || (node.kind.derive)(node.path(), self);
-        let Some(group) = self.group_of(node.path()) else { return derive() };
+    pub(super) fn derive_shared(self, node: &CacheNode) -> Arc<ErasedValue> {
+        let derive = || (node.vtable.derive)(node.path(), self);
+        let Some(group) = self.equal_file_group(node.path()) else { return derive() };
 
-        let is_wanted = |value: &Value| value.type_id() == node.value_type;
-        if let Some(known) = lock(&group.values).iter().find(|value| is_wanted(value.as_ref())) {
-            return Arc::clone(known);
+        let has_type = |value: &ErasedValue| value.type_id() == node.value_type;
+        if let Some(value) = lock(&group.values).iter().find(|value| has_type(value.as_ref())) {
+            return Arc::clone(value);
         }
 
-        // It is computed without the lock, since it can need another value of the group.
+        // The value is computed without the lock, since it can need another value of the group.
         let value = derive();
         lock(&group.values).push(Arc::clone(&value));
         value
     }
 
-    fn group_of(self, path: &Path) -> Option<Arc<Group>> {
+    /// Returns the group of the file at `path`, and starts a group if no recent file has its text.
+    fn equal_file_group(self, path: &Path) -> Option<Arc<EqualFileGroup>> {
         let name = file_name(path)?;
-        let new_group =
-            |_: &str| Some(Arc::new(Group { name: name.into(), values: Mutex::default() }));
         let Text { text, hash, .. } = &*self.get(path);
+
+        let new_group = |_: &str| {
+            Some(Arc::new(EqualFileGroup { name: name.into(), values: Mutex::default() }))
+        };
         let group = self.workspace.equal_files.get_hashed(text.as_ref()?, hash, new_group);
         group.filter(|group| group.name == name)
     }

@@ -10,11 +10,12 @@ const MAX_CONFIGS: usize = 32;
 /// The settings of the repository at a path.
 pub(super) struct GitConfig {
     /// The text of the file that `core.excludesFile` names in any configuration.
-    pub(super) configured: Option<String>,
+    pub(super) configured_excludes: Option<String>,
     /// The text of `info/exclude`.
-    pub(super) info: Option<String>,
+    pub(super) info_excludes: Option<String>,
     /// The value of `core.ignoreCase`.
     pub(super) ignores_case: bool,
+    /// The URLs of the remotes that are not local paths.
     remotes: Vec<String>,
 }
 
@@ -31,44 +32,43 @@ impl Files<'_> {
 
 impl Derived for GitConfig {
     fn derive(root: &Path, files: Files<'_>) -> Self {
-        // In a linked worktree and in a submodule, `.git` is a file with the path of the directory.
-        let own = match read(&root.join(".git"), files) {
+        // In a linked worktree and in a submodule, `.git` is a file with a line such as
+        // `gitdir: ../.git/modules/network`.
+        let git_directory = match read_small_file(&root.join(".git"), files) {
             Some(link) => root.join(link.trim_start_matches("gitdir:").trim()),
             None => root.join(".git"),
         };
-        let common = match read(&own.join("commondir"), files) {
-            Some(path) => own.join(path.trim()),
-            None => own.clone(),
+
+        // All worktrees of a repository share this directory.
+        let common_directory = match read_small_file(&git_directory.join("commondir"), files) {
+            Some(path) => git_directory.join(path.trim()),
+            None => git_directory.clone(),
         };
 
-        let mut settings = Settings { git_directory: own.clone(), ..Settings::default() };
-        let of_user = ["~/.config/git/config", "~/.gitconfig"].map(path_in);
-        let of_repository = [common.join("config"), own.join("config.worktree")];
-        for config in of_user.into_iter().filter(|path| path.is_absolute()).chain(of_repository) {
-            settings.read(&config, files);
+        let mut reader =
+            GitConfigReader { git_directory: git_directory.clone(), ..GitConfigReader::default() };
+        for user_config in ["~/.config/git/config", "~/.gitconfig"].map(parse_path) {
+            // The path stays relative if the home directory is unknown.
+            if user_config.is_absolute() {
+                reader.read(&user_config, files);
+            }
         }
+        reader.read(&common_directory.join("config"), files);
+        reader.read(&git_directory.join("config.worktree"), files);
 
+        let excludes_file = reader.excludes_file.map(|path| root.join(path));
         Self {
-            configured: settings.excludes_file.and_then(|path| read(&root.join(path), files)),
-            ignores_case: settings.ignores_case,
-            remotes: settings.remotes,
-            info: read(&common.join("info/exclude"), files),
+            configured_excludes: excludes_file.and_then(|path| read_small_file(&path, files)),
+            info_excludes: read_small_file(&common_directory.join("info/exclude"), files),
+            ignores_case: reader.ignores_case,
+            remotes: reader.remotes,
         }
     }
 }
 
-/// Reads a small, regular file, which can be outside of the repository.
-fn read(path: &Path, files: Files<'_>) -> Option<String> {
-    path.metadata()
-        .ok()
-        .filter(|metadata| metadata.is_file() && metadata.len() <= SMALL_FILE as u64)?;
-    files.watch(path);
-    Some(String::from_utf8_lossy(&std::fs::read(path).ok()?).into_owned())
-}
-
-/// The settings in the configurations that were read so far.
+/// A reader for the configurations of one repository, with the settings that it has found so far.
 #[derive(Default)]
-struct Settings {
+struct GitConfigReader {
     git_directory: PathBuf,
     config_count: usize,
     excludes_file: Option<PathBuf>,
@@ -76,31 +76,44 @@ struct Settings {
     remotes: Vec<String>,
 }
 
-impl Settings {
-    /// Reads a configuration of Git, and those that it includes.
+impl GitConfigReader {
+    /// Reads a configuration of Git, and the configurations that it includes.
+    ///
+    /// ```ini
+    /// [core]
+    ///     excludesFile = ~/.gitignore
+    /// [remote "origin"]
+    ///     url = git@example.com:team/network.git
+    /// [include]
+    ///     path = work.inc
+    /// ```
     fn read(&mut self, config: &Path, files: Files<'_>) {
         self.config_count += 1;
         if self.config_count > MAX_CONFIGS {
             return;
         }
 
-        let text = read(config, files).unwrap_or_default();
+        let text = read_small_file(config, files).unwrap_or_default();
         let mut section = "";
         for mut line in strip_bom(&text).lines().map(str::trim) {
-            if let Some(parts) = line.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
-                (section, line) = parts;
+            // A setting can follow the header on the same line: `[core] ignoreCase = true`.
+            if let Some(header) = line.strip_prefix('[')
+                && let Some((name, rest)) = header.split_once(']')
+            {
+                section = name;
+                line = rest;
             }
 
             let Some((key, value)) = line.split_once('=') else { continue };
             let is_core = section.eq_ignore_ascii_case("core");
             match key.trim().to_lowercase().as_str() {
-                "excludesfile" if is_core => self.excludes_file = Some(path_in(value)),
+                "excludesfile" if is_core => self.excludes_file = Some(parse_path(value)),
                 "ignorecase" if is_core => self.ignores_case = value.trim() == "true",
                 "url" if section.starts_with("remote") && value.contains(':') => {
                     self.remotes.push(value.trim().to_owned());
                 }
-                "path" if self.includes(section) => {
-                    self.read(&config.with_file_name(path_in(value)), files);
+                "path" if self.is_active_include(section) => {
+                    self.read(&config.with_file_name(parse_path(value)), files);
                 }
                 _ => {}
             }
@@ -108,12 +121,12 @@ impl Settings {
     }
 
     /// Checks whether a section is `include`, or `includeIf "gitdir:…"` with a pattern for this repository.
-    fn includes(&self, section: &str) -> bool {
+    fn is_active_include(&self, section: &str) -> bool {
         let Some((_, pattern)) = section.trim_end_matches('"').split_once("\"gitdir:") else {
             return section.eq_ignore_ascii_case("include");
         };
 
-        let pattern = Path::new("**").join(path_in(pattern));
+        let pattern = Path::new("**").join(parse_path(pattern));
         let Ok(glob) = globset::Glob::new(pattern.to_string_lossy().trim_end_matches('/')) else {
             return false;
         };
@@ -122,16 +135,30 @@ impl Settings {
     }
 }
 
-/// Returns the path in a value, which can be quoted, start with `~/` and be followed by a comment.
-fn path_in(value: &str) -> PathBuf {
-    let written = match value.trim().strip_prefix('"') {
+/// Reads a small, regular file, which can be outside of the repository.
+fn read_small_file(path: &Path, files: Files<'_>) -> Option<String> {
+    let metadata = path.metadata().ok()?;
+    if !metadata.is_file() || metadata.len() > SMALL_FILE as u64 {
+        return None;
+    }
+
+    files.watch(path);
+    let bytes = std::fs::read(path).ok()?;
+    Some(String::from_utf8_lossy(&bytes).into_owned())
+}
+
+/// Parses the path in a value, which can be quoted, start with `~/` and be followed by a comment.
+fn parse_path(value: &str) -> PathBuf {
+    let escaped_path = match value.trim().strip_prefix('"') {
         Some(quoted) => quoted.split('"').next(),
         None => value.split(['#', ';']).next().map(str::trim),
     };
-    let path = written.unwrap_or_default().replace(r"\\", r"\");
+    let path = escaped_path.unwrap_or_default().replace(r"\\", r"\");
 
-    match (path.strip_prefix("~/"), std::env::home_dir()) {
-        (Some(below), Some(home)) => home.join(below),
-        _ => path.into(),
+    if let Some(relative) = path.strip_prefix("~/")
+        && let Some(home) = std::env::home_dir()
+    {
+        return home.join(relative);
     }
+    path.into()
 }

@@ -7,37 +7,39 @@
 
 mod all_entries;
 mod cache;
+mod changes;
 mod disk;
 mod equal_files;
 mod git_config;
 mod ignored;
+mod listing;
 mod parallel;
 mod parsed;
 mod repository;
 mod submodules;
 #[cfg(test)]
 mod tests;
+mod tree;
 mod watch;
 
 pub(crate) use all_entries::AllEntries;
 pub(crate) use cache::{Derived, lock};
-pub(crate) use disk::{Entry, EntryKind, Listing, SMALL_FILE, Text};
+pub(crate) use disk::{SMALL_FILE, Text};
 pub(crate) use ignored::IGNORE_FILES;
+pub(crate) use listing::{Entry, EntryKind, Listing};
 pub(crate) use parallel::STACK_SIZE;
 pub(crate) use parsed::ParsedFile;
-pub(crate) use repository::Tree;
+pub(crate) use tree::Tree;
 pub(crate) use watch::Stamps;
 
 use crate::config::{ConfigFinder, LoadedConfig};
 use crate::path::{SharedPath, split_plain};
 use crate::schema::find::Schemas;
 use crate::source::Documents;
-use cache::{Cache, Node};
-use disk::Size;
+use cache::{CacheNode, ValueCache};
 use equal_files::EqualFiles;
 use foldhash::HashMap;
 use indexmap::IndexMap;
-use repository::{RepositoryRoot, Resolved};
 use std::any::Any;
 use std::collections::BTreeMap;
 use std::panic::AssertUnwindSafe;
@@ -57,12 +59,13 @@ pub(crate) enum Storage {
 
 /// The files of a project, and everything that was computed from them.
 pub(crate) struct Workspace {
+    /// The texts that replace files on the disk.
     pub(crate) documents: Arc<Documents>,
     pub(crate) finder: ConfigFinder,
     pub(crate) schemas: Schemas,
     pub(crate) storage: Storage,
-    /// Directories that take the place of the repository if there is none. The first that contains a
-    /// file applies.
+    /// Directories that take the place of the repository if there is none. The first directory that
+    /// contains a file applies.
     pub(crate) boundaries: Vec<PathBuf>,
     /// The directories that were given by name.
     pub(crate) named_directories: Vec<PathBuf>,
@@ -78,13 +81,14 @@ pub(crate) struct Workspace {
     pub(crate) threads: usize,
     /// Options of the run, at most one of each type.
     options: AssertUnwindSafe<Vec<Arc<dyn Any + Send + Sync>>>,
-    /// In the order of the requests, which is nearly sorted.
+    /// The requested files in the order of their requests, which is nearly sorted.
     requested: IndexMap<SharedPath, Request, foldhash::fast::RandomState>,
     /// Entries that replace those on the disk, by directory. `None` hides an entry.
     overlay: HashMap<PathBuf, BTreeMap<PathBuf, Option<EntryKind>>>,
-    cache: AssertUnwindSafe<Cache>,
+    cache: AssertUnwindSafe<ValueCache>,
     equal_files: AssertUnwindSafe<EqualFiles>,
-    outdated: AssertUnwindSafe<Vec<Arc<Node>>>,
+    /// The nodes whose inputs have changed since the last call of [`Self::apply_changes`].
+    outdated: AssertUnwindSafe<Vec<Arc<CacheNode>>>,
 }
 
 /// How a file was requested.
@@ -145,93 +149,9 @@ impl Workspace {
         self.files().real_path(parent(&path)).join(path.file_name().unwrap_or_default())
     }
 
-    /// Reserves memory for this number of requests.
-    pub(crate) fn reserve(&mut self, files: usize) {
-        self.requested.reserve(files);
-    }
-
-    /// Records how the file at `path` was requested, or that it no longer is.
-    pub(crate) fn set_request(&mut self, path: &SharedPath, request: Option<Request>) {
-        if let Some(request) = request {
-            self.requested.insert(path.clone(), request);
-        } else if self.requested.swap_remove(path.as_os_str()).is_some_and(|old| old.is_named)
-            && self.documents.get(path).is_none()
-        {
-            self.restore(path);
-        }
-        self.outdate::<Requested>(Path::new(""));
-    }
-
-    /// Makes the file at `path` exist or not, whatever is on the disk.
-    pub(crate) fn set_exists(&mut self, path: &Path, exists: bool) {
-        let mut kind = exists.then_some(EntryKind::File);
-        for (entry, directory) in path.ancestors().zip(path.ancestors().skip(1)) {
-            let entries = self.overlay.entry(directory.to_owned()).or_default();
-            if entries.insert(entry.to_owned(), kind) == Some(kind) {
-                break;
-            }
-            self.outdate_entry(entry);
-            kind = Some(EntryKind::Directory);
-        }
-    }
-
-    /// Lets the disk decide again whether the file at `path` exists.
-    fn restore(&mut self, path: &Path) {
-        if self.overlay.get_mut(parent(path)).and_then(|entries| entries.remove(path)).is_some() {
-            self.outdate_entry(path);
-        }
-    }
-
-    /// Discards the values that say whether `path` exists.
-    fn outdate_entry(&mut self, path: &Path) {
-        self.outdate::<Listing>(parent(path));
-        self.outdate::<AllEntries>(parent(path));
-        self.outdate::<Resolved>(path);
-    }
-
-    /// Sets the text of the file at `path`; `None` restores the file on the disk.
-    pub(crate) fn set_text(&mut self, path: &Path, text: Option<&str>) {
-        if text.is_some() && self.documents.get(path).as_deref() == text {
-            return;
-        }
-        self.documents.set(path, text);
-        self.outdate::<Text>(path);
-        self.outdate::<Size>(path);
-        if text.is_some() {
-            self.set_exists(path, true);
-        } else if !self.files().is_named(path) {
-            self.restore(path);
-        }
-        if self.schemas.has_loaded(path) {
-            self.outdate_all();
-        }
-    }
-
-    /// Records that the files or directories at `paths` were changed, created or removed.
-    pub(crate) fn changed_on_disk(&mut self, paths: &[PathBuf]) {
-        let changed: foldhash::HashSet<&Path> = paths.iter().map(PathBuf::as_path).collect();
-        let above: foldhash::HashSet<&Path> = paths.iter().flat_map(|p| p.ancestors()).collect();
-        let nodes = self.cache.filter(|node| {
-            let is_status =
-                node.is::<Resolved>() || node.is::<RepositoryRoot>() || node.is::<Size>();
-            let is_listing = node.is::<Listing>() || node.is::<AllEntries>();
-            (is_status || is_listing || node.is::<Text>())
-                && (above.contains(node.path())
-                    || node.path().ancestors().any(|path| changed.contains(path)))
-        });
-        self.outdated.extend(nodes);
-    }
-
-    /// Discards everything, after a change of a configuration or a schema.
-    pub(crate) fn outdate_all(&mut self) {
-        self.schemas.reload();
-        self.outdated.0 = self.cache.filter(|_| true);
-    }
-
-    /// Discards a value, after a change of the option that it is computed from.
-    pub(crate) fn outdate<T: Derived>(&mut self, path: &Path) {
-        let node = self.cache.find::<T>(path);
-        self.outdated.extend(node);
+    /// Reserves memory for further requests.
+    pub(crate) fn reserve(&mut self, request_count: usize) {
+        self.requested.reserve(request_count);
     }
 }
 
@@ -239,8 +159,8 @@ impl Workspace {
 #[derive(Clone, Copy)]
 pub(crate) struct Files<'a> {
     workspace: &'a Workspace,
-    /// The value that is being computed.
-    reader: Option<&'a Arc<Node>>,
+    /// The node whose value is being computed. It is recorded as a reader of each value that it gets.
+    reader: Option<&'a Arc<CacheNode>>,
 }
 
 impl<'a> Files<'a> {
@@ -262,9 +182,8 @@ impl<'a> Files<'a> {
     where
         'a: 'p,
     {
-        Some(self.shown(path))
-            .filter(|shown| !shown.as_os_str().is_empty())
-            .unwrap_or(Path::new("."))
+        let shown = self.shown(path);
+        if shown.as_os_str().is_empty() { Path::new(".") } else { shown }
     }
 
     /// Returns [`Self::shown_directory`] as a text, for a file or a directory.
@@ -297,12 +216,20 @@ impl<'a> Files<'a> {
     where
         'a: 'p,
     {
-        let request = self.workspace.requested.get(path.as_os_str());
-        request.map_or_else(|| self.workspace.finder.relative(path), |request| &request.shown)
+        match self.request(path) {
+            Some(request) => &request.shown,
+            None => self.workspace.finder.relative(path),
+        }
     }
 
+    /// Returns the paths of all requested files.
     pub(crate) fn requested(self) -> Arc<Requested> {
+        // There is only one such value, so it has no path.
         self.get(Path::new(""))
+    }
+
+    fn request(self, path: &Path) -> Option<&'a Request> {
+        self.workspace.requested.get(path.as_os_str())
     }
 
     /// Checks whether a file is requested. This is not recorded as an input, so it may only decide when
@@ -311,27 +238,47 @@ impl<'a> Files<'a> {
         self.workspace.requested.contains_key(path.as_os_str())
     }
 
-    /// Checks whether this is the first check, which frees what is done. Like [`Self::is_requested`], it
-    /// may not decide a result.
+    /// Checks whether this is the first check, which frees each unit when it is done. Like
+    /// [`Self::is_requested`], it may not decide a result.
     pub(crate) fn frees_units(self) -> bool {
         self.workspace.frees_units
     }
 
+    /// Checks whether a file was given by name.
     fn is_named(self, path: &Path) -> bool {
-        self.workspace.requested.get(path.as_os_str()).is_some_and(|request| request.is_named)
+        self.request(path).is_some_and(|request| request.is_named)
     }
 
-    /// Returns the directory that was given by name and in which the file at `path` was found.
+    /// Returns the innermost directory that was given by name and in which the file at `path` was found.
     pub(crate) fn named_directory(self, path: &Path) -> Option<&'a Path> {
-        // The result changes with the requests.
+        // Reading the requests records that the result changes with them.
         self.requested();
-        self.workspace.requested.get(path.as_os_str()).filter(|request| !request.is_named)?;
-        let around = self.workspace.named_directories.iter().filter(|at| path.starts_with(at));
-        around.map(PathBuf::as_path).max_by_key(|directory| directory.as_os_str().len())
+
+        if self.request(path)?.is_named {
+            return None;
+        }
+
+        self.workspace
+            .named_directories
+            .iter()
+            .map(PathBuf::as_path)
+            .filter(|directory| path.starts_with(directory))
+            .max_by_key(|directory| directory.as_os_str().len())
+    }
+
+    /// Returns the entries of `directory` that replace those on the disk. `None` hides an entry.
+    fn overlay_entries(
+        self,
+        directory: &Path,
+    ) -> impl Iterator<Item = (&'a PathBuf, &'a Option<EntryKind>)> {
+        self.workspace.overlay.get(directory).into_iter().flatten()
     }
 }
 
-/// Returns the directory that contains `path`.
+/// Returns the directory that contains `path`, or `path` itself if it has no parent.
 pub(crate) fn parent(path: &Path) -> &Path {
-    split_plain(path).map(|(directory, _)| directory).or_else(|| path.parent()).unwrap_or(path)
+    match split_plain(path) {
+        Some((directory, _)) => directory,
+        None => path.parent().unwrap_or(path),
+    }
 }

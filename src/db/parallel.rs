@@ -8,7 +8,7 @@ use std::path::Path;
 use std::sync::{Arc, Mutex};
 use std::thread::{self, Builder};
 
-/// Size of the stack of each thread, which is that of the main thread on most systems.
+/// Size of the stack of each thread, which equals the stack of the main thread on most systems.
 pub(crate) const STACK_SIZE: usize = 8 << 20;
 
 /// Number of items for which it pays to start a thread.
@@ -20,44 +20,58 @@ impl Files<'_> {
         self.in_parallel(paths, |path| self.get(path.as_ref()))
     }
 
-    /// Applies `work` to all `items`, with threads of its own. While a thread of the pool waits, it takes other
-    /// jobs, which could need the value that it is computing.
+    /// Applies `work` to all `items`, and returns the results in their order.
+    ///
+    /// This starts its own threads. While a thread of the pool waits, it takes other jobs, which could need the
+    /// value that the thread is computing.
     pub(crate) fn in_parallel<I: Sync, T: Send>(
         self,
         items: &[I],
         work: impl Fn(&I) -> T + Sync,
     ) -> Vec<T> {
-        // The cost of items differs a lot, so each thread takes the next one when it is free.
         let mut results: Vec<Option<T>> = items.iter().map(|_| None).collect();
+
+        // The cost of items differs a lot, so each thread takes the next item when it is free.
         let queue = Mutex::new(items.iter().zip(&mut results));
-        let next = || lock(&queue).next();
-        self.run_in_threads(items.len(), &|| {
-            while let Some((item, result)) = next() {
+        let take_next = || lock(&queue).next();
+        run_in_threads(self.thread_count(items.len()), &|| {
+            while let Some((item, result)) = take_next() {
                 *result = Some(work(item));
             }
         });
+
         results.into_iter().flatten().collect()
     }
 
-    /// Calls `run` in as many threads as are useful for a number of `items`, and waits for them.
-    fn run_in_threads(self, items: usize, run: &(dyn Fn() + Sync)) {
-        thread::scope(|scope| {
-            let start = |_| Builder::new().stack_size(STACK_SIZE).spawn_scoped(scope, run).ok();
-            let others: Vec<_> = (1..self.threads_for(items)).filter_map(start).collect();
-
-            run();
-            for thread in others {
-                thread.join().unwrap_or_else(|panic| resume_unwind(panic));
-            }
-        });
-    }
-
-    fn threads_for(self, items: usize) -> usize {
-        let useful = items / ITEMS_PER_THREAD;
-        match self.workspace.threads {
-            _ if useful <= 1 => 1,
-            0 => useful.min(thread::available_parallelism().map_or(1, NonZero::get)),
-            requested => useful.min(requested),
+    /// Returns the number of threads that are useful for a number of items, and that the user allows.
+    fn thread_count(self, item_count: usize) -> usize {
+        let useful_count = item_count / ITEMS_PER_THREAD;
+        if useful_count <= 1 {
+            return 1;
         }
+
+        let limit = match self.workspace.threads {
+            0 => thread::available_parallelism().map_or(1, NonZero::get),
+            requested_count => requested_count,
+        };
+        useful_count.min(limit)
     }
+}
+
+/// Calls `run` in up to `thread_count` threads, including the current thread, and waits for them.
+fn run_in_threads(thread_count: usize, run: &(dyn Fn() + Sync)) {
+    thread::scope(|scope| {
+        let mut workers = Vec::new();
+        for _ in 1..thread_count {
+            // If a thread cannot be started, the other threads do its work.
+            if let Ok(worker) = Builder::new().stack_size(STACK_SIZE).spawn_scoped(scope, run) {
+                workers.push(worker);
+            }
+        }
+
+        run();
+        for worker in workers {
+            worker.join().unwrap_or_else(|panic| resume_unwind(panic));
+        }
+    });
 }

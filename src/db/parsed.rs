@@ -33,6 +33,7 @@ pub(crate) struct ParsedFile {
 }
 
 thread_local! {
+    /// The memory for tokens and outlines that a thread reuses for each file that it parses.
     static BUFFERS: Cell<Reader> = Cell::default();
 }
 
@@ -52,19 +53,34 @@ impl Derived for ParsedFile {
     }
 }
 
-impl Derived for Causes {
-    fn derive(_: &Path, _: Files<'_>) -> Self {
-        Self::default()
-    }
-}
-
-impl Derived for TemplateFile {
-    fn derive(path: &Path, files: Files<'_>) -> Self {
-        Self::new(files.text_up_to(path, Self::MAX_SIZE))
-    }
-}
-
 impl ParsedFile {
+    /// Parses the text of a file whose name implies `file_type`.
+    pub(crate) fn new(text: Arc<str>, file_type: FileType) -> Self {
+        let mut file = Self::parse_in_buffers(text, file_type);
+
+        // The file keeps a copy without spare capacity, and the buffers go back to the thread.
+        if let Some(reader) = &mut file.native {
+            let copy = Reader { tokens: reader.tokens.clone(), outline: reader.outline.copy() };
+            BUFFERS.set(mem::replace(reader, copy));
+        }
+        file
+    }
+
+    /// Parses a text for one call of `read`, which is faster than keeping its syntax.
+    pub(crate) fn read_once<T>(
+        text: Arc<str>,
+        file_type: FileType,
+        read: impl FnOnce(&Self) -> T,
+    ) -> T {
+        let file = Self::parse_in_buffers(text, file_type);
+        let result = read(&file);
+
+        if let Some(reader) = file.native {
+            BUFFERS.set(reader);
+        }
+        result
+    }
+
     fn unparsed(text: Arc<str>, file_type: FileType) -> Self {
         Self {
             file_type,
@@ -76,31 +92,8 @@ impl ParsedFile {
         }
     }
 
-    /// Parses the text of a file whose name implies `file_type`.
-    pub(crate) fn new(text: Arc<str>, file_type: FileType) -> Self {
-        let mut file = Self::in_buffers(text, file_type);
-        if let Some(reader) = &mut file.native {
-            let exact = Reader { tokens: reader.tokens.clone(), outline: reader.outline.copy() };
-            BUFFERS.set(mem::replace(reader, exact));
-        }
-        file
-    }
-
-    /// Parses a text for one call of `read`, which is faster than keeping its syntax.
-    pub(crate) fn read_once<T>(
-        text: Arc<str>,
-        file_type: FileType,
-        read: impl FnOnce(&Self) -> T,
-    ) -> T {
-        let file = Self::in_buffers(text, file_type);
-        let result = read(&file);
-        if let Some(reader) = file.native {
-            BUFFERS.set(reader);
-        }
-        result
-    }
-
-    fn in_buffers(text: Arc<str>, file_type: FileType) -> Self {
+    /// Parses a text into the [`BUFFERS`] of this thread, which the caller has to put back.
+    fn parse_in_buffers(text: Arc<str>, file_type: FileType) -> Self {
         let mut file = Self::unparsed(text, file_type);
         if file_type.is_json {
             match json::parse(&file.text) {
@@ -125,27 +118,48 @@ impl ParsedFile {
         }
     }
 
+    /// Returns the attributes and blocks if all of them could be read.
+    pub(crate) fn valid_document(&self) -> Option<Document<'_>> {
+        if self.has_errors() {
+            return None;
+        }
+        self.document()
+    }
+
     /// Returns the errors after which items can be missing.
     pub(crate) fn errors(&self) -> impl Iterator<Item = &Diagnostic> {
         let lints = [syntax_error::NAME, nesting_too_deep::NAME];
-        self.diagnostics.iter().filter(move |found| lints.contains(&found.lint))
+        self.diagnostics.iter().filter(move |diagnostic| lints.contains(&diagnostic.lint))
+    }
+
+    fn has_errors(&self) -> bool {
+        self.errors().next().is_some()
     }
 
     /// Checks whether its syntax errors are merge conflicts. It then contains two versions at once.
     pub(crate) fn has_conflict(&self) -> bool {
-        self.errors().next().is_some() && !conflict::find(&self.text).is_empty()
+        self.has_errors() && !conflict::find(&self.text).is_empty()
     }
 
-    /// Returns the spans of all values, in order. After a syntax error, it is everything that may be one.
+    /// Returns the spans of all values, in order. After a syntax error, it returns everything that may be a value.
     pub(crate) fn value_spans(&self) -> Vec<Span> {
-        match self.valid_document() {
-            Some(_) => named_values(&self.text, |_| true).iter().map(|value| value.span).collect(),
-            None => recover::values(&self.text, self.file_type.is_json),
+        if self.valid_document().is_none() {
+            return recover::values(&self.text, self.file_type.is_json);
         }
+        named_values(&self.text, |_| true).iter().map(|value| value.span).collect()
     }
+}
 
-    /// Returns the attributes and blocks if all of them could be read.
-    pub(crate) fn valid_document(&self) -> Option<Document<'_>> {
-        self.document().filter(|_| self.errors().next().is_none())
+// These types belong to a layer below the cache, which cannot implement `Derived` for them.
+
+impl Derived for Causes {
+    fn derive(_: &Path, _: Files<'_>) -> Self {
+        Self::default()
+    }
+}
+
+impl Derived for TemplateFile {
+    fn derive(path: &Path, files: Files<'_>) -> Self {
+        Self::new(files.text_up_to(path, Self::MAX_SIZE))
     }
 }

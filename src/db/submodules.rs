@@ -1,4 +1,4 @@
-//! The Git submodules of a repository. One that is not checked out is an empty directory, or is missing.
+//! The Git submodules of a repository. A submodule that is not checked out is an empty directory, or is missing.
 
 use super::{AllEntries, Derived, Files, SMALL_FILE};
 use crate::source::absolute;
@@ -12,27 +12,29 @@ impl Derived for MissingSubmodules {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
-        let list =
-            files.file(root, ".gitmodules").and_then(|path| files.text_up_to(&path, SMALL_FILE));
+        let Some(path) = files.file(root, ".gitmodules") else { return Self(Vec::new()) };
+        let Some(text) = files.text_up_to(&path, SMALL_FILE) else { return Self(Vec::new()) };
 
+        // [submodule "network"]
+        //     path = modules/network
         let mut missing = Vec::new();
-        for (key, value) in
-            list.iter().flat_map(|text| text.lines()).filter_map(|line| line.split_once('='))
-        {
-            if key.trim() == "path" {
-                missing.push(absolute(root, value.trim().trim_matches('"').as_ref()));
+        for line in text.lines() {
+            let Some((key, value)) = line.split_once('=') else { continue };
+            if key.trim() != "path" {
+                continue;
+            }
+
+            let directory = absolute(root, value.trim().trim_matches('"').as_ref());
+            if directory.starts_with(root) && files.get::<AllEntries>(&directory).0.is_empty() {
+                missing.push(directory);
             }
         }
-
-        missing.retain(|directory| {
-            directory.starts_with(root) && files.get::<AllEntries>(directory).0.is_empty()
-        });
         Self(missing)
     }
 }
 
 impl Files<'_> {
-    /// Checks whether `path`, which starts at the directory `from`, is in a submodule that is not checked out.
+    /// Checks whether `path`, which is relative to the directory `from`, is in a submodule that is not checked out.
     pub(crate) fn is_in_missing_submodule(self, from: &Path, path: &Path) -> bool {
         let missing = self.get::<MissingSubmodules>(&self.repository(from));
         missing.0.iter().any(|directory| absolute(from, path).starts_with(directory))

@@ -3,10 +3,11 @@
 use super::*;
 use crate::config::ConfigChoice;
 
+/// The length of a file. Its readers are kept if a change leaves it as it was.
 #[derive(PartialEq)]
-struct Length(usize);
+struct TextLength(usize);
 
-impl Derived for Length {
+impl Derived for TextLength {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(path: &Path, files: Files<'_>) -> Self {
@@ -14,12 +15,13 @@ impl Derived for Length {
     }
 }
 
-struct Total(usize);
+/// The sum of the lengths of the files in a directory.
+struct TotalLength(usize);
 
-impl Derived for Total {
+impl Derived for TotalLength {
     fn derive(directory: &Path, files: Files<'_>) -> Self {
         let listing = files.get::<Listing>(directory);
-        Self(listing.entries.iter().map(|entry| files.get::<Length>(&entry.path).0).sum())
+        Self(listing.entries.iter().map(|entry| files.get::<TextLength>(&entry.path).0).sum())
     }
 }
 
@@ -34,11 +36,17 @@ fn in_memory() -> Workspace {
 #[test]
 fn only_values_that_depend_on_a_change_are_discarded() {
     let mut workspace = in_memory();
+
+    // Returns the number of discarded totals, and the totals of `/a` and `/b`.
     let mut set = |path: &str, text| {
         workspace.set_text(Path::new(path), text);
-        let discarded = workspace.apply_changes::<Total>().len();
-        (discarded, ["/a", "/b"].map(|path| workspace.files().get::<Total>(Path::new(path)).0))
+        let discarded = workspace.apply_changes::<TotalLength>().len();
+        (
+            discarded,
+            ["/a", "/b"].map(|path| workspace.files().get::<TotalLength>(Path::new(path)).0),
+        )
     };
+
     assert_eq!(set("/a/x.hcl", Some("1")), (0, [1, 0]));
     assert_eq!(set("/b/x.hcl", Some("22")), (1, [1, 2]));
     assert_eq!(set("/b/x.hcl", Some("33")), (0, [1, 2]));
@@ -51,15 +59,18 @@ fn without_readers_a_change_discards_everything() {
     let mut workspace = Workspace { records_readers: false, ..in_memory() };
     for text in ["1", "22"] {
         workspace.set_text(Path::new("/a/x.hcl"), Some(text));
-        workspace.apply_changes::<Total>();
-        assert_eq!(workspace.files().get::<Total>(Path::new("/a")).0, text.len());
+        workspace.apply_changes::<TotalLength>();
+        assert_eq!(workspace.files().get::<TotalLength>(Path::new("/a")).0, text.len());
     }
 }
 
 #[test]
 fn parent_and_name_agree_with_the_standard_library() {
+    const PIECES: [&str; 4] = ["", "a", "/", "."];
+
+    // Each digit of the number in base 4 selects a piece, which gives all texts of up to six characters.
     for number in 0..4_usize.pow(6) {
-        let text: String = (0..6).map(|at| ["", "a", "/", "."][(number >> (2 * at)) % 4]).collect();
+        let text: String = (0..6).map(|digit| PIECES[(number >> (2 * digit)) % 4]).collect();
         let path = Path::new(&text);
         assert_eq!(super::parent(path).as_os_str(), path.parent().unwrap_or(path).as_os_str());
         assert_eq!(crate::path::file_name(path), path.file_name());
@@ -71,7 +82,7 @@ fn files_share_their_syntax_while_they_are_equal() {
     let mut workspace = in_memory();
     let mut is_shared_with = |path: &str, text| {
         workspace.set_text(Path::new(path), Some(text));
-        workspace.apply_changes::<Total>();
+        workspace.apply_changes::<TotalLength>();
         let syntax = |path: &str| workspace.files().get::<ParsedFile>(Path::new(path));
         assert_eq!(*syntax(path).text, *text);
         Arc::ptr_eq(&syntax("/a/main.tf"), &syntax(path))

@@ -10,40 +10,49 @@ use std::sync::Mutex;
 use std::time::SystemTime;
 
 /// Files that affect their whole directory.
-const SETTINGS: [&str; 3] = [FILE_NAME, ".gitignore", ".ignore"];
+const SETTINGS_FILES: [&str; 3] = [FILE_NAME, ".gitignore", ".ignore"];
 
-/// The time of the last change and the size, if there is a file or directory.
-type Stamp = Option<(SystemTime, u64)>;
-
-/// The stamps of files and directories from before they were read.
+/// The stamps of files and directories from before they were read. `None` stands for a path that did not exist.
 #[derive(Default)]
-pub(crate) struct Stamps(Mutex<HashMap<PathBuf, Stamp>>);
+pub(crate) struct Stamps(Mutex<HashMap<PathBuf, Option<FileStamp>>>);
 
-fn stamp(path: &Path) -> Stamp {
-    let metadata = fs::metadata(path).ok()?;
-    // Git changes its directory with every command.
-    if path.ends_with(".git") {
-        return Some((SystemTime::UNIX_EPOCH, 0));
-    }
-    Some((metadata.modified().ok()?, metadata.len()))
+/// The properties of a file or directory that show whether it has changed.
+#[derive(PartialEq, Eq)]
+struct FileStamp {
+    modified: SystemTime,
+    size: u64,
 }
 
-fn settings(directory: &Path) -> impl Iterator<Item = PathBuf> {
-    SETTINGS.iter().map(|name| directory.join(name)).filter(|path| path.exists())
+impl FileStamp {
+    /// Returns the current stamp of `path`, if it exists.
+    fn read(path: &Path) -> Option<Self> {
+        let metadata = fs::metadata(path).ok()?;
+
+        // Git changes its directory with every command, so only its existence counts.
+        if path.ends_with(".git") {
+            return Some(Self { modified: SystemTime::UNIX_EPOCH, size: 0 });
+        }
+        Some(Self { modified: metadata.modified().ok()?, size: metadata.len() })
+    }
 }
 
 impl Files<'_> {
     /// Detects changes of the file at `path` from now on.
     pub(crate) fn watch(self, path: &Path) {
         if let Some(Stamps(stamps)) = &self.workspace.stamps {
-            lock(stamps).entry(path.to_owned()).or_insert_with(|| stamp(path));
+            lock(stamps).entry(path.to_owned()).or_insert_with(|| FileStamp::read(path));
         }
     }
 
+    /// Detects changes of the entries of `directory`, and of the [`SETTINGS_FILES`] in it, from now on.
     pub(super) fn watch_directory(self, directory: &Path) {
-        if self.workspace.stamps.is_some() {
-            self.watch(directory);
-            settings(directory).for_each(|path| self.watch(&path));
+        if self.workspace.stamps.is_none() {
+            return;
+        }
+
+        self.watch(directory);
+        for path in settings_files_in(directory) {
+            self.watch(&path);
         }
     }
 }
@@ -54,8 +63,8 @@ impl Workspace {
         self.stamps.as_ref().is_some_and(|Stamps(stamps)| lock(stamps).contains_key(path))
     }
 
-    /// Checks whether the entries of `directory` were read. Those of `.git` change all the time, and only
-    /// matter if they are watched themselves.
+    /// Checks whether the entries of `directory` were read. The entries of `.git` change all the time, and
+    /// only matter if they are watched themselves.
     pub(crate) fn is_watched_directory(&self, directory: &Path) -> bool {
         self.is_watched(directory) && !directory.ends_with(".git")
     }
@@ -64,9 +73,10 @@ impl Workspace {
     pub(crate) fn renew_stamps(&self, changed: &[PathBuf]) {
         let Some(Stamps(stamps)) = &self.stamps else { return };
         let mut stamps = lock(stamps);
+
         for path in changed {
-            if let Some(known) = stamps.get_mut(path) {
-                *known = stamp(path);
+            if let Some(stamp) = stamps.get_mut(path) {
+                *stamp = FileStamp::read(path);
             }
         }
     }
@@ -76,11 +86,29 @@ impl Workspace {
     pub(crate) fn poll(&self) -> Vec<PathBuf> {
         let Some(Stamps(stamps)) = &self.stamps else { return Vec::new() };
         let mut stamps = lock(stamps);
-        let changed = stamps.iter().filter(|(path, old)| stamp(path) != **old);
-        let mut changed: Vec<PathBuf> = changed.map(|(path, _)| path.clone()).collect();
-        let created = changed.iter().flat_map(|path| settings(path));
-        changed.extend(created.filter(|path| !stamps.contains_key(path)).collect::<Vec<_>>());
-        stamps.extend(changed.iter().map(|path| (path.clone(), stamp(path))));
+
+        let mut changed: Vec<PathBuf> = stamps
+            .iter()
+            .filter(|(path, stamp)| FileStamp::read(path) != **stamp)
+            .map(|(path, _)| path.clone())
+            .collect();
+
+        // A new file with settings has no stamp yet, but it has changed its directory.
+        let new_settings_files: Vec<PathBuf> = changed
+            .iter()
+            .flat_map(|directory| settings_files_in(directory))
+            .filter(|path| !stamps.contains_key(path))
+            .collect();
+        changed.extend(new_settings_files);
+
+        for path in &changed {
+            stamps.insert(path.clone(), FileStamp::read(path));
+        }
         changed
     }
+}
+
+/// Returns the [`SETTINGS_FILES`] that exist in `directory`.
+fn settings_files_in(directory: &Path) -> impl Iterator<Item = PathBuf> {
+    SETTINGS_FILES.iter().map(|name| directory.join(name)).filter(|path| path.exists())
 }

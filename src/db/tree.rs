@@ -1,0 +1,187 @@
+//! Searches of a whole repository. They are slow, so only use them if a result depends on them.
+
+use super::{AllEntries, Derived, Entry, EntryKind, Files, Listing, SMALL_FILE, Storage, parent};
+use crate::languages::FileType;
+use crate::path::{by_path, file_name};
+use crate::sort;
+use crate::source::{Source, absolute};
+use foldhash::HashMap;
+use ignore::WalkBuilder;
+use std::ffi::OsStr;
+use std::mem;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// The directories whose files belong to other projects.
+const TOOL_DIRECTORIES: [&str; 5] =
+    [".git", ".terraform", ".terragrunt-cache", ".terragrunt-stack", "node_modules"];
+
+/// The directories of a repository that contain HCL files.
+pub(crate) struct Tree {
+    /// The directories with their entries, in the order of their paths.
+    pub(crate) directories: Vec<(PathBuf, Arc<Listing>)>,
+    /// The files with [derived names](Entry::is_derived_name), also those in directories without HCL files.
+    pub(crate) with_derived_names: Vec<PathBuf>,
+    /// The symlinks to files, by their targets.
+    links: HashMap<PathBuf, Vec<PathBuf>>,
+}
+
+impl Derived for Tree {
+    fn derive(root: &Path, files: Files<'_>) -> Self {
+        let is_searched =
+            |name: &OsStr| name != "node_modules" && !name.as_encoded_bytes().starts_with(b".");
+        let mut directories = files.listings_below(root, is_searched);
+
+        let mut links: HashMap<_, Vec<_>> = HashMap::default();
+        for entry in directories.iter().flat_map(|(_, listing)| listing.entries.iter().rev()) {
+            if let Entry { path, kind: EntryKind::File, target: Some(target), .. } = entry {
+                links.entry(target.clone()).or_default().push(path.clone());
+            }
+        }
+
+        let with_derived_names = directories
+            .iter()
+            .flat_map(|(_, listing)| &listing.entries)
+            .filter(|entry| entry.is_derived_name())
+            .map(|entry| entry.path.clone())
+            .collect();
+
+        directories
+            .retain(|(_, listing)| listing.entries.iter().any(|entry| entry.file_type.is_some()));
+        Self { directories, with_derived_names, links }
+    }
+}
+
+impl Tree {
+    /// Returns the value of each directory, in their order.
+    pub(crate) fn get_all<T: Derived>(&self, files: Files<'_>) -> Vec<Arc<T>> {
+        files.in_parallel(&self.directories, |(directory, _)| files.get(directory))
+    }
+
+    /// Returns all HCL files.
+    pub(crate) fn files(&self) -> impl Iterator<Item = &Entry> {
+        self.directories
+            .iter()
+            .flat_map(|(_, listing)| &listing.entries)
+            .filter(|entry| entry.file_type.is_some())
+    }
+}
+
+impl Files<'_> {
+    /// Searches the repository that contains `directory`. Only call it if a result depends on it.
+    pub(crate) fn tree(self, directory: &Path) -> Arc<Tree> {
+        self.get(&self.repository(directory))
+    }
+
+    /// Returns the [scripts](Listing::scripts) of the repository that contains `directory`. Unlike
+    /// [`Self::tree`], this also searches hidden directories, such as `.github`.
+    pub(crate) fn scripts(self, directory: &Path) -> Vec<PathBuf> {
+        let is_searched = |name: &OsStr| !TOOL_DIRECTORIES.iter().any(|tool| name == *tool);
+        let listings = self.listings_below(&self.repository(directory), is_searched);
+        listings.iter().flat_map(|(_, listing)| listing.scripts.clone()).collect()
+    }
+
+    /// Returns all paths of the file at `path`: the path without symlinks, then the symlinks to it.
+    /// Searches the repository.
+    pub(crate) fn aliases(self, path: &Path) -> Vec<PathBuf> {
+        let listing = self.get::<Listing>(parent(path));
+        let target = listing.entry(path).and_then(|entry| entry.target.as_deref());
+        let real_path = target.unwrap_or(path);
+
+        let mut aliases = vec![real_path.to_owned()];
+        if let Some(links) = self.tree(parent(path)).links.get(real_path) {
+            aliases.extend_from_slice(links);
+        }
+        aliases
+    }
+
+    /// Checks whether symlinks point to the file at `path`. Searches the repository.
+    pub(crate) fn is_target_of_links(self, path: &Path) -> bool {
+        let aliases = self.aliases(path);
+        aliases.len() > 1 && aliases[0] == path
+    }
+
+    /// Returns the files of all types and the symlinks below `root`, except in the directories of tools.
+    pub(crate) fn entries_below(self, root: &Path) -> Vec<(PathBuf, EntryKind)> {
+        let is_searched =
+            |name: &OsStr| ![".git", ".terraform", "node_modules"].iter().any(|tool| name == *tool);
+
+        let mut entries = Vec::new();
+        for (directory, _) in self.listings_below(root, is_searched) {
+            let AllEntries(names) = &*self.get(&directory);
+            entries.extend(names.iter().map(|(name, kind)| (directory.join(name), *kind)));
+        }
+        entries
+    }
+
+    /// Returns the symlinks below `root` with their targets, which need not exist.
+    pub(crate) fn symlinks_below(self, root: &Path) -> Vec<(PathBuf, PathBuf)> {
+        let mut symlinks = Vec::new();
+        for (path, kind) in self.entries_below(root) {
+            // `AllEntries` counts each symlink as unreadable.
+            if kind == EntryKind::Unreadable
+                && let Ok(target) = path.read_link()
+            {
+                let target = absolute(parent(&path), &target);
+                symlinks.push((path, target));
+            }
+        }
+        symlinks
+    }
+
+    /// Reads the small files in the repository of `directory` that are not HCL, such as scripts. They are
+    /// not recorded as inputs, so no [`Derived`] value may depend on them.
+    pub(crate) fn other_texts(self, directory: &Path) -> impl Iterator<Item = Source> {
+        let mut builder = WalkBuilder::new(self.repository(directory));
+        builder
+            .hidden(false)
+            .max_filesize(Some(SMALL_FILE as u64))
+            .filter_entry(|entry| entry.file_name() != ".git");
+
+        let walk = match self.storage() {
+            Storage::Disk => Some(builder.build()),
+            Storage::Memory | Storage::Excerpt => None,
+        };
+        walk.into_iter()
+            .flatten()
+            .filter_map(Result::ok)
+            .filter(|entry| entry.file_type().is_some_and(|disk_type| disk_type.is_file()))
+            .filter(|entry| FileType::recognize(entry.path()).is_none())
+            .filter_map(|entry| Source::read(entry.path()).ok())
+    }
+
+    /// Lists `root` and the directories below it whose names `is_searched` accepts, in the order of their
+    /// paths. Skips symlinks and other projects.
+    fn listings_below(
+        self,
+        root: &Path,
+        is_searched: fn(&OsStr) -> bool,
+    ) -> Vec<(PathBuf, Arc<Listing>)> {
+        let mut directories = Vec::new();
+        let mut next_level = vec![root.to_owned()];
+
+        while !next_level.is_empty() {
+            // The directories of one level are read in parallel.
+            let level = mem::take(&mut next_level);
+            let listings = self.get_all::<Listing>(&level);
+
+            for (directory, listing) in level.into_iter().zip(listings) {
+                if listing.is_foreign && directory != root {
+                    continue;
+                }
+
+                for entry in listing.entries.iter().chain(&listing.hidden) {
+                    let is_subdirectory =
+                        entry.kind == EntryKind::Directory && entry.target.is_none();
+                    if is_subdirectory && file_name(&entry.path).is_some_and(is_searched) {
+                        next_level.push(entry.path.clone());
+                    }
+                }
+                directories.push((directory, listing));
+            }
+        }
+
+        sort::by(&mut directories, |(a, _), (b, _)| by_path(a, b));
+        directories
+    }
+}

@@ -1,7 +1,7 @@
 //! Errors in an `rf-lint.toml`, with their spans. [`crate::report`] prints them with the source;
 //! `Display` only prints one line.
 
-use crate::source::text::LineIndex;
+use crate::source::text::{LineIndex, Position};
 use crate::span::Span;
 use std::fmt;
 use std::path::{Path, PathBuf};
@@ -45,13 +45,22 @@ impl ConfigError {
         }
     }
 
-    /// Returns the error for a file outside of the repository, which only has its line.
+    /// Returns an error that only names the file and the line, for a file that must not be quoted.
     pub(crate) fn without_source(&self) -> Self {
-        let line = self.span.map(|span| LineIndex::new(&self.text).position(span.start).line);
-        let place = line.map(|line| format!(" in line {line}")).unwrap_or_default();
-        let message = format!("`{}` has an error{place}", self.path.display());
-        Self::unreadable(&self.path, message)
-            .help("a file outside of the repository or in `.git` is not quoted; copy it into the repository to see the error")
+        let path = self.path.display();
+        let message = match self.position() {
+            Some(position) => format!("`{path}` has an error in line {}", position.line),
+            None => format!("`{path}` has an error"),
+        };
+        let help = "a file outside of the repository or in `.git` is not quoted; \
+                    copy it into the repository to see the error";
+        Self::unreadable(&self.path, message).help(help)
+    }
+
+    /// Returns the position at which the error starts.
+    fn position(&self) -> Option<Position> {
+        let span = self.span?;
+        Some(LineIndex::new(&self.text).position(span.start))
     }
 
     /// Sets the help.
@@ -64,9 +73,8 @@ impl ConfigError {
 
 impl fmt::Display for ConfigError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(span) = self.span {
-            let place = LineIndex::new(&self.text).position(span.start);
-            write!(f, "{}:{}:{}: ", self.path.display(), place.line, place.column)?;
+        if let Some(Position { line, column }) = self.position() {
+            write!(f, "{}:{line}:{column}: ", self.path.display())?;
         }
         f.write_str(&self.message)?;
         match &self.help {

@@ -1,8 +1,8 @@
 //! Finding the configuration of a file: the nearest `rf-lint.toml` in its directory or above, up to
-//! the root of the repository. It only has the settings of another one if it extends that. Errors are
-//! collected, so that a command can report all of them before it does anything else.
+//! the root of the repository. A configuration only inherits settings from a file that it extends. Errors
+//! are collected, so that a command can report all of them before it does anything else.
 
-use super::loaded::{Check, Loader};
+use super::loader::{ConfigCheck, ConfigLoader};
 use super::{Config, ConfigError, FILE_NAME, Globs, LoadedConfig};
 use crate::path::current_directory;
 use crate::source::{Documents, ReadError, ReadErrorKind, Source, absolute};
@@ -10,7 +10,7 @@ use foldhash::{HashMap, HashSet};
 use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError, RwLock};
+use std::sync::{Arc, Mutex, PoisonError, RwLock, RwLockReadGuard};
 use std::{fs, io};
 
 /// The names that the habits of other tools suggest for a configuration.
@@ -36,10 +36,12 @@ pub struct ConfigFinder {
     documents: Arc<Documents>,
     /// The configuration of all files; `None` if each directory can have its own.
     fixed: Option<Arc<LoadedConfig>>,
-    check: Check,
+    check: ConfigCheck,
     /// Globs that every configuration also excludes. They are relative to the current directory.
     exclude: Globs,
-    found: RwLock<HashMap<OsString, Arc<LoadedConfig>>>,
+    /// The configuration of each directory that was searched so far.
+    by_directory: RwLock<HashMap<OsString, Arc<LoadedConfig>>>,
+    /// The errors of each configuration, by its absolute path.
     errors: Mutex<BTreeMap<PathBuf, Vec<ConfigError>>>,
 }
 
@@ -56,10 +58,11 @@ impl ConfigFinder {
         Self::with(choice, documents, Box::new(move |loaded| check(loaded)), Globs::default())
     }
 
+    /// Like [`Self::new`], with a check of the whole [`LoadedConfig`], and globs from the command line to `exclude`.
     pub(crate) fn with(
         choice: ConfigChoice,
         documents: Arc<Documents>,
-        check: Check,
+        check: ConfigCheck,
         exclude: Globs,
     ) -> Self {
         let mut finder = Self {
@@ -69,13 +72,14 @@ impl ConfigFinder {
             fixed: None,
             check,
             exclude,
-            found: RwLock::default(),
+            by_directory: RwLock::default(),
             errors: Mutex::default(),
         };
+
         finder.fixed = match choice {
             ConfigChoice::Nearest => None,
-            ConfigChoice::None => Some(finder.completed(None)),
-            ConfigChoice::File(path) => Some(finder.completed(finder.read(&path, true))),
+            ConfigChoice::None => Some(finder.with_exclusions(LoadedConfig::default())),
+            ConfigChoice::File(path) => Some(finder.with_exclusions(finder.read_chosen(&path))),
         };
         finder
     }
@@ -86,6 +90,7 @@ impl ConfigFinder {
         Arc::clone(&self.loaded_for_file(path).config)
     }
 
+    /// Like [`Self::for_file`], but includes the settings that are not public.
     pub(crate) fn loaded_for_file(&self, path: &Path) -> Arc<LoadedConfig> {
         let path = self.absolute(path);
         self.loaded(path.parent().unwrap_or(&path))
@@ -98,60 +103,84 @@ impl ConfigFinder {
         Arc::clone(&self.loaded(directory).config)
     }
 
-    /// Like [`Self::for_directory`], with what is not public.
+    /// Like [`Self::for_directory`], but includes the settings that are not public.
     pub(crate) fn loaded(&self, directory: &Path) -> Arc<LoadedConfig> {
         if let Some(config) = &self.fixed {
             return Arc::clone(config);
         }
-        // Without a slash at the end.
+
+        // Directories are compared as text, so a slash at the end is removed.
         let directory = directory.components().as_path();
-        if let Some(config) =
-            self.found.read().unwrap_or_else(PoisonError::into_inner).get(directory.as_os_str())
-        {
+        if let Some(config) = self.searched_directories().get(directory.as_os_str()) {
             return Arc::clone(config);
         }
-        let config = match (self.read(&directory.join(FILE_NAME), false), directory.parent()) {
-            (None, Some(parent)) if !directory.join(".git").exists() => self.loaded(parent),
-            (own, _) => self.completed(own),
-        };
-        let mut found = self.found.write().unwrap_or_else(PoisonError::into_inner);
-        Arc::clone(found.entry(directory.into()).or_insert(config))
+
+        let config = self.search(directory);
+        let mut by_directory = self.by_directory.write().unwrap_or_else(PoisonError::into_inner);
+        Arc::clone(by_directory.entry(directory.into()).or_insert(config))
     }
 
-    /// Adds the command line to a configuration, or to the defaults.
-    fn completed(&self, config: Option<LoadedConfig>) -> Arc<LoadedConfig> {
-        Arc::new(config.unwrap_or_default().excluding(&self.exclude, &self.current))
+    /// Finds the configuration of a directory that was not searched yet.
+    fn search(&self, directory: &Path) -> Arc<LoadedConfig> {
+        if let Some(config) = self.read_if_exists(&directory.join(FILE_NAME)) {
+            return self.with_exclusions(config);
+        }
+
+        // The search ends at the root of the repository.
+        if let Some(parent) = directory.parent()
+            && !directory.join(".git").exists()
+        {
+            return self.loaded(parent);
+        }
+        self.with_exclusions(LoadedConfig::default())
     }
 
-    /// Returns the configurations that were read so far. One can occur several times.
+    fn searched_directories(&self) -> RwLockReadGuard<'_, HashMap<OsString, Arc<LoadedConfig>>> {
+        self.by_directory.read().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Adds the exclusions of the command line to a configuration.
+    fn with_exclusions(&self, config: LoadedConfig) -> Arc<LoadedConfig> {
+        Arc::new(config.excluding(&self.exclude, &self.current))
+    }
+
+    /// Returns the configurations that were read so far. A configuration can occur several times.
     pub(crate) fn all(&self) -> Vec<Arc<LoadedConfig>> {
-        let found = self.found.read().unwrap_or_else(PoisonError::into_inner);
-        let is_own = |(directory, config): &(&OsString, &Arc<LoadedConfig>)| {
-            config.is_invalid || config.directory == Path::new(directory)
-        };
-        found.iter().filter(is_own).map(|(_, config)| config).chain(&self.fixed).cloned().collect()
+        let mut configs = Vec::new();
+        for (directory, config) in self.searched_directories().iter() {
+            // Subdirectories repeat a configuration. An invalid configuration may not know its own directory.
+            if config.is_invalid || config.directory == Path::new(directory) {
+                configs.push(Arc::clone(config));
+            }
+        }
+
+        configs.extend(self.fixed.clone());
+        configs
     }
 
     /// Returns the files with one of the [`WRONG_NAMES`] in the directories that were searched so far, unless a
     /// configuration extends them.
     pub(crate) fn misnamed(&self) -> Vec<PathBuf> {
         let configs = self.all();
-        let is_extended =
-            |path: &PathBuf| configs.iter().any(|config| config.inputs.contains(path));
 
-        let found = self.found.read().unwrap_or_else(PoisonError::into_inner);
         let mut paths = Vec::new();
-        for directory in found.keys().map(Path::new) {
+        for directory in self.searched_directories().keys().map(Path::new) {
             for path in WRONG_NAMES.map(|name| directory.join(name)) {
-                // `rf-lint.toml` can be a symlink to it.
-                let is_linked = || {
-                    fs::canonicalize(directory.join(FILE_NAME)).ok() == fs::canonicalize(&path).ok()
-                };
-                if path.is_file() && !is_extended(&path) && !is_linked() {
+                if !path.is_file() {
+                    continue;
+                }
+                if configs.iter().any(|config| config.inputs.contains(&path)) {
+                    continue;
+                }
+
+                // `rf-lint.toml` can be a symlink to the file.
+                let config_target = fs::canonicalize(directory.join(FILE_NAME)).ok();
+                if config_target != fs::canonicalize(&path).ok() {
                     paths.push(self.relative(&path).to_owned());
                 }
             }
         }
+
         paths.sort();
         paths
     }
@@ -164,19 +193,23 @@ impl ConfigFinder {
 
     /// Like [`Self::excludes`], but a pattern that matches one of the `starts`, or a directory above it, does not count.
     pub(crate) fn excludes_below(&self, path: &Path, starts: &[PathBuf]) -> bool {
-        let mut path = path;
-        while let Some(parent) = path.parent()
-            && !starts.iter().any(|start| start == path)
-        {
+        let mut entry = path;
+        while let Some(parent) = entry.parent() {
+            if starts.iter().any(|start| start == entry) {
+                return false;
+            }
+
             let config = self.for_directory(parent);
-            if !config.settings.exclude.is_empty() && config.excludes_entry(config.for_globs(path))
+            if !config.settings.exclude.is_empty() && config.excludes_entry(config.for_globs(entry))
             {
                 return true;
             }
+
+            // Without a configuration, only the command line can exclude a directory further up.
             if config.path.is_none() && self.exclude.is_empty() {
-                break;
+                return false;
             }
-            path = parent;
+            entry = parent;
         }
         false
     }
@@ -185,12 +218,16 @@ impl ConfigFinder {
     /// A command should report them and stop.
     pub fn errors(&self) -> Vec<ConfigError> {
         let errors = self.errors.lock().unwrap_or_else(PoisonError::into_inner);
+
         // Several configurations can name one broken file.
         let mut seen = HashSet::default();
-        let all = errors.values().flatten();
-        all.filter(|&error| seen.insert((&error.path, error.span, &error.message)))
-            .cloned()
-            .collect()
+        let mut unique_errors = Vec::new();
+        for error in errors.values().flatten() {
+            if seen.insert((&error.path, error.span, &error.message)) {
+                unique_errors.push(error.clone());
+            }
+        }
+        unique_errors
     }
 
     /// Returns `path` as an absolute path. Symlinks are not resolved, so that a file has the
@@ -204,38 +241,53 @@ impl ConfigFinder {
         path.strip_prefix(&self.current).unwrap_or(path)
     }
 
-    /// Reads the configuration at `path`. Returns `None` if the file does not exist and does not
-    /// have to. If it has errors, they are recorded and the defaults are returned.
-    fn read(&self, path: &Path, must_exist: bool) -> Option<LoadedConfig> {
+    /// Reads the configuration that the user has chosen. Errors show its `path` as it was given.
+    fn read_chosen(&self, path: &Path) -> LoadedConfig {
+        self.load(&self.absolute(path), path, self.documents.read(path))
+    }
+
+    /// Reads the configuration at `path`, if there is such a file.
+    fn read_if_exists(&self, path: &Path) -> Option<LoadedConfig> {
         // Fast path: most directories have no configuration.
-        let gone = |error: io::Error| error.kind() == io::ErrorKind::NotFound;
-        if !must_exist
-            && fs::symlink_metadata(path).is_err_and(gone)
-            && self.documents.get(path).is_none()
-        {
+        let is_missing_on_disk =
+            fs::symlink_metadata(path).is_err_and(|error| error.kind() == io::ErrorKind::NotFound);
+        if is_missing_on_disk && self.documents.get(path).is_none() {
             return None;
         }
-        let absolute = self.absolute(path);
-        let shown = match absolute.strip_prefix(&self.current) {
-            Ok(below) if !must_exist => below,
-            _ => path,
-        };
-        let (config, errors) = match self.documents.read(path) {
-            Err(error) if !must_exist && matches!(error.kind, ReadErrorKind::NotFound) => {
-                return None;
-            }
-            Err(error) => {
-                let error = ReadError { path: shown.to_owned(), kind: error.kind };
-                let invalid = LoadedConfig { is_invalid: true, ..LoadedConfig::default() };
-                (invalid, vec![ConfigError::unreadable(shown, error.to_string())])
-            }
-            Ok(Source { text, .. }) => Loader::new(&self.current, &self.documents, &self.check)
-                .load(&absolute, &Source { path: shown.to_owned(), text }),
-        };
-        if !errors.is_empty() {
-            let mut all = self.errors.lock().unwrap_or_else(PoisonError::into_inner);
-            all.insert(absolute, errors);
+
+        let content = self.documents.read(path);
+        if matches!(content, Err(ReadError { kind: ReadErrorKind::NotFound, .. })) {
+            return None;
         }
-        Some(config)
+
+        let absolute_path = self.absolute(path);
+        let shown_path = absolute_path.strip_prefix(&self.current).unwrap_or(path);
+        Some(self.load(&absolute_path, shown_path, content))
+    }
+
+    /// Loads the `content` of a configuration, and records its errors. If it cannot be read or decoded, the
+    /// defaults are returned.
+    fn load(
+        &self,
+        absolute_path: &Path,
+        shown_path: &Path,
+        content: Result<Source, ReadError>,
+    ) -> LoadedConfig {
+        let (config, errors) = match content {
+            Ok(Source { text, .. }) => {
+                let loader = ConfigLoader::new(&self.current, &self.documents, &self.check);
+                loader.load(absolute_path, &Source { path: shown_path.to_owned(), text })
+            }
+            Err(ReadError { kind, .. }) => {
+                let message = ReadError { path: shown_path.to_owned(), kind }.to_string();
+                (LoadedConfig::invalid(), vec![ConfigError::unreadable(shown_path, message)])
+            }
+        };
+
+        if !errors.is_empty() {
+            let mut errors_by_path = self.errors.lock().unwrap_or_else(PoisonError::into_inner);
+            errors_by_path.insert(absolute_path.to_owned(), errors);
+        }
+        config
     }
 }

@@ -10,60 +10,13 @@ use std::path::{Path, PathBuf};
 /// The error messages for the invalid globs of a list.
 pub type BadGlobs = Vec<Located<String>>;
 
-/// The directory that globs are relative to.
-#[derive(Clone, Copy)]
-enum GlobBase {
-    ConfigDirectory,
-    CurrentDirectory,
-}
-
-impl GlobBase {
-    /// Returns the words for it in a message.
-    const fn description(self) -> &'static str {
-        match self {
-            Self::ConfigDirectory => "the directory of this file",
-            Self::CurrentDirectory => "the current directory",
-        }
-    }
-}
-
 /// A list of compiled globs.
 #[derive(Clone, Debug, Default)]
 pub struct Globs {
-    parts: Vec<Part>,
+    /// One group for each list in a configuration or on the command line.
+    groups: Vec<GlobGroup>,
     /// Whether they also match all Markdown files, for `[files] markdown`.
     pub(crate) has_markdown: bool,
-}
-
-/// The globs that one file contains.
-#[derive(Clone, Debug)]
-struct Part {
-    patterns: Vec<Located<String>>,
-    set: GlobSet,
-    /// The [`literal_start`] of the patterns.
-    start: String,
-    /// The directories, if the globs are used in another configuration than they are written in.
-    moved: Option<Moved>,
-}
-
-#[derive(Clone, Debug)]
-struct Moved {
-    written_in: PathBuf,
-    used_in: PathBuf,
-}
-
-impl Part {
-    fn matches(&self, path: &Path) -> bool {
-        let is_match = |path: &Path| {
-            may_start_with(path, &self.start) && self.set.is_match_candidate(&Candidate::new(path))
-        };
-        match &self.moved {
-            None => is_match(path) && !path.has_root(),
-            Some(Moved { written_in, used_in }) => {
-                used_in.join(path).strip_prefix(written_in).is_ok_and(is_match)
-            }
-        }
-    }
 }
 
 impl Globs {
@@ -84,83 +37,80 @@ impl Globs {
         Self::compile(patterns, GlobBase::CurrentDirectory, with_directory)
     }
 
+    /// Compiles the globs that `variants` returns for each of the `patterns`.
     fn compile(
         patterns: Vec<Located<String>>,
         base: GlobBase,
         variants: fn(&str) -> Vec<&str>,
     ) -> Result<Self, BadGlobs> {
         let mut builder = GlobSetBuilder::new();
-        let mut faults = Vec::new();
+        let mut errors = Vec::new();
         for pattern in &patterns {
-            match compile_one(&pattern.value, base, variants) {
+            match compile_pattern(&pattern.value, base, variants) {
                 Ok(globs) => {
                     for glob in globs {
                         builder.add(glob);
                     }
                 }
-                Err(fault) => faults.push(Located { value: fault, span: pattern.span }),
+                Err(message) => errors.push(Located { value: message, span: pattern.span }),
             }
         }
-        match (faults.is_empty(), builder.build()) {
-            (true, Ok(_)) if patterns.is_empty() => Ok(Self::default()),
-            (true, Ok(set)) => {
-                let part = Part { start: literal_start(&patterns), patterns, set, moved: None };
-                Ok(Self { parts: vec![part], has_markdown: false })
-            }
-            (true, Err(error)) => {
-                let span = patterns.first().map(|pattern| pattern.span).unwrap_or_default();
-                Err(vec![Located { value: error.kind().to_string(), span }])
-            }
-            (false, _) => Err(faults),
+        if !errors.is_empty() {
+            return Err(errors);
         }
+
+        let Some(first_pattern) = patterns.first() else { return Ok(Self::default()) };
+        let set = builder.build().map_err(|error| {
+            vec![Located { value: error.kind().to_string(), span: first_pattern.span }]
+        })?;
+
+        let group =
+            GlobGroup { prefix: literal_prefix(&patterns), patterns, set, relocation: None };
+        Ok(Self { groups: vec![group], has_markdown: false })
     }
 
     /// Checks whether the list is empty, so that nothing can match.
     pub fn is_empty(&self) -> bool {
-        self.parts.is_empty() && !self.has_markdown
+        self.groups.is_empty() && !self.has_markdown
     }
 
     /// Checks whether a glob matches `path`, which is relative to the directory of the
     /// configuration.
     pub fn matches(&self, path: &Path) -> bool {
-        (self.has_markdown && is_markdown(path)) || self.parts.iter().any(|part| part.matches(path))
+        (self.has_markdown && is_markdown(path))
+            || self.groups.iter().any(|group| group.matches(path))
     }
 
     /// Returns the globs of [`Globs::new`] that match none of the relative `paths`, which are sorted by their bytes.
-    /// Those of an extended configuration are left out, since they may be for other directories.
+    /// The globs of an extended configuration are left out, since they may be for other directories.
     pub(crate) fn unmatched(&self, paths: &[String]) -> Vec<&str> {
-        let mut all = Vec::new();
-        for part in self.parts.iter().filter(|part| part.moved.is_none()) {
-            for pattern in &part.patterns {
-                let start = literal_start(std::slice::from_ref(pattern));
-                let later = &paths[paths.partition_point(|path| *path < start)..];
-
-                // It is compiled again, since the whole set would try each of its globs.
-                let alone = Self::new(vec![pattern.clone()]).unwrap_or_default();
-                let mut candidates = later.iter().take_while(|path| path.starts_with(&start));
-                if !candidates.any(|path| alone.matches(Path::new(path))) {
-                    all.push(pattern.value.as_str());
-                }
-            }
-        }
-        all
+        self.groups
+            .iter()
+            .filter(|group| group.relocation.is_none())
+            .flat_map(|group| &group.patterns)
+            .filter(|pattern| !matches_any_path(pattern, paths))
+            .map(|pattern| pattern.value.as_str())
+            .collect()
     }
 
     pub(crate) fn append(&mut self, others: Self) {
-        self.parts.extend(others.parts);
+        self.groups.extend(others.groups);
     }
 
-    /// Makes the globs of a configuration in one absolute directory match the same files when they are
-    /// a part of one in another directory.
+    /// Moves the globs from a configuration in the directory `from` to a configuration in the directory `to`, so
+    /// that they still match the same files. Both paths are absolute.
     pub(super) fn move_between(&mut self, from: &Path, to: &Path) {
-        for part in &mut self.parts {
-            let written_in = part.moved.take().map_or(from.to_owned(), |moved| moved.written_in);
-            part.moved = Some(Moved { written_in, used_in: to.to_owned() });
+        for group in &mut self.groups {
+            let written_in = match group.relocation.take() {
+                Some(earlier) => earlier.written_in,
+                None => from.to_owned(),
+            };
+            group.relocation = Some(GlobRelocation { written_in, used_in: to.to_owned() });
         }
     }
 
     pub(super) fn patterns(&self) -> impl Iterator<Item = &Located<String>> {
-        self.parts.iter().flat_map(|part| &part.patterns)
+        self.groups.iter().flat_map(|group| &group.patterns)
     }
 }
 
@@ -170,59 +120,112 @@ impl PartialEq for Globs {
     }
 }
 
+/// The globs of one list.
+#[derive(Clone, Debug)]
+struct GlobGroup {
+    patterns: Vec<Located<String>>,
+    set: GlobSet,
+    /// The [`literal_prefix`] of the patterns.
+    prefix: String,
+    /// `None` if the globs are used in the configuration that they are written in.
+    relocation: Option<GlobRelocation>,
+}
+
+/// The absolute directories of globs that are written in one place, and used in a configuration elsewhere.
+#[derive(Clone, Debug)]
+struct GlobRelocation {
+    written_in: PathBuf,
+    used_in: PathBuf,
+}
+
+impl GlobGroup {
+    fn matches(&self, path: &Path) -> bool {
+        let is_match = |path: &Path| {
+            may_start_with(path, &self.prefix) && self.set.is_match_candidate(&Candidate::new(path))
+        };
+
+        match &self.relocation {
+            // An absolute path is outside of the directory of the configuration.
+            None => is_match(path) && !path.has_root(),
+            Some(GlobRelocation { written_in, used_in }) => {
+                used_in.join(path).strip_prefix(written_in).is_ok_and(is_match)
+            }
+        }
+    }
+}
+
 /// Globs of directories. They are matched by way of a file in the directory, so that `.` and `**` match the
 /// `base` itself, and `*` does not.
 #[derive(Clone)]
 pub(crate) struct DirectoryGlobs {
     pub(super) base: PathBuf,
-    of_file: Globs,
-    /// The base, followed by the [`literal_start`] of the patterns.
-    start: String,
+    /// The patterns, each followed by `/file`.
+    file_globs: Globs,
+    /// The base, followed by the [`literal_prefix`] of the patterns.
+    prefix: String,
 }
 
 impl DirectoryGlobs {
     /// Compiles patterns that are known to be valid.
     pub(super) fn new(base: &Path, mut patterns: Vec<Located<String>>) -> Self {
         // A base that is not UTF-8 rules nothing out.
-        let start = base.join(literal_start(&patterns));
-        let start = start.to_str().unwrap_or_default().trim_end_matches('/').to_owned();
+        let prefix = base.join(literal_prefix(&patterns));
+        let prefix = prefix.to_str().unwrap_or_default().trim_end_matches('/').to_owned();
 
         for pattern in &mut patterns {
             pattern.value = format!("{}/file", pattern.value.trim_end_matches('/'));
         }
-        Self { base: base.to_owned(), of_file: Globs::new(patterns).unwrap_or_default(), start }
+        let file_globs = Globs::new(patterns).unwrap_or_default();
+        Self { base: base.to_owned(), file_globs, prefix }
     }
 
+    /// Checks whether a glob matches the absolute path of a `directory`.
     pub(crate) fn matches(&self, directory: &Path) -> bool {
-        may_start_with(directory, &self.start)
-            && directory
-                .strip_prefix(&self.base)
-                .is_ok_and(|below| self.of_file.matches(&below.join("file")))
+        if !may_start_with(directory, &self.prefix) {
+            return false;
+        }
+
+        let Ok(relative) = directory.strip_prefix(&self.base) else { return false };
+        self.file_globs.matches(&relative.join("file"))
     }
+}
+
+/// Checks whether a single pattern matches one of the relative `paths`, which are sorted by their bytes.
+fn matches_any_path(pattern: &Located<String>, paths: &[String]) -> bool {
+    // The pattern is compiled again, since the set that contains it would try each of its globs.
+    let glob = Globs::new(vec![pattern.clone()]).unwrap_or_default();
+
+    let prefix = literal_prefix(std::slice::from_ref(pattern));
+    let first_candidate = paths.partition_point(|path| *path < prefix);
+    paths[first_candidate..]
+        .iter()
+        .take_while(|path| path.starts_with(&prefix))
+        .any(|path| glob.matches(Path::new(path)))
 }
 
 /// Returns a text that each path starts with if it matches one of the patterns.
 ///
-/// A configuration can have a table for each of its directories. Comparing this rules out nearly all of them for
-/// a path, and is much quicker than matching.
-fn literal_start(patterns: &[Located<String>]) -> String {
+/// A configuration can have a table for each of its directories. Comparing prefixes rules out nearly all
+/// tables for a path, and is much quicker than matching.
+fn literal_prefix(patterns: &[Located<String>]) -> String {
     let is_literal = |c: &char| c.is_alphanumeric() || matches!(c, '/' | '_' | '-');
     let mut patterns = patterns.iter().map(|pattern| pattern.value.trim_start_matches("./"));
 
-    let mut start: String =
-        patterns.next().unwrap_or_default().chars().take_while(is_literal).collect();
+    let first_pattern = patterns.next().unwrap_or_default();
+    let mut prefix: String = first_pattern.chars().take_while(is_literal).collect();
     for pattern in patterns {
-        while !pattern.starts_with(&start) {
-            start.pop();
+        while !pattern.starts_with(&prefix) {
+            prefix.pop();
         }
     }
+
     // `vendor/**` also matches `vendor`.
-    start.trim_end_matches('/').to_owned()
+    prefix.trim_end_matches('/').to_owned()
 }
 
-fn may_start_with(path: &Path, start: &str) -> bool {
+fn may_start_with(path: &Path, prefix: &str) -> bool {
     // A `/` in a pattern matches both separators of Windows.
-    cfg!(windows) || path.as_os_str().as_encoded_bytes().starts_with(start.as_bytes())
+    cfg!(windows) || path.as_os_str().as_encoded_bytes().starts_with(prefix.as_bytes())
 }
 
 /// Returns a pattern, and also `dir` for the pattern `dir/**`.
@@ -234,13 +237,30 @@ fn with_directory(pattern: &str) -> Vec<&str> {
     if directory == pattern { vec![pattern] } else { vec![directory, pattern] }
 }
 
+/// The directory that globs are relative to.
+#[derive(Clone, Copy)]
+enum GlobBase {
+    ConfigDirectory,
+    CurrentDirectory,
+}
+
+impl GlobBase {
+    /// Returns the description of the directory in a message.
+    const fn description(self) -> &'static str {
+        match self {
+            Self::ConfigDirectory => "the directory of this file",
+            Self::CurrentDirectory => "the current directory",
+        }
+    }
+}
+
 /// Compiles the variants of a pattern, or returns an error message.
-fn compile_one(
-    written: &str,
+fn compile_pattern(
+    original: &str,
     base: GlobBase,
     variants: fn(&str) -> Vec<&str>,
 ) -> Result<Vec<Glob>, String> {
-    let mut pattern = written;
+    let mut pattern = original;
     while let Some(rest) = pattern.strip_prefix("./") {
         pattern = rest;
     }
@@ -257,10 +277,11 @@ fn compile_one(
         return Err(invalid("glob", pattern, &reason));
     }
 
-    let compile = |pattern| GlobBuilder::new(pattern).literal_separator(true).build();
-    let globs: Result<_, _> =
-        variants(pattern.trim_end_matches('/')).into_iter().map(compile).collect();
-    globs.map_err(|error| invalid("glob", written, &error.kind().to_string()))
+    variants(pattern.trim_end_matches('/'))
+        .into_iter()
+        .map(|variant| GlobBuilder::new(variant).literal_separator(true).build())
+        .collect::<Result<_, _>>()
+        .map_err(|error| invalid("glob", original, &error.kind().to_string()))
 }
 
 #[cfg(test)]
@@ -270,7 +291,7 @@ mod tests {
 
     fn located(patterns: &[&str]) -> Vec<Located<String>> {
         let span = Span::new(3, 5);
-        patterns.iter().map(|&p| Located { value: p.to_owned(), span }).collect()
+        patterns.iter().map(|&pattern| Located { value: pattern.to_owned(), span }).collect()
     }
 
     fn matches(pattern: &str, path: &str) -> bool {
@@ -306,21 +327,21 @@ mod tests {
             let globs = Globs::for_exclusion(located(&[pattern])).unwrap();
             assert!(globs.matches(Path::new("vendor")), "{pattern}");
             // For a search that starts inside the directory.
-            let met = globs.matches(Path::new("vendor/a/b.hcl"));
-            assert_eq!(met, pattern.ends_with('*'), "{pattern}");
+            let matches_content = globs.matches(Path::new("vendor/a/b.hcl"));
+            assert_eq!(matches_content, pattern.ends_with('*'), "{pattern}");
         }
         assert!(Globs::for_exclusion(located(&["**"])).unwrap().matches(Path::new("a/b")));
     }
 
     #[test]
     fn invalid_globs_are_reported_with_their_position() {
-        let faults = Globs::new(located(&["a[", "ok", "/abs", "../x", ""])).unwrap_err();
-        let starts: Vec<_> = faults.iter().map(|fault| fault.value.as_str()).collect();
-        assert_eq!(starts.len(), 4);
-        assert!(starts[0].starts_with("invalid glob `a[`: unclosed"), "{}", starts[0]);
-        assert!(starts[1].contains("relative to") && starts[2].contains("`../x`"));
-        assert_eq!(starts[3], "the glob must not be empty");
-        assert_eq!(faults[0].span, Span::new(3, 5));
+        let errors = Globs::new(located(&["a[", "ok", "/abs", "../x", ""])).unwrap_err();
+        let messages: Vec<_> = errors.iter().map(|error| error.value.as_str()).collect();
+        assert_eq!(messages.len(), 4);
+        assert!(messages[0].starts_with("invalid glob `a[`: unclosed"), "{}", messages[0]);
+        assert!(messages[1].contains("relative to") && messages[2].contains("`../x`"));
+        assert_eq!(messages[3], "the glob must not be empty");
+        assert_eq!(errors[0].span, Span::new(3, 5));
     }
 
     #[test]

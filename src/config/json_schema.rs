@@ -24,11 +24,8 @@ pub struct Leveled<'a> {
 
 /// Returns the JSON Schema (draft 7) for a program with these lints and groups.
 pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
-    let link = LinkSettings::default();
-    let mut languages = languages::names();
-    languages.insert(0, ALL_LANGUAGES);
-    let names: Vec<&str> = leveled.iter().map(|lint| lint.name).collect();
     let built_in = json!({"lints": {"$ref": "#/definitions/built-in"}});
+
     json!({
         "$schema": "http://json-schema.org/draft-07/schema#",
         "title": super::FILE_NAME,
@@ -45,142 +42,170 @@ pub fn json_schema(leveled: &[Leveled<'_>]) -> Value {
                 "description": "Another configuration whose settings this one keeps.",
             },
             "custom-lints": described("Files with custom lints.", strings()),
-            "files": table("The files that are checked and formatted.", json!({
-                "include": described("Files to read as HCL, besides those with the names of a language.", globs()),
-                "markdown": switch("Also handle the blocks of HCL in Markdown files.", false),
-                "exclude": described("Files and directories to skip.", globs()),
-                "languages": described("The languages whose files are handled.", json!({
-                    "type": "array",
-                    "items": {"enum": languages},
-                    "default": [ALL_LANGUAGES],
-                })),
-            })),
+            "files": files(),
             "fmt": fmt(),
             "lints": described("The levels and options of lints and groups.", lints()),
-            "link": table("Which dialects policies may refer to.", json!({
-                "dialects": described("Directories of dialects.", strings()),
-                "complete": switch(
-                    "Whether `dialects` lists all. A reference to any other dialect is then an error.",
-                    link.complete,
-                ),
-            })),
-            "schema": tables("Schemas for other HCL files.", json!({
-                "files": described("The files that the schema applies to.", globs()),
-                "path": {"type": "string", "description": "The schema document."},
-            })),
+            "link": link(),
+            "schema": schemas(),
             "schema-map": {
                 "description": "Local directories that stand for URL prefixes of schemas.",
                 "type": "object",
                 "additionalProperties": {"type": "string"},
             },
-            "terraform": table("Terraform and OpenTofu.", json!({
-                "tool": {"enum": ["terraform", "opentofu"], "description": "The tool that runs the modules."},
-                "version": {"type": "string", "description": "The release of `tool`, such as `1.12`."},
-                "generated-files": described("The files that a build adds to modules.", globs()),
-                "environments": environments(),
-                "provider-schemas": described(
-                    "Files with the output of `terraform providers schema -json`.",
-                    json!({"anyOf": [{"type": "string"}, strings()]}),
-                ),
-                "builtin-providers": switch("Use the built-in schemas of providers.", true),
-            })),
+            "terraform": terraform(),
             "overrides": overrides(),
         },
-        // Other names can only be those of custom lints.
+        // Without `extend` and `custom-lints`, only the names of built-in lints are valid.
         "if": {"properties": {"extend": false, "custom-lints": {"maxItems": 0}}},
         "then": {"allOf": [
             {"properties": built_in},
             {"properties": {"overrides": {"items": {"properties": built_in}}}},
         ]},
-        "definitions": {
-            "built-in": {"propertyNames": {"enum": names}},
-            "fix": switch("Whether the fixes are offered and applied.", true),
-            "globs": strings(),
-            "level": level(&[Level::Allow, Level::Warn, Level::Deny]),
-            "lints": {
-                "type": "object",
-                "additionalProperties": {"anyOf": [{"$ref": "#/definitions/level"}, {"type": "object"}]},
-                "properties": leveled.iter().map(entry).collect::<Map<_, _>>(),
-            },
-        },
+        "definitions": definitions(leveled),
     })
 }
 
+fn files() -> Value {
+    let mut languages = languages::names();
+    languages.insert(0, ALL_LANGUAGES);
+
+    let properties = json!({
+        "include": described("Files to read as HCL, besides those with the names of a language.", globs()),
+        "markdown": boolean("Also handle the blocks of HCL in Markdown files.", false),
+        "exclude": described("Files and directories to skip.", globs()),
+        "languages": described("The languages whose files are handled.", json!({
+            "type": "array",
+            "items": {"enum": languages},
+            "default": [ALL_LANGUAGES],
+        })),
+    });
+    table("The files that are checked and formatted.", properties)
+}
+
 fn fmt() -> Value {
-    let rootform = FmtSettings::default();
-    table(
-        "What `rf fmt` does beyond layout.",
-        json!({
-            "style": {
-                "enum": STYLE_NAMES,
-                "default": STYLE_NAMES[0],
-                "description": "`full` also splits long lines, and settles commas and blank lines.",
-            },
-            "line-width": {
-                "type": "integer",
-                "minimum": LINE_WIDTHS.start(),
-                "maximum": LINE_WIDTHS.end(),
-                "default": DEFAULT_LINE_WIDTH,
-                "description": "The width above which the full style splits a line.",
-            },
-            "order": switch("In Rootform, put blocks and attributes in the language's order.", rootform.order),
-            "literals": switch("In Rootform, write constant strings as direct literals.", rootform.literals),
-            "blank-lines": {
+    let defaults = FmtSettings::default();
+    let properties = json!({
+        "style": {
+            "enum": STYLE_NAMES,
+            "default": STYLE_NAMES[0],
+            "description": "`full` also splits long lines, and settles commas and blank lines.",
+        },
+        "line-width": {
+            "type": "integer",
+            "minimum": LINE_WIDTHS.start(),
+            "maximum": LINE_WIDTHS.end(),
+            "default": DEFAULT_LINE_WIDTH,
+            "description": "The width above which the full style splits a line.",
+        },
+        "order": boolean("In Rootform, put blocks and attributes in the language's order.", defaults.order),
+        "literals": boolean("In Rootform, write constant strings as direct literals.", defaults.literals),
+        "blank-lines": {
             "type": "boolean",
             "description": "In Rootform, put blank lines around blocks. By default, only where items are moved.",
         },
-            "canonical-json": switch("Give Rootform files in JSON the canonical form.", false),
-            "terraform-order": switch("Sort the items in Terraform blocks.", false),
-        }),
-    )
+        "canonical-json": boolean("Give Rootform files in JSON the canonical form.", false),
+        "terraform-order": boolean("Sort the items in Terraform blocks.", false),
+    });
+    table("What `rf fmt` does beyond layout.", properties)
+}
+
+fn link() -> Value {
+    let properties = json!({
+        "dialects": described("Directories of dialects.", strings()),
+        "complete": boolean(
+            "Whether `dialects` lists all. A reference to any other dialect is then an error.",
+            LinkSettings::default().complete,
+        ),
+    });
+    table("Which dialects policies may refer to.", properties)
+}
+
+fn schemas() -> Value {
+    let properties = json!({
+        "files": described("The files that the schema applies to.", globs()),
+        "path": {"type": "string", "description": "The schema document."},
+    });
+    array_of_tables("Schemas for other HCL files.", &["files", "path"], properties)
+}
+
+fn terraform() -> Value {
+    let properties = json!({
+        "tool": {"enum": ["terraform", "opentofu"], "description": "The tool that runs the modules."},
+        "version": {"type": "string", "description": "The release of `tool`, such as `1.12`."},
+        "generated-files": described("The files that a build adds to modules.", globs()),
+        "environments": environments(),
+        "provider-schemas": described(
+            "Files with the output of `terraform providers schema -json`.",
+            json!({"anyOf": [{"type": "string"}, strings()]}),
+        ),
+        "builtin-providers": boolean("Use the built-in schemas of providers.", true),
+    });
+    table("Terraform and OpenTofu.", properties)
 }
 
 fn environments() -> Value {
-    let mut environments = tables(
-        "The ways in which root modules are run. Texts can contain `{name}`, `{module}` and `{directory}`.",
-        json!({
-            "modules": described("The directories of the root modules.", globs()),
-            "names": described("The names of the environments.", strings()),
-            "var-files": described("Variable files. Later ones take precedence.", strings()),
-            "workspace": {"type": "string", "description": "The value of `terraform.workspace`."},
-            "variables": {"type": "object", "description": "Values that take precedence over the files."},
-        }),
-    );
-    environments["items"]["required"] = json!(["modules", "names"]);
-    environments
+    let description = "The ways in which root modules are run. \
+                       Texts can contain `{name}`, `{module}` and `{directory}`.";
+    let properties = json!({
+        "modules": described("The directories of the root modules.", globs()),
+        "names": described("The names of the environments.", strings()),
+        "var-files": described("Variable files. Later ones take precedence.", strings()),
+        "workspace": {"type": "string", "description": "The value of `terraform.workspace`."},
+        "variables": {"type": "object", "description": "Values that take precedence over the files."},
+    });
+    array_of_tables(description, &["modules", "names"], properties)
 }
 
 fn overrides() -> Value {
-    let mut overrides = tables(
-        "Other settings for some files; later ones win.",
-        json!({
-            "files": described("The files that the table applies to.", globs()),
-            "lints": described("Their levels and options.", lints()),
-            "fmt": fmt(),
-        }),
-    );
-    overrides["items"]["required"] = json!(["files"]);
+    let properties = json!({
+        "files": described("The files that the table applies to.", globs()),
+        "lints": described("Their levels and options.", lints()),
+        "fmt": fmt(),
+    });
+
+    let mut overrides =
+        array_of_tables("Other settings for some files; later ones win.", &["files"], properties);
     overrides["items"]["anyOf"] = json!([{"required": ["lints"]}, {"required": ["fmt"]}]);
     overrides
 }
 
-/// Returns the property for a lint or group.
-fn entry(leveled: &Leveled<'_>) -> (String, Value) {
-    let level = || {
-        if leveled.fixed { level(&[Level::Deny]) } else { json!({"$ref": "#/definitions/level"}) }
-    };
+/// Returns the parts of the schema that `$ref` refers to.
+fn definitions(leveled: &[Leveled<'_>]) -> Value {
+    let names: Vec<&str> = leveled.iter().map(|lint| lint.name).collect();
+    let lints: Map<_, _> =
+        leveled.iter().map(|lint| (lint.name.to_owned(), lint_setting(lint))).collect();
+
+    json!({
+        "built-in": {"propertyNames": {"enum": names}},
+        "fix": boolean("Whether the fixes are offered and applied.", true),
+        "globs": strings(),
+        "level": level(&[Level::Allow, Level::Warn, Level::Deny]),
+        "lints": {
+            "type": "object",
+            "additionalProperties": {"anyOf": [{"$ref": "#/definitions/level"}, {"type": "object"}]},
+            "properties": lints,
+        },
+    })
+}
+
+/// Returns the schema for the setting of a lint or group: a level, or a table with a level and options.
+fn lint_setting(lint: &Leveled<'_>) -> Value {
+    let level =
+        if lint.fixed { level(&[Level::Deny]) } else { json!({"$ref": "#/definitions/level"}) };
+
     let mut properties = Map::new();
-    properties.insert("level".to_owned(), level());
+    properties.insert("level".to_owned(), level.clone());
     properties.insert(FIX.to_owned(), json!({"$ref": "#/definitions/fix"}));
-    let options = leveled.options.iter().map(|entry| (entry.name.to_owned(), option(entry)));
-    properties.extend(options);
+    for entry in lint.options {
+        properties.insert(entry.name.to_owned(), option(entry));
+    }
+
     let table = json!({
         "type": "object",
         "additionalProperties": false,
         "properties": properties,
     });
-    let value = json!({"description": leveled.about, "anyOf": [level(), table]});
-    (leveled.name.to_owned(), value)
+    json!({"description": lint.about, "anyOf": [level, table]})
 }
 
 fn option(entry: &OptionEntry) -> Value {
@@ -230,7 +255,7 @@ fn described(description: &str, value: Value) -> Value {
     value
 }
 
-fn switch(description: &str, default: bool) -> Value {
+fn boolean(description: &str, default: bool) -> Value {
     json!({"type": "boolean", "description": description, "default": default})
 }
 
@@ -241,12 +266,9 @@ fn table(description: &str, properties: Value) -> Value {
     table
 }
 
-/// Returns the schema of an array of tables, in which all `properties` are required.
-fn tables(description: &str, properties: Value) -> Value {
-    let required: Vec<_> =
-        properties.as_object().into_iter().flat_map(Map::keys).cloned().collect();
-    let mut items = json!({"type": "object", "additionalProperties": false});
-    items["required"] = required.into();
+fn array_of_tables(description: &str, required_keys: &[&str], properties: Value) -> Value {
+    let mut items =
+        json!({"type": "object", "additionalProperties": false, "required": required_keys});
     items["properties"] = properties;
     json!({"description": description, "type": "array", "items": items})
 }

@@ -27,7 +27,7 @@ impl LintSetting {
     pub(crate) fn fix(&self) -> Option<bool> {
         let option = self.options.iter().find(|option| option.name.value == FIX)?;
         match option.value.value {
-            OptionValue::Bool(is_fixed) => Some(is_fixed),
+            OptionValue::Bool(offers_fixes) => Some(offers_fixes),
             _ => None,
         }
     }
@@ -206,19 +206,22 @@ impl Config {
         self.settings.lints.iter().chain(overrides)
     }
 
-    /// Returns an error for each entry whose name is not among the `known` lints and groups.
-    pub fn check_names(&self, known: &[&str]) -> Vec<ConfigError> {
-        self.all_lints()
-            .filter(|lint| !known.contains(&lint.name.value.as_str()))
-            .map(|lint| {
-                let name = &lint.name.value;
-                let error = self.error(lint.name.span, format!("unknown lint `{name}`"));
-                match similar_name(name, known) {
-                    Some(near) => error.help(did_you_mean(near)),
-                    None => error.help("run `rf lints` to list all lints and groups"),
-                }
-            })
-            .collect()
+    /// Returns an error for each entry whose name is not among the `known_names` of lints and groups.
+    pub fn check_names(&self, known_names: &[&str]) -> Vec<ConfigError> {
+        let mut errors = Vec::new();
+        for lint in self.all_lints() {
+            let name = lint.name.value.as_str();
+            if known_names.contains(&name) {
+                continue;
+            }
+
+            let help = match similar_name(name, known_names) {
+                Some(similar) => did_you_mean(similar),
+                None => "run `rf lints` to list all lints and groups".to_owned(),
+            };
+            errors.push(self.error(lint.name.span, format!("unknown lint `{name}`")).help(help));
+        }
+        errors
     }
 
     /// Returns an error for each of the `fixed` lints, whose level is always deny, that is set to
@@ -234,38 +237,57 @@ impl Config {
             .collect()
     }
 
-    /// Returns an error for each option of the lint `name` that is unknown or has a value of the
-    /// wrong type.
-    pub fn check_options(&self, name: &str, known: &[(&str, OptionKind)]) -> Vec<ConfigError> {
-        let settings = self.all_lints().filter(|lint| lint.name.value == name);
-        let options = settings.flat_map(|lint| &lint.options);
-        let known = [&[(FIX, OptionKind::Bool)], known].concat();
-        options.filter_map(|option| self.check_option(name, option, &known)).collect()
+    /// Returns an error for each option of the lint `name` that is not among its `options`, or has
+    /// a value of the wrong type.
+    pub fn check_options(&self, name: &str, options: &[(&str, OptionKind)]) -> Vec<ConfigError> {
+        let valid_options = [&[(FIX, OptionKind::Bool)], options].concat();
+
+        self.all_lints()
+            .filter(|lint| lint.name.value == name)
+            .flat_map(|lint| &lint.options)
+            .filter_map(|option| self.check_option(name, option, &valid_options))
+            .collect()
     }
 
     fn check_option(
         &self,
         lint: &str,
         option: &LintOption,
-        known: &[(&str, OptionKind)],
+        valid_options: &[(&str, OptionKind)],
     ) -> Option<ConfigError> {
         let name = &option.name.value;
-        let Some((_, kind)) = known.iter().find(|(known, _)| known == name) else {
-            let message = format!("unknown option `{name}` for `{lint}`");
-            let error = self.error(option.name.span, message);
-            let mut names = vec!["level"];
-            names.extend(known.iter().map(|(name, _)| *name));
-            return Some(match similar_name(name, &names) {
-                Some(near) => error.help(did_you_mean(near)),
-                None => error.help(format!("use {}", listed(&names, "or"))),
-            });
+        let Some(&(_, expected)) = valid_options.iter().find(|(valid_name, _)| valid_name == name)
+        else {
+            return Some(self.unknown_option(lint, option, valid_options));
         };
-        let expected = kind.describe();
-        let found = option.value.value.kind().describe();
-        if expected == found {
+
+        let actual = option.value.value.kind();
+        if actual == expected {
             return None;
         }
-        let message = format!("wrong type for `{name}`: expected {expected}, found {found}");
+
+        let message = format!(
+            "wrong type for `{name}`: expected {}, found {}",
+            expected.describe(),
+            actual.describe()
+        );
         Some(self.error(option.value.span, message))
+    }
+
+    fn unknown_option(
+        &self,
+        lint: &str,
+        option: &LintOption,
+        valid_options: &[(&str, OptionKind)],
+    ) -> ConfigError {
+        let mut valid_keys = vec!["level"];
+        valid_keys.extend(valid_options.iter().map(|(name, _)| *name));
+
+        let name = &option.name.value;
+        let help = match similar_name(name, &valid_keys) {
+            Some(similar) => did_you_mean(similar),
+            None => format!("use {}", listed(&valid_keys, "or")),
+        };
+        self.error(option.name.span, format!("unknown option `{name}` for `{lint}`")).help(help)
     }
 }

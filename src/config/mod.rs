@@ -9,6 +9,7 @@ mod globs;
 mod json_schema;
 mod lints;
 mod loaded;
+mod loader;
 mod required_version;
 mod style;
 pub(crate) mod terraform;
@@ -131,16 +132,6 @@ pub(crate) struct MoreSettings {
     pub(crate) terraform: terraform::TerraformSettings,
 }
 
-impl LoadedConfig {
-    /// Returns the `files` of each table that has some, with the name of the table.
-    pub(crate) fn globs_of_tables(&self) -> impl Iterator<Item = (&'static str, &Globs)> {
-        let schemas = self.settings.schemas.iter().map(|table| ("schema", &table.files));
-        let lints = self.settings.overrides.iter().map(|table| &table.files);
-        let styles = self.more.fmt_overrides.iter().map(|table| &table.files);
-        schemas.chain(lints.chain(styles).map(|globs| ("overrides", globs)))
-    }
-}
-
 impl Default for MoreSettings {
     fn default() -> Self {
         Self {
@@ -170,6 +161,15 @@ pub struct SchemaMapping {
     pub url: Located<String>,
     /// The absolute path of the directory.
     pub path: Located<PathBuf>,
+}
+
+impl SchemaMapping {
+    /// Checks whether `url` starts with the prefix. `https://example.com` does not apply to `https://example.com.evil`.
+    fn applies_to(&self, url: &str) -> bool {
+        let prefix = self.url.value.as_str();
+        let Some(rest) = url.strip_prefix(prefix) else { return false };
+        rest.is_empty() || rest.starts_with('/') || prefix.ends_with('/')
+    }
 }
 
 /// Levels and options for some files.
@@ -205,7 +205,7 @@ impl Config {
             return Err(vec![error]);
         }
 
-        let inherited = decode::Decoded::default();
+        let inherited = decode::DecodedConfig::default();
         config.settings = decode::decode(path, directory, &config.text, inherited)?.settings;
         Ok(config)
     }
@@ -235,18 +235,23 @@ impl Config {
     /// exist. The longest matching prefix is used. Returns `None` if the path would be outside of
     /// the directory.
     pub fn local_schema(&self, url: &str) -> Option<PathBuf> {
-        let fits = |mapping: &&SchemaMapping| {
-            let prefix = mapping.url.value.as_str();
-            url.strip_prefix(prefix).is_some_and(|rest| {
-                rest.is_empty() || rest.starts_with('/') || prefix.ends_with('/')
-            })
-        };
-        let mapping =
-            self.settings.schema_map.iter().filter(fits).max_by_key(|m| m.url.value.len())?;
-        let rest = url[mapping.url.value.len()..].trim_start_matches('/');
-        let inside = rest.split(['/', '\\']).all(|part| part != "..");
+        let mapping = self
+            .settings
+            .schema_map
+            .iter()
+            .filter(|mapping| mapping.applies_to(url))
+            .max_by_key(|mapping| mapping.url.value.len())?;
+
+        let relative_path = url[mapping.url.value.len()..].trim_start_matches('/');
+        if relative_path.split(['/', '\\']).any(|component| component == "..") {
+            return None;
+        }
+
         let directory = &mapping.path.value;
-        inside.then(|| if rest.is_empty() { directory.clone() } else { directory.join(rest) })
+        if relative_path.is_empty() {
+            return Some(directory.clone());
+        }
+        Some(directory.join(relative_path))
     }
 
     /// Returns the absolute `path` relative to the directory of the configuration, or `None` if it

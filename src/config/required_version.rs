@@ -20,6 +20,7 @@ pub(super) fn parse(text: &str) -> Option<Constraint> {
 
 /// Returns an error if the text of `config` requires another release. The decoder reports an invalid setting.
 pub(super) fn check(config: &Config) -> Option<ConfigError> {
+    // The search only saves the parsing of most configurations.
     if !config.text.contains(KEY) {
         return None;
     }
@@ -28,7 +29,10 @@ pub(super) fn check(config: &Config) -> Option<ConfigError> {
     let (document, _) = DeTable::parse_recoverable(&config.text);
     let value = document.get_ref().get(KEY)?;
     let required = value.get_ref().as_str()?;
-    if parse(required)?.allows(&Version::parse(CURRENT)?) {
+
+    let constraint = parse(required)?;
+    let current = Version::parse(CURRENT)?;
+    if constraint.allows(&current) {
         return None;
     }
 

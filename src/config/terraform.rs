@@ -9,9 +9,13 @@ use std::fmt;
 use std::path::Path;
 use std::sync::Arc;
 
+/// The placeholder for the name of an environment.
 pub(crate) const NAME_PLACEHOLDER: &str = "{name}";
+
+/// The placeholders that [`EnvironmentTable::expand`] replaces.
 pub(super) const PLACEHOLDERS: [&str; 3] = [NAME_PLACEHOLDER, "{module}", "{directory}"];
 
+/// The keys of `[terraform]` that are not about the schemas of providers.
 #[derive(Clone, Default)]
 pub(crate) struct TerraformSettings {
     /// In the order of the files, starting with the extended one.
@@ -21,6 +25,7 @@ pub(crate) struct TerraformSettings {
     pub(crate) generated_files: Option<Vec<GeneratedFile>>,
 }
 
+/// A program that runs Terraform modules.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Tool {
     Terraform,
@@ -82,11 +87,13 @@ impl EnvironmentTable {
 
     /// Replaces the placeholders in a text, for the environment `name` of a module.
     pub(crate) fn expand(&self, text: &str, module: &Path, name: &str) -> String {
-        let relative = module.strip_prefix(self.directory()).unwrap_or(module).to_string_lossy();
-        let relative = relative.replace(std::path::MAIN_SEPARATOR, "/");
+        let relative = module.strip_prefix(self.directory()).unwrap_or(module);
+        let relative = relative.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
+        let module_path = if relative.is_empty() { "." } else { &relative };
+        let directory_name = module.file_name().unwrap_or_default().to_string_lossy();
 
-        text.replace("{module}", if relative.is_empty() { "." } else { &relative })
-            .replace("{directory}", &module.file_name().unwrap_or_default().to_string_lossy())
+        text.replace("{module}", module_path)
+            .replace("{directory}", &directory_name)
             .replace(NAME_PLACEHOLDER, name)
     }
 }

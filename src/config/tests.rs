@@ -9,48 +9,66 @@ fn parse(text: &str) -> Result<Config, Vec<ConfigError>> {
     Config::parse(Path::new(FILE_NAME), Path::new(DIRECTORY), text)
 }
 
-fn good(text: &str) -> Config {
+fn parse_valid(text: &str) -> Config {
     parse(text).unwrap_or_else(|errors| panic!("{errors:?}"))
 }
 
-/// Returns the source, message and help of each error in `text`.
-fn faults(text: &str) -> Vec<(String, String, String)> {
-    faults_of(parse(text).unwrap_err())
+/// What a user sees of an error.
+#[derive(PartialEq, Debug)]
+struct ShownError {
+    /// The underlined text.
+    source: String,
+    message: String,
+    /// Empty if there is no help.
+    help: String,
 }
 
-fn faults_of(errors: Vec<ConfigError>) -> Vec<(String, String, String)> {
-    let fault = |error: ConfigError| {
-        let place = error.text[error.span.unwrap().range()].to_owned();
-        (place, error.message, error.help.unwrap_or_default())
-    };
-    errors.into_iter().map(fault).collect()
+impl ShownError {
+    fn new(source: &str, message: &str, help: &str) -> Self {
+        Self { source: source.to_owned(), message: message.to_owned(), help: help.to_owned() }
+    }
 }
 
-fn fault(text: &str) -> (String, String, String) {
-    let mut faults = faults(text);
-    assert_eq!(faults.len(), 1, "{faults:?}");
-    faults.remove(0)
+fn show(errors: Vec<ConfigError>) -> Vec<ShownError> {
+    errors
+        .into_iter()
+        .map(|error| ShownError {
+            source: error.text[error.span.unwrap().range()].to_owned(),
+            message: error.message,
+            help: error.help.unwrap_or_default(),
+        })
+        .collect()
 }
 
-fn tuple(place: &str, message: &str, help: &str) -> (String, String, String) {
-    (place.to_owned(), message.to_owned(), help.to_owned())
+fn errors_in(text: &str) -> Vec<ShownError> {
+    show(parse(text).unwrap_err())
+}
+
+fn only_error(text: &str) -> ShownError {
+    let mut errors = errors_in(text);
+    assert_eq!(errors.len(), 1, "{errors:?}");
+    errors.remove(0)
 }
 
 #[test]
 fn example_contains_the_defaults() {
-    assert_eq!(good(EXAMPLE).settings, Settings::default());
-    assert_eq!(good("").settings, Settings::default());
+    assert_eq!(parse_valid(EXAMPLE).settings, Settings::default());
+    assert_eq!(parse_valid("").settings, Settings::default());
 }
 
 #[test]
 fn example_is_valid_with_all_settings() {
-    let setting = |line: &&str| {
-        let bare = line.trim_start_matches("# ");
-        !line.starts_with('#') || bare.starts_with('[') || bare.contains(" = ")
-    };
-    let all: Vec<&str> =
-        EXAMPLE.lines().filter(setting).map(|line| line.trim_start_matches("# ")).collect();
-    let settings = good(&all.join("\n")).settings;
+    // The example has settings that are commented out, such as `# [[schema]]`, and comments in prose.
+    let mut lines = Vec::new();
+    for line in EXAMPLE.lines() {
+        let uncommented = line.trim_start_matches("# ");
+        let is_setting = uncommented.starts_with('[') || uncommented.contains(" = ");
+        if is_setting || !line.starts_with('#') {
+            lines.push(uncommented);
+        }
+    }
+
+    let settings = parse_valid(&lines.join("\n")).settings;
     assert_eq!(settings.lints.len(), 3);
     assert_eq!(settings.schemas.len(), 1);
     assert_eq!(settings.schema_map.len(), 1);
@@ -59,7 +77,7 @@ fn example_is_valid_with_all_settings() {
 
 #[test]
 fn every_setting_is_parsed() {
-    let config = good(
+    let config = parse_valid(
         r#"
         [files]
         include = ["config/**/*.hcl"]
@@ -113,14 +131,15 @@ fn every_setting_is_parsed() {
 
 #[test]
 fn entries_keep_their_order() {
-    let config = good("[lints]\nz = \"deny\"\nall = \"allow\"\n[lints.b]\nlevel = \"warn\"\n");
+    let config =
+        parse_valid("[lints]\nz = \"deny\"\nall = \"allow\"\n[lints.b]\nlevel = \"warn\"\n");
     let levels = [("z", Level::Deny), ("all", Level::Allow), ("b", Level::Warn)];
     assert_eq!(config.levels_for(Path::new("/project/a.rf.hcl")), levels);
 }
 
 #[test]
 fn longest_url_prefix_applies() {
-    let config = good(
+    let config = parse_valid(
         "[schema-map]\n\"https://e.com/\" = \"all\"\n\"https://e.com/v2/\" = \"two\"\n\
          \"https://f.com\" = \"f\"",
     );
@@ -137,60 +156,54 @@ fn longest_url_prefix_applies() {
 #[test]
 fn unknown_keys_are_reported_with_a_suggestion() {
     assert_eq!(
-        fault("[files]\ninclde = []"),
-        tuple("inclde", "unknown key `inclde` in `[files]`", "did you mean `include`?")
+        only_error("[files]\ninclde = []"),
+        ShownError::new("inclde", "unknown key `inclde` in `[files]`", "did you mean `include`?")
     );
     assert_eq!(
-        fault("[format]\n"),
-        tuple(
+        only_error("[format]\n"),
+        ShownError::new(
             "format",
             "unknown key `format` at the top level",
             "use `required-version`, `extend`, `custom-lints`, `files`, `fmt`, `lints`, `link`, `schema`, `schema-map`, `terraform` or `overrides`"
         )
     );
-    assert_eq!(fault("[[schema]]\nfiles = []\npath = \"a\"\nx = 1").0, "x");
-    assert_eq!(fault("[[overrides]]\nfiles = []\nlints = {}\nlint = 1").2, "did you mean `lints`?");
+    assert_eq!(only_error("[[schema]]\nfiles = []\npath = \"a\"\nx = 1").source, "x");
+    assert_eq!(
+        only_error("[[overrides]]\nfiles = []\nlints = {}\nlint = 1").help,
+        "did you mean `lints`?"
+    );
 }
 
 #[test]
 fn wrong_types_are_reported_at_the_value() {
-    let message = |text| {
-        let (place, message, _) = fault(text);
-        (place, message)
-    };
-    let pair = |place: &str, message: &str| (place.to_owned(), message.to_owned());
-    let expected = pair("\"yes\"", "wrong type for `order`: expected a boolean, found a string");
-    assert_eq!(message("[fmt]\norder = \"yes\""), expected);
+    let cases = [
+        ("[fmt]\norder = \"yes\"", "\"yes\"", "`order`: expected a boolean, found a string"),
+        (
+            "[files]\nexclude = \"a\"",
+            "\"a\"",
+            "`exclude`: expected an array of strings, found a string",
+        ),
+        ("[files]\nexclude = [\"a\", 1]", "1", "`exclude[1]`: expected a string, found an integer"),
+        ("fmt = 1", "1", "`fmt`: expected a table, found an integer"),
+        ("lints = [\"a\"]", "[\"a\"]", "`lints`: expected a table, found an array"),
+        ("[lints]\na = true", "true", "`a`: expected a level or a table, found a boolean"),
+    ];
+    for (text, source, details) in cases {
+        let error = only_error(text);
+        assert_eq!(error.source, source);
+        assert_eq!(error.message, format!("wrong type for {details}"));
+    }
+
     assert_eq!(
-        message("[files]\nexclude = \"a\""),
-        pair("\"a\"", "wrong type for `exclude`: expected an array of strings, found a string")
-    );
-    assert_eq!(
-        message("[files]\nexclude = [\"a\", 1]"),
-        pair("1", "wrong type for `exclude[1]`: expected a string, found an integer")
-    );
-    assert_eq!(
-        message("fmt = 1"),
-        pair("1", "wrong type for `fmt`: expected a table, found an integer")
-    );
-    assert_eq!(
-        message("lints = [\"a\"]"),
-        pair("[\"a\"]", "wrong type for `lints`: expected a table, found an array")
-    );
-    assert_eq!(
-        message("[lints]\na = true"),
-        pair("true", "wrong type for `a`: expected a level or a table, found a boolean")
-    );
-    assert_eq!(
-        message("[schema]\n").1,
+        only_error("[schema]\n").message,
         "wrong type for `schema`: expected an array of tables, written `[[schema]]`, found a table"
     );
 }
 
 #[test]
 fn missing_keys_are_reported() {
-    let found = faults("[[schema]]\nfiles = []\n\n[[overrides]]\n");
-    let messages: Vec<_> = found.iter().map(|(_, message, _)| message.as_str()).collect();
+    let errors = errors_in("[[schema]]\nfiles = []\n\n[[overrides]]\n");
+    let messages: Vec<_> = errors.iter().map(|error| error.message.as_str()).collect();
     assert_eq!(
         messages,
         [
@@ -199,32 +212,35 @@ fn missing_keys_are_reported() {
             "missing `lints` or `fmt` in `[[overrides]]`"
         ]
     );
-    assert_eq!(found[0].0, "[[schema]]");
+    assert_eq!(errors[0].source, "[[schema]]");
 }
 
 #[test]
 fn levels_are_checked() {
     assert_eq!(
-        fault("[lints]\na = \"wran\""),
-        tuple("\"wran\"", "unknown level `wran`", "did you mean `warn`?")
+        only_error("[lints]\na = \"wran\""),
+        ShownError::new("\"wran\"", "unknown level `wran`", "did you mean `warn`?")
     );
-    assert_eq!(fault("[lints]\na = { level = \"error\" }").2, "use `allow`, `warn` or `deny`");
+    assert_eq!(
+        only_error("[lints]\na = { level = \"error\" }").help,
+        "use `allow`, `warn` or `deny`"
+    );
 }
 
 #[test]
 fn all_errors_are_reported_in_order() {
-    let places: Vec<_> = faults("[fmt]\norder = 1\nx = 2\n[files]\ninclude = [\"a[\", \"/b\"]")
-        .into_iter()
-        .map(|(place, ..)| place)
-        .collect();
-    assert_eq!(places, ["1", "x", "\"a[\"", "\"/b\""]);
+    let errors = errors_in("[fmt]\norder = 1\nx = 2\n[files]\ninclude = [\"a[\", \"/b\"]");
+    let sources: Vec<_> = errors.iter().map(|error| error.source.as_str()).collect();
+    assert_eq!(sources, ["1", "x", "\"a[\"", "\"/b\""]);
 }
 
 #[test]
 fn invalid_toml_is_reported_at_its_position() {
-    for (text, place) in [("[fmt]\norder = = 1", "="), ("a = 1\na = 2", "a"), ("[fmt", "")] {
-        let (found, message, _) = fault(text);
-        assert_eq!(found, place, "{text}: {message}");
+    for (text, expected_source) in
+        [("[fmt]\norder = = 1", "="), ("a = 1\na = 2", "a"), ("[fmt", "")]
+    {
+        let ShownError { source, message, .. } = only_error(text);
+        assert_eq!(source, expected_source, "{text}: {message}");
         assert!(message.starts_with("invalid TOML: "), "{message}");
         assert!(!message.ends_with('.'), "{message}");
     }
@@ -232,40 +248,49 @@ fn invalid_toml_is_reported_at_its_position() {
 
 #[test]
 fn byte_order_mark_does_not_change_positions() {
-    assert_eq!(fault("\u{feff}[fmt]\norder = 1").0, "1");
+    assert_eq!(only_error("\u{feff}[fmt]\norder = 1").source, "1");
 }
 
 #[test]
 fn too_large_number_is_reported() {
-    let (place, message, _) = fault("[lints]\na = { percent = 99999999999999999999 }");
-    assert_eq!(place, "99999999999999999999");
+    let ShownError { source, message, .. } =
+        only_error("[lints]\na = { percent = 99999999999999999999 }");
+    assert_eq!(source, "99999999999999999999");
     assert_eq!(message, "`percent` must fit in 64 bits");
 }
 
 #[test]
 fn unknown_lints_in_overrides_are_reported() {
-    let config = good(
+    let config = parse_valid(
         "[lints]\nneer-limit = \"warn\"\nall = \"deny\"\n\
          [[overrides]]\nfiles = []\nlints = { zzz = \"allow\" }",
     );
-    let faults = faults_of(config.check_names(&["near-limit", "all", "unused-definition"]));
+    let errors = show(config.check_names(&["near-limit", "all", "unused-definition"]));
     assert_eq!(
-        faults,
+        errors,
         [
-            tuple("neer-limit", "unknown lint `neer-limit`", "did you mean `near-limit`?"),
-            tuple("zzz", "unknown lint `zzz`", "run `rf lints` to list all lints and groups"),
+            ShownError::new(
+                "neer-limit",
+                "unknown lint `neer-limit`",
+                "did you mean `near-limit`?"
+            ),
+            ShownError::new(
+                "zzz",
+                "unknown lint `zzz`",
+                "run `rf lints` to list all lints and groups"
+            ),
         ]
     );
 }
 
 #[test]
 fn fixed_levels_can_only_be_deny() {
-    let config = good(
+    let config = parse_valid(
         "[lints]\nsyntax-error = \"warn\"\n[[overrides]]\nfiles = []\nlints = { syntax-error = \"deny\" }",
     );
     assert_eq!(
-        faults_of(config.check_levels(&["syntax-error"])),
-        [tuple(
+        show(config.check_levels(&["syntax-error"])),
+        [ShownError::new(
             "syntax-error",
             "`syntax-error` is always reported as an error",
             "remove this setting"
@@ -275,17 +300,21 @@ fn fixed_levels_can_only_be_deny() {
 
 #[test]
 fn options_are_checked_by_name_and_kind() {
-    let config = good("[lints]\na = { percnt = 1, percent = \"80\" }\nb = { c = 1 }");
-    let known = [("percent", OptionKind::Integer)];
+    let config = parse_valid("[lints]\na = { percnt = 1, percent = \"80\" }\nb = { c = 1 }");
+    let options = [("percent", OptionKind::Integer)];
     assert_eq!(
-        faults_of(config.check_options("a", &known)),
+        show(config.check_options("a", &options)),
         [
-            tuple("percnt", "unknown option `percnt` for `a`", "did you mean `percent`?"),
-            tuple("\"80\"", "wrong type for `percent`: expected an integer, found a string", ""),
+            ShownError::new("percnt", "unknown option `percnt` for `a`", "did you mean `percent`?"),
+            ShownError::new(
+                "\"80\"",
+                "wrong type for `percent`: expected an integer, found a string",
+                ""
+            ),
         ]
     );
-    assert_eq!(faults_of(config.check_options("b", &[]))[0].2, "use `level` or `fix`");
-    assert!(config.check_options("c", &known).is_empty());
+    assert_eq!(show(config.check_options("b", &[]))[0].help, "use `level` or `fix`");
+    assert!(config.check_options("c", &options).is_empty());
 }
 
 #[test]

@@ -1,26 +1,37 @@
 //! Decodes `[lints]`, and the `lints` of an override.
 
-use super::{Decoder, TOP_LEVEL_VALUES, Value, in_order, located};
+use super::values::{entries_in_order, located};
+use super::{ConfigDecoder, TOP_LEVEL_VALUE_KEYS, TomlValue};
 use crate::config::lints::{LintOption, LintSetting, LintTable, OptionValue};
 use crate::config::{Located, MoreSettings};
 use crate::diagnostic::Level;
 use toml::de::{DeTable, DeValue};
 
-impl Decoder<'_> {
+impl ConfigDecoder<'_> {
     /// Decodes a table of lints, and also records it in `more`.
-    pub(super) fn lints(&mut self, value: &Value<'_>, more: &mut MoreSettings) -> Vec<LintSetting> {
+    ///
+    /// ```toml
+    /// pedantic = "warn"
+    /// near-limit = { level = "deny", percent = 80 }
+    /// ```
+    pub(super) fn lints(
+        &mut self,
+        value: &TomlValue<'_>,
+        more: &mut MoreSettings,
+    ) -> Vec<LintSetting> {
         let mut lints = Vec::new();
         for (key, value) in self.table("lints", value) {
-            if TOP_LEVEL_VALUES.contains(&key.get_ref().as_ref()) {
-                self.unknown(key, "among the lints", &[]);
+            if TOP_LEVEL_VALUE_KEYS.contains(&key.get_ref().as_ref()) {
+                self.report_unknown_key(key, "among the lints", &[]);
                 continue;
             }
+
             let name = located(key.get_ref().to_string(), key);
             let mut lint = LintSetting { name, level: None, options: Vec::new() };
             match value.get_ref() {
                 DeValue::String(_) => lint.level = self.level(value),
-                DeValue::Table(table) => self.lint_table(table, &mut lint),
-                _ => self.mismatch(key.get_ref(), "a level or a table", value),
+                DeValue::Table(table) => self.level_and_options(table, &mut lint),
+                _ => self.report_wrong_type(key.get_ref(), "a level or a table", value),
             }
             lints.push(lint);
         }
@@ -29,8 +40,9 @@ impl Decoder<'_> {
         lints
     }
 
-    fn lint_table(&mut self, table: &DeTable<'_>, lint: &mut LintSetting) {
-        for (key, value) in in_order(table) {
+    /// Decodes the table of one lint. Each key other than `level` is an option.
+    fn level_and_options(&mut self, table: &DeTable<'_>, lint: &mut LintSetting) {
+        for (key, value) in entries_in_order(table) {
             if key.get_ref() == "level" {
                 lint.level = self.level(value);
             } else if let Some(value) = self.option(key.get_ref(), value) {
@@ -40,32 +52,32 @@ impl Decoder<'_> {
         }
     }
 
-    fn level(&mut self, value: &Value<'_>) -> Option<Level> {
+    fn level(&mut self, value: &TomlValue<'_>) -> Option<Level> {
         let name = self.string("level", value)?;
         let level = Level::from_name(&name.value);
         if level.is_none() {
-            let known = [Level::Allow, Level::Warn, Level::Deny].map(Level::name);
-            self.unknown_word("level", &name.value, name.span, &known);
+            let level_names = [Level::Allow, Level::Warn, Level::Deny].map(Level::name);
+            self.report_unknown_word("level", &name.value, name.span, &level_names);
         }
         level
     }
 
-    fn option(&mut self, name: &str, value: &Value<'_>) -> Option<Located<OptionValue>> {
+    /// Decodes the value of an option. Its name and type are checked later, when the lint is known.
+    fn option(&mut self, name: &str, value: &TomlValue<'_>) -> Option<Located<OptionValue>> {
         let option = match value.get_ref() {
             DeValue::Boolean(flag) => OptionValue::Bool(*flag),
             DeValue::String(string) => OptionValue::String(string.to_string()),
             DeValue::Array(_) => OptionValue::Strings(self.strings(name, value)),
             DeValue::Integer(number) => {
                 let Ok(number) = i64::from_str_radix(number.as_str(), number.radix()) else {
-                    let error = self.error(value, format!("`{name}` must fit in 64 bits"));
-                    self.errors.push(error);
+                    self.report(value.span().into(), format!("`{name}` must fit in 64 bits"));
                     return None;
                 };
                 OptionValue::Integer(number)
             }
             _ => {
                 let expected = "a boolean, an integer, a string or an array of strings";
-                self.mismatch(name, expected, value);
+                self.report_wrong_type(name, expected, value);
                 return None;
             }
         };

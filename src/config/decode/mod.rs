@@ -3,11 +3,13 @@
 
 mod fmt;
 mod lints;
+mod report;
+mod secrets;
 mod terraform;
+mod values;
 
-pub(crate) use terraform::variable_values;
+pub(crate) use secrets::variable_values;
 
-use super::globs::BadGlobs;
 use super::required_version;
 use super::style::FmtOverride;
 use super::{
@@ -19,24 +21,40 @@ use crate::sort;
 use crate::source::{absolute, is_url};
 use crate::span::Span;
 use crate::suggest::{did_you_mean, similar_name};
-use crate::text::{listed, with_article};
+use crate::text::listed;
+use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
+use values::{entries_in_order, located};
 
 /// The name in `[files] languages` that selects all languages.
 pub(super) const ALL_LANGUAGES: &str = "all";
 
-/// The keys that TOML takes for a part of a table if they are written after it.
-const TOP_LEVEL_VALUES: [&str; 3] = [required_version::KEY, "extend", "custom-lints"];
+const TOP_LEVEL_KEYS: [&str; 11] = [
+    required_version::KEY,
+    "extend",
+    "custom-lints",
+    "files",
+    "fmt",
+    "lints",
+    "link",
+    "schema",
+    "schema-map",
+    "terraform",
+    "overrides",
+];
 
-type Key<'t> = Spanned<std::borrow::Cow<'t, str>>;
-type Value<'t> = Spanned<DeValue<'t>>;
+/// The top-level keys that are not tables. If they are written below a table, TOML makes them a part of it.
+const TOP_LEVEL_VALUE_KEYS: [&str; 3] = [required_version::KEY, "extend", "custom-lints"];
 
-/// What a configuration file says.
+type TomlKey<'t> = Spanned<Cow<'t, str>>;
+type TomlValue<'t> = Spanned<DeValue<'t>>;
+
+/// The contents of a configuration file.
 #[derive(Default)]
-pub(super) struct Decoded {
+pub(super) struct DecodedConfig {
     pub(super) settings: Settings,
     pub(super) more: MoreSettings,
     /// The absolute path of the configuration that it extends.
@@ -48,24 +66,27 @@ pub(super) struct Decoded {
 }
 
 /// Decodes the configuration `text` of the file shown as `path`. Relative paths in it are resolved
-/// against `directory`. Its lists are added to the `inherited` ones, and its other values replace those.
+/// against `directory`. Its lists are added to the `inherited` lists, and its other values replace
+/// the inherited values.
 pub(super) fn decode(
     path: &Path,
     directory: &Path,
     text: &Arc<str>,
-    inherited: Decoded,
-) -> Result<Decoded, Vec<ConfigError>> {
+    inherited: DecodedConfig,
+) -> Result<DecodedConfig, Vec<ConfigError>> {
     let document = match DeTable::parse(text) {
-        Ok(document) => document,
+        Ok(document) => document.into_inner(),
         Err(error) => {
             let span = error.span().map_or(Span::at(text.len()), Span::from);
             let message = format!("invalid TOML: {}", error.message());
             return Err(vec![ConfigError::new(path, text, span, message)]);
         }
     };
-    let awaits_extended = document.get_ref().contains_key("extend") && !inherited.is_inherited;
-    let mut decoder = Decoder { path, directory, text, awaits_extended, errors: Vec::new() };
-    let config = decoder.document(document.get_ref(), inherited);
+
+    let awaits_extended = document.contains_key("extend") && !inherited.is_inherited;
+    let mut decoder = ConfigDecoder { path, directory, text, awaits_extended, errors: Vec::new() };
+    let config = decoder.document(&document, inherited);
+
     let mut errors = decoder.errors;
     if errors.is_empty() {
         return Ok(config);
@@ -81,39 +102,34 @@ pub(super) fn extended_path(config: &Config) -> Option<PathBuf> {
     Some(absolute(&config.directory, Path::new(path)))
 }
 
-struct Decoder<'a> {
+/// The decoder of one file. A method that is named after a key or a type decodes such a value. If the value is
+/// invalid, the method records an error and returns `None` or an empty value, so that decoding can go on.
+struct ConfigDecoder<'a> {
+    /// The path of the file, as it is shown.
     path: &'a Path,
+    /// The absolute directory that paths in the file are relative to.
     directory: &'a Path,
     text: &'a Arc<str>,
-    /// Whether the file is decoded again, with the settings of the one that it extends.
+    /// Whether the file will be decoded again, with the settings of the configuration that it extends.
     awaits_extended: bool,
     errors: Vec<ConfigError>,
 }
 
-impl Decoder<'_> {
-    fn document(&mut self, document: &DeTable<'_>, mut decoded: Decoded) -> Decoded {
-        const KEYS: [&str; 11] = [
-            required_version::KEY,
-            "extend",
-            "custom-lints",
-            "files",
-            "fmt",
-            "lints",
-            "link",
-            "schema",
-            "schema-map",
-            "terraform",
-            "overrides",
-        ];
-        let Decoded { settings, more, extend, custom_lints, .. } = &mut decoded;
-        for (key, value) in in_order(document) {
+impl ConfigDecoder<'_> {
+    /// Decodes the top level of a file into `decoded`, which starts with the inherited settings.
+    fn document(&mut self, document: &DeTable<'_>, mut decoded: DecodedConfig) -> DecodedConfig {
+        let DecodedConfig { settings, more, extend, custom_lints, .. } = &mut decoded;
+
+        for (key, value) in entries_in_order(document) {
             let name = key.get_ref().as_ref();
             match name {
                 required_version::KEY => self.required_version(value),
-                "extend" => *extend = self.string(name, value).map(|path| self.normalized(&path)),
+                "extend" => {
+                    *extend = self.string(name, value).map(|path| self.normalized_path(&path));
+                }
                 "custom-lints" => {
                     let paths = self.strings(name, value);
-                    *custom_lints = paths.iter().map(|path| self.normalized(path)).collect();
+                    *custom_lints = paths.iter().map(|path| self.normalized_path(path)).collect();
                 }
                 "files" => self.files(value, settings),
                 "fmt" => {
@@ -122,256 +138,167 @@ impl Decoder<'_> {
                 }
                 "lints" => settings.lints.extend(self.lints(value, more)),
                 "link" => self.link(value, settings),
-                "schema" => self.schemas(value, settings),
+                "schema" => {
+                    for table in self.array_of_tables(name, value) {
+                        settings.schemas.extend(self.schema_rule(table));
+                    }
+                }
                 "schema-map" => self.schema_map(value, settings),
                 "terraform" => self.terraform(value, more),
-                "overrides" => self.overrides(value, settings, more),
-                _ => self.unknown(key, "at the top level", &KEYS),
+                "overrides" => {
+                    for table in self.array_of_tables(name, value) {
+                        self.override_table(table, settings, more);
+                    }
+                }
+                _ => self.report_unknown_key(key, "at the top level", &TOP_LEVEL_KEYS),
             }
         }
         decoded
     }
 
-    /// Reports an invalid constraint. [`required_version::check`] compares a valid one with this release.
-    fn required_version(&mut self, value: &Value<'_>) {
+    /// Reports an invalid constraint. [`required_version::check`] compares a valid constraint with this release.
+    fn required_version(&mut self, value: &TomlValue<'_>) {
         let Some(text) = self.string(required_version::KEY, value) else { return };
         if required_version::parse(&text.value).is_none() {
             let message = format!("invalid version constraint `{}`", text.value);
-            self.report(text.span, message, "write a constraint such as `>= 0.1` or `~> 0.1.0`");
+            self.report_with_help(
+                text.span,
+                message,
+                "write a constraint such as `>= 0.1` or `~> 0.1.0`",
+            );
         }
     }
 
-    fn files(&mut self, value: &Value<'_>, settings: &mut Settings) {
-        for (key, value) in self.table("files", value) {
-            match key.get_ref().as_ref() {
-                "include" => settings.include.append(self.globs("include", value, Globs::new)),
-                "exclude" => {
-                    settings.exclude.append(self.globs("exclude", value, Globs::for_exclusion));
-                }
+    /// Decodes `[files]`.
+    fn files(&mut self, table: &TomlValue<'_>, settings: &mut Settings) {
+        const KEYS: [&str; 4] = ["include", "exclude", "languages", "markdown"];
+
+        for (key, value) in self.table("files", table) {
+            let name = key.get_ref().as_ref();
+            match name {
+                "include" => settings.include.append(self.globs(name, value, Globs::new)),
+                "exclude" => settings.exclude.append(self.globs(name, value, Globs::for_exclusion)),
                 "languages" => settings.languages = self.languages(value),
                 "markdown" => {
-                    settings.include.has_markdown =
-                        self.bool("markdown", value).unwrap_or_default();
+                    settings.include.has_markdown = self.boolean(name, value).unwrap_or_default();
                 }
-                _ => self.unknown(
-                    key,
-                    "in `[files]`",
-                    &["include", "exclude", "languages", "markdown"],
-                ),
+                _ => self.report_unknown_key(key, "in `[files]`", &KEYS),
             }
         }
     }
 
     /// Returns the names of the listed languages, or `None` if the list contains `all`.
-    fn languages(&mut self, value: &Value<'_>) -> Option<Vec<&'static str>> {
-        let known = languages::names();
+    fn languages(&mut self, value: &TomlValue<'_>) -> Option<Vec<&'static str>> {
+        let language_names = languages::names();
+
         let mut selected = Vec::new();
-        for name in self.strings("languages", value) {
-            if name.value == ALL_LANGUAGES {
+        for Located { value: name, span } in self.strings("languages", value) {
+            if name == ALL_LANGUAGES {
                 return None;
             }
-            selected.extend(known.iter().find(|known| **known == name.value));
-            if !known.contains(&&*name.value) {
-                let message = format!("unknown language `{}`", name.value);
-                let error = ConfigError::new(self.path, self.text, name.span, message);
-                self.errors.push(error.help(match similar_name(&name.value, &known) {
-                    Some(near) => did_you_mean(near),
-                    None => format!("expected {}", listed(&known, "or")),
-                }));
+            if let Some(language) = language_names.iter().find(|language| **language == name) {
+                selected.push(*language);
+                continue;
             }
+
+            let help = match similar_name(&name, &language_names) {
+                Some(similar) => did_you_mean(similar),
+                None => format!("expected {}", listed(&language_names, "or")),
+            };
+            self.report_with_help(span, format!("unknown language `{name}`"), help);
         }
         Some(selected)
     }
 
-    fn link(&mut self, value: &Value<'_>, settings: &mut Settings) {
-        for (key, value) in self.table("link", value) {
-            match key.get_ref().as_ref() {
+    /// Decodes `[link]`.
+    fn link(&mut self, table: &TomlValue<'_>, settings: &mut Settings) {
+        for (key, value) in self.table("link", table) {
+            let name = key.get_ref().as_ref();
+            match name {
                 "dialects" => {
-                    let dialects = self.strings("dialects", value).into_iter();
-                    settings.link.dialects.extend(dialects.map(|dialect| self.absolute(dialect)));
+                    for path in self.strings(name, value) {
+                        settings.link.dialects.push(self.joined_path(path));
+                    }
                 }
                 "complete" => {
-                    settings.link.complete = self.bool("complete", value).unwrap_or_default();
+                    settings.link.complete = self.boolean(name, value).unwrap_or_default();
                 }
-                _ => self.unknown(key, "in `[link]`", &["dialects", "complete"]),
+                _ => self.report_unknown_key(key, "in `[link]`", &["dialects", "complete"]),
             }
         }
     }
 
-    fn schemas(&mut self, value: &Value<'_>, settings: &mut Settings) {
-        for entry in self.array_of_tables("schema", value) {
-            let mut files = None;
-            let mut path = None;
-            for (key, value) in self.table("schema", entry) {
-                match key.get_ref().as_ref() {
-                    "files" => files = Some(self.globs("files", value, Globs::new)),
-                    "path" => path = self.string("path", value),
-                    _ => self.unknown(key, "in `[[schema]]`", &["files", "path"]),
-                }
-            }
-            self.required(entry, "`[[schema]]`", &["files", "path"]);
-            if let (Some(files), Some(path)) = (files, path) {
-                let path = if is_url(&path.value) {
-                    Located { value: PathBuf::from(&path.value), span: path.span }
-                } else {
-                    self.absolute(path)
-                };
-                settings.schemas.push(SchemaRule { files, path });
+    /// Decodes one `[[schema]]`.
+    fn schema_rule(&mut self, table: &TomlValue<'_>) -> Option<SchemaRule> {
+        const KEYS: [&str; 2] = ["files", "path"];
+
+        let mut files = None;
+        let mut path = None;
+        for (key, value) in self.table("schema", table) {
+            let name = key.get_ref().as_ref();
+            match name {
+                "files" => files = Some(self.globs(name, value, Globs::new)),
+                "path" => path = self.string(name, value),
+                _ => self.report_unknown_key(key, "in `[[schema]]`", &KEYS),
             }
         }
-    }
+        self.report_missing_keys(table, "`[[schema]]`", &KEYS);
 
-    fn schema_map(&mut self, value: &Value<'_>, settings: &mut Settings) {
-        for (key, value) in self.table("schema-map", value) {
-            if TOP_LEVEL_VALUES.contains(&key.get_ref().as_ref()) {
-                self.unknown(key, "in `[schema-map]`", &[]);
-            } else if let Some(path) = self.string(key.get_ref(), value) {
-                let url = located(key.get_ref().to_string(), key);
-                settings.schema_map.push(SchemaMapping { url, path: self.absolute(path) });
-            }
-        }
-    }
-
-    fn overrides(&mut self, value: &Value<'_>, settings: &mut Settings, more: &mut MoreSettings) {
-        for entry in self.array_of_tables("overrides", value) {
-            let mut files = None;
-            let mut lints = None;
-            let mut fmt = None;
-            for (key, value) in self.table("overrides", entry) {
-                match key.get_ref().as_ref() {
-                    "files" => files = Some(self.globs("files", value, Globs::new)),
-                    "lints" => lints = Some(self.lints(value, more)),
-                    "fmt" => fmt = Some(self.fmt(value, "in `fmt`")),
-                    _ => self.unknown(key, "in `[[overrides]]`", &["files", "lints", "fmt"]),
-                }
-            }
-
-            self.required(entry, "`[[overrides]]`", &["files"]);
-            if lints.is_none() && fmt.is_none() && entry.get_ref().is_table() {
-                let message = "missing `lints` or `fmt` in `[[overrides]]`";
-                self.errors.push(self.error(entry, message.to_owned()));
-            }
-
-            let Some(files) = files else { continue };
-            if let Some(table) = fmt {
-                more.fmt_overrides.push(FmtOverride { files: files.clone(), table });
-            }
-            if let Some(lints) = lints {
-                settings.overrides.push(Override { files, lints });
-            }
-        }
-    }
-
-    /// Returns the entries of a table in the order of the file. If it is not a table, reports an
-    /// error and returns none.
-    fn table<'t>(&mut self, name: &str, value: &'t Value<'t>) -> Vec<(&'t Key<'t>, &'t Value<'t>)> {
-        if let DeValue::Table(table) = value.get_ref() {
-            return in_order(table);
-        }
-        self.mismatch(name, "a table", value);
-        Vec::new()
-    }
-
-    fn array_of_tables<'t>(&mut self, name: &str, value: &'t Value<'t>) -> &'t [Value<'t>] {
-        if let DeValue::Array(array) = value.get_ref() {
-            return array;
-        }
-        self.mismatch(name, &format!("an array of tables, written `[[{name}]]`"), value);
-        &[]
-    }
-
-    fn bool(&mut self, name: &str, value: &Value<'_>) -> Option<bool> {
-        let DeValue::Boolean(flag) = value.get_ref() else {
-            self.mismatch(name, "a boolean", value);
-            return None;
+        let files = files?;
+        let path = path?;
+        let path = if is_url(&path.value) {
+            Located { value: PathBuf::from(path.value), span: path.span }
+        } else {
+            self.joined_path(path)
         };
-        Some(*flag)
+        Some(SchemaRule { files, path })
     }
 
-    fn string(&mut self, name: &str, value: &Value<'_>) -> Option<Located<String>> {
-        let DeValue::String(string) = value.get_ref() else {
-            self.mismatch(name, "a string", value);
-            return None;
-        };
-        Some(located(string.to_string(), value))
+    /// Decodes `[schema-map]`, whose keys are URL prefixes.
+    fn schema_map(&mut self, table: &TomlValue<'_>, settings: &mut Settings) {
+        for (key, value) in self.table("schema-map", table) {
+            let url = key.get_ref().as_ref();
+            if TOP_LEVEL_VALUE_KEYS.contains(&url) {
+                self.report_unknown_key(key, "in `[schema-map]`", &[]);
+                continue;
+            }
+
+            let Some(path) = self.string(url, value) else { continue };
+            let url = located(url.to_owned(), key);
+            settings.schema_map.push(SchemaMapping { url, path: self.joined_path(path) });
+        }
     }
 
-    fn strings(&mut self, name: &str, value: &Value<'_>) -> Vec<Located<String>> {
-        let DeValue::Array(array) = value.get_ref() else {
-            self.mismatch(name, "an array of strings", value);
-            return Vec::new();
-        };
-        let items = array.iter().enumerate();
-        items.filter_map(|(index, item)| self.string(&format!("{name}[{index}]"), item)).collect()
-    }
-
-    fn globs(
+    /// Decodes one `[[overrides]]`.
+    fn override_table(
         &mut self,
-        name: &str,
-        value: &Value<'_>,
-        compile: fn(Vec<Located<String>>) -> Result<Globs, BadGlobs>,
-    ) -> Globs {
-        let patterns = self.strings(name, value);
-        compile(patterns).unwrap_or_else(|faults| {
-            let errors = faults
-                .into_iter()
-                .map(|fault| ConfigError::new(self.path, self.text, fault.span, fault.value));
-            self.errors.extend(errors);
-            Globs::default()
-        })
-    }
-
-    /// Reports each of `keys` that is missing in the table `entry`.
-    fn required(&mut self, entry: &Value<'_>, place: &str, keys: &[&str]) {
-        let DeValue::Table(table) = entry.get_ref() else { return };
-        for key in keys {
-            if !table.contains_key(*key) {
-                let error = self.error(entry, format!("missing `{key}` in {place}"));
-                self.errors.push(error);
+        table: &TomlValue<'_>,
+        settings: &mut Settings,
+        more: &mut MoreSettings,
+    ) {
+        let mut files = None;
+        let mut lints = None;
+        let mut fmt = None;
+        for (key, value) in self.table("overrides", table) {
+            match key.get_ref().as_ref() {
+                "files" => files = Some(self.globs("files", value, Globs::new)),
+                "lints" => lints = Some(self.lints(value, more)),
+                "fmt" => fmt = Some(self.fmt(value, "in `fmt`")),
+                _ => self.report_unknown_key(key, "in `[[overrides]]`", &["files", "lints", "fmt"]),
             }
         }
+
+        self.report_missing_keys(table, "`[[overrides]]`", &["files"]);
+        if lints.is_none() && fmt.is_none() && table.get_ref().is_table() {
+            self.report(table.span().into(), "missing `lints` or `fmt` in `[[overrides]]`");
+        }
+
+        let Some(files) = files else { return };
+        if let Some(table) = fmt {
+            more.fmt_overrides.push(FmtOverride { files: files.clone(), table });
+        }
+        if let Some(lints) = lints {
+            settings.overrides.push(Override { files, lints });
+        }
     }
-
-    fn absolute(&self, path: Located<String>) -> Located<PathBuf> {
-        Located { value: self.directory.join(path.value), span: path.span }
-    }
-
-    /// Like [`Self::absolute`], without `.` and `..`.
-    fn normalized(&self, path: &Located<String>) -> Located<PathBuf> {
-        Located { value: absolute(self.directory, Path::new(&path.value)), span: path.span }
-    }
-
-    fn unknown(&mut self, key: &Key<'_>, place: &str, known: &[&str]) {
-        let name = key.get_ref();
-        let error = self.error(key, format!("unknown key `{name}` {place}"));
-        self.errors.push(error.help(match similar_name(name, known) {
-            Some(near) => did_you_mean(near),
-            None if TOP_LEVEL_VALUES.contains(&&**name) => {
-                "move it above the first table".to_owned()
-            }
-            None => format!("use {}", listed(known, "or")),
-        }));
-    }
-
-    fn mismatch(&mut self, name: &str, expected: &str, value: &Value<'_>) {
-        let found = with_article(value.get_ref().type_str());
-        let message = format!("wrong type for `{name}`: expected {expected}, found {found}");
-        let error = self.error(value, message);
-        self.errors.push(error);
-    }
-
-    fn error<T>(&self, place: &Spanned<T>, message: String) -> ConfigError {
-        ConfigError::new(self.path, self.text, place.span().into(), message)
-    }
-}
-
-/// Returns the entries of `table` in the order of the file; the parser sorts them by name.
-fn in_order<'t>(table: &'t DeTable<'t>) -> Vec<(&'t Key<'t>, &'t Value<'t>)> {
-    let mut entries: Vec<_> = table.iter().collect();
-    sort::by_key(&mut entries, |(key, _)| key.span().start);
-    entries
-}
-
-fn located<T, U>(value: T, place: &Spanned<U>) -> Located<T> {
-    Located { value, span: place.span().into() }
 }

@@ -1,0 +1,79 @@
+//! The errors that all tables have in common.
+
+use super::{ConfigDecoder, TOP_LEVEL_VALUE_KEYS, TomlKey, TomlValue};
+use crate::config::ConfigError;
+use crate::span::Span;
+use crate::suggest::{did_you_mean, similar_name};
+use crate::text::{listed, with_article};
+use toml::de::DeValue;
+
+impl ConfigDecoder<'_> {
+    pub(super) fn report(&mut self, span: Span, message: impl Into<String>) {
+        self.errors.push(ConfigError::new(self.path, self.text, span, message));
+    }
+
+    pub(super) fn report_with_help(
+        &mut self,
+        span: Span,
+        message: impl Into<String>,
+        help: impl Into<String>,
+    ) {
+        self.errors.push(ConfigError::new(self.path, self.text, span, message).help(help));
+    }
+
+    /// Reports a key that is not one of the `valid_keys`. `place` is a phrase such as "at the top level".
+    pub(super) fn report_unknown_key(
+        &mut self,
+        key: &TomlKey<'_>,
+        place: &str,
+        valid_keys: &[&str],
+    ) {
+        let name = key.get_ref().as_ref();
+        let help = match similar_name(name, valid_keys) {
+            Some(similar) => did_you_mean(similar),
+            None if TOP_LEVEL_VALUE_KEYS.contains(&name) => {
+                "move it above the first table".to_owned()
+            }
+            None => format!("use {}", listed(valid_keys, "or")),
+        };
+        self.report_with_help(key.span().into(), format!("unknown key `{name}` {place}"), help);
+    }
+
+    /// Reports a `word` that is not one of the `valid_words`. `noun` says what it names, such as "level".
+    pub(super) fn report_unknown_word(
+        &mut self,
+        noun: &str,
+        word: &str,
+        span: Span,
+        valid_words: &[&str],
+    ) {
+        let help = match similar_name(word, valid_words) {
+            Some(similar) => did_you_mean(similar),
+            None => format!("use {}", listed(valid_words, "or")),
+        };
+        self.report_with_help(span, format!("unknown {noun} `{word}`"), help);
+    }
+
+    /// Reports each of the `required_keys` that `table` lacks.
+    pub(super) fn report_missing_keys(
+        &mut self,
+        table: &TomlValue<'_>,
+        table_name: &str,
+        required_keys: &[&str],
+    ) {
+        let DeValue::Table(entries) = table.get_ref() else { return };
+
+        for key in required_keys {
+            if !entries.contains_key(*key) {
+                self.report(table.span().into(), format!("missing `{key}` in {table_name}"));
+            }
+        }
+    }
+
+    /// Reports that the `value` of the key `name` does not have the `expected` type.
+    pub(super) fn report_wrong_type(&mut self, name: &str, expected: &str, value: &TomlValue<'_>) {
+        let actual = with_article(value.get_ref().type_str());
+        let message = format!("wrong type for `{name}`: expected {expected}, found {actual}");
+        self.report(value.span().into(), message);
+    }
+}

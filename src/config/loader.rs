@@ -1,0 +1,189 @@
+//! Reading a configuration together with the files that it names.
+
+use super::decode::{DecodedConfig, decode, extended_path};
+use super::{Config, ConfigError, LintFile, LoadedConfig, Located, required_version};
+use crate::path::is_same_path;
+use crate::source::{Documents, ReadError, Source, absolute, is_outside, repository_of};
+use std::fs;
+use std::panic::{RefUnwindSafe, UnwindSafe};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// Maximum number of configurations that extend each other.
+const MAX_CHAIN: usize = 100;
+
+/// Function that returns further errors in a configuration, such as unknown lints.
+pub(crate) type ConfigCheck =
+    Box<dyn Fn(&LoadedConfig) -> Vec<ConfigError> + Send + Sync + RefUnwindSafe + UnwindSafe>;
+
+/// The state while one configuration is loaded, along with the configurations that it extends.
+pub(super) struct ConfigLoader<'a> {
+    /// The current directory, for shortening paths.
+    current: &'a Path,
+    documents: &'a Documents,
+    check: &'a ConfigCheck,
+    /// The root of the repository of the first configuration.
+    root: PathBuf,
+    /// The configurations that are being loaded, without symlinks.
+    chain: Vec<PathBuf>,
+    /// The absolute paths of the other files that were read, or could not be.
+    inputs: Vec<PathBuf>,
+    errors: Vec<ConfigError>,
+}
+
+impl<'a> ConfigLoader<'a> {
+    pub(super) fn new(current: &'a Path, documents: &'a Documents, check: &'a ConfigCheck) -> Self {
+        Self {
+            current,
+            documents,
+            check,
+            root: PathBuf::new(),
+            chain: Vec::new(),
+            inputs: Vec::new(),
+            errors: Vec::new(),
+        }
+    }
+
+    /// Loads the configuration at the absolute `path`. If it cannot be decoded, the defaults are returned.
+    pub(super) fn load(mut self, path: &Path, source: &Source) -> (LoadedConfig, Vec<ConfigError>) {
+        repository_of(path, self.current).clone_into(&mut self.root);
+
+        if let Some(error) = self.check_required_versions(path, source) {
+            return (LoadedConfig { inputs: self.inputs, ..LoadedConfig::invalid() }, vec![error]);
+        }
+
+        // The extended configurations are read again, and recorded again.
+        self.inputs.clear();
+        let loaded = self.load_file(path, source).unwrap_or_default();
+
+        let mut errors: Vec<_> = self.errors.iter().map(|error| self.redact(error)).collect();
+        errors.dedup();
+        (LoadedConfig { inputs: self.inputs, is_invalid: !errors.is_empty(), ..loaded }, errors)
+    }
+
+    /// Returns the error for the first configuration in a chain of `extend` that requires another release.
+    fn check_required_versions(&mut self, path: &Path, source: &Source) -> Option<ConfigError> {
+        let mut config = undecoded(path, source);
+        for _ in 0..MAX_CHAIN {
+            if let Some(error) = required_version::check(&config) {
+                if self.may_quote(&error) {
+                    return Some(error);
+                }
+                // The constraint is all that is shown of a file outside of the repository.
+                return Some(ConfigError { span: None, text: "".into(), ..error });
+            }
+
+            let path = extended_path(&config)?;
+            let text = self.documents.read(&path).ok()?.text;
+            config = undecoded(&path, &Source { path: self.shown_path(&path), text });
+            self.inputs.push(path);
+        }
+        None
+    }
+
+    /// Loads one configuration of the chain. Returns `None` if it, or a file that it names, cannot be used.
+    fn load_file(&mut self, path: &Path, source: &Source) -> Option<LoadedConfig> {
+        self.chain.push(without_symlinks(path));
+        let mut config = undecoded(path, source);
+        let mut decoded = self.decode(&config, DecodedConfig::default())?;
+
+        // Only decoding shows which file it extends. It is then decoded again, on top of the settings of that file.
+        let mut loaded = LoadedConfig::default();
+        if let Some(extend) = decoded.extend.take() {
+            let base = self.load_extended(&config, &extend)?;
+            decoded = self.decode(&config, base.inherited_in(&config.directory))?;
+            loaded.extended = base.path.iter().chain(&base.extended).cloned().collect();
+            loaded.lint_files = base.lint_files;
+        }
+
+        for path in &decoded.custom_lints {
+            let file = self.read_lint_file(&config, path)?;
+            if !loaded.lint_files.iter().any(|other| is_same_path(&other.path, &file.path)) {
+                loaded.lint_files.push(file);
+            }
+        }
+
+        config.settings = decoded.settings;
+        let loaded = LoadedConfig { config: Arc::new(config), more: decoded.more, ..loaded };
+        self.errors.extend((self.check)(&loaded));
+        Some(loaded)
+    }
+
+    /// Decodes `config` on top of the `inherited` settings, or records its errors.
+    fn decode(&mut self, config: &Config, inherited: DecodedConfig) -> Option<DecodedConfig> {
+        match decode(config.path.as_ref()?, &config.directory, &config.text, inherited) {
+            Ok(decoded) => Some(decoded),
+            Err(errors) => {
+                self.errors.extend(errors);
+                None
+            }
+        }
+    }
+
+    /// Loads the configuration that `config` extends, unless it has errors.
+    fn load_extended(&mut self, config: &Config, path: &Located<PathBuf>) -> Option<LoadedConfig> {
+        if self.chain.contains(&without_symlinks(&path.value)) {
+            let error = config.error(path.span, "the configuration extends itself");
+            self.errors.push(error.help("remove `extend` from one of the files in the cycle"));
+            return None;
+        }
+        if self.chain.len() == MAX_CHAIN {
+            let message = format!("at most {MAX_CHAIN} configurations can extend each other");
+            self.errors.push(config.error(path.span, message));
+            return None;
+        }
+
+        let source = self.read(config, path)?;
+        let extended = self.load_file(&path.value, &source)?;
+        if self.errors.is_empty() { Some(extended) } else { None }
+    }
+
+    fn read_lint_file(&mut self, config: &Config, path: &Located<PathBuf>) -> Option<LintFile> {
+        let is_outside = is_outside(&path.value, &self.root);
+        let source = self.read(config, path)?;
+        Some(LintFile { path: source.path, text: source.text.into(), is_outside })
+    }
+
+    /// Reads a file that `config` names. The result has the path as it is shown.
+    fn read(&mut self, config: &Config, path: &Located<PathBuf>) -> Option<Source> {
+        self.inputs.push(path.value.clone());
+
+        let shown = self.shown_path(&path.value);
+        match self.documents.read(&path.value) {
+            Ok(source) => Some(Source { path: shown, text: source.text }),
+            Err(error) => {
+                let error = ReadError { path: shown, kind: error.kind };
+                self.errors.push(config.error(path.span, error.to_string()));
+                None
+            }
+        }
+    }
+
+    fn shown_path(&self, path: &Path) -> PathBuf {
+        path.strip_prefix(self.current).unwrap_or(path).to_owned()
+    }
+
+    /// Returns an error without anything from its file, if the file must not be quoted.
+    fn redact(&self, error: &ConfigError) -> ConfigError {
+        if self.may_quote(error) { error.clone() } else { error.without_source() }
+    }
+
+    /// Checks whether the file with an error is inside of the repository.
+    fn may_quote(&self, error: &ConfigError) -> bool {
+        !is_outside(&absolute(self.current, &error.path), &self.root)
+    }
+}
+
+/// Returns the configuration at the absolute `path`, with the default settings.
+fn undecoded(path: &Path, source: &Source) -> Config {
+    Config {
+        path: Some(source.path.clone()),
+        directory: path.parent().unwrap_or(path).to_owned(),
+        text: source.text.as_str().into(),
+        ..Config::default()
+    }
+}
+
+fn without_symlinks(path: &Path) -> PathBuf {
+    fs::canonicalize(path).unwrap_or_else(|_| path.to_owned())
+}

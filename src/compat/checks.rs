@@ -85,7 +85,7 @@ pub fn check_model(source: &Source<'_, '_>, wanted: LintSet, out: &mut Vec<Diagn
 
 /// Checks the files of a source root together, and runs the `wanted` lints that do so.
 ///
-/// `manifest_expected` is that of [`Root::check`].
+/// `manifest_expected` is passed to [`Root::check`].
 #[deprecated(note = "use `project::Project`, which runs all lints")]
 pub fn check_root(
     root: &Root,
@@ -116,6 +116,8 @@ pub fn check_module(
             check(module, local, context, &mut out);
         }
     }
+
+    // The pass of this lint needs the syntax, which a view of a module lacks.
     if wanted.has(empty_collection_comparison::NAME) {
         out.extend(module.empty_comparisons());
     }
@@ -143,12 +145,13 @@ pub(crate) fn run_without_types(
     if language.semantics != Semantics::Terraform {
         return Vec::new();
     }
+
     let file = UnitFile { index: FileId::FIRST, path: Path::new(""), document };
-    let found = pass.run(&[file], &Untyped);
-    found.into_iter().map(|found| found.diagnostic.into_public()).collect()
+    let findings = pass.run(&[file], &UntypedUnit);
+    findings.into_iter().map(|finding| finding.diagnostic.into_public()).collect()
 }
 
-/// A unit of which nothing is known.
-pub(super) struct Untyped;
+/// A unit in which no type is known.
+pub(super) struct UntypedUnit;
 
-impl TypedUnit for Untyped {}
+impl TypedUnit for UntypedUnit {}

@@ -19,16 +19,21 @@ impl FileIndex {
     pub fn of(document: Document<'_>, path: &Path, has_errors: bool) -> Self {
         let file = FileDefinitions::new(Some(document), path);
         let references = FileReferences::new(Some(document), path);
-        let requirement = |provider: &RequiredProvider| Requirement {
+        let view_requirement = |provider: &RequiredProvider| Requirement {
             name: provider.name.clone(),
             has_version: provider.is_pinned(),
         };
+
         Self {
             role: file.role,
-            definitions: file.definitions.iter().map(|definition| view(definition)).collect(),
-            comparisons: comparisons(document, &references),
+            definitions: file
+                .definitions
+                .iter()
+                .map(|definition| definition_to_view(definition))
+                .collect(),
+            comparisons: empty_comparisons(document, &references),
             values: file.values.iter().map(|value| value.name.clone()).collect(),
-            requirements: file.required_providers.iter().map(requirement).collect(),
+            requirements: file.required_providers.iter().map(view_requirement).collect(),
             has_required_version: !file.required_versions.is_empty(),
             backend: file.backend,
             incomplete: has_errors,
@@ -41,13 +46,12 @@ impl FileIndex {
     /// Creates the index of a configuration of Terragrunt, if it may add files to the module in its
     /// directory.
     pub fn of_terragrunt(document: Document<'_>) -> Option<Self> {
-        document
-            .top_level()
-            .iter()
-            .any(|item| item.is("generate") || item.is("include"))
-            .then(Self::unread)
+        let may_add_files =
+            document.top_level().iter().any(|item| item.is("generate") || item.is("include"));
+        if may_add_files { Some(Self::unread()) } else { None }
     }
 
+    /// Creates the index of a parsed file, which may be unreadable.
     pub(super) fn of_file(file: &ParsedFile, path: &Path) -> Self {
         match file.document() {
             Some(document) => Self::of(document, path, file.errors().next().is_some()),
@@ -55,67 +59,81 @@ impl FileIndex {
         }
     }
 
+    /// Converts the definitions to the model. Where the view only knows that a text exists, the text is empty.
     pub(super) fn to_file(&self) -> ModuleFile {
-        let required = |requirement: &Requirement| {
+        let to_provider = |requirement: &Requirement| {
             RequiredProvider::named(requirement.name.clone(), requirement.has_version)
         };
-        let definitions = FileDefinitions {
+
+        let mut definitions = FileDefinitions {
             role: self.role,
             stem: self.stem.clone(),
-            definitions: self.definitions.iter().map(to_model).map(Arc::new).collect(),
-            values: self.values.iter().map(argument).collect(),
-            required_providers: self.requirements.iter().map(required).collect(),
-            required_versions: Vec::from_iter(self.has_required_version.then(VersionText::default)),
+            definitions: self.definitions.iter().map(definition_to_model).map(Arc::new).collect(),
+            values: self.values.iter().map(argument_named).collect(),
+            required_providers: self.requirements.iter().map(to_provider).collect(),
             backend: self.backend,
-            broken_text: self.incomplete.then(Arc::default),
             ..FileDefinitions::default()
         };
+        if self.has_required_version {
+            definitions.required_versions.push(VersionText::default());
+        }
+        if self.incomplete {
+            definitions.broken_text = Some(Arc::default());
+        }
+
         ModuleFile::own(PathBuf::new(), Arc::new(definitions))
     }
 
+    /// Converts the references to the model.
     pub(super) fn to_references(&self) -> FileReferences {
-        let call_uses = self.references.iter().filter_map(|reference| {
+        let mut file =
+            FileReferences { references: self.references.clone(), ..FileReferences::default() };
+
+        // A reference such as `module.network.id` is also a use of the call `network`.
+        for reference in &self.references {
+            let Some(output) = &reference.output else { continue };
             let call = Place { name: reference.symbol.name().into(), span: reference.name };
-            Some(CallUse::direct(
-                call,
-                vec![Selector::Name(reference.output.clone()?)],
-                reference.usage,
-            ))
-        });
-        FileReferences {
-            references: self.references.clone(),
-            call_uses: call_uses.collect(),
-            // The view does not say where they are, so they are outside of any text.
-            unread: Vec::from_iter(self.has_unread_values.then(|| Span::at(u32::MAX as usize))),
-            ..FileReferences::default()
+            let selectors = vec![Selector::Name(output.clone())];
+            file.call_uses.push(CallUse::direct(call, selectors, reference.usage));
         }
+
+        // The view does not say where the unread values are, so their span is outside of any text.
+        if self.has_unread_values {
+            file.unread.push(Span::at(u32::MAX as usize));
+        }
+        file
     }
 }
 
-fn comparisons(document: Document<'_>, references: &FileReferences) -> Vec<EmptyComparison> {
-    let all = references.references.iter();
-    let variables = all.filter(|reference| reference.symbol.kind == SymbolKind::Variable);
-    let variables: HashMap<_, _> =
-        variables.map(|reference| (reference.span, &reference.symbol.address)).collect();
-    let mut found = Vec::new();
+/// Finds the comparisons of a variable with an empty collection, such as `var.zones == []`.
+fn empty_comparisons(document: Document<'_>, references: &FileReferences) -> Vec<EmptyComparison> {
+    let variables_by_span: HashMap<_, _> = references
+        .references
+        .iter()
+        .filter(|reference| reference.symbol.kind == SymbolKind::Variable)
+        .map(|reference| (reference.span, &reference.symbol.address))
+        .collect();
+
+    let mut comparisons = Vec::new();
     document.visit_trees_with(OPERATORS, |tree| {
         find_comparisons(tree.expression(), |comparison| {
             let operand = tree.span_of(comparison.operand);
             let literal = tree.span_of(comparison.literal);
-            if let Some(&variable) = variables.get(&operand) {
-                found.push(EmptyComparison {
-                    variable: variable.clone(),
-                    span: operand.to(literal),
-                    operand,
-                    literal,
-                });
-            }
+            let Some(&variable) = variables_by_span.get(&operand) else { return };
+
+            let span = operand.to(literal);
+            comparisons.push(EmptyComparison {
+                variable: variable.clone(),
+                span,
+                operand,
+                literal,
+            });
         });
     });
-    found
+    comparisons
 }
 
-fn view(definition: &model::Definition) -> Definition {
+fn definition_to_view(definition: &model::Definition) -> Definition {
     let details = match &definition.details {
         model::Details::Local => Details::Local,
         model::Details::Variable(variable) => Details::Variable(*variable),
@@ -126,29 +144,29 @@ fn view(definition: &model::Definition) -> Definition {
             provider: resource.provider.clone(),
             has_conditions: resource.has_conditions,
         },
-        model::Details::Call(call) => Details::Call(Box::new(Call {
-            source: call
-                .source
-                .as_ref()
-                .map(|source| Place { name: source.text.clone(), span: source.span }),
-            has_version: call.version.is_some(),
-            arguments: call.arguments.iter().map(|argument| argument.name.clone()).collect(),
-        })),
+        model::Details::Call(call) => Details::Call(Box::new(call_to_view(call))),
         model::Details::Provider(provider) => Details::Provider {
             has_version: provider.version.is_some(),
             is_passed: provider.is_passed,
         },
     };
+
     let model::Definition { name, header, span, .. } = *definition;
     let scope = definition.resource().and_then(|resource| resource.check_block);
     Definition { symbol: definition.symbol.clone(), name, header, span, scope, details }
 }
 
-fn argument(name: &Place) -> Argument {
-    Argument { name: name.clone() }
+fn call_to_view(call: &model::Call) -> Call {
+    let source =
+        call.source.as_ref().map(|source| Place { name: source.text.clone(), span: source.span });
+    Call {
+        source,
+        has_version: call.version.is_some(),
+        arguments: call.arguments.iter().map(|argument| argument.name.clone()).collect(),
+    }
 }
 
-fn to_model(definition: &Definition) -> model::Definition {
+fn definition_to_model(definition: &Definition) -> model::Definition {
     let details = match &definition.details {
         Details::Local => model::Details::Local,
         Details::Variable(variable) => model::Details::Variable(*variable),
@@ -163,7 +181,7 @@ fn to_model(definition: &Definition) -> model::Definition {
         Details::Call(call) => model::Details::Call(Box::new(model::Call {
             source: call.source.clone().map(ModuleSource::new),
             version: call.has_version.then(VersionText::default),
-            arguments: call.arguments.iter().map(argument).collect(),
+            arguments: call.arguments.iter().map(argument_named).collect(),
             providers: None,
         })),
         Details::Provider { has_version, is_passed } => model::Details::Provider(ProviderBlock {
@@ -172,6 +190,7 @@ fn to_model(definition: &Definition) -> model::Definition {
             has_settings: false,
         }),
     };
+
     let Definition { name, header, span, .. } = *definition;
     model::Definition {
         symbol: definition.symbol.clone(),
@@ -182,4 +201,8 @@ fn to_model(definition: &Definition) -> model::Definition {
         repetition: None,
         details,
     }
+}
+
+fn argument_named(name: &Place) -> Argument {
+    Argument { name: name.clone() }
 }

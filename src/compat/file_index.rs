@@ -16,32 +16,32 @@ pub struct Definition {
     pub span: Span,
     /// The `check` block that contains the data source. It can only be used there.
     pub scope: Option<Span>,
-    /// What else the lints need to know.
+    /// The properties that depend on the kind of the symbol.
     pub details: Details,
 }
 
 /// Properties of a definition that depend on its kind.
 #[derive(Clone, Debug)]
 pub enum Details {
-    /// Of a local value.
+    /// A local value.
     Local,
-    /// Of a variable.
+    /// A variable.
     Variable(Variable),
-    /// Of an output.
+    /// An output.
     Output {
         /// Whether there is a description.
         has_description: bool,
     },
-    /// Of a resource, data source or ephemeral resource.
+    /// A resource, data source or ephemeral resource.
     Resource {
         /// The name of the provider, if it is not the first word of the type.
         provider: Option<Box<str>>,
         /// Whether there are conditions, which are checked even if nothing refers to the resource.
         has_conditions: bool,
     },
-    /// Of a call of a module.
+    /// A call of a module.
     Call(Box<Call>),
-    /// Of a provider.
+    /// A provider.
     Provider {
         /// Whether the block sets a version.
         has_version: bool,
@@ -65,8 +65,8 @@ impl Call {
     /// Returns the relative path of the directory of the module, if it is a local one.
     pub fn path(&self) -> Option<&str> {
         let source = &*self.source.as_ref()?.name;
-        let is_local = SourceKind::of(source) == SourceKind::Local;
-        (is_local || source == "." || source == "..").then_some(source)
+        let is_local = SourceKind::of(source) == SourceKind::Local || matches!(source, "." | "..");
+        if is_local { Some(source) } else { None }
     }
 }
 

@@ -20,7 +20,7 @@ macro_rules! public_lint {
     };
 }
 
-/// Returns the [`Check`] for a pass.
+/// Returns the [`Check`] for a pass. A pass that the public API cannot run becomes [`Check::Reading`].
 macro_rules! public_check {
     (TextPass($check:path)) => {
         $crate::lint::Check::Text($check)
@@ -89,15 +89,21 @@ const WITH_MODULE_CHECK: [&str; 16] = [
     lints::unused_provider::NAME,
 ];
 
+/// Checks whether `lint` is one of [`WITH_MODULE_CHECK`].
 pub(crate) const fn has_module_check(lint: &str) -> bool {
-    let mut at = 0;
-    while at < WITH_MODULE_CHECK.len() {
-        if WITH_MODULE_CHECK[at].eq_ignore_ascii_case(lint) {
+    let mut index = 0;
+    while index < WITH_MODULE_CHECK.len() {
+        if is_same_name(WITH_MODULE_CHECK[index], lint) {
             return true;
         }
-        at += 1;
+        index += 1;
     }
     false
+}
+
+/// Compares the names of two lints in a constant, where `==` is not available. Names are in lower case.
+const fn is_same_name(a: &str, b: &str) -> bool {
+    a.eq_ignore_ascii_case(b)
 }
 
 /// Description of a lint.
@@ -182,25 +188,34 @@ const RELEASED_SCOPES: [(&str, Scope); 18] = [
 
 impl Scope {
     const fn of(declaration: &Declaration, checks: &[Check]) -> Self {
-        let mut at = 0;
-        while at < RELEASED_SCOPES.len() {
-            let (name, scope) = RELEASED_SCOPES[at];
-            if name.eq_ignore_ascii_case(declaration.name) {
-                return scope;
-            }
-            at += 1;
+        if let Some(scope) = Self::released_for(declaration.name) {
+            return scope;
         }
+
         let needs_unit = matches!(declaration.reported_for, Some(ReportedFor::Unit))
             || matches!(checks, [.., Check::Root(_) | Check::Presentation(_) | Check::Module(_)]);
-        match (declaration.languages, needs_unit) {
-            ([Family::All], _) => Self::All,
-            ([Family::WithSchema], _) => Self::Schema,
-            ([Family::Rootform], false) => Self::Rf,
-            ([Family::Rootform], true) => Self::Root,
-            (_, false) => Self::Structure,
-            ([Family::Rootform, ..], true) => Self::RootAndModule,
-            (_, true) => Self::Module,
+        match declaration.languages {
+            [Family::All] => Self::All,
+            [Family::WithSchema] => Self::Schema,
+            [Family::Rootform] if needs_unit => Self::Root,
+            [Family::Rootform] => Self::Rf,
+            [Family::Rootform, ..] if needs_unit => Self::RootAndModule,
+            _ if needs_unit => Self::Module,
+            _ => Self::Structure,
         }
+    }
+
+    /// Returns the scope of `lint` in [`RELEASED_SCOPES`].
+    const fn released_for(lint: &str) -> Option<Self> {
+        let mut index = 0;
+        while index < RELEASED_SCOPES.len() {
+            let (name, scope) = RELEASED_SCOPES[index];
+            if is_same_name(name, lint) {
+                return Some(scope);
+            }
+            index += 1;
+        }
+        None
     }
 
     /// Checks whether several files are checked together.
@@ -231,22 +246,23 @@ pub fn find(name: &str) -> Option<&'static Lint> {
 
 /// Returns the lints that report Rootform's diagnostic `code`, which is in upper case.
 pub fn find_code(code: &str) -> impl Iterator<Item = &'static Lint> {
-    Declaration::with_code(code).map(described)
+    Declaration::with_code(code).map(public_description)
 }
 
-pub(super) fn described(declaration: &Declaration) -> &'static Lint {
+/// Returns the public [`Lint`] for a declaration.
+pub(super) fn public_description(declaration: &Declaration) -> &'static Lint {
     find(declaration.name).expect("both lists have the same lints")
 }
 
 impl LintSet {
     /// Returns the set of lints for which `is_wanted` returns `true`.
     pub fn of(is_wanted: impl Fn(&Lint) -> bool) -> Self {
-        Self::matching(|lint| is_wanted(described(lint)))
+        Self::matching(|lint| is_wanted(public_description(lint)))
     }
 
     /// Returns the lints of the set, in the order of [`lints::ALL`].
     pub fn lints(self) -> impl Iterator<Item = &'static Lint> {
-        self.iter().map(described)
+        self.iter().map(public_description)
     }
 
     /// Checks whether `lint` is in the set.
@@ -289,7 +305,7 @@ impl Directives {
     }
 }
 
-/// The names of rules of `tflint` with the lints.
+/// The rules of `tflint`, each with the lint that replaces it.
 pub static RULES: [(&str, &Lint); 15] = [
     ("terraform_comment_syntax", &lints::slash_comment::LINT),
     ("terraform_deprecated_index", &lints::legacy_index::LINT),

@@ -1,6 +1,6 @@
 //! Linting a single text, without a project.
 
-use super::checks::Untyped;
+use super::checks::UntypedUnit;
 use super::lint::Lint;
 use crate::analysis::{Analyzer, Options, UnitFile};
 use crate::db::ParsedFile;
@@ -70,8 +70,9 @@ impl LintedFile {
             depends_on_inputs: &|_, _| false,
             refuted: self.refuted,
         };
-        let all = self.diagnostics.into_iter().map(FullDiagnostic::from).collect();
-        filter.apply(all).into_iter().map(FullDiagnostic::into_public).collect()
+
+        let diagnostics = self.diagnostics.into_iter().map(FullDiagnostic::from).collect();
+        filter.apply(diagnostics).into_iter().map(FullDiagnostic::into_public).collect()
     }
 }
 
@@ -86,7 +87,7 @@ impl Linter {
 
     /// Lints `text` with these options.
     pub fn lint_with(&mut self, text: &str, file_type: FileType, options: &Options) -> LintedFile {
-        check(&ParsedFile::new(text.into(), file_type), None, options, LintSet::ALL)
+        lint_parsed_file(&ParsedFile::new(text.into(), file_type), None, options, LintSet::ALL)
     }
 
     /// Lints `text`, the text of `subject`, and checks it against its schema. Lints that are not
@@ -104,14 +105,16 @@ impl Linter {
             Semantics::Terragrunt => file.document().and_then(terraform::FileIndex::of_terragrunt),
             _ => None,
         };
+
         LintedFile {
             terraform: terraform.map(Arc::new),
-            ..check(&file, Some(subject), options, wanted)
+            ..lint_parsed_file(&file, Some(subject), options, wanted)
         }
     }
 }
 
-fn check(
+/// Runs the lints that need no other file. The result has no index of a Terraform file.
+fn lint_parsed_file(
     file: &ParsedFile,
     subject: Option<&Subject<'_>>,
     options: &Options,
@@ -124,30 +127,35 @@ fn check(
         _ => None,
     };
     let passes = wanted.passes(options.clone());
-    let (mut report, directives) = lint::check_file(file, subject, analyzer, &passes);
-    report.diagnostics =
+    let (report, directives) = lint::check_file(file, subject, analyzer, &passes);
+    let mut diagnostics: Vec<_> =
         report.full_diagnostics().into_iter().map(FullDiagnostic::into_public).collect();
 
+    // The passes for units see a Terraform file as a unit of its own.
     if semantics == Semantics::Terraform
         && let Some(document) = file.valid_document()
     {
         let path = subject.map_or(Path::new(""), |subject| subject.path);
-        let found = passes.run_on_unit(
-            Family::Terraform,
-            &[UnitFile { index: FileId::FIRST, path, document }],
-            &Untyped,
-        );
-        report.diagnostics.extend(found.into_iter().map(|found| found.diagnostic.into_public()));
+        let unit = [UnitFile { index: FileId::FIRST, path, document }];
+        let findings = passes.run_on_unit(Family::Terraform, &unit, &UntypedUnit);
+        diagnostics.extend(findings.into_iter().map(|finding| finding.diagnostic.into_public()));
     }
 
     let source = SecretSource { text: &file.text, secrets: &merged(report.sensitive.clone()) };
-    report.diagnostics.iter_mut().for_each(|diagnostic| source.hide_in(diagnostic));
-    let index = report.summary.and_then(|summary| summary.downcast().ok());
-    let unread = || (semantics == Semantics::Rootform).then(|| Arc::new(FileIndex::unread()));
+    for diagnostic in &mut diagnostics {
+        source.hide_in(diagnostic);
+    }
+
+    // Each Rootform source has an index, even if it could not be read.
+    let mut index = report.summary.and_then(|summary| summary.downcast().ok());
+    if index.is_none() && semantics == Semantics::Rootform {
+        index = Some(Arc::new(FileIndex::unread()));
+    }
+
     LintedFile {
-        diagnostics: report.diagnostics,
+        diagnostics,
         directives,
-        index: index.or_else(unread),
+        index,
         sensitive: report.sensitive,
         ..LintedFile::default()
     }

@@ -8,7 +8,9 @@ use crate::lints::empty_collection_comparison;
 use crate::span::Span;
 use crate::symbol::Occurrence;
 use crate::terraform::editor;
-use crate::terraform::model::{self, Declaration, Reference, References, SymbolKind, Variable};
+use crate::terraform::model::{
+    self, Declaration, Reference, References, Symbol, SymbolKind, Variable,
+};
 use crate::terraform::pass::{Analysis, ModuleContext, ModulePass, ModuleQueries};
 use crate::text::with_article;
 use foldhash::HashMap;
@@ -21,10 +23,11 @@ use std::sync::Arc;
 pub struct Module<'a> {
     /// The indexes of its files.
     pub files: Vec<&'a FileIndex>,
-    /// Whether all definitions are known, so that others are missing.
+    /// Whether all definitions are known, so that a symbol without a definition is missing.
     pub is_complete: bool,
     /// The symbols by address.
     symbols: HashMap<&'a str, Defined<'a>>,
+    /// The definitions that conflict with an earlier one, with the indexes of their files.
     duplicates: Vec<(usize, &'a Definition)>,
 }
 
@@ -38,8 +41,10 @@ pub struct Defined<'a> {
     pub file: usize,
     /// The first definition.
     pub first: &'a Definition,
+    /// The definitions in override files.
     overrides: Vec<&'a Definition>,
     variable: Variable,
+    /// The directory of the child module, if the symbol is a call of a local module.
     path: Option<&'a str>,
 }
 
@@ -49,18 +54,6 @@ impl fmt::Debug for Module<'_> {
     }
 }
 
-fn to_model(files: &[&FileIndex]) -> model::Module {
-    model::Module::new(
-        PathBuf::new(),
-        files.iter().map(|file| file.to_file()).collect(),
-        Vec::new(),
-    )
-}
-
-fn to_references(files: &[&FileIndex]) -> References {
-    References { files: files.iter().map(|file| Arc::new(file.to_references())).collect() }
-}
-
 impl<'a> Module<'a> {
     /// Creates a module from the indexes of its files.
     ///
@@ -68,43 +61,29 @@ impl<'a> Module<'a> {
     /// definitions, the second is reported.
     pub fn new(files: impl IntoIterator<Item = &'a FileIndex>) -> Self {
         let files: Vec<_> = files.into_iter().collect();
-        let model = to_model(&files);
-        let by_position: HashMap<_, _> = files
-            .iter()
-            .enumerate()
-            .flat_map(|(index, file)| {
-                file.definitions
-                    .iter()
-                    .map(move |found| ((index, found.span, &found.symbol), found))
-            })
-            .collect();
-        let view = |declaration: &Declaration, file: FileId, span: Span| {
-            by_position.get(&(file.index(), span, &declaration.symbol)).copied()
-        };
-        let defined = |declaration: &Declaration| {
-            let first = view(declaration, declaration.file, declaration.span)?;
-            let overrides = declaration
-                .overrides
-                .iter()
-                .filter_map(|other| view(declaration, other.file, other.span))
-                .collect();
-            let variable = declaration.variable().unwrap_or_default();
-            let defined =
-                Defined { file: declaration.file.index(), first, overrides, variable, path: None };
-            let is_source =
-                |path: &&str| declaration.source().is_some_and(|source| *source.text == **path);
-            let path = defined.calls().filter_map(Call::path).find(is_source);
-            Some((&*first.symbol.address, Defined { path, ..defined }))
-        };
-        let firsts =
-            model.declarations.iter().filter(|declaration| declaration.first == declaration.id);
-        let symbols = firsts.filter_map(defined).collect();
-        let duplicates = model
-            .duplicates()
-            .filter_map(|again| Some((again.file.index(), view(again, again.file, again.span)?)))
-            .collect();
+        let model = build_model(&files);
+        let definitions = DefinitionLookup::new(&files);
+
+        let mut symbols = HashMap::default();
+        for declaration in &model.declarations {
+            if declaration.first == declaration.id
+                && let Some(symbol) = Defined::new(declaration, &definitions)
+            {
+                symbols.insert(&*symbol.first.symbol.address, symbol);
+            }
+        }
+
+        let mut duplicates = Vec::new();
+        for duplicate in model.duplicates() {
+            if let Some(definition) =
+                definitions.get(&duplicate.symbol, duplicate.file, duplicate.span)
+            {
+                duplicates.push((duplicate.file.index(), definition));
+            }
+        }
+
         let is_complete =
-            model.is_complete && to_references(&files).sign_of_fragment(&model).is_none();
+            model.is_complete && build_references(&files).sign_of_fragment(&model).is_none();
         Self { files, is_complete, symbols, duplicates }
     }
 
@@ -120,30 +99,29 @@ impl<'a> Module<'a> {
 
     /// Returns all references, with the indexes of their files.
     pub fn references(&self) -> impl Iterator<Item = (usize, &'a Reference)> {
-        let files = self.files.iter().enumerate();
-        files.flat_map(|(index, file)| {
+        self.files.iter().enumerate().flat_map(|(index, file)| {
             file.references.iter().map(move |reference| (index, reference))
         })
     }
 
     /// Returns all calls of modules, with the indexes of their files.
     pub fn calls(&self) -> impl Iterator<Item = (usize, &'a Call)> {
-        let files = self.files.iter().enumerate();
-        files.flat_map(|(index, file)| {
-            file.definitions.iter().filter_map(call).map(move |call| (index, call))
+        self.files.iter().enumerate().flat_map(|(index, file)| {
+            file.definitions.iter().filter_map(as_call).map(move |call| (index, call))
         })
     }
 
     /// Returns the definitions that conflict with an earlier one, with the indexes of their files.
     pub fn duplicates(&self) -> impl Iterator<Item = (usize, &'a Definition, &Defined<'a>)> {
-        self.duplicates
-            .iter()
-            .filter_map(|&(file, again)| Some((file, again, self.symbol(&again.symbol.address)?)))
+        self.duplicates.iter().filter_map(|&(file, duplicate)| {
+            let symbol = self.symbol(&duplicate.symbol.address)?;
+            Some((file, duplicate, symbol))
+        })
     }
 
     /// Returns the model, which is incomplete if this view was marked as such.
     fn to_model(&self) -> model::Module {
-        let mut model = to_model(&self.files);
+        let mut model = build_model(&self.files);
         model.is_complete = self.is_complete;
         model
     }
@@ -156,40 +134,65 @@ impl<'a> Module<'a> {
         texts: Texts<'_>,
         options: LintOptions<'_>,
     ) -> Vec<FileDiagnostic> {
-        let queries = ViewQueries { references: to_references(&self.files), local, texts };
+        let queries = ViewQueries { references: build_references(&self.files), local, texts };
         let model = self.to_model();
         let context = ModuleContext::new(&model, &queries, options);
         (pass.0)(&context);
-        let all = context.into_diagnostics().into_iter();
-        let shown = all.filter(|found| !found.diagnostic.is_superseded());
-        shown.map(Into::into).collect()
+
+        context
+            .into_diagnostics()
+            .into_iter()
+            .filter(|finding| !finding.diagnostic.is_superseded())
+            .map(Into::into)
+            .collect()
     }
 
     /// Reports the [`FileIndex::comparisons`] of collections. A view has no syntax for the lint's pass.
-    pub(super) fn empty_comparisons(&self) -> impl Iterator<Item = FileDiagnostic> {
-        let files = self.files.iter().enumerate();
-        let comparisons = files
-            .flat_map(|(index, file)| file.comparisons.iter().map(move |found| (index, found)));
-        comparisons.filter_map(|(file, comparison)| {
-            let collection = self.symbol(&comparison.variable)?.variable.collection?;
-            let empty = if collection == "map" { "{}" } else { "[]" };
-            let diagnostic = empty_collection_comparison::never_equal(
-                comparison.operand,
-                &with_article(collection),
-                comparison.literal,
-                empty,
-                true,
-            );
-            Some(FileDiagnostic { file, diagnostic })
-        })
+    pub(super) fn empty_comparisons(&self) -> Vec<FileDiagnostic> {
+        let mut diagnostics = Vec::new();
+        for (file, index) in self.files.iter().enumerate() {
+            for comparison in &index.comparisons {
+                let Some(symbol) = self.symbol(&comparison.variable) else { continue };
+                let Some(collection) = symbol.variable.collection else { continue };
+
+                let empty = if collection == "map" { "{}" } else { "[]" };
+                let diagnostic = empty_collection_comparison::never_equal(
+                    comparison.operand,
+                    &with_article(collection),
+                    comparison.literal,
+                    empty,
+                    true,
+                );
+                diagnostics.push(FileDiagnostic { file, diagnostic });
+            }
+        }
+        diagnostics
     }
 }
 
-fn call(definition: &Definition) -> Option<&Call> {
-    if let Details::Call(call) = &definition.details { Some(call) } else { None }
-}
-
 impl<'a> Defined<'a> {
+    /// Creates the view of the first declaration of a symbol.
+    fn new(declaration: &Declaration, definitions: &DefinitionLookup<'a>) -> Option<Self> {
+        let symbol = &declaration.symbol;
+        let first = definitions.get(symbol, declaration.file, declaration.span)?;
+        let overrides = declaration
+            .overrides
+            .iter()
+            .filter_map(|block| definitions.get(symbol, block.file, block.span))
+            .collect();
+
+        let variable = declaration.variable().unwrap_or_default();
+        let mut defined =
+            Self { file: declaration.file.index(), first, overrides, variable, path: None };
+
+        // An override can replace the source. The model knows which source applies.
+        if let Some(source) = declaration.source() {
+            let path = defined.calls().filter_map(Call::path).find(|path| **path == *source.text);
+            defined.path = path;
+        }
+        Some(defined)
+    }
+
     /// Returns the properties of a variable.
     pub fn variable(&self) -> Variable {
         self.variable
@@ -197,12 +200,32 @@ impl<'a> Defined<'a> {
 
     /// Returns the calls of a module: the first, and those in override files.
     pub fn calls(&self) -> impl Iterator<Item = &'a Call> {
-        [self.first].into_iter().chain(self.overrides.iter().copied()).filter_map(call)
+        [self.first].into_iter().chain(self.overrides.iter().copied()).filter_map(as_call)
     }
 
     /// Returns the relative path of the directory of a called local module.
     pub fn path(&self) -> Option<&'a str> {
         self.path
+    }
+}
+
+/// The public definitions of a module, by the properties that they share with the declarations of the model.
+struct DefinitionLookup<'a>(HashMap<(usize, Span, &'a Symbol), &'a Definition>);
+
+impl<'a> DefinitionLookup<'a> {
+    fn new(files: &[&'a FileIndex]) -> Self {
+        let mut definitions = HashMap::default();
+        for (index, file) in files.iter().enumerate() {
+            for definition in &file.definitions {
+                definitions.insert((index, definition.span, &definition.symbol), definition);
+            }
+        }
+        Self(definitions)
+    }
+
+    /// Returns the definition of `symbol` that has this `span` in a `file`.
+    fn get(&self, symbol: &Symbol, file: FileId, span: Span) -> Option<&'a Definition> {
+        self.0.get(&(file.index(), span, symbol)).copied()
     }
 }
 
@@ -219,7 +242,9 @@ impl ModuleQueries for ViewQueries<'_, '_> {
     }
 
     fn called(&self, call: &Declaration) -> Option<Arc<model::Module>> {
-        Some(Arc::new((self.local)(&call.source()?.local_path()?)?.to_model()))
+        let path = call.source()?.local_path()?;
+        let child = (self.local)(&path)?;
+        Some(Arc::new(child.to_model()))
     }
 
     fn text(&self, file: FileId) -> Arc<str> {
@@ -245,5 +270,21 @@ impl ModuleQueries for ViewQueries<'_, '_> {
 /// The owner of an output or variable of a called module is the name of the call.
 #[deprecated(note = "use `project::Project`, which finds symbols across files")]
 pub fn occurrences(index: &FileIndex) -> Vec<Occurrence> {
-    editor::occurrences(&index.to_file(), &index.to_references(), &to_model(&[]))
+    editor::occurrences(&index.to_file(), &index.to_references(), &build_model(&[]))
+}
+
+fn build_model(files: &[&FileIndex]) -> model::Module {
+    let files = files.iter().map(|file| file.to_file()).collect();
+    model::Module::new(PathBuf::new(), files, Vec::new())
+}
+
+fn build_references(files: &[&FileIndex]) -> References {
+    References { files: files.iter().map(|file| Arc::new(file.to_references())).collect() }
+}
+
+fn as_call(definition: &Definition) -> Option<&Call> {
+    match &definition.details {
+        Details::Call(call) => Some(call),
+        _ => None,
+    }
 }

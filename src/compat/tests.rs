@@ -1,36 +1,42 @@
 //! Tests of the spans in an index. `tests/it/terraform/` tests what is a definition or reference.
 
-use crate::span::Span;
 use crate::syntax::document::Document;
 use crate::syntax::json;
 use crate::syntax::native::Reader;
 use crate::terraform::{Definition, FileIndex, Reference, Symbol, SymbolKind};
 use std::path::Path;
 
-/// Returns the address and the source of the name of each definition, and the address, source and
-/// source of the name of each reference.
-fn shown(text: &str) -> (Vec<String>, Vec<String>) {
-    let index = if text.starts_with('{') {
-        let value = json::parse(text).unwrap().value;
-        FileIndex::of(Document::Json { text, value: &value }, Path::new("a.tf.json"), false)
-    } else {
-        let mut reader = Reader::default();
-        assert_eq!(reader.read(text), []);
-        let Reader { tokens, outline } = &reader;
-        FileIndex::of(Document::Native { text, tokens, outline }, Path::new("a.tf"), false)
+fn index_native(text: &str) -> FileIndex {
+    let mut reader = Reader::default();
+    assert_eq!(reader.read(text), []);
+
+    let Reader { tokens, outline } = &reader;
+    FileIndex::of(Document::Native { text, tokens, outline }, Path::new("a.tf"), false)
+}
+
+fn index_json(text: &str) -> FileIndex {
+    let value = json::parse(text).unwrap().value;
+    FileIndex::of(Document::Json { text, value: &value }, Path::new("a.tf.json"), false)
+}
+
+/// Returns the address of each definition, followed by the source of its name.
+fn definitions(index: &FileIndex, text: &str) -> Vec<String> {
+    let show = |Definition { symbol, name, .. }: &Definition| {
+        format!("{}: {}", symbol.address, &text[name.range()])
     };
-    let source = |span: Span| &text[span.range()];
-    let definition =
-        |found: &Definition| format!("{}: {}", found.symbol.address, source(found.name));
-    let reference = |found: &Reference| {
-        let output = found.output.as_ref().map_or("", |output| source(output.span));
-        let address = &found.symbol.address;
-        let span = source(found.span);
-        let name = source(found.name);
-        format!("{address}: {span} {name} {output}").trim_end().to_owned()
+    index.definitions.iter().map(show).collect()
+}
+
+/// Returns the address of each reference, followed by its source and the sources of its name and output.
+fn references(index: &FileIndex, text: &str) -> Vec<String> {
+    let show = |Reference { symbol, span, name, output, .. }: &Reference| {
+        let mut sources = vec![&text[span.range()], &text[name.range()]];
+        if let Some(output) = output {
+            sources.push(&text[output.span.range()]);
+        }
+        format!("{}: {}", symbol.address, sources.join(" "))
     };
-    let definitions = index.definitions.iter().map(definition).collect();
-    (definitions, index.references.iter().map(reference).collect())
+    index.references.iter().map(show).collect()
 }
 
 #[test]
@@ -54,9 +60,9 @@ locals {
   name = upper(module.m["a"].name)
 }
 "#;
-    let (definitions, references) = shown(text);
+    let index = index_native(text);
     assert_eq!(
-        definitions,
+        definitions(&index, text),
         [
             "var.region: region",
             "data.example_image.linux: linux",
@@ -66,7 +72,7 @@ locals {
         ]
     );
     assert_eq!(
-        references,
+        references(&index, text),
         [
             "var.region: var . region region",
             "data.example_image.linux: data.example_image.linux linux",
@@ -82,9 +88,12 @@ fn names_in_json_have_exact_spans() {
   "output": { "o": { "value": "\u0024{upper(var.region)} ${module.m.name}" } }
 }
 "#;
-    let (definitions, references) = shown(text);
-    assert_eq!(definitions, ["var.region: region", "output.o: o"]);
-    assert_eq!(references, ["var.region: var.region region", "module.m: module.m m name"]);
+    let index = index_json(text);
+    assert_eq!(definitions(&index, text), ["var.region: region", "output.o: o"]);
+    assert_eq!(
+        references(&index, text),
+        ["var.region: var.region region", "module.m: module.m m name"]
+    );
 }
 
 #[test]

@@ -2,15 +2,14 @@
 //! Checks and fixes ask here, and do not guess it on their own.
 
 mod examples;
+mod placeholders;
 mod shown_calls;
 mod values;
 
 pub(crate) use examples::Examples;
+pub(crate) use placeholders::{EmptyValues, is_placeholder, without_placeholders};
 pub(crate) use shown_calls::ShownCall;
-pub(crate) use values::{
-    EmptyValues, Purpose, Template, has_backend_settings, is_placeholder, is_variables_file,
-    without_placeholders,
-};
+pub(crate) use values::{Purpose, Template, has_backend_settings, is_variables_file};
 
 use super::model::{Module, Role, callers};
 use crate::db::Files;
@@ -22,10 +21,11 @@ const EXAMPLE_WORDS: [&str; 5] = ["example", "examples", "sample", "samples", "s
 
 /// Checks whether a directory of the repository is an example, as `examples/basic` and `vpc-example` are.
 pub(crate) fn is_example(directory: &Path, files: Files<'_>) -> bool {
-    let below = directory.strip_prefix(files.repository(directory)).unwrap_or(directory);
-    let mut last_words =
-        below.iter().filter_map(|name| name.to_str()?.rsplit(['-', '_', '.']).next());
-    last_words.any(|last| EXAMPLE_WORDS.iter().any(|word| word.eq_ignore_ascii_case(last)))
+    let relative_path = directory.strip_prefix(files.repository(directory)).unwrap_or(directory);
+    relative_path
+        .iter()
+        .filter_map(|name| name.to_str()?.rsplit(['-', '_', '.']).next())
+        .any(|last_word| EXAMPLE_WORDS.iter().any(|word| word.eq_ignore_ascii_case(last_word)))
 }
 
 /// Checks whether a module is laid out for others to call: it is below `modules`, and configures no provider.
@@ -33,7 +33,7 @@ pub(crate) fn is_library(module: &Module, files: Files<'_>) -> bool {
     !module.configures_provider() && is_below_modules(module, files)
 }
 
-/// Checks whether all runs of a module use its lock file. Callers ignore that, so it must be a root module.
+/// Checks whether all runs of a module use its lock file. Callers ignore that file, so it must be a root module.
 pub(crate) fn may_rely_on_lock_file(module: &Module, files: Files<'_>) -> bool {
     if module.has_backend() {
         return true;
@@ -51,14 +51,14 @@ pub(crate) fn may_rely_on_lock_file(module: &Module, files: Files<'_>) -> bool {
 /// Returns the evidence that a module is published, and so has callers in other repositories. Searches the repository.
 pub(crate) fn sign_of_publication(module: &Module, files: Files<'_>) -> Option<PublicationSign> {
     let examples = files.get::<Examples>(&module.directory);
-    let is_only_shown =
+    let is_only_called_by_examples =
         || callers(&module.directory, files).iter().all(|caller| is_example(caller, files));
 
     if examples.lists_inputs {
         Some(PublicationSign::InputsInReadme)
     } else if examples.has_remote_source {
         Some(PublicationSign::RemoteSourceInReadme)
-    } else if is_below_modules(module, files) && is_only_shown() {
+    } else if is_below_modules(module, files) && is_only_called_by_examples() {
         Some(PublicationSign::BelowModules)
     } else {
         None

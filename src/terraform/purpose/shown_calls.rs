@@ -5,61 +5,80 @@ use crate::syntax::lexer::lex;
 use crate::syntax::token::TokenKind;
 use crate::types::Type;
 
+/// A `module` block in a README or in a similar text.
 pub(crate) struct ShownCall {
     /// Its lines in the text.
     pub(crate) span: Span,
     pub(crate) name: String,
-    pub(super) arguments: Vec<Assignment>,
-}
-
-#[derive(PartialEq, Eq)]
-pub(super) struct Assignment {
-    pub(super) name: String,
-    /// The rest of the line after the `=`.
-    value: String,
+    pub(super) arguments: Vec<ShownAssignment>,
 }
 
 impl ShownCall {
+    /// Returns the `module` blocks in a text.
     pub(crate) fn all(text: &str) -> Vec<Self> {
-        let mut calls = Vec::new();
-        let (mut depth, mut end) = (0, 0);
-        for whole in text.split_inclusive('\n') {
-            let span = Span::new(end, end + whole.len());
-            end += whole.len();
+        let mut calls: Vec<Self> = Vec::new();
+        let mut offset = 0;
+
+        // The number of open braces in the last call. It is zero outside of a call.
+        let mut depth = 0;
+
+        for full_line in text.split_inclusive('\n') {
+            let span = Span::new(offset, offset + full_line.len());
+            offset += full_line.len();
 
             // A block can be in a quotation.
-            let line = whole.trim_start_matches([' ', '\t', '>']);
-            let header = line.strip_prefix("module ").and_then(|rest| rest.split_once('{'));
-            if let Some((label, _)) = header.filter(|(label, _)| depth == 0 && !label.contains('='))
-            {
-                let name = label.trim_matches([' ', '"']).to_owned();
-                calls.push(Self { span, name, arguments: Vec::new() });
-            } else if depth > 0
-                && !line.starts_with("```")
-                && let Some(call) = calls.last_mut()
-            {
-                call.span.end = span.end;
-                call.arguments.extend(Assignment::in_line(line).filter(|_| depth == 1));
-            } else {
+            let line = full_line.trim_start_matches([' ', '\t', '>']);
+
+            if depth == 0 {
+                let Some(name) = name_in_header(line) else { continue };
+                calls.push(Self { span, name: name.to_owned(), arguments: Vec::new() });
+            } else if line.starts_with("```") {
+                // The end of a code block also ends a call that lacks its closing brace.
                 depth = 0;
                 continue;
+            } else if let Some(call) = calls.last_mut() {
+                call.span.end = span.end;
+                if depth == 1 {
+                    call.arguments.extend(ShownAssignment::in_line(line));
+                }
             }
-
-            let tokens = lex(line);
-            let count = |kind| tokens.iter().filter(|token| token.kind == kind).count();
-            depth =
-                (depth + count(TokenKind::OpenBrace)).saturating_sub(count(TokenKind::CloseBrace));
+            depth = depth_after(line, depth);
         }
         calls
     }
 
+    /// Returns the text between the quotes of its `source`, or an empty string.
     pub(super) fn source(&self) -> &str {
         let source = self.arguments.iter().find(|argument| argument.name == "source");
         source.and_then(|source| source.value.split('"').nth(1)).unwrap_or_default()
     }
 }
 
-impl Assignment {
+/// Returns `vpc` for the line `module "vpc" {`, but not for `module = {`.
+fn name_in_header(line: &str) -> Option<&str> {
+    let (label, _) = line.strip_prefix("module ")?.split_once('{')?;
+    if label.contains('=') {
+        return None;
+    }
+    Some(label.trim_matches([' ', '"']))
+}
+
+/// Returns the number of open braces after a line, if `depth` braces are open before it.
+fn depth_after(line: &str, depth: usize) -> usize {
+    let tokens = lex(line);
+    let count = |kind| tokens.iter().filter(|token| token.kind == kind).count();
+    (depth + count(TokenKind::OpenBrace)).saturating_sub(count(TokenKind::CloseBrace))
+}
+
+/// A line of an example that gives a value to a name.
+#[derive(PartialEq, Eq)]
+pub(super) struct ShownAssignment {
+    pub(super) name: String,
+    /// The rest of the line after the `=`.
+    value: String,
+}
+
+impl ShownAssignment {
     /// Reads `name = value` or `"name": value`. It can be commented out, as optional inputs often are.
     pub(super) fn in_line(line: &str) -> Option<Self> {
         let (name, value) =
@@ -70,7 +89,7 @@ impl Assignment {
         })
     }
 
-    /// Returns `None` for a reference, a call, `null` or a placeholder.
+    /// Returns the type that the start of the value shows, or `None` for a reference, a call, `null` or a placeholder.
     pub(super) fn literal_type(&self) -> Option<Type> {
         let first_word = self.value.split(|c: char| !c.is_alphanumeric() && c != '_').next()?;
 

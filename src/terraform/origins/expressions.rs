@@ -1,14 +1,15 @@
 //! Follows a value through the parts of an expression.
 
-use super::{Instance, Origin, Selected, Value, Wanted};
+use super::{EnteredModule, EnteredValue, Origin, Selected, WantedPart};
 use crate::db::Files;
 use crate::syntax::document::Node;
 use crate::syntax::parse::{keys, unwrapped};
+use crate::syntax::reach::visit_parts;
 use crate::terraform::model::Declaration;
-use hcl_edit::expr::{Expression, FuncCall};
+use hcl_edit::expr::{Conditional, Expression, FuncCall};
 use std::path::PathBuf;
 
-/// The functions whose results only consist of their arguments, or of the elements of these.
+/// The functions whose results only consist of their arguments, or of the elements of their arguments.
 const PASSING_FUNCTIONS: [&str; 15] = [
     "coalesce",
     "coalescelist",
@@ -27,80 +28,92 @@ const PASSING_FUNCTIONS: [&str; 15] = [
     "values",
 ];
 
-/// Maximum number of definitions that are entered for one value, and of those that are entered at a time.
+/// Maximum number of definitions that are entered for one value.
 pub(super) const MAX_DEFINITIONS: usize = 2000;
+
+/// Maximum number of definitions in one chain of references.
 const MAX_DEPTH: usize = 24;
 
-pub(super) struct Search<'f> {
+/// The search for the origins of one value.
+pub(super) struct OriginSearch<'f> {
     pub(super) files: Files<'f>,
-    pub(super) found: Vec<Origin>,
+    pub(super) origins: Vec<Origin>,
+    /// The number of definitions that have been entered.
     pub(super) entered: usize,
+    /// The number of definitions in the current chain of references.
     depth: usize,
 }
 
-impl<'f> Search<'f> {
+impl<'f> OriginSearch<'f> {
     pub(super) const fn new(files: Files<'f>) -> Self {
-        Self { files, found: Vec::new(), entered: 0, depth: 0 }
+        Self { files, origins: Vec::new(), entered: 0, depth: 0 }
     }
 
-    pub(super) fn enter(&mut self, module: Instance<'_>, attribute: Node<'_>, wanted: &Wanted) {
+    /// Follows the value of an attribute in a module.
+    pub(super) fn enter(
+        &mut self,
+        module: EnteredModule<'_>,
+        attribute: Node<'_>,
+        wanted: &WantedPart,
+    ) {
         self.entered += 1;
-        let is_in_reach =
-            self.entered <= MAX_DEFINITIONS && self.depth < MAX_DEPTH && !attribute.is_json();
-        let Some(tree) = attribute.tree().filter(|_| is_in_reach) else {
-            return self.found.push(Origin::Other);
-        };
 
-        self.depth += 1;
-        self.follow(Value { module, attribute, tree: &tree }, tree.expression(), wanted);
-        self.depth -= 1;
+        let is_within_limits = self.entered <= MAX_DEFINITIONS && self.depth < MAX_DEPTH;
+        if is_within_limits
+            && !attribute.is_json()
+            && let Some(tree) = attribute.tree()
+        {
+            self.depth += 1;
+            self.follow(EnteredValue { module, attribute, tree: &tree }, tree.expression(), wanted);
+            self.depth -= 1;
+        } else {
+            self.origins.push(Origin::Other);
+        }
     }
 
     /// Enters the argument `name` of a block.
     pub(super) fn enter_argument(
         &mut self,
-        module: Instance<'_>,
+        module: EnteredModule<'_>,
         block: &Declaration,
         name: &str,
-        wanted: &Wanted,
+        wanted: &WantedPart,
     ) {
         match module.sources.argument(block, name) {
             Some(argument) => self.enter(module, argument, wanted),
-            None => self.found.push(Origin::Other),
+            None => self.origins.push(Origin::Other),
         }
     }
 
-    pub(super) fn follow(&mut self, value: Value<'_>, expression: &Expression, wanted: &Wanted) {
+    /// Adds the origins of the `wanted` part of an expression in a `value`.
+    pub(super) fn follow(
+        &mut self,
+        value: EnteredValue<'_>,
+        expression: &Expression,
+        wanted: &WantedPart,
+    ) {
         match unwrapped(expression) {
-            Expression::Null(_) if wanted.keeps_null && wanted.path.is_empty() => {
-                self.found.push(Origin::Null);
+            Expression::Null(_) => {
+                if wanted.keeps_null && wanted.path.is_empty() {
+                    self.origins.push(Origin::Null);
+                }
             }
-            Expression::Null(_) => {}
-            Expression::Array(elements) => {
-                elements
-                    .iter()
-                    .for_each(|element| self.follow(value, element, &wanted.in_element()));
-            }
+            Expression::Array(elements) => self.follow_all(value, elements, &wanted.in_element()),
             object @ Expression::Object(entries) => {
-                match keys(object).find(|key| key.name == wanted.name(0)) {
-                    Some(key) => self.follow(value, key.value, &wanted.skipping(1)),
-                    // It is a map, of which an index selects one element.
-                    None => entries.iter().for_each(|(_, entry)| {
-                        self.follow(value, entry.expr(), &wanted.in_element());
-                    }),
+                if let Some(key) = keys(object).find(|key| key.name == wanted.name(0)) {
+                    self.follow(value, key.value, &wanted.skipping(1));
+                } else {
+                    // The object is a map, of which an index selects one element.
+                    let elements = entries.iter().map(|(_, entry)| entry.expr());
+                    self.follow_all(value, elements, &wanted.in_element());
                 }
             }
-            Expression::Conditional(choice) => {
-                // In `a != null ? a : b`, the `null` of `a` does not get through.
-                let is_guard =
-                    value.attribute.text(value.tree.span_of(&choice.cond_expr)).contains("null");
-                for branch in [&choice.true_expr, &choice.false_expr] {
-                    let is_guarded = is_guard && !unwrapped(branch).is_null();
-                    let wanted = if is_guarded { &wanted.without_null() } else { wanted };
-                    self.follow(value, branch, wanted);
-                }
+            Expression::Conditional(conditional) => {
+                self.follow_conditional(value, conditional, wanted);
             }
-            Expression::ForExpr(each) => self.follow(value, &each.value_expr, &wanted.in_element()),
+            Expression::ForExpr(for_expr) => {
+                self.follow(value, &for_expr.value_expr, &wanted.in_element());
+            }
             Expression::FuncCall(call) if !call.name.is_namespaced() => {
                 self.follow_call(value, call, wanted);
             }
@@ -110,36 +123,80 @@ impl<'f> Search<'f> {
             Expression::Variable(root) => {
                 self.follow_reference(value, root, value.tree.span_of(root), wanted);
             }
-            _ => self.found.push(Origin::Other),
+            _ => self.origins.push(Origin::Other),
         }
     }
 
-    fn follow_all(&mut self, value: Value<'_>, expressions: &[&Expression], wanted: &Wanted) {
+    fn follow_all<'e>(
+        &mut self,
+        value: EnteredValue<'_>,
+        expressions: impl IntoIterator<Item = &'e Expression>,
+        wanted: &WantedPart,
+    ) {
         for expression in expressions {
             self.follow(value, expression, wanted);
         }
     }
 
-    fn follow_call(&mut self, value: Value<'_>, call: &FuncCall, wanted: &Wanted) {
-        let arguments: Vec<&Expression> = call.args.iter().collect();
-        match (call.name.name.as_str(), &arguments[..]) {
-            ("try", _) => self.follow_all(value, &arguments, wanted),
-            ("lookup", [map, key, defaults @ ..]) => {
-                let mut in_map = wanted.clone();
-                if let Some(name) = key.as_str() {
-                    let (name, span) = (name.to_owned(), value.tree.span_of(*key));
-                    // The span has quotes, so the name counts as one that cannot be changed.
-                    let key =
-                        Selected { name, file: PathBuf::new(), span, is_across_modules: true };
-                    in_map.path.insert(0, key);
-                }
-                self.follow(value, map, &in_map);
-                self.follow_all(value, defaults, wanted);
+    fn follow_conditional(
+        &mut self,
+        value: EnteredValue<'_>,
+        conditional: &Conditional,
+        wanted: &WantedPart,
+    ) {
+        // In `a != null ? a : b`, the `null` of `a` does not get through. A branch that is just `null` does.
+        let tests_for_null = has_null(&conditional.cond_expr);
+
+        for branch in [&conditional.true_expr, &conditional.false_expr] {
+            if tests_for_null && !unwrapped(branch).is_null() {
+                self.follow(value, branch, &wanted.without_null());
+            } else {
+                self.follow(value, branch, wanted);
             }
-            (name, _) if PASSING_FUNCTIONS.contains(&name) => {
-                self.follow_all(value, &arguments, &wanted.in_element());
-            }
-            _ => self.found.push(Origin::Other),
         }
     }
+
+    fn follow_call(&mut self, value: EnteredValue<'_>, call: &FuncCall, wanted: &WantedPart) {
+        let name = call.name.name.as_str();
+        if name == "try" {
+            self.follow_all(value, &call.args, wanted);
+        } else if name == "lookup" {
+            self.follow_lookup(value, call, wanted);
+        } else if PASSING_FUNCTIONS.contains(&name) {
+            self.follow_all(value, &call.args, &wanted.in_element());
+        } else {
+            self.origins.push(Origin::Other);
+        }
+    }
+
+    /// Follows `lookup(map, "key", default)` like `map.key`, and then follows the default.
+    fn follow_lookup(&mut self, value: EnteredValue<'_>, call: &FuncCall, wanted: &WantedPart) {
+        let mut arguments = call.args.iter();
+        let (Some(map), Some(key)) = (arguments.next(), arguments.next()) else {
+            self.origins.push(Origin::Other);
+            return;
+        };
+
+        let mut wanted_of_map = wanted.clone();
+        if let Some(name) = key.as_str() {
+            let selected = Selected {
+                name: name.to_owned(),
+                file: PathBuf::new(),
+                span: value.tree.span_of(key),
+                // The span has quotes, so the name counts as one that cannot be changed.
+                is_across_modules: true,
+            };
+            wanted_of_map.path.insert(0, selected);
+        }
+
+        self.follow(value, map, &wanted_of_map);
+        self.follow_all(value, arguments, wanted);
+    }
+}
+
+/// Checks whether any part of an expression is the literal `null`.
+fn has_null(expression: &Expression) -> bool {
+    let mut has_null = false;
+    visit_parts(expression, &mut |part, _| has_null |= part.is_null());
+    has_null
 }

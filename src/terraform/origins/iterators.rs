@@ -6,7 +6,8 @@ use crate::syntax::reach::visit_parts;
 use crate::terraform::model::Sources;
 use hcl_edit::expr::ForExpr;
 
-/// Returns the `for_each` that `each`, or the iterator of a `dynamic` block, is an element of in an attribute.
+/// Returns the `for_each` that defines an iterator in an attribute. The `name` is `each`, or the iterator of a `dynamic`
+/// block.
 pub(super) fn collection_of_iterator<'a>(
     name: &str,
     attribute: Node<'_>,
@@ -19,26 +20,32 @@ pub(super) fn collection_of_iterator<'a>(
         return block.attribute("for_each");
     }
 
-    let mut found = None;
-    while let Some(inner) = block.items().iter().find(is_around) {
-        let dynamic = block.dynamic_blocks().find(|dynamic| dynamic.iterator == name);
-        found = dynamic.and_then(|dynamic| dynamic.for_each()).or(found);
-        block = inner;
+    // The innermost `dynamic` block with this iterator hides the others.
+    let mut innermost = None;
+    while let Some(nested_block) = block.items().iter().find(is_around) {
+        if let Some(dynamic) = block.dynamic_blocks().find(|dynamic| dynamic.iterator == name)
+            && let Some(for_each) = dynamic.for_each()
+        {
+            innermost = Some(for_each);
+        }
+        block = nested_block;
     }
-    found
+    innermost
 }
 
 /// Returns the innermost `for` expression that defines the `variable` which is used at a span.
 pub(super) fn loop_around(variable: &str, span: Span, tree: &ValueTree<'_>) -> Option<ForExpr> {
     let mut innermost = None;
     visit_parts(tree.expression(), &mut |part, _| {
-        let Some(each) = part.as_for_expr() else { return };
-        let mut names = each.intro.key_var.iter().chain([&each.intro.value_var]);
-        let is_in_body = tree.span_of(part).covers(span)
-            && !tree.span_of(&each.intro.collection_expr).covers(span);
+        let Some(for_expr) = part.as_for_expr() else { return };
+        let intro = &for_expr.intro;
 
-        if is_in_body && names.any(|name| name.as_str() == variable) {
-            innermost = Some(each.clone());
+        let defines_variable = intro.value_var.as_str() == variable
+            || intro.key_var.as_ref().is_some_and(|key| key.as_str() == variable);
+        let is_in_body =
+            tree.span_of(part).covers(span) && !tree.span_of(&intro.collection_expr).covers(span);
+        if defines_variable && is_in_body {
+            innermost = Some(for_expr.clone());
         }
     });
     innermost

@@ -1,8 +1,18 @@
 //! Follows a value back to the places at which it is written: through local values, loops, and the inputs and outputs
 //! of modules.
 //!
-//! The evaluator says what a value is, and an ID is only known after an apply. This says which code it comes from, so
-//! that a migration can change that code.
+//! The evaluator says what a value is, but an ID is only known after an apply. This module says which code a value comes
+//! from, so that a migration can change that code.
+//!
+//! ```hcl
+//! locals {
+//!   owners = [data.azuread_group.admins.id] # the origin of `owners` below
+//! }
+//!
+//! resource "azuread_application" "app" {
+//!   owners = local.owners
+//! }
+//! ```
 
 mod expressions;
 mod iterators;
@@ -12,7 +22,7 @@ use super::model::{Declaration, Sources};
 use crate::db::Files;
 use crate::span::Span;
 use crate::syntax::document::{Node, ValueTree};
-use expressions::Search;
+use expressions::OriginSearch;
 use hcl_edit::Decorated;
 use hcl_edit::expr::{Expression, TraversalOperator};
 use std::path::PathBuf;
@@ -21,7 +31,9 @@ use std::path::PathBuf;
 pub(crate) enum Origin {
     /// A written `null` that becomes the whole value.
     Null,
+    /// An attribute of a resource or a data source.
     Attribute(ResourceAttribute),
+    /// Anything else, such as a literal, a computed value, or code that the search cannot follow.
     Other,
 }
 
@@ -29,6 +41,7 @@ pub(crate) enum Origin {
 pub(crate) struct ResourceAttribute {
     /// The directory of the module with the resource.
     pub(crate) directory: PathBuf,
+    /// The address of the resource, such as `data.azuread_group.admins`.
     pub(crate) address: String,
     /// The names after the address. Indexes are left out.
     pub(crate) path: Vec<Selected>,
@@ -47,11 +60,11 @@ pub(crate) struct Selected {
 impl ResourceAttribute {
     /// Checks whether its resource has one of these types, such as `data.azuread_group`.
     pub(crate) fn is_of(&self, types: &[String]) -> bool {
-        let (own, _) = self.address.rsplit_once('.').unwrap_or_default();
-        types.iter().any(|name| name == own)
+        let (resource_type, _) = self.address.rsplit_once('.').unwrap_or_default();
+        types.iter().any(|name| name == resource_type)
     }
 
-    /// Returns the place that selects it, if it is the attribute `name` itself, and not a part of one.
+    /// Returns the place that selects the attribute `name`, if the value is that whole attribute.
     pub(crate) fn selected_as(&self, name: &str) -> Option<&Selected> {
         let [selected] = &self.path[..] else { return None };
         (selected.name == name).then_some(selected)
@@ -60,9 +73,9 @@ impl ResourceAttribute {
 
 /// Returns the origins of the value of an attribute.
 pub(crate) fn origins(attribute: Node<'_>, sources: &Sources<'_>, files: Files<'_>) -> Vec<Origin> {
-    let mut search = Search::new(files);
-    search.enter(Instance { sources, call: None }, attribute, &Wanted::WHOLE);
-    search.found
+    let mut search = OriginSearch::new(files);
+    search.enter(EnteredModule { sources, call: None }, attribute, &WantedPart::WHOLE);
+    search.origins
 }
 
 /// Like [`origins`], for an expression in the `tree` of the attribute, followed by some `steps`.
@@ -72,55 +85,67 @@ pub(crate) fn origins_of_part(
     sources: &Sources<'_>,
     files: Files<'_>,
 ) -> Vec<Origin> {
-    let value = Value { module: Instance { sources, call: None }, attribute, tree };
-    let mut search = Search::new(files);
-    search.follow(value, start, &Wanted::WHOLE.after(value, steps));
-    search.found
+    let value = EnteredValue { module: EnteredModule { sources, call: None }, attribute, tree };
+    let mut search = OriginSearch::new(files);
+    search.follow(value, start, &WantedPart::WHOLE.after(value, steps));
+    search.origins
 }
 
 /// A module, with the call through which the search has entered it.
 #[derive(Clone, Copy)]
-struct Instance<'a> {
+struct EnteredModule<'a> {
     sources: &'a Sources<'a>,
-    call: Option<(&'a Instance<'a>, &'a Declaration)>,
+    /// The calling module and its `module` block. `None` if any caller may run the module.
+    call: Option<(&'a EnteredModule<'a>, &'a Declaration)>,
 }
 
 /// The attribute in which the search is.
 #[derive(Clone, Copy)]
-struct Value<'a> {
-    module: Instance<'a>,
+struct EnteredValue<'a> {
+    module: EnteredModule<'a>,
     attribute: Node<'a>,
     tree: &'a ValueTree<'a>,
 }
 
 /// The part of an expression that is searched for.
 #[derive(Clone)]
-struct Wanted {
+struct WantedPart {
     /// The names that are still to be selected.
     path: Vec<Selected>,
-    /// Whether a `null` there becomes the whole result.
+    /// Whether a `null` in that part becomes the whole result.
     keeps_null: bool,
 }
 
-impl Wanted {
+impl WantedPart {
+    /// The whole value.
     const WHOLE: Self = Self { path: Vec::new(), keeps_null: true };
 
     /// Returns what is wanted of the value from which `steps` select.
-    fn after(&self, value: Value<'_>, steps: &[Decorated<TraversalOperator>]) -> Self {
+    fn after(&self, value: EnteredValue<'_>, steps: &[Decorated<TraversalOperator>]) -> Self {
         let file = &value.module.sources.module.files[value.attribute.file].path;
-        let selected = steps.iter().filter_map(|step| {
-            let TraversalOperator::GetAttr(name) = step.value() else { return None };
-            let span = value.tree.span_of(name);
-            let name = name.as_str().to_owned();
-            Some(Selected { name, file: file.clone(), span, is_across_modules: false })
-        });
-        Self { path: selected.chain(self.path.iter().cloned()).collect(), ..*self }
+
+        let mut path = Vec::new();
+        for step in steps {
+            if let TraversalOperator::GetAttr(name) = step.value() {
+                path.push(Selected {
+                    name: name.as_str().to_owned(),
+                    file: file.clone(),
+                    span: value.tree.span_of(name),
+                    is_across_modules: false,
+                });
+            }
+        }
+
+        path.extend_from_slice(&self.path);
+        Self { path, ..*self }
     }
 
+    /// Returns the name at an index of the path, or an empty string after its end.
     fn name(&self, index: usize) -> &str {
         self.path.get(index).map_or("", |selected| &selected.name)
     }
 
+    /// Returns what is wanted after the first `count` names have been selected.
     fn skipping(&self, count: usize) -> Self {
         Self { path: self.path.iter().skip(count).cloned().collect(), ..*self }
     }
@@ -135,7 +160,9 @@ impl Wanted {
     }
 
     fn in_other_module(mut self) -> Self {
-        self.path.iter_mut().for_each(|selected| selected.is_across_modules = true);
+        for selected in &mut self.path {
+            selected.is_across_modules = true;
+        }
         self
     }
 }

@@ -14,9 +14,11 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+/// The result of `rf environments`.
 #[derive(Default, Serialize)]
 pub(crate) struct Overview {
     pub(crate) roots: Vec<Root>,
+    /// The variable files that are in no environment.
     pub(crate) unused_files: Vec<String>,
     /// The places of the tables that match no module, as `PATH:LINE`.
     pub(crate) unmatched_tables: Vec<String>,
@@ -41,7 +43,7 @@ pub(crate) struct Cause {
     pub(crate) reason: FileUse,
     #[serde(rename = "certain")]
     pub(crate) is_certain: bool,
-    /// Its paths as a file of values, if the root has no other use for it.
+    /// Its paths as a variable file, if the root has no other use for it.
     #[serde(skip)]
     pub(crate) loaded_as: Vec<String>,
     /// The variables that it sets, if it is a variable file.
@@ -50,22 +52,34 @@ pub(crate) struct Cause {
 }
 
 impl Cause {
-    /// Checks whether it affects one of `all` environments of its root.
-    fn affects(&self, environment: &EnvironmentSummary, all: &[EnvironmentSummary]) -> bool {
-        // An environment that lacks a required variable may load any file that sets it.
-        let mut missing = environment.missing_variables.iter();
-        if self.loaded_as.is_empty() || missing.any(|name| self.variables.contains(name)) {
+    /// Checks whether the file affects an `environment`, which is one of the `siblings` in a root.
+    fn affects(&self, environment: &EnvironmentSummary, siblings: &[EnvironmentSummary]) -> bool {
+        // A file that is not just a variable file affects all environments.
+        if self.loaded_as.is_empty() {
             return true;
         }
 
-        self.loaded_as.iter().any(|path| {
-            let mut users = all.iter().filter(|user| user.files.contains(path)).peekable();
-            let is_shared = users.peek().is_none();
-            is_shared
-                || environment.files.contains(path)
-                || users.any(|user| user.may_be_layer_of(environment))
-        })
+        // An environment that lacks a required variable may load any file that sets it.
+        if environment.missing_variables.iter().any(|name| self.variables.contains(name)) {
+            return true;
+        }
+        self.loaded_as.iter().any(|path| may_load(environment, path, siblings))
     }
+}
+
+/// Checks whether an `environment`, which is one of the `siblings` in a root, may load a variable file.
+fn may_load(
+    environment: &EnvironmentSummary,
+    path: &String,
+    siblings: &[EnvironmentSummary],
+) -> bool {
+    if environment.files.contains(path) {
+        return true;
+    }
+
+    // A file that no environment lists is shared by all of them.
+    let mut users = siblings.iter().filter(|sibling| sibling.files.contains(path)).peekable();
+    users.peek().is_none() || users.any(|user| user.may_be_layer_of(environment))
 }
 
 /// What a root does with a changed file. Its text continues a sentence whose subject is the root.
@@ -107,65 +121,92 @@ impl Overview {
         }
     }
 
-    /// Returns the `listed` directories that are roots, and the unused files of values among `paths`. A root with causes
-    /// only has the environments that these affect.
+    /// Returns the `listed` directories that are roots, and the unused variable files among `paths`. A root with causes
+    /// only has the environments that the causes affect.
     pub(crate) fn of_roots(
         listed: &BTreeMap<PathBuf, Vec<Cause>>,
         paths: &[&Path],
         files: Files<'_>,
     ) -> Self {
-        let values = || {
-            paths.iter().filter(|path| {
+        let variable_files: Vec<&Path> = paths
+            .iter()
+            .copied()
+            .filter(|path| {
                 Role::of_file(path) == Role::Values && !has_backend_settings(path, files)
             })
-        };
-
-        // A module that is not listed can use a file too.
-        let users = values().flat_map(|path| {
-            Arc::unwrap_or_clone(all_users_of(path, files))
-                .into_iter()
-                .chain(nearest_module(path, files))
-        });
-        let directories =
-            Vec::from_iter(users.chain(listed.keys().cloned()).collect::<BTreeSet<_>>());
-        let found = files.in_parallel(&directories, |directory| environments_in(directory, files));
-
-        let used: BTreeSet<&String> =
-            found.iter().flatten().flat_map(|found| &found.files).collect();
-        let unused_files = values()
-            .map(|path| files.shown(path).display().to_string())
-            .filter(|path| !used.contains(path))
             .collect();
 
-        let mut roots = Vec::new();
-        let mut libraries = Vec::new();
-        for (directory, all) in directories.iter().zip(found) {
-            let Some(causes) = listed.get(directory).filter(|_| !all.is_empty()) else { continue };
-            if is_uncalled_library(directory, files) {
-                libraries.push(files.shown_name(directory));
+        // A module that is not listed can use a file too.
+        let mut directories: BTreeSet<PathBuf> = listed.keys().cloned().collect();
+        for path in &variable_files {
+            directories.extend(all_users_of(path, files).iter().cloned());
+            directories.extend(nearest_module(path, files));
+        }
+        let directories = Vec::from_iter(directories);
+        let summaries =
+            files.in_parallel(&directories, |directory| environments_in(directory, files));
+
+        let mut overview = Self {
+            unused_files: unused_files(&variable_files, &summaries, files),
+            ..Self::default()
+        };
+        for (directory, environments) in directories.iter().zip(&summaries) {
+            let Some(causes) = listed.get(directory) else { continue };
+            if environments.is_empty() {
                 continue;
             }
 
-            let is_listed = |found: &&EnvironmentSummary| {
-                causes.is_empty() || causes.iter().any(|cause| cause.affects(found, &all))
-            };
-            roots.push(Root {
-                path: files.shown_name(directory),
-                environments: all.iter().filter(is_listed).cloned().collect(),
-                affected_by: causes.clone(),
-            });
+            let path = files.shown_name(directory);
+            if is_uncalled_library(directory, files) {
+                overview.libraries.push(path);
+            } else {
+                overview.roots.push(Root::new(path, environments, causes));
+            }
         }
-        Self { roots, unused_files, unmatched_tables: Vec::new(), libraries }
+        overview
     }
 }
 
+impl Root {
+    /// Returns a root with the `environments` that the `causes` affect, or with all of them if there is no cause.
+    fn new(path: String, environments: &[EnvironmentSummary], causes: &[Cause]) -> Self {
+        let is_listed = |environment: &&EnvironmentSummary| {
+            causes.is_empty() || causes.iter().any(|cause| cause.affects(environment, environments))
+        };
+
+        Self {
+            path,
+            environments: environments.iter().filter(is_listed).cloned().collect(),
+            affected_by: causes.to_vec(),
+        }
+    }
+}
+
+/// Returns the shown paths of the `variable_files` that no environment of any root loads.
+fn unused_files(
+    variable_files: &[&Path],
+    summaries: &[Vec<EnvironmentSummary>],
+    files: Files<'_>,
+) -> Vec<String> {
+    let loaded_files: BTreeSet<&String> =
+        summaries.iter().flatten().flat_map(|environment| &environment.files).collect();
+
+    variable_files
+        .iter()
+        .map(|path| files.shown(path).display().to_string())
+        .filter(|path| !loaded_files.contains(path))
+        .collect()
+}
+
+/// Returns the place of each `[[terraform.environments]]` that matches no module, as `PATH:LINE`.
 fn unmatched_tables(configs: &[Arc<LoadedConfig>], files: Files<'_>) -> Vec<String> {
     let mut places = Vec::new();
     for (table, directory) in all_tables(configs) {
-        let tree = files.tree(directory);
-        let mut matched = tree.directories.iter().filter(|(path, _)| table.modules.matches(path));
+        let matches_module = files.tree(directory).directories.iter().any(|(path, _)| {
+            table.modules.matches(path) && files.get::<Module>(path).has_primary_file()
+        });
 
-        if !matched.any(|(path, _)| files.get::<Module>(path).has_primary_file()) {
+        if !matches_module {
             let line = LineIndex::new(&table.source.text).position(table.span.start).line;
             places.push(format!("{}:{line}", table.source.path.display()));
         }

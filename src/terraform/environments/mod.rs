@@ -1,8 +1,9 @@
 //! Environments: the ways in which a root module is run, such as with `prod.tfvars`.
 //!
-//! Users [declare](declared) them, or else they are [guessed](guess) from the [files of values](value_files). This
+//! Users [declare](declared) them, or else they are [guessed](guess) from the [variable files](value_files). This
 //! directory only decides which inputs belong together. [`super::evaluation`] runs the module with them.
 
+mod candidates;
 pub(crate) mod declared;
 pub(crate) mod guess;
 pub(crate) mod listing;

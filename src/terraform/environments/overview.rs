@@ -8,6 +8,7 @@ use crate::diagnostic::omission::UnknownRunInputs;
 use crate::terraform::deployment::orchestrator;
 use crate::terraform::evaluation::planner::Planner;
 use crate::terraform::evaluation::runs::Run;
+use crate::terraform::evaluation::scenario::Scenario;
 use crate::terraform::evaluation::sources::only_shares_variables;
 use crate::terraform::evaluation::{Purpose, UnknownInputReason};
 use crate::terraform::model::{Module, Sources, SymbolKind};
@@ -21,18 +22,19 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use thiserror::Error;
 
+/// The files of one environment, and the inputs that they leave unknown.
 #[derive(Clone, Serialize)]
 pub(crate) struct EnvironmentSummary {
     pub(crate) name: String,
     pub(crate) origin: EnvironmentOrigin,
-    /// In the order of loading.
+    /// The files with its inputs, in the order of loading.
     pub(crate) files: Vec<String>,
-    pub(crate) unknown: Vec<Unknown>,
+    pub(crate) unknown: Vec<UnknownInput>,
     pub(crate) skipped: Option<SkippedEnvironment>,
-    /// The required variables that none of its files sets, if these are guessed.
+    /// For a guessed environment, the required variables that none of its files sets.
     #[serde(skip)]
     pub(crate) missing_variables: Vec<String>,
-    /// The variables that its own file sets, if that is guessed.
+    /// For a guessed environment, the variables that its own file sets.
     #[serde(skip)]
     pub(crate) own_variables: BTreeSet<String>,
 }
@@ -54,7 +56,7 @@ impl Serialize for SkippedEnvironment {
 
 /// A variable without a known value, or `terraform.workspace`.
 #[derive(Clone, Serialize)]
-pub(crate) struct Unknown {
+pub(crate) struct UnknownInput {
     pub(crate) name: String,
     pub(crate) reason: UnknownInputReason,
 }
@@ -64,46 +66,52 @@ pub(crate) fn is_planned(directory: &Path, files: Files<'_>) -> bool {
     orchestrator(files).plans(directory, files) || is_plain_root(directory, files)
 }
 
-/// Checks for a root module that is run without Terragrunt. The `*.tf` files in a unit are a part of that.
+/// Checks for a root module that is run without Terragrunt.
 fn is_plain_root(directory: &Path, files: Files<'_>) -> bool {
     let module = files.get::<Module>(directory);
-    let is_only_copied = || {
-        !module.has_backend()
-            && module
-                .configuration()
-                .all(|(_, file)| orchestrator(files).is_template(&file.path, files))
-    };
-    let is_guessed = || {
-        orchestrator(files).deployment_in(directory, files).configs.is_empty()
-            && Guess::of(&module, files).is_plain_root(&module, files)
-            && !only_shares_variables(&module, files)
-            && !is_only_copied()
-    };
-    module.has_primary_file() && (Environments::of(&module, files).is_some() || is_guessed())
+    if !module.has_primary_file() {
+        return false;
+    }
+    if Environments::of(&module, files).is_some() {
+        return true;
+    }
+
+    // The `*.tf` files in the directory of a unit are a part of that unit.
+    let is_unit = !orchestrator(files).deployment_in(directory, files).configs.is_empty();
+    !is_unit
+        && Guess::of(&module, files).is_plain_root(&module, files)
+        && !only_shares_variables(&module, files)
+        && !only_has_templates(&module, files)
+}
+
+/// Checks for a module without a backend, all of whose files Terragrunt copies into other modules.
+fn only_has_templates(module: &Module, files: Files<'_>) -> bool {
+    !module.has_backend()
+        && module
+            .configuration()
+            .all(|(_, file)| orchestrator(files).is_template(&file.path, files))
 }
 
 /// Checks for a module that nothing calls, but that cannot be planned either: it is below `modules`, has no part
 /// of a root module, and nothing sets its required variables. Other repositories probably call it.
 pub(crate) fn is_uncalled_library(directory: &Path, files: Files<'_>) -> bool {
     let module = files.get::<Module>(directory);
-    let has_part_of_root = || {
-        module.has_backend()
-            || files.file(directory, LOCK_FILE).is_some()
-            || Environments::of(&module, files).is_some()
-            || Guess::of(&module, files).has_inputs()
-    };
-    let has_required_variable = module.required_variables().next().is_some();
-    if !has_required_variable
-        || !is_library(&module, files)
-        || has_part_of_root()
-        || !is_plain_root(directory, files)
-    {
+    if module.required_variables().next().is_none() || !is_library(&module, files) {
+        return false;
+    }
+
+    let has_part_of_root = module.has_backend()
+        || files.file(directory, LOCK_FILE).is_some()
+        || Environments::of(&module, files).is_some()
+        || Guess::of(&module, files).has_inputs();
+    if has_part_of_root || !is_plain_root(directory, files) {
         return false;
     }
 
     let setters = VariableSetters::of(directory, files);
-    let mut required = module.required_variables();
-    !required.any(|variable| setters.may_set_from_outside(variable.symbol.name()))
+    !module
+        .required_variables()
+        .any(|variable| setters.may_set_from_outside(variable.symbol.name()))
 }
 
 /// Returns the required variables that some guessed environment of the root module in a directory lacks.
@@ -114,74 +122,61 @@ pub(crate) fn missing_variables(directory: &Path, files: Files<'_>) -> BTreeSet<
     }
 
     let guess = Guess::of(&module, files);
-    let mut environments: Vec<_> = guess.selected.iter().map(Some).collect();
-    if environments.is_empty() {
-        environments.push(None);
+    if guess.selected.is_empty() {
+        return guess
+            .missing_variables(None, &module, files)
+            .into_iter()
+            .map(str::to_owned)
+            .collect();
     }
 
-    let missing =
-        environments.into_iter().flat_map(|own| guess.missing_variables(own, &module, files));
-    missing.map(str::to_owned).collect()
+    guess
+        .selected
+        .iter()
+        .flat_map(|environment| guess.missing_variables(Some(environment), &module, files))
+        .map(str::to_owned)
+        .collect()
 }
 
 /// Returns the environments of the root module, the Terragrunt unit or the stack in a directory. Others have none.
 pub(crate) fn environments_in(directory: &Path, files: Files<'_>) -> Vec<EnvironmentSummary> {
-    let mut all = Vec::new();
+    let mut summaries = Vec::new();
     if is_plain_root(directory, files) {
-        let module = files.get::<Module>(directory);
-        let guess = Environments::of(&module, files).is_none().then(|| Guess::of(&module, files));
-
-        for run in Run::of_root(&files.get(directory), files) {
-            let own_file = run.scenario.as_ref().ok().and_then(|run| run.environment.clone());
-            let mut summary = EnvironmentSummary::of(run, directory, files);
-            if let Some(guess) = &guess {
-                summary.add_variables(own_file.as_deref(), guess, &module, files);
-            }
-            all.push(summary);
-        }
+        summaries = environments_of_root(directory, files);
     }
 
     let unit = orchestrator(files).deployment_in(directory, files);
     if orchestrator(files).plans(directory, files) {
+        let run = Run::of_unit(&unit, Purpose::Mistakes, files);
         let module = unit.modules.first().unwrap_or(&unit.directory);
-        all.push(EnvironmentSummary::of(
-            Run::of_unit(&unit, Purpose::Mistakes, files),
-            module,
-            files,
-        ));
+        summaries.push(EnvironmentSummary::new(&run, module, files));
     }
-    all
+    summaries
+}
+
+fn environments_of_root(directory: &Path, files: Files<'_>) -> Vec<EnvironmentSummary> {
+    let module = files.get::<Module>(directory);
+    let is_guessed = Environments::of(&module, files).is_none();
+    let guess = is_guessed.then(|| Guess::of(&module, files));
+
+    let mut summaries = Vec::new();
+    for run in Run::of_root(&files.get(directory), files) {
+        let mut summary = EnvironmentSummary::new(&run, directory, files);
+        if let Some(guess) = &guess {
+            let scenario = run.scenario.as_ref().ok();
+            let own_file = scenario.and_then(|scenario| scenario.environment.as_deref());
+            summary.add_variables(own_file, guess, &module, files);
+        }
+        summaries.push(summary);
+    }
+    summaries
 }
 
 impl EnvironmentSummary {
-    /// Checks whether its file may only be a layer on top of the file of `other`, which has what it lacks.
-    pub(super) fn may_be_layer_of(&self, other: &Self) -> bool {
-        !self.own_variables.is_empty()
-            && self.own_variables.is_disjoint(&other.own_variables)
-            && self.missing_variables.iter().any(|name| other.own_variables.contains(name))
-    }
-
-    /// Records which variables a guessed environment sets in its `own_file`, and which ones it lacks.
-    fn add_variables(
-        &mut self,
-        own_file: Option<&Path>,
-        guess: &Guess,
-        module: &Module,
-        files: Files<'_>,
-    ) {
-        let own = guess.selected.iter().find(|guessed| Some(&*guessed.path) == own_file);
-        let missing = guess.missing_variables(own, module, files);
-        self.missing_variables.extend(missing.into_iter().map(str::to_owned));
-
-        for variable in own.iter().flat_map(|own| &own.variables) {
-            self.own_variables.insert(module.declarations[*variable].symbol.name().to_owned());
-        }
-    }
-
     /// Describes a run of the module in a directory.
-    fn of(run: Run, directory: &Path, files: Files<'_>) -> Self {
-        let named = Self {
-            name: run.environment,
+    fn new(run: &Run, directory: &Path, files: Files<'_>) -> Self {
+        let mut summary = Self {
+            name: run.environment.clone(),
             origin: run.origin,
             files: Vec::new(),
             unknown: Vec::new(),
@@ -189,38 +184,76 @@ impl EnvironmentSummary {
             missing_variables: Vec::new(),
             own_variables: BTreeSet::new(),
         };
-        let scenario = match run.scenario {
+
+        let scenario = match &run.scenario {
             Ok(scenario) => scenario,
             Err(reason) => {
-                return Self { skipped: Some(SkippedEnvironment::UnknownInputs(reason)), ..named };
+                summary.skipped = Some(SkippedEnvironment::UnknownInputs(reason.clone()));
+                return summary;
             }
         };
 
-        let typing = &files.get::<Typing>(directory);
-        let module = &typing.interface.module;
-        if is_untyped(module, files) {
-            return Self { skipped: Some(SkippedEnvironment::OldTerraform), ..named };
+        let typing = files.get::<Typing>(directory);
+        if is_untyped(&typing.interface.module, files) {
+            summary.skipped = Some(SkippedEnvironment::OldTerraform);
+            return summary;
         }
 
-        let sources = Sources::new(module, files);
-        let planner = Planner::new(typing, &sources, Purpose::Mistakes, files);
-        let mut unknown = Vec::new();
-        for variable in module.symbols(SymbolKind::Variable) {
-            if let Some(reason) = planner.why_unknown(variable, &scenario) {
-                unknown.push(Unknown { name: variable.symbol.name().to_owned(), reason });
-            }
-        }
-        if typing.interface.graph.needs_workspace && scenario.workspace.is_none() {
-            unknown.push(Unknown {
-                name: "terraform.workspace".into(),
-                reason: UnknownInputReason::UndeclaredWorkspace,
-            });
-        }
-
-        let layers = scenario.layers.iter().filter(|layer| !layer.is_inline());
-        let mut paths: Vec<_> =
-            layers.map(|layer| files.shown(&layer.path).display().to_string()).collect();
-        paths.dedup();
-        Self { files: paths, unknown, ..named }
+        summary.unknown = unknown_inputs(scenario, &typing, files);
+        summary.files = scenario
+            .layers
+            .iter()
+            .filter(|layer| !layer.is_inline())
+            .map(|layer| files.shown(&layer.path).display().to_string())
+            .collect();
+        summary.files.dedup();
+        summary
     }
+
+    /// Records the variables that a guessed environment sets in its `own_file`, and the variables that it lacks.
+    fn add_variables(
+        &mut self,
+        own_file: Option<&Path>,
+        guess: &Guess,
+        module: &Module,
+        files: Files<'_>,
+    ) {
+        let environment = guess.selected.iter().find(|selected| Some(&*selected.path) == own_file);
+        let missing_names = guess.missing_variables(environment, module, files);
+        self.missing_variables.extend(missing_names.into_iter().map(str::to_owned));
+
+        let Some(environment) = environment else { return };
+        for &variable in &environment.variables {
+            self.own_variables.insert(module.declarations[variable].symbol.name().to_owned());
+        }
+    }
+
+    /// Checks whether its file may only be a layer on top of the file of `other`, which sets a variable that it lacks.
+    pub(super) fn may_be_layer_of(&self, other: &Self) -> bool {
+        !self.own_variables.is_empty()
+            && self.own_variables.is_disjoint(&other.own_variables)
+            && self.missing_variables.iter().any(|name| other.own_variables.contains(name))
+    }
+}
+
+/// Returns the inputs of a module that have no known value in a scenario.
+fn unknown_inputs(scenario: &Scenario, typing: &Typing, files: Files<'_>) -> Vec<UnknownInput> {
+    let module = &typing.interface.module;
+    let sources = Sources::new(module, files);
+    let planner = Planner::new(typing, &sources, Purpose::Mistakes, files);
+
+    let mut inputs = Vec::new();
+    for variable in module.symbols(SymbolKind::Variable) {
+        if let Some(reason) = planner.why_unknown(variable, scenario) {
+            inputs.push(UnknownInput { name: variable.symbol.name().to_owned(), reason });
+        }
+    }
+
+    if typing.interface.graph.needs_workspace && scenario.workspace.is_none() {
+        inputs.push(UnknownInput {
+            name: "terraform.workspace".into(),
+            reason: UnknownInputReason::UndeclaredWorkspace,
+        });
+    }
+    inputs
 }

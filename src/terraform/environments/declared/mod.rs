@@ -20,8 +20,9 @@ use std::sync::Arc;
 /// The declared environments of one module.
 #[derive(Default)]
 pub(crate) struct Environments {
+    /// The environments that the module has.
     pub(crate) present: Vec<Arc<Environment>>,
-    /// The names of those that the module does not have, each with the file that is missing.
+    /// The names of the environments that the module does not have, each with the file that is missing.
     pub(crate) absent: Vec<(String, PathBuf)>,
 }
 
@@ -31,28 +32,28 @@ pub(crate) struct Environment {
     pub(crate) name: String,
     /// The place of the name in a configuration. `None` for the command line.
     pub(crate) location: Option<Location>,
-    /// Later ones take precedence.
+    /// The variable files and the inline values. A later source takes precedence.
     pub(crate) sources: Vec<ValueSource>,
     pub(crate) workspace: Option<String>,
     /// Whether the values of [`ValueSource::Variable`] are secret.
     pub(crate) has_secret_variables: bool,
 }
 
+/// Something that gives values to variables in an [`Environment`].
 pub(crate) enum ValueSource {
+    /// A variable file, as in `--var-file prod.tfvars`.
     File(PathBuf),
     /// A file that is not available here, and so may set any variable.
-    Unavailable {
-        path: PathBuf,
-        cause: FileUnavailability,
-    },
+    Unavailable { path: PathBuf, cause: FileUnavailability },
+    /// A single value, as in `--var size=2`.
     Variable(InlineVariable),
 }
 
-/// The option of a run that has the environment of the command line.
+/// The environment that the command line declares, as an option of the workspace.
 pub(crate) struct Flags(pub(crate) Arc<Environments>);
 
 impl Flags {
-    /// Returns the option for an environment whose paths are as they were given. `key` makes one absolute.
+    /// Returns the option for an environment whose paths are as they were given. `key` makes a path absolute.
     pub(crate) fn new(mut environment: Environment, key: impl Fn(&Path) -> PathBuf) -> Self {
         for source in &mut environment.sources {
             if let ValueSource::File(path) = source {
@@ -81,21 +82,35 @@ impl Environments {
             return None;
         }
 
-        // Each table has a name, so none applies to a module without any.
-        let all = files.get::<Self>(directory);
-        (!all.present.is_empty() || !all.absent.is_empty()).then_some(all)
+        // Each table has a name, so a module without any environment is matched by no table.
+        let environments = files.get::<Self>(directory);
+        if environments.present.is_empty() && environments.absent.is_empty() {
+            return None;
+        }
+        Some(environments)
     }
 
     pub(crate) fn sources(&self) -> impl Iterator<Item = &ValueSource> {
         self.present.iter().flat_map(|environment| &environment.sources)
     }
 
-    /// Checks whether environments load the file at `path`, and each may replace its value for a variable.
+    /// Returns the file whose absence shows that the module does not have the environment `name`.
+    fn missing_file(&self, name: &str) -> Option<&Path> {
+        let (_, path) = self.absent.iter().find(|(absent_name, _)| absent_name == name)?;
+        Some(path)
+    }
+
+    /// Checks whether some environments load the file at `path`, and each of them may replace its value for a variable.
     pub(crate) fn replace(&self, path: &Path, variable: &str, files: Files<'_>) -> bool {
-        let mut later =
-            self.present.iter().filter_map(|found| found.sources_after(path)).peekable();
-        later.peek().is_some()
-            && later.all(|sources| sources.iter().any(|source| source.may_set(variable, files)))
+        let mut is_loaded = false;
+        for environment in &self.present {
+            let Some(later_sources) = environment.sources_after(path) else { continue };
+            if !later_sources.iter().any(|source| source.may_set(variable, files)) {
+                return false;
+            }
+            is_loaded = true;
+        }
+        is_loaded
     }
 }
 
@@ -104,7 +119,8 @@ impl Environment {
     fn sources_after(&self, path: &Path) -> Option<&[ValueSource]> {
         match self.sources.iter().rposition(|source| source.path() == Some(path)) {
             Some(position) => Some(&self.sources[position + 1..]),
-            None => is_loaded_automatically(path).then_some(&self.sources),
+            None if is_loaded_automatically(path) => Some(&self.sources),
+            None => None,
         }
     }
 }
@@ -117,11 +133,13 @@ impl ValueSource {
         }
     }
 
+    /// Checks whether it sets a variable. A file that cannot be read may set any variable.
     pub(crate) fn may_set(&self, variable: &str, files: Files<'_>) -> bool {
         match self {
             Self::File(path) => {
                 let file = files.get::<ParsedFile>(path);
-                file.valid_document().is_none_or(|valid| valid.top_level().find(variable).is_some())
+                file.valid_document()
+                    .is_none_or(|document| document.top_level().find(variable).is_some())
             }
             Self::Unavailable { .. } => true,
             Self::Variable(inline) => inline.name == variable,

@@ -32,27 +32,28 @@ pub(crate) fn all_tables(
 impl Derived for Environments {
     fn derive(module: &Path, files: Files<'_>) -> Self {
         let config = files.config_in(module);
-        let tables = config.more.terraform.environments.iter();
 
         // A later table replaces an environment with the same name.
         let mut by_name = IndexMap::new();
-        for table in tables.filter(|table| table.modules.matches(module)) {
-            by_name.extend(table.names.iter().map(|name| (&name.value, (table, name))));
-        }
-
-        let mut all = Self::default();
-        for (table, name) in by_name.into_values() {
-            match environment(table, name, module, files) {
-                Ok(environment) => all.present.push(environment.into()),
-                Err(missing) => all.absent.push((name.value.clone(), missing)),
+        for table in &config.more.terraform.environments {
+            if table.modules.matches(module) {
+                by_name.extend(table.names.iter().map(|name| (&name.value, (table, name))));
             }
         }
-        all
+
+        let mut environments = Self::default();
+        for (table, name) in by_name.into_values() {
+            match resolve_environment(table, name, module, files) {
+                Ok(environment) => environments.present.push(environment.into()),
+                Err(missing_file) => environments.absent.push((name.value.clone(), missing_file)),
+            }
+        }
+        environments
     }
 }
 
 /// Returns an environment of a module, or the missing file that shows that the module does not have it.
-fn environment(
+fn resolve_environment(
     table: &EnvironmentTable,
     name: &Located<String>,
     module: &Path,
@@ -61,18 +62,21 @@ fn environment(
     let expand = |text: &str| table.expand(text, module, &name.value);
 
     let mut sources = Vec::new();
-    for Located { value: written, .. } in &table.var_files {
-        let path = absolute(table.directory(), expand(written).as_ref());
+    for Located { value: pattern, .. } in &table.var_files {
+        let path = absolute(table.directory(), expand(pattern).as_ref());
         match find_file(&path, module, files) {
             Some(source) => sources.push(source),
-            None if written.contains(NAME_PLACEHOLDER) => return Err(path),
-            None if has_placeholder(written) => {}
+            // The file is for this environment alone, so the module does not have the environment.
+            None if pattern.contains(NAME_PLACEHOLDER) => return Err(path),
+            // A file such as `{module}/common.tfvars` only has to exist for some modules.
+            None if has_placeholder(pattern) => {}
             // An editor goes on in spite of this error of the configuration.
             None => {
                 sources.push(ValueSource::Unavailable { path, cause: FileUnavailability::Missing });
             }
         }
     }
+
     for variable in &table.variables {
         sources.push(ValueSource::Variable(InlineVariable {
             text: expand(&variable.text),
@@ -81,13 +85,15 @@ fn environment(
     }
 
     let config = files.absolute(&table.source.path);
+    let has_secret_variables = !table.variables.is_empty()
+        && (is_outside(&config, &files.repository(module)) || files.is_confidential(&config));
+
     Ok(Environment {
         name: name.value.clone(),
         location: Some(Location { file: Some(Arc::clone(&table.source)), span: name.span }),
         sources,
         workspace: table.workspace.as_deref().map(expand),
-        has_secret_variables: !table.variables.is_empty()
-            && (is_outside(&config, &files.repository(module)) || files.is_confidential(&config)),
+        has_secret_variables,
     })
 }
 
@@ -102,7 +108,7 @@ fn find_file(path: &Path, from: &Path, files: Files<'_>) -> Option<ValueSource> 
     };
 
     let cause = match files.locate(from, path) {
-        // A link to a file of values is checked under its own name.
+        // A link to a variable file is checked under its own name.
         Some((_, EntryKind::File)) if Role::of_file(path) == Role::Values => {
             return Some(ValueSource::File(files.real_path(parent(path)).join(name)));
         }
@@ -124,16 +130,19 @@ pub(crate) fn missing_file_errors(
     let source = &table.source;
 
     let mut errors = Vec::new();
-    for written in table.var_files.iter().filter(|written| !has_placeholder(&written.value)) {
+    for Located { value: pattern, span } in &table.var_files {
+        if has_placeholder(pattern) {
+            continue;
+        }
+
         // Before a project is reloaded, only the disk knows of a new file.
-        let path = absolute(table.directory(), written.value.as_ref());
+        let path = absolute(table.directory(), pattern.as_ref());
         if find_file(&path, directory, files).is_some() || path.is_file() {
             continue;
         }
 
-        let message = format!("cannot find the file `{}`", written.value);
-        let error =
-            ConfigError::new(&source.path, &source.text.as_str().into(), written.span, message);
+        let message = format!("cannot find the file `{pattern}`");
+        let error = ConfigError::new(&source.path, &source.text.as_str().into(), *span, message);
         if is_outside(&files.absolute(&source.path), &files.repository(directory)) {
             errors.push(error.without_source());
         } else {
@@ -152,11 +161,15 @@ fn help_for_missing(path: &Path, files: Files<'_>) -> String {
     }
 }
 
-/// Returns the name of the file that a missing one is a misspelling of.
+/// Returns the name of an existing file, if the name of a missing file is a misspelling of it.
 pub(super) fn similar_file(path: &Path, files: Files<'_>) -> Option<String> {
     let entries = files.get::<AllEntries>(parent(path));
-    let siblings = entries.0.iter().filter(|(_, kind)| **kind == EntryKind::File);
-    let names: Vec<&str> = siblings.filter_map(|(name, _)| name.to_str()).collect();
+    let names: Vec<&str> = entries
+        .0
+        .iter()
+        .filter(|(_, kind)| **kind == EntryKind::File)
+        .filter_map(|(name, _)| name.to_str())
+        .collect();
 
     similar_name(&path.file_name()?.to_string_lossy(), &names).map(str::to_owned)
 }

@@ -3,8 +3,8 @@
 
 use super::tables::{all_tables, similar_file};
 use super::{Environments, Flags, ValueSource};
-use crate::config::LoadedConfig;
 use crate::config::terraform::{EnvironmentTable, InlineVariable};
+use crate::config::{LoadedConfig, Located};
 use crate::db::Files;
 use crate::diagnostic::omission::{OmissionReason, UnusedSetting, VariableSetting};
 use crate::providers::is_misspelled;
@@ -22,60 +22,75 @@ pub(crate) fn unused_names(
     files: Files<'_>,
 ) -> Vec<(PathBuf, OmissionReason)> {
     let mut unused = Vec::new();
+
     if let Some(Flags(flags)) = files.option() {
         for source in flags.sources() {
-            if let ValueSource::Variable(inline) = source {
-                let reason = unknown_variable(inline, VariableSetting::Flag, units, files);
-                unused.extend(reason.map(|reason| (PathBuf::from("."), reason)));
+            if let ValueSource::Variable(inline) = source
+                && let Some(reason) = unknown_variable(inline, VariableSetting::Flag, units, files)
+            {
+                unused.push((PathBuf::from("."), reason));
             }
         }
     }
 
     for (table, directory) in all_tables(configs) {
-        let is_module = |directory: &&Path| {
-            table.modules.matches(directory) && has_configuration(directory, files)
-        };
-
-        // The repository is only searched if the modules of the run leave a name unused.
-        let in_run: Vec<&Path> = units.iter().copied().filter(is_module).collect();
-        if in_run.is_empty() || unused_in_table(table, &in_run, files).is_empty() {
-            continue;
+        for reason in unused_in_repository(table, directory, units, files) {
+            unused.push((table.source.path.clone(), reason));
         }
-        let tree = files.tree(directory);
-        let all: Vec<&Path> = tree
-            .directories
-            .iter()
-            .map(|(path, _)| &**path)
-            .filter(is_module)
-            .chain(in_run)
-            .collect();
-        let reasons = unused_in_table(table, &all, files);
-        unused.extend(reasons.into_iter().map(|reason| (table.source.path.clone(), reason)));
     }
     unused
 }
 
-/// Returns a reason for each name in a table that none of its `modules` has.
-fn unused_in_table(
+/// Returns a reason for each name in a table that no module in the repository of `directory` has.
+fn unused_in_repository(
+    table: &EnvironmentTable,
+    directory: &Path,
+    units: &[&Path],
+    files: Files<'_>,
+) -> Vec<OmissionReason> {
+    let is_matched =
+        |module: &&Path| table.modules.matches(module) && has_configuration(module, files);
+
+    // The repository is only searched if the modules of the run leave a name unused.
+    let modules_in_run: Vec<&Path> = units.iter().copied().filter(is_matched).collect();
+    if modules_in_run.is_empty() || unused_in_modules(table, &modules_in_run, files).is_empty() {
+        return Vec::new();
+    }
+
+    let tree = files.tree(directory);
+    let mut modules: Vec<&Path> =
+        tree.directories.iter().map(|(path, _)| path.as_path()).filter(is_matched).collect();
+    modules.extend(modules_in_run);
+    unused_in_modules(table, &modules, files)
+}
+
+/// Returns a reason for each variable and each environment in a table that none of the `modules` has.
+fn unused_in_modules(
     table: &EnvironmentTable,
     modules: &[&Path],
     files: Files<'_>,
 ) -> Vec<OmissionReason> {
-    let variables = table.variables.iter();
-    let mut reasons: Vec<_> = variables
-        .filter_map(|inline| {
-            unknown_variable(inline, VariableSetting::EnvironmentTable, modules, files)
-        })
+    let mut reasons = Vec::new();
+    for inline in &table.variables {
+        reasons.extend(unknown_variable(inline, VariableSetting::EnvironmentTable, modules, files));
+    }
+
+    let by_module: Vec<_> =
+        modules.iter().filter_map(|module| Environments::configured(module, files)).collect();
+    let present_names: HashSet<&String> = by_module
+        .iter()
+        .flat_map(|environments| &environments.present)
+        .map(|environment| &environment.name)
         .collect();
 
-    let of_module = |module: &&Path| Environments::configured(module, files);
-    let all: Vec<_> = modules.iter().filter_map(of_module).collect();
-    let present: HashSet<&String> =
-        all.iter().flat_map(|found| &found.present).map(|environment| &environment.name).collect();
+    for Located { value: name, .. } in &table.names {
+        if present_names.contains(name) {
+            continue;
+        }
 
-    for name in table.names.iter().map(|name| &name.value).filter(|name| !present.contains(name)) {
-        let mut absent = all.iter().flat_map(|found| &found.absent);
-        if let Some((_, path)) = absent.find(|(absent, _)| absent == name) {
+        if let Some(path) =
+            by_module.iter().find_map(|environments| environments.missing_file(name))
+        {
             let missing_file = files.shown(path).to_owned();
             reasons.push(OmissionReason::Setting {
                 setting: UnusedSetting::AbsentEnvironment { name: name.clone(), missing_file },
@@ -94,21 +109,24 @@ fn unknown_variable(
     files: Files<'_>,
 ) -> Option<OmissionReason> {
     let name = inline.name.as_str();
-    let all = || modules.iter().map(|directory| files.get::<Module>(directory));
-    if all().any(|module| {
-        module.named(SymbolKind::Variable, &[name]).is_some() || module.may_hide(&[name])
-    }) {
-        return None;
+
+    let mut searched_modules = Vec::new();
+    for directory in modules {
+        let module = files.get::<Module>(directory);
+        if module.named(SymbolKind::Variable, &[name]).is_some() || module.may_hide(&[name]) {
+            return None;
+        }
+        searched_modules.push(module);
     }
 
-    let all: Vec<_> = all().collect();
-    let variables = all.iter().flat_map(|module| module.symbols(SymbolKind::Variable));
-    let near: Vec<&str> = variables
+    let candidates: Vec<&str> = searched_modules
+        .iter()
+        .flat_map(|module| module.symbols(SymbolKind::Variable))
         .map(|variable| variable.symbol.name())
-        .filter(|known| is_misspelled(name, known))
+        .filter(|candidate| is_misspelled(name, candidate))
         .collect();
     Some(OmissionReason::Setting {
         setting: UnusedSetting::UnknownVariable { name: name.to_owned(), setting },
-        suggestion: similar_name(name, &near).map(str::to_owned),
+        suggestion: similar_name(name, &candidates).map(str::to_owned),
     })
 }

@@ -1,4 +1,4 @@
-//! The modules whose declared environments load a file of values.
+//! The modules whose declared environments load a variable file.
 
 use super::{Environments, Flags, ValueSource, has_declarations};
 use crate::db::{Derived, Files, parent};
@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 /// Returns the directories of the modules that load the file at `path`. Searches the repository.
 pub(crate) fn all_users_of(path: &Path, files: Files<'_>) -> Arc<BTreeSet<PathBuf>> {
-    let users = files.get::<Users>(&files.repository(parent(path)));
+    let users = files.get::<FileUsers>(&files.repository(parent(path)));
     users.0.get(path).cloned().unwrap_or_default()
 }
 
@@ -19,11 +19,11 @@ pub(crate) fn users_of(path: &Path, files: Files<'_>) -> Arc<BTreeSet<PathBuf>> 
     if has_declarations(parent(path), files) { all_users_of(path, files) } else { Arc::default() }
 }
 
-/// The users of each file in a repository.
+/// For each variable file in a repository, the directories of the modules that load it.
 #[derive(Default, PartialEq, Eq)]
-struct Users(HashMap<PathBuf, Arc<BTreeSet<PathBuf>>>);
+struct FileUsers(HashMap<PathBuf, Arc<BTreeSet<PathBuf>>>);
 
-impl Derived for Users {
+impl Derived for FileUsers {
     const IS_SAME: Option<fn(&Self, &Self) -> bool> = Some(Self::eq);
 
     fn derive(root: &Path, files: Files<'_>) -> Self {
@@ -31,8 +31,8 @@ impl Derived for Users {
         for (directory, _) in &files.tree(root).directories {
             for environments in environments_in(directory, files) {
                 for path in environments.sources().filter_map(ValueSource::path) {
-                    let of_file = users.0.entry(path.to_owned()).or_default();
-                    Arc::make_mut(of_file).insert(directory.clone());
+                    let modules = users.0.entry(path.to_owned()).or_default();
+                    Arc::make_mut(modules).insert(directory.clone());
                 }
             }
         }
@@ -45,15 +45,20 @@ fn environments_in(directory: &Path, files: Files<'_>) -> Vec<Arc<Environments>>
     if !has_declarations(directory, files) {
         return Vec::new();
     }
+
     let mut paths = module_paths(directory, files);
     paths.retain(|path| Role::of_file(path).is_configuration());
+    if paths.is_empty() {
+        return Vec::new();
+    }
 
-    let mut all =
-        Vec::from_iter(Environments::configured(directory, files).filter(|_| !paths.is_empty()));
+    let mut environments = Vec::from_iter(Environments::configured(directory, files));
+
+    // The command line only applies to the modules of the run.
     let is_in_run =
         |path: &PathBuf| files.requested().0.binary_search(&path.as_path().into()).is_ok();
     if files.option::<Flags>().is_some() && paths.iter().any(is_in_run) {
-        all.extend(Environments::of(&files.get::<Module>(directory), files));
+        environments.extend(Environments::of(&files.get::<Module>(directory), files));
     }
-    all
+    environments
 }

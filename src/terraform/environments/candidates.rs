@@ -1,0 +1,138 @@
+//! Finds the variable files that `-var-file` may select for a module, and judges how well they fit its variables.
+
+use crate::db::{EntryKind, Files, Listing};
+use crate::id::DeclarationId;
+use crate::languages::FileType;
+use crate::terraform::model::{FileDefinitions, Module, Role, SymbolKind};
+use crate::terraform::purpose::Purpose;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+/// The directories whose files can be invalid on purpose.
+const TEST_DIRECTORIES: [&str; 3] = ["tests", "testdata", "fixtures"];
+
+/// The first words in the names of files that are used together with others, which can override them.
+const SHARED_FILES: [&str; 5] = ["common", "base", "default", "global", "shared"];
+
+/// A file that `-var-file` may select.
+pub(super) struct CandidateFile {
+    pub(super) path: PathBuf,
+    /// The variables of the module that the file sets. A broken file may set all of them.
+    pub(super) variables: BTreeSet<DeclarationId>,
+    pub(super) is_sample: bool,
+    pub(super) is_empty: bool,
+    /// Whether most of its names are meant for variables of the module.
+    pub(super) fits: bool,
+}
+
+impl CandidateFile {
+    /// Compares a file with the variables of a module. Returns `None` if the file has backend settings.
+    pub(super) fn new(path: PathBuf, file: &FileDefinitions, module: &Module) -> Option<Self> {
+        let names: Vec<&str> = file.values.iter().map(|value| &*value.name.name).collect();
+        let variables: BTreeSet<DeclarationId> = if file.is_broken() {
+            module.symbols(SymbolKind::Variable).map(|variable| variable.id).collect()
+        } else {
+            names
+                .iter()
+                .filter_map(|name| module.named(SymbolKind::Variable, &[name]))
+                .map(|variable| variable.id)
+                .collect()
+        };
+
+        // In a short file, a single typo would decide whether it fits.
+        let typo_count = usize::from(is_first_unknown_name_typo(&names, module));
+        let fits = 2 * (variables.len() + typo_count) > names.len();
+
+        let purpose = Purpose::of(&path, &names, module);
+        if purpose == Purpose::BackendSettings || (!fits && file.stem.contains("backend")) {
+            return None;
+        }
+
+        Some(Self {
+            path,
+            variables,
+            is_sample: purpose == Purpose::Sample,
+            is_empty: names.is_empty(),
+            fits,
+        })
+    }
+
+    /// Checks whether the file fits the module, and is not a sample.
+    pub(super) fn has_real_inputs(&self) -> bool {
+        self.fits && !self.is_sample
+    }
+
+    /// Checks whether a file is used together with others, as `common.tfvars` is. A name such as
+    /// `shared-services.tfvars` is ambiguous: if the file sets the same variables as the file of an
+    /// environment, it counts as an environment too.
+    pub(super) fn is_shared(&self, candidates: &[Self]) -> bool {
+        let is_similar_environment =
+            |other: &Self| other.shared_name().is_none() && other.variables == self.variables;
+
+        match self.shared_name() {
+            Some(SharedName::Whole) => true,
+            Some(SharedName::Start) => !candidates.iter().any(is_similar_environment),
+            None => false,
+        }
+    }
+
+    fn shared_name(&self) -> Option<SharedName> {
+        let (_, stem) = Role::of(&self.path);
+        match SHARED_FILES.iter().find_map(|word| stem.strip_prefix(word))? {
+            "" | "s" => Some(SharedName::Whole),
+            _ => Some(SharedName::Start),
+        }
+    }
+}
+
+/// The part of the name of a file that is one of [`SHARED_FILES`].
+enum SharedName {
+    /// As in `common.tfvars` or `defaults.tfvars`.
+    Whole,
+    /// As in `common-tags.tfvars` or `shared-services.tfvars`.
+    Start,
+}
+
+/// Checks whether the first of the `names` that is not a variable of a module is a misspelling of a variable.
+fn is_first_unknown_name_typo(names: &[&str], module: &Module) -> bool {
+    names
+        .iter()
+        .find(|name| module.named(SymbolKind::Variable, &[name]).is_none())
+        .is_some_and(|name| module.name_correction(SymbolKind::Variable, name).is_some())
+}
+
+/// Collects the variable files up to `depth` levels below `directory`.
+pub(super) fn collect_files_below(
+    directory: &Path,
+    depth: usize,
+    paths: &mut Vec<PathBuf>,
+    files: Files<'_>,
+) {
+    for entry in &files.get::<Listing>(directory).entries {
+        let is_real_directory = entry.kind == EntryKind::Directory && entry.target.is_none();
+        if !is_real_directory || TEST_DIRECTORIES.iter().any(|name| entry.path.ends_with(name)) {
+            continue;
+        }
+
+        let listing = files.get::<Listing>(&entry.path);
+        if listing.is_foreign {
+            continue;
+        }
+
+        // If a directory has other files of a tool, such as `main.tf`, its values are meant for those files.
+        let tool_files: Vec<&PathBuf> = listing
+            .entries
+            .iter()
+            .filter(|file| file.file_type.is_some_and(|file_type| file_type != FileType::HCL))
+            .map(|file| &file.path)
+            .collect();
+        if tool_files.iter().any(|path| Role::of_file(path) != Role::Values) {
+            continue;
+        }
+
+        paths.extend(tool_files.into_iter().cloned());
+        if depth > 1 {
+            collect_files_below(&entry.path, depth - 1, paths, files);
+        }
+    }
+}

@@ -18,26 +18,25 @@ pub(crate) struct Guards<'a> {
     pub(crate) sources: &'a Sources<'a>,
 }
 
-fn is_repetition(item: Node<'_>) -> bool {
-    item.is("count") || item.is("for_each")
-}
-
 impl<'a> Guards<'a> {
     /// Returns the condition under which `count`, `for_each` or `enabled` among the items of a block let it exist.
     pub(crate) fn of_block(self, items: &[Node<'_>]) -> Guard {
-        let repetition = items.iter().find(|item| is_repetition(**item));
-        let guard = repetition.map(|item| Guard::of_count(*item, self)).unwrap_or_default();
+        let guard = match items.iter().find(|item| is_repetition(**item)) {
+            Some(repetition) => Guard::of_count(*repetition, self),
+            None => Guard::default(),
+        };
 
+        // `lifecycle { enabled = var.on }`
         let lifecycle = items.iter().find(|item| item.is("lifecycle"));
         let Some(enabled) = lifecycle.and_then(|block| block.attribute("enabled")) else {
             return guard;
         };
-        match enabled.tree() {
-            Some(tree) => {
-                guard.and(Source { file: enabled.file, tree: &tree }, tree.expression(), true, self)
-            }
-            None => Guard { is_partial: true, ..guard },
-        }
+        let Some(tree) = enabled.tree() else {
+            return Guard { is_partial: true, ..guard };
+        };
+
+        let source = Source { file: enabled.file, tree: &tree };
+        guard.and(source, tree.expression(), true, self)
     }
 
     /// Returns the attributes of a declaration with their guards. Skips the items that `is_wanted` rejects.
@@ -58,26 +57,30 @@ impl<'a> Guards<'a> {
             self.in_repeated_block(self.sources.items(declaration), &Guard::default(), is_wanted)
         };
 
-        let mut found = Vec::new();
+        // Each round goes one level deeper into the nested blocks.
+        let mut attributes = Vec::new();
         for _ in 0..MAX_DEPTH {
             for (item, guard) in std::mem::take(&mut pending) {
-                let inner = || item.items().iter();
-                match &*item.name() {
-                    name if item.is_json() || ADDRESS_LISTS.contains(&name) => {}
-                    _ if !item.is_block() => found.push((item, guard)),
-                    "dynamic" => {
-                        let items = inner().collect();
-                        pending.extend(self.in_repeated_block(items, &guard, is_wanted));
-                    }
-                    _ => pending.extend(
-                        inner().filter(|item| is_wanted(*item)).map(|item| (item, guard.clone())),
-                    ),
+                let name = item.name();
+                if item.is_json() || ADDRESS_LISTS.contains(&&*name) {
+                    continue;
+                }
+
+                if !item.is_block() {
+                    attributes.push((item, guard));
+                } else if name == "dynamic" {
+                    let nested_items = item.items().iter().collect();
+                    pending.extend(self.in_repeated_block(nested_items, &guard, is_wanted));
+                } else {
+                    let nested_items = item.items().iter().filter(|nested| is_wanted(*nested));
+                    pending.extend(nested_items.map(|nested| (nested, guard.clone())));
                 }
             }
         }
-        found
+        attributes
     }
 
+    /// Returns the wanted `items` of a block that can have `count` or `for_each`, each with its guard.
     fn in_repeated_block(
         self,
         items: Vec<Node<'a>>,
@@ -87,10 +90,16 @@ impl<'a> Guards<'a> {
         let mut inner = outer.clone();
         inner.extend(self.of_block(&items));
 
-        // `count` and `for_each` themselves are evaluated even if they give no instances.
-        let wanted = items.into_iter().filter(|item| is_wanted(*item));
-        wanted
-            .map(|item| (item, if is_repetition(item) { outer } else { &inner }.clone()))
-            .collect()
+        let mut guarded_items = Vec::new();
+        for item in items.into_iter().filter(|item| is_wanted(*item)) {
+            // `count` and `for_each` themselves are evaluated even if they give no instances.
+            let guard = if is_repetition(item) { outer } else { &inner };
+            guarded_items.push((item, guard.clone()));
+        }
+        guarded_items
     }
+}
+
+fn is_repetition(item: Node<'_>) -> bool {
+    item.is("count") || item.is("for_each")
 }
